@@ -1,4 +1,4 @@
-/** Every Lua script by name. A file of `script/` that is not listed here, or the other way round, fails a test. */
+/** Lists every Lua script by name, and loads each variant once. A test checks that this list matches the files. */
 import { loadScript } from './loader.ts'
 import type { LuaScript } from './script.ts'
 
@@ -77,8 +77,8 @@ export const SCRIPT_NAMES = [
 export type ScriptName = (typeof SCRIPT_NAMES)[number]
 export type LuaCatalog = Readonly<Record<ScriptName, LuaScript>>
 
-/** Scripts of ordinary queues that run on a topic in a form of their own. All others run there as they are, or never. */
-const CHANGED_FOR_TOPICS = [
+/** Scripts that have a variant for topics. Every other script runs on a topic unchanged, or not at all. */
+const WITH_TOPIC_VARIANT = [
   'job_cancel',
   'job_promote',
   'job_remove',
@@ -92,8 +92,8 @@ const CHANGED_FOR_TOPICS = [
   'lease_reap',
 ] as const satisfies readonly ScriptName[]
 
-/** Scripts that end jobs: where jobs have links they run in a form that minds these. */
-const CHANGED_FOR_LINKS = [
+/** Scripts that finish jobs. In a queue with dependencies, a variant runs that also notifies children. */
+const WITH_DEPENDENCY_VARIANT = [
   'job_cancel',
   'job_remove',
   'job_ack_and_claim',
@@ -106,46 +106,51 @@ const CHANGED_FOR_LINKS = [
   'dependency_notify',
 ] as const satisfies readonly ScriptName[]
 
-/** What runs on some queues in place of the script of that name. */
-export type SpecialCatalog = ReadonlyMap<ScriptName, LuaScript>
+/** Variants that run in place of the script with the same name. */
+export type VariantCatalog = ReadonlyMap<ScriptName, LuaScript>
 
 export interface DependencyCatalog {
-  readonly ending: SpecialCatalog
-  /** Stores jobs of which some have links. */
+  readonly ending: VariantCatalog
+  /** Enqueues a batch in which some jobs have dependencies. */
   readonly enqueue: LuaScript
 }
 
 let loaded: LuaCatalog | null = null
-let loadedForTopics: SpecialCatalog | null = null
-const loadedForLinks = new Map<boolean, DependencyCatalog>()
+let loadedForTopics: VariantCatalog | null = null
+const loadedForDependencies = new Map<boolean, DependencyCatalog>()
 
-/** Made once a process. */
+/** Returns the scripts for ordinary queues. They are built once per process. */
 export function loadCatalog(): LuaCatalog {
   loaded ??= Object.freeze(
     Object.fromEntries(
-      SCRIPT_NAMES.map((name) => [name, loadScript(name, name === 'dependency_notify' ? { links: 'ends' } : {})]),
+      SCRIPT_NAMES.map((name) => [
+        name,
+        loadScript(name, name === 'dependency_notify' ? { dependencies: 'finish' } : {}),
+      ]),
     ),
   ) as LuaCatalog
   return loaded
 }
 
-/** What runs on a topic in place of the script of that name; made by the first who meets a topic. */
-export function loadTopicCatalog(): SpecialCatalog {
+/** Returns the variants for topics. They are built on first use. */
+export function loadTopicCatalog(): VariantCatalog {
   loadedForTopics ??= new Map<ScriptName, LuaScript>(
-    CHANGED_FOR_TOPICS.map((name) => [name, loadScript(name, { isForTopic: true })]),
+    WITH_TOPIC_VARIANT.map((name) => [name, loadScript(name, { topic: true })]),
   )
   return loadedForTopics
 }
 
-/** What runs where jobs have links; made by the first who meets one. */
+/** Returns the variants for queues in which jobs have dependencies. They are built on first use. */
 export function loadDependencyCatalog(isForTopic: boolean): DependencyCatalog {
-  let catalog = loadedForLinks.get(isForTopic)
+  let catalog = loadedForDependencies.get(isForTopic)
   if (catalog === undefined) {
     catalog = {
-      ending: new Map(CHANGED_FOR_LINKS.map((name) => [name, loadScript(name, { isForTopic, links: 'ends' })])),
-      enqueue: loadScript(isForTopic ? 'topic_enqueue' : 'job_enqueue', { links: 'stores' }),
+      ending: new Map(
+        WITH_DEPENDENCY_VARIANT.map((name) => [name, loadScript(name, { topic: isForTopic, dependencies: 'finish' })]),
+      ),
+      enqueue: loadScript(isForTopic ? 'topic_enqueue' : 'job_enqueue', { dependencies: 'enqueue' }),
     }
-    loadedForLinks.set(isForTopic, catalog)
+    loadedForDependencies.set(isForTopic, catalog)
   }
   return catalog
 }

@@ -1,97 +1,69 @@
 /**
- * Makes the Lua scripts of their texts: parses their headers, puts includes in, and names keys and arguments.
- * A header line `--! keys: meta defs` becomes locals of those names, so it cannot drift from what the script uses, and a call
- * with another number of keys or arguments is refused before anything runs. `...3` stands for any number of groups of three,
- * `wake?` at the end of the keys for one that may be left out and is nil then.
+ * Builds runnable Lua programs from the `.lua` files. `node scripts/print-lua.mjs NAME` prints the result.
+ *
+ * A script is a file that starts with `--!` header lines. Every other file is an include.
+ * - `--! keys: meta defs` and `--! args: id` become locals with those names, so the header cannot drift from the code.
+ *   A call with the wrong number of keys or arguments is rejected before anything runs. A final `...3` accepts any
+ *   number of groups of three, and a final `wake?` is an optional key that is nil when it is omitted.
+ * - `--@include jobs/ack/finish` inserts that file where it is first named.
+ * - `--@if topic`, `--@if dependencies` (or `--@if not …`), `--@else` and `--@end` select the lines of a variant. The
+ *   loader resolves them, so a queue pays nothing for features that it does not use. They do not nest.
+ * - Each variant runs inside a wrapper file, in place of the wrapper's `--@script` line.
+ * - `--! topic_fast_path: FILE` names code that the topic variant tries first, and that may return the reply.
  */
 import { createHash } from 'node:crypto'
 import { HoldfastError } from '../core/errors.ts'
 import type { LuaScript } from './script.ts'
 import { TEXTS } from './texts.js'
 
-const HEADER = /^--! (keys|args|flags|returns): *(.*)$/gm
-const INCLUDE = /^--@include (\w+)$/gm
+const HEADER = /^--! (keys|args|flags|returns|topic_fast_path): *(.*)$/gm
+const INCLUDE = /^--@include (\S+)$/gm
+const CONDITIONAL = /^--@if (not )?(topic|dependencies)\n([\s\S]*?)(?:^--@else\n([\s\S]*?))?^--@end\n/gm
+
+export const WRAPPERS = {
+  topic: 'topics/topic_wrapper',
+  finish: 'dependencies/finish_wrapper',
+  enqueue: 'dependencies/enqueue_wrapper',
+} as const
+
+/** The keys that each variant takes after the script's own keys. */
+const TOPIC_KEYS = ['line', 'heads', 'places']
+const GRAPH_KEYS = ['parents', 'children', 'untold', 'leaving', 'waits', 'open_parents', 'questions', 'released']
+const DEPENDENCY_KEYS = { enqueue: GRAPH_KEYS, finish: [...GRAPH_KEYS, 'feed'] }
+
+/** The kind of queue that a program is built for. */
+export interface Variant {
+  readonly topic?: boolean
+  /** Set for queues in which jobs have dependencies: whether the script enqueues or finishes such jobs. */
+  readonly dependencies?: 'enqueue' | 'finish'
+}
 
 function broken(name: string, problem: string): HoldfastError {
   return new HoldfastError('INTERNAL', `${name}.lua: ${problem}`)
 }
 
-function textOf(folder: 'include' | 'script', name: string): string {
-  const text = TEXTS[`${folder}/${name}.lua`]
-  if (text === undefined) throw broken(name, `there is no such ${folder}`)
+function includeText(path: string): string {
+  const text = TEXTS[`${path}.lua`]
+  if (text === undefined) throw broken(path, 'there is no such include')
   return text
 }
 
 const words = (text: string | undefined): readonly string[] => (text ?? '').split(/\s+/).filter((word) => word !== '')
 
-function headerOf(text: string): ReadonlyMap<string, string> {
-  return new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
+/** Resolves conditionals, then inserts each include that is not yet in `seen`. Includes may name other includes. */
+function expand(text: string, variant: Variant, seen: Set<string>): string {
+  return text
+    .replace(CONDITIONAL, (_block, not: string | undefined, feature: keyof Variant, then: string, otherwise = '') =>
+      Boolean(variant[feature]) === (not === undefined) ? then : otherwise,
+    )
+    .replace(INCLUDE, (_line, path: string) => {
+      if (seen.has(path)) return ''
+      seen.add(path)
+      return expand(includeText(path), variant, seen)
+    })
 }
 
-type Substitutes = ReadonlyMap<string, string>
-
-/** What a script of ordinary queues takes in place of its includes when it is made for a topic. A substitute may include what it stands for. */
-export const FOR_TOPICS: Substitutes = new Map([
-  ['due', 'topic_due'],
-  ['finish', 'topic_finish'],
-  ['link_ready', 'topic_ready'],
-  ['turn', 'topic_claim'],
-  ['type_label', 'topic_label'],
-  ['unplace', 'topic_unplace'],
-  ['waiting', 'topic_waiting'],
-])
-/** What a script tries on a topic before anything else. It may return an answer; what it names is unknown behind it. */
-export const TOPIC_FIRST: Substitutes = new Map([['job_ack_and_claim', 'topic_next']])
-/** What is around such a script, and the keys of a topic beside those of every queue. */
-export const TOPIC_FRAME = 'topic_frame'
-const TOPIC_KEYS = ['line', 'heads', 'places']
-
-/** The same where jobs have links. One that stores jobs has a frame of its own, since links come with them. */
-export const FOR_LINKS: Substitutes = new Map([
-  ['drop_outputs', 'link_outputs'],
-  ['due', 'feed_due'],
-  ['finish', 'link_finish'],
-  ['grant', 'feed_grant'],
-  ['remove', 'link_remove'],
-  ['settle_kept', 'link_settle'],
-  ['surplus', 'link_surplus'],
-  ['unlinked', 'linked'],
-  ['waiting', 'feed_waiting'],
-])
-export const LINK_FRAMES = { ends: 'link_frame', stores: 'link_enqueue' } as const
-const LINK_KEYS = ['parents', 'children', 'untold', 'leaving', 'waits', 'open_parents', 'questions', 'released']
-const ENDING_KEYS = [...LINK_KEYS, 'feed']
-
-/** For which queues a script is made. */
-export interface Form {
-  readonly isForTopic?: boolean
-  /** What the script does to jobs that have links. */
-  readonly links?: keyof typeof LINK_FRAMES
-}
-
-/** How many substitutes of an include stand around a text already, by its name. */
-type Around = ReadonlyMap<string, number>
-
-/**
- * The text with each include put in where it is first named; an include may name others. Of several substitutes the first stands around the next, and the
- * include itself is put in only where a substitute names it.
- */
-function withIncludes(
-  text: string,
-  seen: Set<string>,
-  substitutes: readonly Substitutes[],
-  around: Around = new Map(),
-): string {
-  return text.replace(INCLUDE, (_line, named: string) => {
-    const depth = around.get(named) ?? 0
-    const name = [...substitutes.flatMap((each) => each.get(named) ?? []), named][depth] ?? named
-    if (seen.has(name)) return ''
-    seen.add(name)
-    return withIncludes(textOf('include', name), seen, substitutes, new Map(around).set(named, depth + 1))
-  })
-}
-
-/** The names of a header line and the Lua condition of a wrong number; `...` at the end stands for any more of them, `name?` for one or none. */
+/** Returns the names in a header line, and a Lua condition that is true when `count` does not match them. */
 function counted(listed: readonly string[], count: string): readonly [names: readonly string[], wrong: string] {
   const last = listed.at(-1) ?? ''
   if (last.endsWith('?'))
@@ -106,14 +78,7 @@ function counted(listed: readonly string[], count: string): readonly [names: rea
   return [names, `${count} < ${names.length}${isUneven}`]
 }
 
-/** Locals for the names of a header, and the refusal of a wrong call. */
-function preamble(name: string, keys: readonly string[], args: readonly string[]): string {
-  const [, keysWrong] = counted(keys, '#KEYS')
-  const [, argsWrong] = counted(args, '#ARGV')
-  return `${refusal(name, `${keysWrong} or ${argsWrong}`)}\n${locals(keys, args)}`
-}
-
-const refusal = (name: string, wrong: string): string =>
+const rejectIf = (name: string, wrong: string): string =>
   `if ${wrong} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`
 
 function locals(keys: readonly string[], args: readonly string[]): string {
@@ -126,71 +91,66 @@ function locals(keys: readonly string[], args: readonly string[]): string {
   ].join('\n')
 }
 
-/** Throws INTERNAL when there is no such file. */
-export const loadScript = (name: string, form: Form = {}): LuaScript => parseScript(name, textOf('script', name), form)
-
-/**
- * The script within its frames. A function of Lua reaches for 60 locals around it at most, so within the frame of links keys and arguments are named
- * once more.
- */
-function framed(name: string, own: string, { header, form }: { header: Header; form: Form }): string {
-  const { isForTopic = false, links } = form
-  const inFrame = (frame: string, text: string): string => textOf('include', frame).replace('--@script', () => text)
-  const [, argsWrong] = counted(header.args, '#ARGV')
-  const named = links === undefined ? own : `${refusal(name, argsWrong)}\n${locals(header.keys, header.args)}\n${own}`
-  const ordered = isForTopic ? inFrame(TOPIC_FRAME, named) : named
-  return links === undefined ? ordered : inFrame(LINK_FRAMES[links], ordered)
+/** Rejects a call with the wrong number of keys or arguments, and declares a local for each name. */
+function preamble(name: string, keys: readonly string[], args: readonly string[]): string {
+  const [, keysWrong] = counted(keys, '#KEYS')
+  const [, argsWrong] = counted(args, '#ARGV')
+  return `${rejectIf(name, `${keysWrong} or ${argsWrong}`)}\n${locals(keys, args)}`
 }
 
-interface Header {
-  readonly keys: readonly string[]
-  readonly args: readonly string[]
+const wrap = (wrapper: keyof typeof WRAPPERS, text: string): string =>
+  includeText(WRAPPERS[wrapper]).replace('--@script', () => text)
+
+/** The fast path gets its own block, so that its locals are not visible to the script that follows. */
+function fastPath(path: string, seen: Set<string>): string {
+  const now = expand('--@include lib/now', {}, seen)
+  return `${now}\ndo\n${expand(includeText(path), {}, new Set(seen))}end\n`
 }
 
-/** The keys that must be given, and the others as locals that are nothing. */
-function withoutOptional(keys: readonly string[]): readonly [own: readonly string[], optional: readonly string[]] {
-  const isOptional = (role: string): boolean => role.endsWith('?')
-  const optional = keys.filter(isOptional).map((role) => `local ${role.slice(0, -1)} = nil`)
-  return [keys.filter((role) => !isOptional(role)), optional]
+/** Loads a script by its file name, from whichever folder holds it. Throws INTERNAL if there is no such file. */
+export function loadScript(name: string, variant: Variant = {}): LuaScript {
+  const text = Object.entries(TEXTS).find(([path]) => path.endsWith(`/${name}.lua`))?.[1]
+  if (text === undefined) throw broken(name, 'there is no such script')
+  return parseScript(name, text, variant)
 }
 
-/** What comes before the frame of a topic. */
-function firstTried(name: string, seen: Set<string>): string {
-  const first = TOPIC_FIRST.get(name)
-  if (first === undefined) return ''
-  const now = withIncludes('--@include now', seen, [])
-  return `${now}\ndo\n${withIncludes(textOf('include', first), new Set(seen), [])}end\n`
-}
-
-function linkKeysOf(links: Form['links']): readonly string[] {
-  if (links === undefined) return []
-  return links === 'ends' ? ENDING_KEYS : LINK_KEYS
-}
-
-/** Throws INTERNAL when the text has no header or names an include that is not there. */
-export function parseScript(name: string, text: string, form: Form = {}): LuaScript {
-  const { isForTopic = false, links } = form
-  const header = headerOf(text)
+/** Throws INTERNAL if the header is incomplete or an include does not exist. */
+export function parseScript(name: string, text: string, variant: Variant = {}): LuaScript {
+  const { topic = false, dependencies } = variant
+  const header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
   for (const field of ['keys', 'args', 'returns'])
     if (!header.has(field)) throw broken(name, `no '${field}' in the header`)
   const declared = words(header.get('keys'))
-  const [own, optional] = links === undefined ? [declared, []] : withoutOptional(declared)
-  const keys = [...own, ...(isForTopic ? TOPIC_KEYS : []), ...linkKeysOf(links)]
   const args = words(header.get('args'))
   const flags = words(header.get('flags'))
-  const shebang = `#!lua${flags.length === 0 ? '' : ` flags=${flags.join(',')}`}`
-  const script = framed(name, [...optional, text.replace(HEADER, '')].join('\n'), { header: { keys: own, args }, form })
-  const substitutes = [...(links === undefined ? [] : [FOR_LINKS]), ...(isForTopic ? [FOR_TOPICS] : [])]
+  const required = declared.filter((role) => !role.endsWith('?'))
+  const optionalKey = declared.find((role) => role.endsWith('?'))?.slice(0, -1) ?? null
+
+  let keys = [...(dependencies === undefined ? declared : required), ...(topic ? TOPIC_KEYS : [])]
+  let body = text.replace(HEADER, '')
+  if (dependencies !== undefined) {
+    keys = [...keys, ...DEPENDENCY_KEYS[dependencies]]
+    // A Lua function has at most 60 upvalues, so keys and arguments are declared again inside the wrapper.
+    // The wrapper's keys take the position of an optional key, which is therefore always nil.
+    const omitted = optionalKey === null ? '' : `local ${optionalKey} = nil\n`
+    body = `${rejectIf(name, counted(args, '#ARGV')[1])}\n${locals(required, args)}\n${omitted}${body}`
+  }
+  if (topic) body = wrap('topic', body)
+  if (dependencies !== undefined) body = wrap(dependencies, body)
+
   const seen = new Set<string>()
-  const tried = isForTopic && links === undefined ? firstTried(name, seen) : ''
-  const body = tried + withIncludes(script, seen, substitutes)
-  const source = `${shebang}\n${preamble(name, keys, links === undefined ? args : ['...'])}\n${body}`
+  const tryFirst = topic && dependencies === undefined ? header.get('topic_fast_path') : undefined
+  const source = [
+    `#!lua${flags.length === 0 ? '' : ` flags=${flags.join(',')}`}`,
+    preamble(name, keys, dependencies === undefined ? args : ['...']),
+    (tryFirst === undefined ? '' : fastPath(tryFirst, seen)) + expand(body, variant, seen),
+  ].join('\n')
   return {
     name,
     source,
     sha1: createHash('sha1').update(source).digest('hex'),
     keys: keys.filter((role) => !role.endsWith('?')),
-    optionalKey: keys.find((role) => role.endsWith('?'))?.slice(0, -1) ?? null,
+    optionalKey: dependencies === undefined ? optionalKey : null,
     args,
     isWriting: !flags.includes('no-writes'),
   }

@@ -1,13 +1,13 @@
-/** What a Lua script is to those who run it: its text with includes put in, its digest, and what its header declares. */
+/** A Lua script that is ready to run: its expanded source, its digest, and what its header declares. */
 export interface LuaScript {
-  /** `job_ack_and_claim` for `script/job_ack_and_claim.lua`. */
+  /** The file name without folder and extension, such as `job_ack_and_claim`. */
   readonly name: string
   readonly source: string
-  /** As EVALSHA wants it. */
+  /** The digest that EVALSHA takes. */
   readonly sha1: string
-  /** Roles of the keys, in order, such as `meta`, `defs`. */
+  /** The roles of the keys, in order, such as `meta` and `defs`. */
   readonly keys: readonly string[]
-  /** One more that may be given, behind the others. */
+  /** The role of an optional key that may follow the others. */
   readonly optionalKey: string | null
   readonly args: readonly string[]
   /** False for scripts that only read. */

@@ -1,25 +1,20 @@
 /** The Lua scripts as texts: headers, names of keys and arguments, forbidden commands, and that files and catalog agree. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { loadCatalog, loadDependencyCatalog, loadTopicCatalog, SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
-import {
-  FOR_LINKS,
-  FOR_TOPICS,
-  LINK_FRAMES,
-  loadScript,
-  parseScript,
-  TOPIC_FIRST,
-  TOPIC_FRAME,
-} from '#dist/src/lua/loader.js'
+import { loadScript, parseScript, WRAPPERS } from '#dist/src/lua/loader.js'
 
 const folder = fileURLToPath(new URL('../../src/lua/', import.meta.url))
-const filesOf = (part: string): string[] =>
-  readdirSync(`${folder}${part}`)
-    .filter((name) => name.endsWith('.lua'))
-    .map((name) => name.slice(0, -'.lua'.length))
-    .sort()
-const read = (part: string, name: string): string => readFileSync(`${folder}${part}/${name}.lua`, 'utf8')
+/** Paths without the extension, such as `jobs/ack/finish`. */
+const all = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.lua'))
+  .map((path) => path.replaceAll('\\', '/').slice(0, -'.lua'.length))
+  .sort()
+const read = (path: string): string => readFileSync(`${folder}${path}.lua`, 'utf8')
+const scripts = all.filter((path) => read(path).startsWith('--!'))
+const includes = all.filter((path) => !scripts.includes(path))
 
 /** Without comments, header and texts in quotes: what Lua takes for code. */
 const codeOf = (text: string): string => text.replace(/--[^\n]*/g, '')
@@ -29,10 +24,6 @@ const bodyOf = (source: string): string => source.slice(source.indexOf('local ar
 const isNamed = (code: string, name: string): boolean => new RegExp(`(?<![\\w.])${name}\\b(?! = )`).test(code)
 
 const catalog = Object.values(loadCatalog())
-const all = [
-  ...filesOf('script').map((name) => ['script', name] as const),
-  ...filesOf('include').map((name) => ['include', name] as const),
-]
 
 /** All that the store ever calls a key of a queue or a namespace. */
 const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.startsWith('...')))
@@ -79,15 +70,14 @@ const DRAINING: Readonly<Record<string, string>> = {
 
 describe('the catalog', () => {
   test('has every file of the folder, and every name a file', () => {
-    expect([...SCRIPT_NAMES].sort()).toEqual(filesOf('script'))
+    expect([...SCRIPT_NAMES].sort()).toEqual(scripts.map((path) => basename(path)).sort())
   })
 
   test('uses every include', () => {
-    const named = all.flatMap(([part, name]) =>
-      [...read(part, name).matchAll(/^--@include (\w+)$/gm)].map(([, include]) => include),
+    const named = all.flatMap((path) =>
+      [...read(path).matchAll(/^--(?:@include|! topic_fast_path:) (\S+)$/gm)].map(([, include]) => include),
     )
-    const special = [...FOR_TOPICS.values(), ...FOR_LINKS.values(), ...TOPIC_FIRST.values(), TOPIC_FRAME]
-    expect([...new Set([...named, ...special, ...Object.values(LINK_FRAMES)])].sort()).toEqual(filesOf('include'))
+    expect([...new Set([...named, ...Object.values(WRAPPERS)])].sort()).toEqual(includes)
   })
 
   test('gives every script its own text', () => {
@@ -96,8 +86,8 @@ describe('the catalog', () => {
 })
 
 describe('headers', () => {
-  test.each(filesOf('script'))('%s declares keys, args and returns, and says what it is for', (name) => {
-    const text = read('script', name)
+  test.each(scripts)('%s declares keys, args and returns, and says what it is for', (path) => {
+    const text = read(path)
     for (const field of ['keys', 'args', 'returns'])
       expect(text).toMatch(new RegExp(`^--! ${field}:${field === 'returns' ? ' \\S' : ''}`, 'm'))
     expect(text).toMatch(/^-- [A-Z].*\.$/m)
@@ -182,12 +172,13 @@ describe('commands', () => {
   /** Names under which a role is handed to a function, or comes from a list of roles. */
   const HANDED_ON = new Set(['key', 'set', 'hash', 'column', 'ending.set'])
 
-  test.each(all)('%s/%s names its commands, and never takes a key from data', (part, name) => {
-    const code = codeOf(read(part, name))
+  test.each(all)('%s names its commands, and never takes a key from data', (path) => {
+    const name = basename(path)
+    const code = codeOf(read(path))
     const calls = [...code.matchAll(/redis\.(p?call)\(([^,()]+)(?:, *([^,()]+(?:\([^)]*\))?))?/g)]
     for (const [whole, kind, command = '', key = ''] of calls) {
       expect(kind, whole).toBe(name === 'job_add' && command === "'RPUSH'" ? 'pcall' : 'call')
-      const isBatch = part === 'include' && ['batch', 'permit', 'sound'].includes(name) && command === 'command'
+      const isBatch = ['batch', 'permissions', 'check_keys'].includes(name) && command === 'command'
       if (!isBatch) expect(command, whole).toMatch(/^'[A-Z]+'$/)
       if (KEYLESS.includes(command.slice(1, -1))) continue
       const isProbe =
@@ -195,16 +186,16 @@ describe('commands', () => {
           name,
         ) && /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
       const isList =
-        (name === 'sound' && key === 'unpack(keys)') ||
-        (name === 'sound_claim' && key === 'unpack(LATER_SETS)') ||
+        (name === 'check_keys' && key === 'unpack(keys)') ||
+        (name === 'check_claim_keys' && key === 'unpack(LATER_SETS)') ||
         key === 'SETS[letter]'
       if (!isProbe && !isList && !HANDED_ON.has(key)) expect([...ROLES], whole).toContain(key)
     }
     expect(code).not.toContain('hf:')
   })
 
-  test.each(all)('%s/%s has nothing slow, nothing that another version answers differently', (part, name) => {
-    const code = codeOf(read(part, name))
+  test.each(all)('%s has nothing slow, nothing that another version answers differently', (path) => {
+    const code = codeOf(read(path))
     expect(code).not.toMatch(
       /cjson|cmsgpack|struct\.|bit\.|math\.random|loadstring|'(?:KEYS|SCAN|HGETALL|HVALS|HKEYS|SMEMBERS|SORT|EVAL|FLUSHALL|FLUSHDB|SELECT|CONFIG)'/,
     )
@@ -212,4 +203,16 @@ describe('commands', () => {
     expect(code).not.toMatch(/'(?:ZRANGE|LRANGE)', *\w+, *0, *-1/)
     for (const [whole] of code.matchAll(/'Z(?:REV)?RANGEBYSCORE'[^)]*\)/g)) expect(whole).toContain("'LIMIT'")
   })
+})
+
+test('the loader resolves every directive', () => {
+  const variants = [false, true]
+    .map(loadDependencyCatalog)
+    .flatMap(({ ending, enqueue }) => [...ending.values(), enqueue])
+  for (const { name, source } of [...catalog, ...loadTopicCatalog().values(), ...variants])
+    expect(source, name).not.toMatch(/^\s*--[@!]/m)
+})
+
+test.each(all)('%s does not reassign a function', (path) => {
+  expect(codeOf(read(path))).not.toMatch(/^\s*\w+ = function\b/m)
 })

@@ -1,9 +1,0 @@
---@include now
---@include topic_line
--- Around a script of ordinary lanes that is made for a topic: whatever it ends or moves, each line has its head afterwards.
-local function run_script()
---@script
-end
-local answer = run_script()
-fill_heads()
-return answer

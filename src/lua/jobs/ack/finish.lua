@@ -1,0 +1,103 @@
+--@include lib/job_record
+--@include jobs/ack/attempt_history
+--@include steps/checkpoint_store
+-- How jobs end. A terminal job is in one of completed, cancelled, dlq by sequence, with what is known of its end in `run`, and in
+-- keep when it is to be removed some day.
+local function delete_columns(ids)
+  write('HDEL', defs, ids)
+  write('HDEL', run, ids)
+  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then return end
+  if redis.call('EXISTS', steps) == 1 then shelves().drop(ids) end
+  if redis.call('EXISTS', history) == 1 then forget_attempts(ids) end
+  for _, column in ipairs({ failures, terms, history, outputs, progress, logs, concurrency }) do
+    if redis.call('EXISTS', column) == 1 then write('HDEL', column, ids) end
+  end
+  if redis.call('EXISTS', keyed) == 0 then return end
+  local named, owners, own = {}, {}, {}
+  for index, name in ipairs(read('HMGET', keyed, ids)) do
+    if name then
+      named[#named + 1] = name
+      owners[#owners + 1] = ids[index]
+    end
+  end
+  -- Whoever deleted a job by hand left its name here, and another may have the key since.
+  for index, owner in ipairs(read('HMGET', idempotency, named)) do
+    if owner == owners[index] then own[#own + 1] = named[index] end
+  end
+  write('HDEL', idempotency, own)
+  write('HDEL', keyed, owners)
+end
+
+--@if topic
+-- The ids of deleted jobs, which have already left their partition queues.
+local has_left = {}
+
+--@end
+-- Deletes everything that is stored under these ids, without running the dependency hooks.
+local function delete_records(ids)
+--@if topic
+  leave(ids)
+  for _, id in ipairs(ids) do has_left[id] = true end
+  write('HDEL', places, ids)
+--@end
+  delete_columns(ids)
+end
+
+local function unindex_finished(ids)
+  for _, set in ipairs({ completed, cancelled, dlq, keep, keep_outputs }) do
+    if redis.call('EXISTS', set) == 1 then write('ZREM', set, ids) end
+  end
+end
+
+--@if dependencies
+--@include dependencies/finish_hooks
+--@end
+local function delete_jobs(ids)
+--@if dependencies
+  before_jobs_deleted(ids)
+--@end
+  delete_records(ids)
+end
+
+-- Removes finished jobs from the state and retention sets, and deletes them.
+local function remove_ended(ids)
+  unindex_finished(ids)
+  delete_jobs(ids)
+end
+
+local function add_attempt(id, job, outcome, duration, failure)
+  local line = job.attempts .. '|' .. job.token .. '|' .. job.started .. '|' .. now_text .. '|'
+    .. outcome .. '|' .. duration .. '|' .. failure .. '\n'
+  keep_attempt(id, line)
+end
+
+-- `ending`: set, state (D or K), keep_ms (text, empty: for ever), code. `job` is the parsed run.
+local function finish(id, job, ending)
+--@if dependencies
+  before_job_finished(id, job, ending)
+--@end
+--@if topic
+  -- A retained job keeps its entry in `places`, so that a replay can take its position.
+  leave({ id })
+--@end
+  if ending.keep_ms == '0' then
+    delete_jobs({ id })
+  else
+    job.state = ending.state
+    job.updated = now_text
+    redis.call('HSET', run, id, run_text(job) .. '|' .. job.asked .. '|' .. ending.code)
+    redis.call('ZADD', ending.set, job.sequence, id)
+    if ending.keep_ms ~= '' then redis.call('ZADD', keep, string.format('%.0f', now + ending.keep_ms), id) end
+  end
+--@if dependencies
+  free_parents({ id })
+--@end
+end
+
+-- The run of a job that never ran, for one that ends or is moved before its first claim.
+local function first_run(head)
+  return {
+    state = 'Q', token = '', attempts = 0, crashes = '0', sequence = head.sequence, started = '', updated = now_text,
+    run_at = (head.run_at ~= '' and head.run_at) or head.created, asked = '',
+  }
+end

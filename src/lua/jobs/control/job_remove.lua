@@ -1,0 +1,21 @@
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! args: ...
+--! flags: allow-oom
+--! returns: one letter an id: m removed, r it runs, n not found
+-- Removes jobs that do not run, with all that is kept of them. Also what is left of one whose definition somebody deleted by hand.
+--@include lib/now
+--@include lib/batch
+--@include jobs/control/remove_job
+--@include lib/check_keys
+--@include lib/permissions
+check_keys()
+permit(meta, MOVES)
+local letters = {}
+for at = 1, #ARGV do
+  local id = ARGV[at]
+  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+  local stays = def and is_running(text)
+  letters[at] = stays and 'r' or def and 'm' or 'n'
+  if not stays then remove_job(id, def, text) end
+end
+return table.concat(letters)

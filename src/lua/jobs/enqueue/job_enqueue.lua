@@ -1,0 +1,109 @@
+--! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency feed wake?
+--! args: ...3
+--! returns: one letter a job (q queued, s scheduled, e the id exists, d the key exists, r refused by the rate of the lane), ids of those that own the keys, w when the lane has something to start sooner than before, n when they are the first of the lane; ms until those that were refused may come again
+-- Stores new jobs: for each id, spec, definition. spec: nothing, or `<priority> <run_at> <delay_ms> <deadline> <key>`, all but the
+-- first may be nothing; before it `@<bytes> <concurrency key> ` of a job that has one.
+-- With the wake list of the lane it wakes a worker, too.
+--@include lib/now
+--@include lib/batch
+--@include lib/permissions
+--@include jobs/enqueue/enqueue_spec
+--@include limits/enqueue_rate_limiter
+--@include jobs/enqueue/wake_worker
+
+-- By place: nothing for a job that goes to the end of fifo like all others. Also who owns the keys that are named.
+-- Specs that cannot be, and keys of another type, fail before anything is written.
+local function read_specs(count, is_plain)
+  local specs, owners = {}, {}
+  for index = 1, count do
+    local spec = ARGV[index * 3 - 1]
+    if spec ~= '' or not is_plain then
+      local each = spec_of(spec)
+      specs[index] = each
+      if each.name ~= '' and owners[each.name] == nil then owners[each.name] = owner_of(each.name) end
+    end
+  end
+  if next(specs) then
+    for _, set in ipairs({ ready, scheduled, aside, deadlines }) do redis.call('ZCARD', set) end
+    redis.call('HLEN', keyed)
+    redis.call('HLEN', concurrency)
+  end
+  permit(meta, ADDS, next(specs) and 3 or 2)
+  return specs, owners
+end
+
+-- The 14 digits of a sequence number: all but the last, and that. Lua writes a number as a fraction, which is slow: so of ten in a row one is written.
+local UNITS, written_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
+local function digits_of(number)
+  local unit = number % 10
+  if number - unit ~= written_tens then written_tens, tens_text = number - unit, string.format('%013.0f', (number - unit) / 10) end
+  return tens_text, UNITS[unit + 1]
+end
+
+local ARGV, last = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
+local is_plain, ids, seen = now_text >= last, {}, {}
+for index = 1, #ARGV / 3 do ids[index] = ARGV[index * 3 - 2] end
+local existing = read('HMGET', defs, ids)
+local specs, owners = read_specs(#ids, is_plain)
+--@include jobs/enqueue/allocate_sequences
+local letters, deduplicated, first_at = {}, {}, nil
+local stored, fresh, prior, later, beside, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
+for index = 1, #ids do
+  local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
+  -- @guard redis-enqueue-deduplicates-id
+  if existing[index] or seen[id] then
+    letters[index] = 'e'
+  elseif spec and owners[spec.name] then
+    letters[index] = 'd'
+    deduplicated[#deduplicated + 1] = owners[spec.name]
+  elseif gate and not is_admitted(gate) then
+    letters[index] = 'r'
+  elseif not spec then
+    letters[index], seen[id] = 'q', true
+    add(stored, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. body)
+    fresh[#fresh + 1] = now_text .. tens .. unit .. id
+  else
+    local priority, deadline, name, number = spec.priority, spec.deadline, spec.name, tens .. unit
+    local at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
+    letters[index], seen[id] = at > now and 's' or 'q', true
+    local at_text = string.format('%.0f', at)
+    add(stored, id, now_text .. ' ' .. number .. ' ' .. priority .. ' ' .. deadline .. ' ' .. at_text .. '\n' .. body)
+    if at > now then
+      add(later, at_text, number .. priority .. ':' .. id)
+      add(beside, number, id)
+      first_at = math.min(first_at or at, at)
+    elseif priority == '0' and at == now and is_plain then
+      fresh[#fresh + 1] = now_text .. number .. id
+    else
+      add(prior, -priority, string.format('%013.0f', at) .. number .. id)
+      add(beside, number, id)
+    end
+    if deadline ~= '' then add(limits, deadline, id) end
+    if name ~= '' then
+      -- @guard redis-batch-deduplicates-key
+      owners[name] = id
+      add(keys, name, id)
+      add(names, id, name)
+    end
+    if spec.shared ~= '' then add(shares, id, spec.shared) end
+  end
+end
+local is_sooner = false
+if first_at then
+  local first_due = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
+  is_sooner = not first_due or first_at < tonumber(first_due)
+end
+-- An order that exists has something to run in it: what was removed from it goes when it is all that is left.
+if not is_sooner and #fresh + #prior > 0 and last == '' then is_sooner = redis.call('EXISTS', ready) == 0 end
+write('HSET', defs, stored)
+write('RPUSH', fifo, fresh)
+write('ZADD', ready, prior)
+write('ZADD', scheduled, later)
+write('ZADD', aside, beside)
+write('ZADD', deadlines, limits)
+write('HSET', idempotency, keys)
+write('HSET', keyed, names)
+write('HSET', concurrency, shares)
+if is_sooner and wake then wake_one(1) end
+if tell_stored then tell_stored(letters) end
+return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_gate(gate) }

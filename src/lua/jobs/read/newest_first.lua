@@ -1,0 +1,42 @@
+--@include lib/batch
+-- Jobs of a lane from a sequence on back, newest first: ids and sequences in turn.
+local RUNNING_MAX = 10000
+
+-- Running jobs are as many as the workers have slots, so all of them are looked at, up to a bound.
+local function running_before(set, hash, before)
+  local ids, found, flat = redis.call('ZRANGE', set, -RUNNING_MAX, -1), {}, {}
+  for index, text in ipairs(read('HMGET', hash, ids)) do
+    local sequence = tonumber(text and string.match(text, '|(%d+)|%d*,%d+,%-?%d+$') or nil)
+    if sequence and sequence < before then found[#found + 1] = { ids[index], sequence } end
+  end
+  table.sort(found, function(a, b) return a[2] > b[2] end)
+  for _, each in ipairs(found) do add(flat, each[1], each[2]) end
+  return flat
+end
+
+-- fifo is in the order of sequences too; an entry without an id is the place of a job that was cancelled.
+local function fresh_before(key, before, limit)
+  local low, high, flat = 0, redis.call('LLEN', key), {}
+  while low < high do
+    local middle = math.floor((low + high) / 2)
+    local sequence = tonumber(string.sub(redis.call('LINDEX', key, middle), 14, 27)) or 0
+    if sequence >= before then high = middle else low = middle + 1 end
+  end
+  while high > 0 and #flat < limit * 2 do
+    local from = math.max(0, high - 500)
+    local entries = redis.call('LRANGE', key, from, high - 1)
+    for index = #entries, 1, -1 do
+      local entry = entries[index]
+      if #entry > 27 and #flat < limit * 2 then add(flat, string.sub(entry, 28), tonumber(string.sub(entry, 14, 27)) or 0) end
+    end
+    high = from
+  end
+  return flat
+end
+
+local function ended_before(set, before, limit)
+  local from = string.format('(%.0f', before)
+  local found = redis.call('ZREVRANGEBYSCORE', set, from, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  for index = 2, #found, 2 do found[index] = tonumber(found[index]) end
+  return found
+end

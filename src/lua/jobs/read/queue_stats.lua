@@ -1,0 +1,63 @@
+--! keys: ...11
+--! args:
+--! flags: no-writes
+--! returns: for each lane: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, time of the oldest that is ready or nothing, now, how many of the scheduled wait for others, how many of the scheduled are due, how many of retry_wait are due
+-- Counts lanes of one server by the sizes of their sets: nothing is counted twice, so nothing can drift. Eleven keys a lane: meta, fifo, ready, scheduled,
+-- retrying, leases, completed, cancelled, dlq, parked, waits.
+--@include lib/now
+--@include lib/count_due
+local PRIORITIES_MAX = 100
+
+local function oldest_fresh(key)
+  -- Nearly always the first is a job, and not the place of one that was cancelled.
+  for _, last in ipairs({ 0, 999 }) do
+    for _, entry in ipairs(redis.call('LRANGE', key, 0, last)) do
+      if #entry > 27 then return string.sub(entry, 1, 13) end
+    end
+  end
+end
+
+local function earlier(oldest, at)
+  return (not oldest or at < oldest) and at or oldest
+end
+
+-- Of each priority the first is the oldest.
+local function oldest_of(set, oldest)
+  local first = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')
+  for _ = 1, PRIORITIES_MAX do
+    if not first[1] then break end
+    oldest = earlier(oldest, string.sub(first[1], 1, 13))
+    first = redis.call('ZRANGEBYSCORE', set, '(' .. first[2], '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
+  end
+  return oldest
+end
+
+local time = string.format('%.0f', now)
+local counts = {}
+for at = 1, #KEYS, 11 do
+  local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans')
+  local set_aside = redis.call('ZCARD', KEYS[at + 9])
+  local oldest = oldest_of(KEYS[at + 2], oldest_fresh(KEYS[at + 1]))
+  if set_aside > 0 then
+    for _, member in ipairs(redis.call('ZRANGE', KEYS[at + 9], 0, 999)) do oldest = earlier(oldest, string.sub(member, 51, 63)) end
+  end
+  local due = { 0, 0 }
+  for index = 1, 2 do
+    local set = KEYS[at + 2 + index]
+    local first = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
+    if first and first <= now then
+      due[index] = count_due(set, now)
+      oldest = earlier(oldest, string.format('%013.0f', first))
+    end
+  end
+  counts[#counts + 1] = state[1] and 1 or 0
+  counts[#counts + 1] = tonumber(state[3] or 0) or 0
+  counts[#counts + 1] = redis.call('LLEN', KEYS[at + 1]) + redis.call('ZCARD', KEYS[at + 2]) + set_aside - (tonumber(state[2] or 0) or 0)
+  for place = 3, 8 do counts[#counts + 1] = redis.call('ZCARD', KEYS[at + place]) end
+  counts[#counts + 1] = oldest or ''
+  counts[#counts + 1] = time
+  counts[#counts + 1] = redis.call('HLEN', KEYS[at + 10])
+  counts[#counts + 1] = due[1]
+  counts[#counts + 1] = due[2]
+end
+return counts

@@ -1,0 +1,37 @@
+--@include lib/job_record
+--@include lib/move_hook
+-- Adds a job to the keys in which jobs wait:
+--   fifo: new jobs without a priority, as entries `<run_at 13><sequence 14><id>` in arrival order. A removed job
+--     leaves its entry behind without the id.
+--   ready: all other runnable jobs, as the same entries, scored by priority.
+--   scheduled, retrying: `<sequence><priority>:<id>`, scored by due time.
+--   aside: a secondary index of ready, scheduled and retrying, scored by sequence.
+--   deadlines: the waiting jobs that have a deadline.
+-- A topic uses neither fifo nor ready. Its jobs keep their position in `line`, and only their run time changes.
+local function index_waiting(id, head, run_at)
+  redis.call('ZADD', aside, head.sequence, id)
+  if head.deadline ~= '' then redis.call('ZADD', deadlines, head.deadline, id) end
+--@if topic
+  local place = redis.call('HGET', places, id)
+  if not place then return end
+  redis.call('HSET', places, id, string.sub(place, 1, 31) .. string.format('%013.0f', run_at) .. string.sub(place, 45))
+  vacated[string.sub(place, 1, 3)] = true
+--@end
+end
+
+local function place_ready(id, head, run_at)
+--@if not topic
+  redis.call('ZADD', ready, -head.priority, ready_entry(id, head, run_at))
+--@end
+  index_waiting(id, head, run_at)
+  if move_feed then move_feed.add_move(id, 'Q') end
+end
+
+local function place_later(set, id, head, run_at)
+  redis.call('ZADD', set, string.format('%.0f', run_at), delayed_member(id, head))
+--@if topic
+  has_delayed = true
+--@end
+  index_waiting(id, head, run_at)
+  if move_feed then move_feed.add_move(id, set == retrying and 'W' or 'S') end
+end

@@ -1,0 +1,37 @@
+--@include lib/batch
+--@include lib/move_hook
+--@if topic
+-- As due.lua, in a topic: what is due stands in its line already, and may be its head.
+local function promote_due(set, limit)
+  local due, ids = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, limit), {}
+  for index, member in ipairs(due) do ids[index] = string.match(member, '^[^:]*:(.*)$') or '' end
+  if move_feed then
+    for _, id in ipairs(ids) do move_feed.add_move(id, 'Q') end
+  end
+  for _, place in ipairs(read('HMGET', places, ids)) do
+    if place then vacated[string.sub(place, 1, 3)] = true end
+  end
+  write('ZREM', set, due)
+  return #due
+end
+--@else
+-- Moves up to `limit` due jobs of one set to ready; returns how many left it. A member that names no job is dropped.
+local function promote_due(set, limit)
+  local due = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
+  local moved, added = {}, {}
+  for index = 1, #due, 2 do
+    local sequence, priority, id = string.match(due[index], '^(..............)(%-?%d+):(.*)$')
+    moved[#moved + 1] = due[index]
+    if sequence and #priority <= 16 then
+      added[#added + 1] = -priority
+      added[#added + 1] = string.format('%013.0f', due[index + 1]) .. sequence .. id
+      if move_feed then move_feed.add_move(id, 'Q') end
+    end
+  end
+  write('ZREM', set, moved)
+  write('ZADD', ready, added)
+  local dropped = #moved - #added / 2
+  if dropped > 0 then redis.call('HINCRBY', meta, 'orphans', dropped) end
+  return #moved
+end
+--@end

@@ -1,0 +1,28 @@
+--@include lib/check_claim_keys
+--@if dependencies
+--@include lib/permissions
+--@end
+-- Looks at every key of a lane before anything is written. Keys that are not there, as most of them usually are, cost one command together.
+local ENDED_HASHES = { idempotency, keyed, failures, terms, history, outputs, progress, logs, concurrency, steps }
+local ENDED_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
+
+local function check_each(command, keys)
+  if redis.call('EXISTS', unpack(keys)) == 0 then return end
+  for _, key in ipairs(keys) do redis.call(command, key) end
+end
+
+local function check_keys()
+  redis.call('HLEN', defs)
+  redis.call('LLEN', fifo)
+  check_each('HLEN', ENDED_HASHES)
+  check_each('ZCARD', ENDED_SETS)
+  local paused, removed, limits, waited, has_links = check_claim_keys()
+--@if dependencies
+  -- Finishing a parent can move its children, so this variant may send any command that moves a job.
+  if has_links then permit(meta, MOVES) end
+--@else
+  -- This variant would finish parents without notifying their children. The client retries with the other variant.
+  if has_links then error({ err = 'HOLDFAST_LINKED the queue has jobs with dependencies' }) end
+--@end
+  return paused, removed, limits, waited
+end

@@ -1,0 +1,53 @@
+-- Jobs that claims passed over since they were for workers with other handlers: parked under a label of their type in place of their key.
+-- Keys hold no control characters, so no label is a key. The key itself is read off the options in the definition.
+local BLANK_LIMITS = '    '
+
+local function label_of(type_)
+  return '\1' .. type_
+end
+
+local function is_label(key)
+  return key and string.byte(key) == 1
+end
+
+local function type_in(def)
+  return string.match(def, '^[^\n]*\n([^\n]*)\n')
+end
+
+-- nil: it has none. What stands before `metadata` holds no text of users but escaped.
+local function own_key(def)
+  local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
+  options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
+  local _, before = string.find(options, '"concurrencyKey":"', 1, true)
+  local key, at = '', (before or 0) + 1
+  while before do
+    local stop = string.find(options, '["\\]', at)
+    if not stop then return nil end
+    key = key .. string.sub(options, at, stop - 1)
+    if string.byte(options, stop) == 34 then return key end
+    key, at = key .. string.sub(options, stop + 1, stop + 1), stop + 2
+  end
+end
+
+-- The key or label under which a member of `parked` is there.
+local function place_of(member)
+--@if topic
+  -- A topic parks only heads for which the claiming worker had no handler. `concurrency` keeps the job's own key.
+  local def = member and redis.call('HGET', defs, string.sub(member, 78))
+  return def and label_of(type_in(def) or '') or ''
+--@else
+  return member and redis.call('HGET', concurrency, string.sub(member, 78)) or ''
+--@end
+end
+
+-- Whether any of what is parked waits for its key, not for a worker. Looks at so many of them.
+local function is_any_keyed(most)
+  local from = '-'
+  for _ = 1, redis.call('EXISTS', parked) == 1 and most or 0 do
+    local member = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
+    if not member then return false end
+    if not is_label(place_of(member)) then return true end
+    from = '(' .. string.sub(member, 1, 40) .. ':'
+  end
+  return false
+end

@@ -1,0 +1,36 @@
+--! keys: schedules schedule_ids schedule_looks schedule_jobs
+--! args: kind after limit ...
+--! flags: no-writes
+--! returns: now, time of the first look of all or nothing, names of jobs that somebody has not enqueued in time, or before the next tick, then id and record of each schedule
+-- Schedules by kind: d those that are due, the earliest first; a all by id, from behind `after`; n those that are named.
+--@include lib/now
+local function ids_of()
+  if kind == 'a' then
+    return redis.call('ZRANGEBYLEX', schedule_ids, after == '' and '-' or '(' .. after, '+', 'LIMIT', 0, limit)
+  end
+  local named = {}
+  for at = args_read + 1, #ARGV do named[#named + 1] = ARGV[at] end
+  return named
+end
+
+local ids, left = {}, {}
+if kind == 'd' then
+  local until_now = string.format('%.0f', now)
+  for _, member in ipairs(redis.call('ZRANGEBYSCORE', schedule_looks, '-inf', until_now, 'LIMIT', 0, limit)) do
+    local list = string.sub(member, 1, 1) == 'j' and left or ids
+    list[#list + 1] = string.sub(member, 2)
+  end
+else
+  ids = ids_of()
+end
+local found = { string.format('%.0f', now), redis.call('ZRANGE', schedule_looks, 0, 0, 'WITHSCORES')[2] or '', left }
+for _, id in ipairs(ids) do
+  local record = redis.call('HGET', schedules, id)
+  if record then
+    found[#found + 1] = id
+    found[#found + 1] = record
+    local name = string.match(record, '^[^ ]*') .. ' ' .. id
+    if kind ~= 'a' and redis.call('HEXISTS', schedule_jobs, name) == 1 then left[#left + 1] = name end
+  end
+end
+return found

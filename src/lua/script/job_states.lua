@@ -1,7 +1,0 @@
---! keys: defs run scheduled retrying aside
---! args: ...
---! flags: no-writes
---! returns: one letter an id, as in state.lua
--- The states of jobs and nothing else of them: what many who wait for an end look at again and again.
---@include state
-return table.concat(state_letters(ARGV))

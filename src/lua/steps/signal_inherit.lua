@@ -1,0 +1,17 @@
+--! keys: defs steps stepped
+--! args: id ...3
+--! returns: 1, or 0 when the job already exists and nothing was stored
+-- Stores the signals that a replay takes over, before the replay is enqueued. Each is a key, a name as JSON and a value.
+--@include steps/checkpoint_store
+--@include lib/permissions
+redis.call('ZCARD', stepped)
+permit(defs, MOVES)
+if redis.call('HEXISTS', defs, id) == 1 then return 0 end
+local shelf = shelves().open(id)
+for at = args_read + 1, #ARGV, 3 do
+  local digest = redis.sha1hex(ARGV[at])
+  local is_resent = redis.call('HEXISTS', steps, 'k' .. digest .. ' ' .. id) == 1
+  if not is_resent then Shelves.signal(shelf, ARGV[at + 1] .. '\n' .. ARGV[at + 2], digest) end
+end
+Shelves.save()
+return 1

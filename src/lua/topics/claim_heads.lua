@@ -1,0 +1,144 @@
+--@include lib/check_claim_keys
+--@include jobs/claim/lease_jobs
+--@include limits/read_limits
+--@include limits/type_label
+--@include limits/parked_member
+-- As turn.lua, in a topic. Flags also: o there is a new head, for another claim.
+local types = nil
+
+--@include topics/partition_generations
+-- What a claim on a topic may have: heads of the partitions that it names, by the time from which they can run.
+local HEADS_MAX = 1024
+
+-- `<how many>`, then `,<number>` of each partition, then a line feed and the name of each type; without types it is for all.
+local most, named, type_names = string.match(limit, '^(%-?%d+)([,%x]*)(.*)$')
+for name in string.gmatch(type_names or '', '\n([^\n]*)') do
+  types = types or {}
+  types[name] = true
+end
+
+-- Members of heads and their times. Also whether this very script has made heads that the claim does not name: their worker may be idle.
+local function open_heads()
+  local found, members, times, is_for_others = redis.call('ZRANGE', heads, 0, HEADS_MAX - 1, 'WITHSCORES'), {}, {}, false
+  local is_open = #found > 0 and gate_of_partitions()
+  for index = 1, #found, 2 do
+    local partition = string.sub(found[index], 15, 17)
+    if not string.find(named, ',' .. string.sub(partition, 2), 1, true) then
+      is_for_others = is_for_others or filled[partition] or false
+    elseif is_open(partition) then
+      members[#members + 1], times[#times + 1] = found[index], tonumber(found[index + 1])
+    end
+  end
+  return members, times, is_for_others
+end
+
+-- How many jobs run with each key. What this very turn has completed still has its lease.
+local function held_keys()
+  local done, held = {}, {}
+  for _, id in ipairs(completed_leases) do done[id] = true end
+  local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
+  for index, key in ipairs(read('HMGET', concurrency, ids)) do
+    if key and not done[ids[index]] then held[key] = (held[key] or 0) + 1 end
+  end
+  return held
+end
+
+-- Up to `room` of them in the form that `grant` takes. Behind: strangers, whose type the claim is not for; whether a key held one back; where it
+-- stopped looking.
+local function pick_heads(members, times, room, per_key)
+  local found = { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, strangers = {} }
+  local held, at, is_cut = per_key and held_keys(), 1, false
+  while #found.ids < room and at <= #members and not is_cut do
+    local ids = {}
+    for index = at, math.min(#members, at + room - #found.ids - 1) do ids[#ids + 1] = string.sub(members[index], 18) end
+    local definitions, keys = read_definitions(ids), per_key and read('HMGET', concurrency, ids) or {}
+    is_cut = #definitions < #ids
+    for index, def in ipairs(definitions) do
+      local n, key = #found.ids + 1, keys[index]
+      local entry = string.format('%013.0f', times[at]) .. string.sub(def or '', 15, 28) .. ids[index]
+      if def and types and not types[type_in(def)] then
+        add(found.strangers, 0, parked_member(label_of(type_in(def) or ''), 0, entry))
+      elseif key and (held[key] or 0) >= per_key then
+        found.is_keyed = true
+      else
+        if key then held[key] = (held[key] or 0) + 1 end
+        found.ids[n], found.entries[n], found.definitions[n], found.members[n] = ids[index], entry, def, members[at]
+      end
+      at = at + 1
+    end
+  end
+  found.has_more = at <= #members
+  return found
+end
+
+local function limited_claims(limits_text)
+  return read_limits(limits_text)
+end
+
+-- What was granted runs, and waits nowhere. One without its definition was deleted by hand.
+local function start_heads(found)
+  local gone, has_parked = {}, redis.call('EXISTS', parked) == 1
+  for index, def in ipairs(found.definitions) do
+    if not def then gone[#gone + 1] = found.ids[index]
+    elseif has_parked then
+      redis.call('ZREM', parked, parked_member(label_of(type_in(def) or ''), 0, found.entries[index]))
+    end
+  end
+  write('ZREM', heads, found.members)
+  write('ZADD', parked, found.strangers)
+  if #gone > 0 then delete_jobs(gone) end
+end
+
+-- Returns the grant, whether the same claim again might be given something, and what held it back, as `grant_limited`.
+local function grant_heads(limits)
+  local members, times, is_for_others = open_heads()
+  local slots = limits.in_flight and math.max(0, limits.in_flight - redis.call('ZCARD', leases) + #completed_leases) or math.huge
+  local tokens = limits.rate and tokens_of(limits.rate, limits.debt) or math.huge
+  local free, wanted = math.min(slots, tokens), tonumber(most)
+  local found = pick_heads(members, times, math.min(wanted, free), limits.per_key)
+  found.ready_ids, found.runs = found.ids, read('HMGET', run, found.ids)
+  if #found.ids + #found.strangers > 0 then found.move_aside = start_heads end
+  local ids, given, before, settled_terms = grant(found, 0)
+  if limits.rate and #ids > 0 then
+    limits.debt = limits.debt + #ids * limits.rate.per
+    redis.call('HSET', meta, 'starts', bucket_text(limits.debt))
+  end
+  local held, is_full, is_left = '', #ids >= wanted, found.has_more or found.is_keyed
+  if is_full or not is_left then held = ''
+  elseif #ids < free then held = found.has_more and '' or 'K'
+  else held = slots <= tokens and 'I' or 'R' .. string.format('%.0f', wait_of(limits.rate, limits.debt)) end
+  if held ~= '' then count_held(string.sub(held, 1, 1), 1) end
+  return { ids, given, before, settled_terms }, #ids < free and (found.has_more or is_full and is_left or false), held, is_for_others
+end
+
+local function claim_and_answer(first, paused, _, limits_text)
+  local kept = {}
+  for _, id in ipairs(completed_leases) do
+    if not has_left[id] then kept[#kept + 1] = id end
+  end
+  leave(kept)
+  fill_heads()
+  local flags, granted, more, held, is_for_others = '', { {}, {}, {}, {} }, false, '', false
+  -- A call that settles before another one claims moves nothing by time: what it has put back is where its settlement left it.
+  local due = most ~= '-1' and most ~= '0' and not paused and is_any_delayed() and next_due()
+  if due and due <= now then
+    permit(meta, MOVES)
+    promote_due(scheduled, MOVED_MAX)
+    promote_due(retrying, MOVED_MAX)
+    fill_heads()
+  end
+  local deadline = has_later and first_score(deadlines)
+  if paused then flags = 'p'
+  elseif most == '-1' then flags = next(filled) and 'o' or ''
+  elseif deadline and deadline <= now then flags = 'dm'
+  else
+    -- Of what waits `grant` only needs to know whether anything has a deadline.
+    has_later = deadline
+    granted, more, held, is_for_others = grant_heads(limits_text and read_limits(limits_text) or {})
+    flags = (more and 'm' or '') .. (is_for_others and 'o' or '') .. (limits_text and limits_text ~= BLANK_LIMITS and 'l' or '')
+  end
+  has_later = is_any_delayed()
+  due = not paused and next_due()
+  local next_text = due and string.format('%.0f', due) or ''
+  return { first, string.format('%.0f', now_us), flags, next_text, granted[1], granted[2], granted[3], granted[4], held ~= '' and held or nil }
+end
