@@ -90,7 +90,7 @@ describe('headers', () => {
     const text = read(path)
     for (const field of ['keys', 'args', 'returns'])
       expect(text).toMatch(new RegExp(`^--! ${field}:${field === 'returns' ? ' \\S' : ''}`, 'm'))
-    expect(text).toMatch(/^-- [A-Z].*\.$/m)
+    expect(text).toMatch(/^--! returns: .*\n-- [A-Z](?:.*\n-- )*.*\.$/m)
   })
 
   test('a file without a header, or without its include, is refused', () => {

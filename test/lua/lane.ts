@@ -69,7 +69,7 @@ export class Queue {
     if (name === 'dependency_probe') return ['untold', 'leaving', 'questions'].map((role) => this.linked.key(role))
     if (this.scripts[name].keys.includes('positions') || this.scripts[name].keys.includes('events'))
       return this.partition.of(this.scripts[name])
-    if (name.startsWith('link_')) return this.linked.of(this.scripts[name])
+    if (name.startsWith('dependency_')) return this.linked.of(this.scripts[name])
     return (name.startsWith('topic_') ? this.topic : this.keys).of(this.scripts[name])
   }
 
@@ -157,13 +157,13 @@ export class Queue {
     await this.redis.hset(this.key('schedule_jobs'), 'r0', '[]', 'r1', '[1,2]')
     await this.enqueue(['i1', '0    my key'], ['past', `-3 ${now - 5000}   `])
     await this.fillTopic()
-    await this.fillLinks()
+    await this.fillDependencies()
     await this.fillStream()
     return tokens
   }
 
   /** `l1` waits for jobs of other queues, `l2` to `l5` for `o1`, which runs no more, and so does one that is told of it; `o2` is to go. */
-  private async fillLinks(): Promise<void> {
+  private async fillDependencies(): Promise<void> {
     const { enqueue, ending } = loadDependencyCatalog(false)
     const held = `0 ${NEVER}   `
     const jobs = [['o1', ''], ['o2', ''], ...['l1', 'l2', 'l3', 'l4', 'l5'].map((name) => [name, held])]
@@ -174,7 +174,7 @@ export class Queue {
     const args = jobs.flatMap(([name = '', spec = '']) => [name, spec, 't\n\nu'])
     await this.call(enqueue, [...args, ...links, links.length], this.linked.of(enqueue))
     const cancel = ending.get('job_cancel')
-    if (cancel === undefined) throw new Error('job_cancel does not mind links')
+    if (cancel === undefined) throw new Error('job_cancel has no dependency variant')
     await this.call(cancel, [0, 0, '{}', 'o1', 'o2'], this.linked.of(cancel))
   }
 

@@ -98,7 +98,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
 describe('a right that was withdrawn', () => {
   const WRITES = 'HSET HSETNX HDEL HINCRBY ZADD ZREM ZREMRANGEBYRANK RPUSH LTRIM LSET DEL'.split(' ')
   const moving = SCRIPT_NAMES.filter(
-    (name) => /^(?:job|lane|lease)_(?!drop|forget)/.test(name) && loadCatalog()[name].isWriting,
+    (name) => /^(?:job|queue|lease)_(?!drop|forget)/.test(name) && loadCatalog()[name].isWriting,
   )
 
   /** With how many of the commands it does nothing. `fill` gives the arguments. */
@@ -156,7 +156,7 @@ describe('settlements that cannot be', () => {
       const args = [...callOf(name, tokens)]
       const first = args.indexOf('retry')
       args[first + place] = value
-      expect(await refused(name, args)).toContain('HOLDFAST_ARGUMENTS a settlement')
+      expect(await refused(name, args)).toContain('HOLDFAST_ARGUMENTS invalid ack')
     }
   })
 

@@ -13,7 +13,7 @@ const STEPS = 120
 const PARTITIONS = 5
 const topic = new QueueKeys('lua', 'default', true)
 const turn = loadTopicCatalog().get('job_ack_and_claim') as LuaScript
-const slow: LuaScript = { ...turn, source: turn.source.replace('local answer = next_heads()', 'local answer = nil') }
+const slow: LuaScript = { ...turn, source: turn.source.replace('local reply = next_heads()', 'local reply = nil') }
 
 let clock: ServerClock
 let queue: Queue

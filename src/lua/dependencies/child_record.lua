@@ -1,43 +1,51 @@
--- Jobs that wait for others. waits: by id `<looks> <policy> <unknown since> <priority> <delay> <run_at> <near>`: how often it has asked; c, r or w for
--- cancel, run and wait; - for nothing; its sequence and all that it waits for, where these are few and were stored with it: it waits for those that
--- have not ended well.
--- open_parents: all others, `<id> <parent>` with score 0. questions: ids by when they ask next.
--- released: of those that wait no more, their whole id and the parents of this lane that are only kept for them.
+-- The child's side of a dependency.
+--
+-- `waits` maps an id to `<checks> <policy> <unknown since> <priority> <delay> <run_at> <sequence> <inline parents>`:
+-- - checks: how often the child has polled its parents.
+-- - policy: what to do if a parent fails: c cancel, r run, w wait.
+-- - unknown since, run_at: - if not set.
+-- - sequence, inline parents: present if the parents are few and were enqueued in the same batch. The child waits for
+--   those that have not completed.
+--
+-- `open_parents` holds all other pending dependencies as `<id> <parent>` with score 0.
+-- `questions` holds children, scored by the time of their next poll.
+-- `released` maps a released child to its full id, followed by the parents in this queue that are pinned for it.
 for _, hash in ipairs({ waits, released }) do redis.call('HLEN', hash) end
 for _, set in ipairs({ open_parents, questions }) do redis.call('ZCARD', set) end
 
 -- Captures the first six fields of an entry in `waits`.
 local WAITS = '^(%d+) ([crw]) (%S+) (%-?%d+) (%d+) (%S+)'
 -- Captures the sequence and the inline parents, if the entry has them.
-local TOGETHER = '^%S+ %S+ %S+ %S+ %S+ %S+ (%d+) (.+)$'
+local INLINE_PARENTS = '^%S+ %S+ %S+ %S+ %S+ %S+ (%d+) (.+)$'
 
 -- Returns up to `limit` members of `open_parents` that belong to a child.
 local function open_parents_of(id, limit)
   return redis.call('ZRANGEBYLEX', open_parents, '[' .. id .. ' ', '(' .. id .. '!', 'LIMIT', 0, limit)
 end
 
--- Before anything but a good end of its parents happens to a job that waits. Gives its text without them.
-local function spread_waiting(id, text)
-  local sequence, near = string.match(text, TOGETHER)
-  if not near then return text end
-  local own = string.sub(text, 1, -#sequence - #near - 3)
-  local ids, open, kept = {}, {}, ''
-  for parent in string.gmatch(near, '%S+') do ids[#ids + 1] = parent end
+-- Moves a child's pending inline parents into `open_parents`, and returns its entry without them. This must happen
+-- before anything other than the completion of a parent affects the child.
+local function index_parents(id, text)
+  local sequence, inline = string.match(text, INLINE_PARENTS)
+  if not inline then return text end
+  local own = string.sub(text, 1, -#sequence - #inline - 3)
+  local ids, open, pinned = {}, {}, ''
+  for parent in string.gmatch(inline, '%S+') do ids[#ids + 1] = parent end
   for index, record in ipairs(read('HMGET', parents, ids)) do
-    if not record or not string.find(record, '^C') then add(open, 0, id .. ' ' .. lane .. '/' .. ids[index])
-    elseif string.find(record, '^C%l*t') then kept = kept .. ' ' .. ids[index] end
+    if not record or not string.find(record, '^C') then add(open, 0, id .. ' ' .. queue .. '/' .. ids[index])
+    elseif string.find(record, '^C%l*t') then pinned = pinned .. ' ' .. ids[index] end
   end
   write('ZADD', open_parents, open)
-  if kept ~= '' then redis.call('HSET', released, id, lane .. '/' .. id .. kept) end
+  if pinned ~= '' then redis.call('HSET', released, id, queue .. '/' .. id .. pinned) end
   redis.call('HSET', waits, id, own)
   return own
 end
 
--- A parent, and all that wait for it.
-local function spread_family(id, parent)
-  for child in string.gmatch(parent.near, '%S+') do
+-- Moves the inline dependencies of a parent and all of its children into the sets.
+local function index_family(id, parent)
+  for child in string.gmatch(parent.inline, '%S+') do
     local text = redis.call('HGET', waits, child)
-    if text then spread_waiting(child, text) end
+    if text then index_parents(child, text) end
   end
-  spread(id, parent)
+  index_children(id, parent)
 end

@@ -1,55 +1,57 @@
 --@include dependencies/release_children_same_queue
 --@include dependencies/release_children_same_batch
--- As settle_kept.lua, where jobs have links. What is not kept at all comes here too, since a parent is kept, with its output.
+-- The hook that jobs/ack/ack_retained.lua calls after jobs complete in a queue with dependencies. This is where a
+-- completed parent releases its children.
 
--- Completed parents, by id what their records said. Those whose children were all stored with them, and wait, release these here; the others are given back.
-local function end_together(texts, is_kept)
-  local asked, seen, near_of, apart, ended, records = {}, {}, {}, {}, {}, {}
+-- Releases the children of completed parents whose children are all inline and still waiting. `texts` holds the
+-- parents' entries by id. Returns the ids of all other parents.
+local function complete_inline_parents(texts, is_retained)
+  local child_ids, seen, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
   for id, text in pairs(texts) do
-    -- Of nearly all that have near children, nothing else is said.
-    local near = string.match(text, '^%-n 0  (.+)$')
-    if near then near_of[id] = near else apart[#apart + 1] = id end
-    for child in string.gmatch(near or '', '%S+') do
-      if not seen[child] then asked[#asked + 1], seen[child] = child, true end
+    -- Almost every parent with inline children has exactly this form.
+    local inline = string.match(text, '^%-n 0  (.+)$')
+    if inline then inline_of[id] = inline else indexed[#indexed + 1] = id end
+    for child in string.gmatch(inline or '', '%S+') do
+      if not seen[child] then child_ids[#child_ids + 1], seen[child] = child, true end
     end
   end
-  local found = waiting_together(asked)
-  for id, near in pairs(near_of) do
-    local is_near = found[near] ~= nil
-    if not is_near then
-      is_near = true
-      for child in string.gmatch(near, '%S+') do is_near = is_near and found[child] ~= nil end
+  local found = read_inline_children(child_ids)
+  for id, inline in pairs(inline_of) do
+    local is_inline = found[inline] ~= nil
+    if not is_inline then
+      is_inline = true
+      for child in string.gmatch(inline, '%S+') do is_inline = is_inline and found[child] ~= nil end
     end
-    if is_near then
-      ended[id] = true
-      add(records, id, (is_kept and 'Cn 0  ' or 'Cnt 0  ') .. near)
+    if is_inline then
+      finished[id] = true
+      add(records, id, (is_retained and 'Cn 0  ' or 'Cnt 0  ') .. inline)
     else
-      apart[#apart + 1] = id
+      indexed[#indexed + 1] = id
     end
   end
   write('HSET', parents, records)
-  release_together(found, ended, is_kept)
-  return apart
+  release_same_batch(found, finished, is_retained)
+  return indexed
 end
 
 -- `texts` holds the entries of these jobs in `parents`, by id.
-local function after_jobs_completed(ids, texts, is_kept)
-  local ended, gone, over = {}, {}, {}
+local function after_jobs_completed(ids, texts, is_retained)
+  local finished, gone, childless = {}, {}, {}
   for _, id in ipairs(ids) do
     local text = texts[id]
     local replayed = text and string.match(text, '^%S+ %S+ (%S+)')
-    if replayed then make_good(replayed, id) end
-    if text and string.find(text, '^.%l*n') then ended[id] = text
+    if replayed then resolve_by_replay(replayed, id) end
+    if text and string.find(text, '^.%l*n') then finished[id] = text
     else
-      if text then over[#over + 1] = id end
-      if not is_kept then gone[#gone + 1] = id end
+      if text then childless[#childless + 1] = id end
+      if not is_retained then gone[#gone + 1] = id end
     end
   end
-  tell_all(ids, 'C')
-  write('HDEL', parents, over)
-  if next(ended) then
-    local apart = end_together(ended, is_kept)
-    if #apart > 0 then end_apart(apart, ended, is_kept) end
+  record_all_finished(ids, 'C')
+  write('HDEL', parents, childless)
+  if next(finished) then
+    local indexed = complete_inline_parents(finished, is_retained)
+    if #indexed > 0 then complete_indexed_parents(indexed, finished, is_retained) end
   end
   free_parents(ids)
   if #gone > 0 then delete_records(gone) end

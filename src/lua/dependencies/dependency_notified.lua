@@ -2,28 +2,28 @@
 --! args: ...2
 --! flags: allow-oom
 --! returns: 1
--- Notes children that know of the end of their parent: parent and child in turn.
+-- Records that children were notified. The arguments are pairs of parent and child.
 --@include lib/now
 --@include dependencies/parent_record
 --@include lib/permissions
-permit(meta, MOVES)
-local told, ids, fresh = {}, {}, {}
+check_permissions(meta, MOVE_COMMANDS)
+local parsed, ids, fresh = {}, {}, {}
 for at = 1, #ARGV, 2 do
-  if told[ARGV[at]] == nil then ids[#ids + 1] = ARGV[at] end
-  told[ARGV[at]] = false
+  if parsed[ARGV[at]] == nil then ids[#ids + 1] = ARGV[at] end
+  parsed[ARGV[at]] = false
 end
-for index, text in ipairs(read('HMGET', parents, ids)) do told[ids[index]] = text and parent_of(text) end
+for index, text in ipairs(read('HMGET', parents, ids)) do parsed[ids[index]] = text and parse_parent(text) end
 for at = 1, #ARGV, 2 do
   local id, child = ARGV[at], ARGV[at + 1]
-  -- One that a replay has made good since may have been told of its bad end only.
-  if told[id] and redis.call('ZREM', children, id .. ' a' .. child) == 1 then add(fresh, 0, id .. ' b' .. child)
-  elseif told[id] and has_mark(told[id], 'g') and redis.call('ZREM', children, id .. ' b' .. child) == 1 then add(fresh, 0, id .. ' c' .. child) end
+  -- If a replay has resolved the parent meanwhile, the child may only know of the failure, so advance by one letter.
+  if parsed[id] and redis.call('ZREM', children, id .. ' a' .. child) == 1 then add(fresh, 0, id .. ' b' .. child)
+  elseif parsed[id] and has_mark(parsed[id], 'g') and redis.call('ZREM', children, id .. ' b' .. child) == 1 then add(fresh, 0, id .. ' c' .. child) end
 end
 write('ZADD', children, fresh)
-local over = {}
+local done = {}
 for _, id in ipairs(ids) do
-  -- What is noted under a job that is gone goes with the next look.
-  if told[id] and not has_mark(told[id], 'x') and #untold_under(id, told[id], 1) == 0 then over[#over + 1] = id end
+  -- A deleted parent stays in `untold`, so that dependency_due deletes its data.
+  if parsed[id] and not has_mark(parsed[id], 'x') and #unnotified_children(id, parsed[id], 1) == 0 then done[#done + 1] = id end
 end
-write('ZREM', untold, over)
+write('ZREM', untold, done)
 return 1

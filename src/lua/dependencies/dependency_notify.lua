@@ -1,70 +1,71 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: lane lost_after_ms ...7
+--! args: queue lost_after_ms ...7
 --! flags: allow-oom
---! returns: one letter each (w waits, r released, c cancelled, d dead, g gone)
--- Tells jobs of those that they wait for: child, parent, w for well, b for badly or u for unknown, how long it is kept cancelled and dead, code and failure that it ends with.
+--! returns: one letter per notification: w still waiting, r released, c cancelled, d dead, g gone
+-- Notifies children that a parent finished. Each notification has seven arguments: child, parent, outcome (w completed,
+-- b failed, u unknown), the retention if cancelled, the retention if dead, and the code and failure to finish with.
 --@include dependencies/release_child
 --@include lib/check_keys
 --@include lib/permissions
 check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 
-local letters, ended_at, lighter, known, members = {}, {}, {}, {}, {}
+local letters, finished_at, satisfied, known, members = {}, {}, {}, {}, {}
 
--- Of a parent that ended badly and is waited for all the same, or is not there.
-local function tell(id, at)
-  local parent, how, keep_cancelled, keep_dead, code, failure = unpack(ARGV, at + 1, at + 6)
-  local looks, policy, since, priority, delay, run_at = string.match(redis.call('HGET', waits, id) or '', WAITS)
-  if not looks then return 'g' end
-  if not redis.call('ZSCORE', open_parents, id .. ' ' .. parent) or how == 'b' and policy == 'w' then return 'w' end
-  if how == 'u' then
+-- Handles a parent that is unknown, or that failed while the child's policy is not to run anyway.
+local function notify_failure(id, at)
+  local parent, outcome, keep_cancelled, keep_dead, code, failure = unpack(ARGV, at + 1, at + 6)
+  local checks, policy, since, priority, delay, run_at = string.match(redis.call('HGET', waits, id) or '', WAITS)
+  if not checks then return 'g' end
+  if not redis.call('ZSCORE', open_parents, id .. ' ' .. parent) or outcome == 'b' and policy == 'w' then return 'w' end
+  if outcome == 'u' then
     if since == '-' then since = now_text end
     if now - since < tonumber(lost_after_ms) then
-      redis.call('HSET', waits, id, table.concat({ looks, policy, since, priority, delay, run_at }, ' '))
+      redis.call('HSET', waits, id, table.concat({ checks, policy, since, priority, delay, run_at }, ' '))
       return 'w'
     end
   end
-  local head = head_of(id, priority)
-  if not head then return 'g' end
-  ended_at[id] = at
-  local letter = how == 'u' and 'd' or 'c'
-  return end_child(id, head, { keep_ms = letter == 'c' and keep_cancelled or keep_dead, code = code, failure = failure }, letter)
+  local header = waiting_header(id, priority)
+  if not header then return 'g' end
+  finished_at[id] = at
+  local letter = outcome == 'u' and 'd' or 'c'
+  return finish_child(id, header, { keep_ms = letter == 'c' and keep_cancelled or keep_dead, code = code, failure = failure }, letter)
 end
 
 local ids = {}
 for at = args_read + 1, #ARGV, 7 do ids[#ids + 1] = ARGV[at] end
 for index, text in ipairs(read('HMGET', waits, ids)) do
-  if text and not known[ids[index]] then known[ids[index]] = spread_waiting(ids[index], text) end
+  if text and not known[ids[index]] then known[ids[index]] = index_parents(ids[index], text) end
 end
 for index, id in ipairs(ids) do
   local text, at = known[id], args_read + index * 7 - 6
-  local how = ARGV[at + 2]
-  if text and (how == 'w' or how == 'b' and string.find(text, '^%d+ r')) then
-    lighter[#lighter + 1] = at
+  local outcome = ARGV[at + 2]
+  if text and (outcome == 'w' or outcome == 'b' and string.find(text, '^%d+ r')) then
+    satisfied[#satisfied + 1] = at
     members[#members + 1] = id .. ' ' .. ARGV[at + 1]
     letters[index] = 'w'
   else
-    letters[index] = text and tell(id, at) or 'g'
+    letters[index] = text and notify_failure(id, at) or 'g'
   end
 end
 write('ZREM', open_parents, members)
 
-local near, of_near = {}, {}
-for _, at in ipairs(lighter) do
-  if string.sub(ARGV[at + 1], 1, #lane + 1) == lane .. '/' then
-    near[#near + 1] = string.sub(ARGV[at + 1], #lane + 2)
-    of_near[#near] = ARGV[at]
+local parent_ids, child_ids = {}, {}
+for _, at in ipairs(satisfied) do
+  if string.sub(ARGV[at + 1], 1, #queue + 1) == queue .. '/' then
+    parent_ids[#parent_ids + 1] = string.sub(ARGV[at + 1], #queue + 2)
+    child_ids[#parent_ids] = ARGV[at]
   end
 end
-note_kept(of_near, near)
+record_pinned_parents(child_ids, parent_ids)
 
--- One may be told of several parents: it is looked at once, for the last of them.
+-- A child can be notified of several parents in one call. It is checked once, at its last notification.
 local seen, free = {}, {}
-for index = #lighter, 1, -1 do
-  local at = lighter[index]
+for index = #satisfied, 1, -1 do
+  local at = satisfied[index]
   local id, place = ARGV[at], (at - args_read + 6) / 7
-  if ended_at[id] then
-    if ended_at[id] < at then letters[place] = 'g' end
+  if finished_at[id] then
+    if finished_at[id] < at then letters[place] = 'g' end
   elseif not seen[id] then
     local letter = try_release(id, known[id])
     if letter then

@@ -1,8 +1,8 @@
 --! keys: untold leaving questions ...3
 --! args:
 --! flags: no-writes
---! returns: for each lane 1 when `dependency_due` has something to name there
--- Looks at many lanes of one server in one call, three keys a lane.
+--! returns: per queue, 1 if `dependency_due` has work there
+-- Checks many queues on one server in one call. Each queue has three keys.
 --@include lib/now
 local function is_due(set)
   local at = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2]

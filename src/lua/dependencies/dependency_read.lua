@@ -1,23 +1,23 @@
 --! keys: children open_parents parents waits
 --! args: limit after ...
 --! flags: no-writes
---! returns: for each job the parents that it waits for, how many jobs are noted under it, and up to `limit` of these behind `after`
--- What jobs wait for, and who waits for them.
+--! returns: per job: its pending parents, its number of children, and up to `limit` children after `after`
+-- Reads the parents and children of jobs.
 --@include dependencies/list_children
 local OPEN_MAX = 1000
-local lane = string.match(parents, '{[^:]*:([^}]*)}')
+local queue = string.match(parents, '{[^:]*:([^}]*)}')
 
--- What was stored together is in the records themselves, see links.lua and waits.lua.
-local function near_parents(id, open)
+-- Dependencies within one batch are stored inline. See parent_record.lua and child_record.lua.
+local function inline_parents(id, open)
   for parent in string.gmatch(string.match(redis.call('HGET', waits, id) or '', '^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$') or '', '%S+') do
-    if not string.find(redis.call('HGET', parents, parent) or '', '^C') then open[#open + 1] = lane .. '/' .. parent end
+    if not string.find(redis.call('HGET', parents, parent) or '', '^C') then open[#open + 1] = queue .. '/' .. parent end
   end
 end
 
-local function near_children(id)
+local function inline_children(id)
   local found = {}
   for child in string.gmatch(string.match(redis.call('HGET', parents, id) or '', '^%S+ %S+ %S* (.+)$') or '', '%S+') do
-    found[#found + 1] = lane .. '/' .. child
+    found[#found + 1] = queue .. '/' .. child
   end
   table.sort(found)
   return found
@@ -37,8 +37,8 @@ for at = args_read + 1, #ARGV do
   for _, member in ipairs(redis.call('ZRANGEBYLEX', open_parents, '[' .. id .. ' ', '(' .. id .. '!', 'LIMIT', 0, OPEN_MAX)) do
     open[#open + 1] = string.sub(member, #id + 2)
   end
-  near_parents(id, open)
-  local near, count = near_children(id), redis.call('ZLEXCOUNT', children, '[' .. id .. ' ', '(' .. id .. '!')
-  found[#found + 1] = { open, #near + count, count > 0 and children_of(id, after, tonumber(limit)) or page_of(near) }
+  inline_parents(id, open)
+  local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, '[' .. id .. ' ', '(' .. id .. '!')
+  found[#found + 1] = { open, #inline + count, count > 0 and children_of(id, after, tonumber(limit)) or page_of(inline) }
 end
 return found

@@ -1,19 +1,22 @@
 --@include lib/now
 --@include dependencies/parent_record
 --@include dependencies/child_record
--- Around a script that stores jobs, where some have links. Behind its own arguments a text for each of these, at the end how many there are: its place,
--- policy or -, priority, delay, run_at or -, and the job of this lane that it replays; then behind a | each whom it waits for and who waits for it, those of
--- this lane without its name. If all that is said is that another one waits for it: its place, a | and that one.
--- The letter of a job is h where all that it waits for was stored by this call: then none of these can have ended before.
-local CHILDREN_NEAR, PARENTS_NEAR = 5, 10
-local LINKS = '^(%d+) (%S) (%S+) (%S+) (%S+) ([^|]*)|([^|]*)|(.*)$'
-local given, own = ARGV, {}
-for index = 1, #given - 1 - given[#given] do own[index] = given[index] end
+-- Wraps an enqueue script for a batch in which some jobs have dependencies.
+--
+-- After the script's own arguments comes one string per such job, and then the number of these strings. A string is
+-- `<position> <policy or -> <priority> <delay> <run_at or -> <replayed id>|<parents>|<children>`. Ids of this queue
+-- omit the queue name. A job that only has one child uses the short form `<position>|<child>`.
+--
+-- A job's letter in the reply becomes h if this call stored all of its parents, since none of them can have finished.
+local INLINE_CHILDREN_MAX, INLINE_PARENTS_MAX = 5, 10
+local DEPENDENCIES = '^(%d+) (%S) (%S+) (%S+) (%S+) ([^|]*)|([^|]*)|(.*)$'
+local all_args, own = ARGV, {}
+for index = 1, #all_args - 1 - all_args[#all_args] do own[index] = all_args[index] end
 
-local held, asking, open, noted, records, is_stored, is_near, letters, after = {}, {}, {}, {}, {}, {}, {}, {}, 1
-local first_question = string.format('%.0f', now + 2000)
+local wait_entries, polling, open, child_entries, records, is_stored, is_inline, letters, after = {}, {}, {}, {}, {}, {}, {}, {}, 1
+local first_poll = string.format('%.0f', now + 2000)
 
--- Whether all of these, and how many, are among `known`.
+-- Returns the number of ids in the space-separated list if all of them are in `known`, or else nil.
 local function count_known(ids, known)
   local count = 0
   for id in string.gmatch(ids, '%S+') do
@@ -23,59 +26,59 @@ local function count_known(ids, known)
   return count
 end
 
-local function whole(id)
-  return string.find(id, '/', 1, true) and id or lane .. '/' .. id
+local function full_id(id)
+  return string.find(id, '/', 1, true) and id or queue .. '/' .. id
 end
 
-local function enter_links(text, answer, sequence)
+local function store_dependencies(text, reply, sequence)
   local at, only = string.match(text, '^(%d+)|(.+)$')
-  -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored has links.
-  if not string.find(answer, '^[qs]', tonumber(string.match(text, '^%d+'))) then return end
+  -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
+  if not string.find(reply, '^[qs]', tonumber(string.match(text, '^%d+'))) then return end
   if at and is_stored[only] then
-    is_near[own[at * 3 - 2]] = true
+    is_inline[own[at * 3 - 2]] = true
     return add(records, own[at * 3 - 2], '-n 0  ' .. only)
   end
   if at then text = at .. ' - 0 0 - ||' .. only end
-  local place, policy, priority, delay, run_at, replayed, ahead, behind = string.match(text, LINKS)
+  local place, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
   local id = own[place * 3 - 2]
-  if ahead ~= '' then
-    local waiting, count = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at, count_known(ahead, is_stored)
+  if parent_ids ~= '' then
+    local waiting, count = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at, count_known(parent_ids, is_stored)
     if count then
-      letters[#letters + 1] = string.sub(answer, after, place - 1) .. 'h'
+      letters[#letters + 1] = string.sub(reply, after, place - 1) .. 'h'
       after = place + 1
     end
-    if count and count <= PARENTS_NEAR and count_known(ahead, is_near) then
-      waiting = waiting .. ' ' .. string.format('%014.0f', sequence + place) .. ' ' .. ahead
+    if count and count <= INLINE_PARENTS_MAX and count_known(parent_ids, is_inline) then
+      waiting = waiting .. ' ' .. string.format('%014.0f', sequence + place) .. ' ' .. parent_ids
     else
-      for parent in string.gmatch(ahead, '%S+') do add(open, 0, id .. ' ' .. whole(parent)) end
+      for parent in string.gmatch(parent_ids, '%S+') do add(open, 0, id .. ' ' .. full_id(parent)) end
     end
-    add(held, id, waiting)
-    add(asking, first_question, id)
+    add(wait_entries, id, waiting)
+    add(polling, first_poll, id)
   end
-  if behind ~= '' then
-    is_near[id] = (count_known(behind, is_stored) or CHILDREN_NEAR + 1) <= CHILDREN_NEAR
-    if not is_near[id] then
-      for child in string.gmatch(behind, '%S+') do add(noted, 0, id .. ' a' .. whole(child)) end
+  if child_ids ~= '' then
+    is_inline[id] = (count_known(child_ids, is_stored) or INLINE_CHILDREN_MAX + 1) <= INLINE_CHILDREN_MAX
+    if not is_inline[id] then
+      for child in string.gmatch(child_ids, '%S+') do add(child_entries, 0, id .. ' a' .. full_id(child)) end
     end
-    add(records, id, '-n 0 ' .. replayed .. (is_near[id] and ' ' .. behind or ''))
+    add(records, id, '-n 0 ' .. replayed .. (is_inline[id] and ' ' .. child_ids or ''))
   elseif replayed ~= '' then
     add(records, id, '- 0 ' .. replayed)
   end
 end
 
-local function run_linked()
+local function run_wrapped()
 local ARGV = own
 --@script
 end
-local answer = run_linked()
-if answer.err then return answer end
-for place in string.gmatch(answer[1], '()[qs]') do is_stored[own[place * 3 - 2]] = true end
--- Before the first of this call, without what gate.lua adds.
-local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #answer[1]
-for at = #own + 1, #given - 1 do enter_links(given[at], answer[1], sequence) end
-answer[1] = table.concat(letters) .. string.sub(answer[1], after)
-write('HSET', waits, held)
+local reply = run_wrapped()
+if reply.err then return reply end
+for place in string.gmatch(reply[1], '()[qs]') do is_stored[own[place * 3 - 2]] = true end
+-- The sequence before the first job of this call, without the flags of lib/sequence_flags.lua.
+local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #reply[1]
+for at = #own + 1, #all_args - 1 do store_dependencies(all_args[at], reply[1], sequence) end
+reply[1] = table.concat(letters) .. string.sub(reply[1], after)
+write('HSET', waits, wait_entries)
 write('HSET', parents, records)
-for key, list in pairs({ [questions] = asking, [open_parents] = open, [children] = noted }) do write('ZADD', key, list) end
+for key, list in pairs({ [questions] = polling, [open_parents] = open, [children] = child_entries }) do write('ZADD', key, list) end
 redis.call('HSET', meta, 'linked', 1)
-return answer
+return reply

@@ -1,13 +1,14 @@
 --@include dependencies/resolve_by_replay
--- As finish.lua, where jobs have links: whoever has children noted under it is remembered as it ends, and kept.
+-- The hooks that jobs/ack/finish.lua calls in a queue with dependencies. When a parent finishes, it is marked for
+-- notification and retained for its children.
 
--- Jobs that end wait for nobody any more.
+-- Removes the waiting state of children that have finished.
 local function drop_waits(ids)
   if redis.call('EXISTS', waits) == 0 then return end
   for index, text in ipairs(read('HMGET', waits, ids)) do
     local id = ids[index]
     if text then
-      spread_waiting(id, text)
+      index_parents(id, text)
       redis.call('HDEL', waits, id)
       redis.call('ZREM', questions, id)
       write('ZREM', open_parents, open_parents_of(id, CHUNK))
@@ -15,40 +16,41 @@ local function drop_waits(ids)
   end
 end
 
--- Without one of them, which has ended: nothing when it was the last.
+-- Removes a finished child from its parent. Returns whether the parent has other children.
 local function without_child(id, parent, child)
-  if parent.near ~= '' then
+  if parent.inline ~= '' then
     local left = {}
-    for near in string.gmatch(parent.near, '%S+') do
-      if near ~= child then left[#left + 1] = near end
+    for other in string.gmatch(parent.inline, '%S+') do
+      if other ~= child then left[#left + 1] = other end
     end
-    parent.near = table.concat(left, ' ')
-    return parent.near ~= ''
+    parent.inline = table.concat(left, ' ')
+    return parent.inline ~= ''
   end
-  local name = lane .. '/' .. child
+  local name = queue .. '/' .. child
   redis.call('ZREM', children, id .. ' a' .. name, id .. ' b' .. name, id .. ' c' .. name)
-  return #noted_under(id, 'a', 'd', 1) > 0
+  return #child_members(id, 'a', 'd', 1) > 0
 end
 
--- Jobs that end take the parents with them that were only kept for them. Those of other lanes go when somebody asks for the states of their children.
+-- Deletes the pinned parents of finished children. Parents in other queues are deleted later, when maintenance checks
+-- the states of their children.
 local function free_parents(ids)
   if redis.call('EXISTS', released) == 0 then return end
-  local near, child_of, ended = {}, {}, {}
+  local parent_ids, child_of, finished = {}, {}, {}
   for index, text in ipairs(read('HMGET', released, ids)) do
-    if text then ended[#ended + 1] = ids[index] end
+    if text then finished[#finished + 1] = ids[index] end
     for id in string.gmatch(text or '', ' (%S+)') do
-      near[#near + 1] = id
-      child_of[#near] = ids[index]
+      parent_ids[#parent_ids + 1] = id
+      child_of[#parent_ids] = ids[index]
     end
   end
-  if #ended == 0 then return end
-  write('HDEL', released, ended)
-  write('ZREM', questions, ended)
+  if #finished == 0 then return end
+  write('HDEL', released, finished)
+  write('ZREM', questions, finished)
   local known, records, free = {}, {}, {}
-  for index, text in ipairs(read('HMGET', parents, near)) do
-    local id, child = near[index], child_of[index]
-    -- Nearly all have no other one.
-    local parent = text ~= 'Cnt 0  ' .. child and (known[id] or parent_of(text))
+  for index, text in ipairs(read('HMGET', parents, parent_ids)) do
+    local id, child = parent_ids[index], child_of[index]
+    -- Most parents have only this one child, so they need not be parsed.
+    local parent = text ~= 'Cnt 0  ' .. child and (known[id] or parse_parent(text))
     if parent and without_child(id, parent, child) then
       known[id] = parent
     else
@@ -57,7 +59,7 @@ local function free_parents(ids)
     end
   end
   for id, parent in pairs(known) do
-    if parent.near ~= '' then add(records, id, parent_text(parent)) end
+    if parent.inline ~= '' then add(records, id, format_parent(parent)) end
   end
   write('HSET', parents, records)
   write('HDEL', parents, free)
@@ -67,32 +69,32 @@ local function free_parents(ids)
   delete_records(free)
 end
 
--- Whether others wait for it.
-local function end_parent(id, text, state)
-  local parent = parent_of(text)
-  if state == 'C' and parent.replayed ~= '' then make_good(parent.replayed, id) end
+-- Records that a job finished. Returns whether it has children.
+local function finish_parent(id, text, state)
+  local parent = parse_parent(text)
+  if state == 'C' and parent.replayed ~= '' then resolve_by_replay(parent.replayed, id) end
   if not has_mark(parent, 'n') then
     redis.call('HDEL', parents, id)
     return false
   end
-  spread(id, parent)
+  index_children(id, parent)
   parent.state, parent.replayed = state, ''
-  has_to_tell(id, parent)
+  mark_for_notification(id, parent)
   return true
 end
 
--- By hand, or with nothing noted under it. One that had not ended counts as cancelled.
+-- Runs before jobs are deleted. A parent is only deleted on request, and counts as cancelled if it had not finished.
 local function before_jobs_deleted(ids)
-  tell_all(ids, 'K')
+  record_all_finished(ids, 'K')
   for index, text in ipairs(read('HMGET', parents, ids)) do
-    local id, parent = ids[index], parent_of(text)
+    local id, parent = ids[index], parse_parent(text)
     if text and has_mark(parent, 'n') then
-      -- Those that wait for it would find nothing any more.
-      spread_family(id, parent)
+      -- The children could no longer find the parent, so move the inline dependencies into the sets.
+      index_family(id, parent)
       mark(parent, 'x')
       if parent.state == '-' then parent.state = 'K' end
       redis.call('ZREM', leaving, id)
-      has_to_tell(id, parent)
+      mark_for_notification(id, parent)
     elseif text then
       redis.call('HDEL', parents, id)
     end
@@ -102,11 +104,11 @@ local function before_jobs_deleted(ids)
 end
 
 local function before_job_finished(id, job, ending)
-  tell_end(id, ending.state, job.attempts, ending.code)
+  record_finished(id, ending.state, job.attempts, ending.code)
   local text = redis.call('HGET', parents, id)
   drop_waits({ id })
-  if text and end_parent(id, text, ending.state) and ending.keep_ms == '0' then
+  if text and finish_parent(id, text, ending.state) and ending.keep_ms == '0' then
     ending.keep_ms = ''
-    hold(id, 't')
+    pin_parent(id, 't')
   end
 end

@@ -2,14 +2,15 @@
 --@include dependencies/parent_record
 --@include dependencies/child_record
 --@include streams/feed_finished
--- Around a script that runs where jobs have links: behind its answer stand the parents that it has ended and that have children to tell,
--- whether no links are left, and whether the feed was told of something.
-local function run_linked()
+-- Wraps a script that finishes jobs in a queue with dependencies. The reply has four parts: the script's own reply, the
+-- finished parents that have children to notify, 1 if the queue has no dependencies left, and 1 if feed events were
+-- written.
+local function run_wrapped()
 --@script
 end
-local answer = run_linked()
-if type(answer) == 'table' and answer.err then return answer end
-fed.write()
-local is_over = not fed.is_on and redis.call('EXISTS', parents, waits) == 0
+local reply = run_wrapped()
+if type(reply) == 'table' and reply.err then return reply end
+feed_writer.write()
+local is_over = not feed_writer.is_on and redis.call('EXISTS', parents, waits) == 0
 if is_over then redis.call('HDEL', meta, 'linked') end
-return { answer, ended_parents, is_over and 1 or 0, #fed.told > 0 and 1 or 0 }
+return { reply, finished_parents, is_over and 1 or 0, #feed_writer.buffer > 0 and 1 or 0 }

@@ -1,4 +1,4 @@
--- Up to `limit` of the jobs noted under a parent, behind one of them or nothing, by their ids.
+-- Returns up to `limit` children of a parent, sorted by id, starting after `after` ('' for the first page).
 local function children_of(id, after, limit)
   local found = {}
   for _, letters in ipairs({ { ' a', ' b' }, { ' b', ' c' }, { ' c', ' d' } }) do

@@ -1,19 +1,30 @@
 --@include lib/batch
--- What is noted under jobs that others wait for. parents: by id `<state><marks> <looks> <replayed> <near>`: - while it has not ended, then C, K or D; marks: n jobs
--- are noted under it, g a replay made it good, x its record is gone, t its time is over, o that of its output; how often it was named as leaving;
--- the job of this lane that it replays; its children, where they are few and were stored with it: they know of its end when it is a good one.
--- children: all others, `<parent> <a, b or c><child>` with score 0: a was told nothing, b of the end, c of what
--- made it good. untold: parents that have ended and have children to tell, by when. leaving: those that retention would remove, by their next look.
-local CHILDREN_MAX, NAMED_MAX = 500, 2000
+-- The parent's side of a dependency.
+--
+-- `parents` maps an id to `<state><marks> <checks> <replayed> <inline children>`:
+-- - state: - while unfinished, then C, K or D.
+-- - marks: n has children, g resolved by a replay, x the job was deleted, t its retention expired, o the retention of
+--   its output expired.
+-- - checks: how often maintenance has checked whether the parent can be deleted.
+-- - replayed: the job in this queue that this one replays.
+-- - inline children: the children, if they are few and were enqueued in the same batch. If the parent completed, they
+--   count as notified.
+--
+-- `children` holds all other dependencies as `<parent> <a, b or c><child>` with score 0: a not notified, b notified
+-- that the parent finished, c notified that a replay resolved it.
+-- `untold` holds finished parents with pending notifications, scored by time.
+-- `leaving` holds pinned parents, which retention would otherwise remove, scored by their next check.
+local CHILDREN_MAX, REPORTED_MAX = 500, 2000
 redis.call('HLEN', parents)
 for _, set in ipairs({ children, untold, leaving }) do redis.call('ZCARD', set) end
--- What the answer tells of parents that have ended: id, state and g when made good, children. And how many children those are.
-local ended_parents, named = {}, 0
-local lane = string.match(parents, '{[^:]*:([^}]*)}')
+-- For the reply: each finished parent as its id, its state (plus g if resolved) and its children; and the total number
+-- of those children.
+local finished_parents, reported_count = {}, 0
+local queue = string.match(parents, '{[^:]*:([^}]*)}')
 
-local function parent_of(text)
-  local state, marks, looks, replayed, near = string.match(text or '', '^([-CKD])(%l*) (%d%d?) (%S*) ?(.*)$')
-  return { state = state or '-', marks = marks or '', looks = tonumber(looks or 0), replayed = replayed or '', near = near or '' }
+local function parse_parent(text)
+  local state, marks, checks, replayed, inline = string.match(text or '', '^([-CKD])(%l*) (%d%d?) (%S*) ?(.*)$')
+  return { state = state or '-', marks = marks or '', checks = tonumber(checks or 0), replayed = replayed or '', inline = inline or '' }
 end
 
 local function has_mark(parent, letter)
@@ -24,56 +35,57 @@ local function mark(parent, letter)
   if not has_mark(parent, letter) then parent.marks = parent.marks .. letter end
 end
 
-local function parent_text(parent)
-  local near = parent.near ~= '' and ' ' .. parent.near or ''
-  return parent.state .. parent.marks .. ' ' .. parent.looks .. ' ' .. parent.replayed .. near
+local function format_parent(parent)
+  local inline = parent.inline ~= '' and ' ' .. parent.inline or ''
+  return parent.state .. parent.marks .. ' ' .. parent.checks .. ' ' .. parent.replayed .. inline
 end
 
-local function keep_parent(id, parent)
-  redis.call('HSET', parents, id, parent_text(parent))
+local function save_parent(id, parent)
+  redis.call('HSET', parents, id, format_parent(parent))
 end
 
--- Before anything but a good end happens to a parent, or to one of its children alone: all of them go into `children`.
-local function spread(id, parent)
-  if parent.near == '' then return end
+-- Moves a parent's inline children into `children`. This must happen before anything other than completion happens to
+-- the parent, and before anything happens to one child alone.
+local function index_children(id, parent)
+  if parent.inline == '' then return end
   local letter, members = parent.state == 'C' and ' b' or ' a', {}
-  for child in string.gmatch(parent.near, '%S+') do add(members, 0, id .. letter .. lane .. '/' .. child) end
-  parent.near = ''
+  for child in string.gmatch(parent.inline, '%S+') do add(members, 0, id .. letter .. queue .. '/' .. child) end
+  parent.inline = ''
   write('ZADD', children, members)
-  keep_parent(id, parent)
+  save_parent(id, parent)
 end
 
--- Members of `children` from one letter to before another.
-local function noted_under(id, from, to, limit)
+-- Returns a parent's members of `children`, from the letter `from` up to but excluding the letter `to`.
+local function child_members(id, from, to, limit)
   return redis.call('ZRANGEBYLEX', children, '[' .. id .. ' ' .. from, '(' .. id .. ' ' .. to, 'LIMIT', 0, limit)
 end
 
-local function untold_under(id, parent, limit)
-  return noted_under(id, 'a', has_mark(parent, 'g') and 'c' or 'b', limit)
+local function unnotified_children(id, parent, limit)
+  return child_members(id, 'a', has_mark(parent, 'g') and 'c' or 'b', limit)
 end
 
--- As many of its children as the answer has room for.
-local function name_ended(id, parent)
-  local members = untold_under(id, parent, math.min(CHILDREN_MAX, NAMED_MAX - named))
+-- Adds a finished parent to the reply, with as many unnotified children as still fit.
+local function report_finished(id, parent)
+  local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, REPORTED_MAX - reported_count))
   if #members == 0 then return end
   local entry = { id, parent.state .. (has_mark(parent, 'g') and 'g' or '') }
   for index, member in ipairs(members) do entry[index + 2] = string.sub(member, #id + 3) end
-  ended_parents[#ended_parents + 1] = entry
-  named = named + #members
+  finished_parents[#finished_parents + 1] = entry
+  reported_count = reported_count + #members
 end
 
-local function has_to_tell(id, parent)
-  keep_parent(id, parent)
+local function mark_for_notification(id, parent)
+  save_parent(id, parent)
   redis.call('ZADD', untold, now_text, id)
-  name_ended(id, parent)
+  report_finished(id, parent)
 end
 
--- A parent that retention would remove stays: `letter` says what is to go.
-local function hold(id, letter)
-  local parent = parent_of(redis.call('HGET', parents, id))
+-- Pins a parent that retention would remove. `letter` is the mark for what has expired.
+local function pin_parent(id, letter)
+  local parent = parse_parent(redis.call('HGET', parents, id))
   if letter and not has_mark(parent, letter) then
     mark(parent, letter)
-    keep_parent(id, parent)
+    save_parent(id, parent)
   end
   if not redis.call('ZSCORE', leaving, id) then redis.call('ZADD', leaving, now_text, id) end
 end

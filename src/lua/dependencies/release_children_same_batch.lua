@@ -1,7 +1,8 @@
 --@include dependencies/release_child
--- Jobs that were stored together with all that they wait for, of which each has the ids of the others in its own record.
+-- Releases children that were enqueued in the same batch as all of their parents. Such jobs store each other's ids
+-- inline, in their entries in `waits` and `parents`.
 
--- Starts jobs that wait for nobody any more, each by what `found` has of it: its text in `waits`, and its sequence.
+-- Releases children that have no pending parents. `found` holds the entry in `waits` and the sequence of each.
 local function release_all(ids, found)
 --@if topic
   for _, id in ipairs(ids) do release_waiting(id, found[id].text) end
@@ -12,7 +13,7 @@ local function release_all(ids, found)
     local _, _, _, priority, delay, run_at = string.match(text, WAITS)
     if delay ~= '0' or run_at ~= '-' then release_waiting(id, text)
     elseif redis.call('ZREM', scheduled, sequence .. priority .. ':' .. id) == 1 then
-      add(runs, id, run_text(first_run({ sequence = sequence, run_at = now_text })))
+      add(runs, id, format_run(first_run({ sequence = sequence, run_at = now_text })))
       add(entries, -priority, now_text .. sequence .. id)
       if move_feed then move_feed.add_move(id, 'Q') end
     end
@@ -22,44 +23,44 @@ local function release_all(ids, found)
 --@end
 end
 
--- What the records of these say that wait, by id.
-local function waiting_together(ids)
+-- Returns the parsed entries of those children that still wait for inline parents, by id.
+local function read_inline_children(ids)
   local found = {}
   for index, text in ipairs(read('HMGET', waits, ids)) do
-    local sequence, near = string.match(text or '', TOGETHER)
-    if near then found[ids[index]] = { text = text, sequence = sequence, near = near } end
+    local sequence, inline = string.match(text or '', INLINE_PARENTS)
+    if inline then found[ids[index]] = { text = text, sequence = sequence, inline = inline } end
   end
   return found
 end
 
--- Those of its parents that are only kept for it; nothing while it waits for one of them. `ended` has those that have just completed.
-local function kept_for(child, ended, texts, is_kept)
-  local kept = ''
-  for parent in string.gmatch(child.near, '%S+') do
+-- Returns the child's pinned parents, or nil while any parent is pending. `finished` has the parents that just completed.
+local function pinned_parents(child, finished, texts, is_retained)
+  local pinned = ''
+  for parent in string.gmatch(child.inline, '%S+') do
     local text = texts[parent] or ''
     -- @guard redis-child-waits-for-all-parents
-    if not ended[parent] and not string.find(text, '^C') then return end
-    if ended[parent] and not is_kept or string.find(text, '^C%l*t') then kept = kept .. ' ' .. parent end
+    if not finished[parent] and not string.find(text, '^C') then return end
+    if finished[parent] and not is_retained or string.find(text, '^C%l*t') then pinned = pinned .. ' ' .. parent end
   end
-  return kept
+  return pinned
 end
 
--- Starts those of `found` of which the last parent has completed.
-local function release_together(found, ended, is_kept)
-  local others, texts, records, free, done, of_lane = {}, {}, {}, {}, {}, lane .. '/'
+-- Releases the children in `found` whose last parent has completed.
+local function release_same_batch(found, finished, is_retained)
+  local others, texts, records, free, done, of_queue = {}, {}, {}, {}, {}, queue .. '/'
   for _, child in pairs(found) do
     local before = #others
-    for id in string.gmatch(child.near, '%S+') do
-      if not ended[id] then others[#others + 1] = id end
+    for id in string.gmatch(child.inline, '%S+') do
+      if not finished[id] then others[#others + 1] = id end
     end
-    if #others == before then child.kept = is_kept and '' or ' ' .. child.near end
+    if #others == before then child.pinned = is_retained and '' or ' ' .. child.inline end
   end
   for index, text in ipairs(read('HMGET', parents, others)) do texts[others[index]] = text end
   for id, child in pairs(found) do
-    local kept = child.kept or kept_for(child, ended, texts, is_kept)
-    if kept then free[#free + 1] = id end
-    -- It stays among those that ask, so that what it takes with it at its end is not forgotten.
-    if kept == '' then done[#done + 1] = id elseif kept then add(records, id, of_lane .. id .. kept) end
+    local pinned = child.pinned or pinned_parents(child, finished, texts, is_retained)
+    if pinned then free[#free + 1] = id end
+    -- A child with pinned parents stays in `questions`, so that polling still finds those parents.
+    if pinned == '' then done[#done + 1] = id elseif pinned then add(records, id, of_queue .. id .. pinned) end
   end
   if #free == 0 then return end
   release_all(free, found)

@@ -1,15 +1,15 @@
 --@include lib/check_claim_keys
--- Children of this lane need no message: whoever ends their parent well releases them in the same step.
+-- Releases children in the parent's own queue in the script that completes the parent, without a notification.
 --@include dependencies/release_child
-local NEAR_MAX = 100
+local SAME_QUEUE_MAX = 100
 
--- `ended`: ids of parents that have completed. What is left untold of their children is told by a message.
-local function tell_near(ended)
+-- `finished` holds the ids of completed parents. The client notifies any children that this function does not reach.
+local function release_same_queue(finished)
   local members, of_parent, of_child, texts = {}, {}, {}, {}
-  for _, id in ipairs(ended) do
-    for _, member in ipairs(#members < NEAR_MAX and noted_under(id, 'a', 'b', NEAR_MAX - #members) or {}) do
-      local of_lane, own = string.match(string.sub(member, #id + 3), '^(.*)/([^/]*)$')
-      if of_lane == lane then
+  for _, id in ipairs(finished) do
+    for _, member in ipairs(#members < SAME_QUEUE_MAX and child_members(id, 'a', 'b', SAME_QUEUE_MAX - #members) or {}) do
+      local of_queue, own = string.match(string.sub(member, #id + 3), '^(.*)/([^/]*)$')
+      if of_queue == queue then
         local place = #members + 1
         members[place], of_parent[place], of_child[place] = member, id, own
       end
@@ -18,21 +18,21 @@ local function tell_near(ended)
   if #members == 0 then return end
   for index, text in ipairs(read('HMGET', waits, of_child)) do
     local id = of_child[index]
-    if text and not texts[id] then texts[id] = spread_waiting(id, text) end
+    if text and not texts[id] then texts[id] = index_parents(id, text) end
   end
-  local told, fresh, near, waiting = {}, {}, {}, {}
+  local notified, fresh, parent_ids, waiting = {}, {}, {}, {}
   for index, id in ipairs(of_child) do
-    if redis.call('ZREM', open_parents, id .. ' ' .. lane .. '/' .. of_parent[index]) == 1 then
-      told[#told + 1] = members[index]
-      add(fresh, 0, of_parent[index] .. ' b' .. lane .. '/' .. id)
-      near[#near + 1] = of_parent[index]
-      waiting[#near] = id
+    if redis.call('ZREM', open_parents, id .. ' ' .. queue .. '/' .. of_parent[index]) == 1 then
+      notified[#notified + 1] = members[index]
+      add(fresh, 0, of_parent[index] .. ' b' .. queue .. '/' .. id)
+      parent_ids[#parent_ids + 1] = of_parent[index]
+      waiting[#parent_ids] = id
     end
   end
-  if #near == 0 then return end
-  write('ZREM', children, told)
+  if #parent_ids == 0 then return end
+  write('ZREM', children, notified)
   write('ZADD', children, fresh)
-  note_kept(waiting, near)
+  record_pinned_parents(waiting, parent_ids)
   local free = {}
   for _, id in ipairs(waiting) do
     if texts[id] and try_release(id, texts[id]) then free[#free + 1] = id end
@@ -43,27 +43,27 @@ local function tell_near(ended)
   if #free > 0 then has_later, has_ready = true, true end
 end
 
--- Completed parents, by id what their records said.
-local function end_apart(ids, texts, is_kept)
-  local standing, records, times, stays = {}, {}, {}, {}
+-- Handles completed parents whose children are not all inline. `texts` holds their entries in `parents`, by id.
+local function complete_indexed_parents(ids, texts, is_retained)
+  local parsed, records, times, pinned = {}, {}, {}, {}
   for _, id in ipairs(ids) do
-    local parent = parent_of(texts[id])
-    spread_family(id, parent)
-    parent.state, parent.replayed, standing[id] = 'C', '', parent
-    if not is_kept then
+    local parent = parse_parent(texts[id])
+    index_family(id, parent)
+    parent.state, parent.replayed, parsed[id] = 'C', '', parent
+    if not is_retained then
       mark(parent, 't')
-      add(stays, now_text, id)
+      add(pinned, now_text, id)
     end
-    add(records, id, parent_text(parent))
+    add(records, id, format_parent(parent))
   end
   write('HSET', parents, records)
-  tell_near(ids)
+  release_same_queue(ids)
   for _, id in ipairs(ids) do
-    if #untold_under(id, standing[id], 1) > 0 then
+    if #unnotified_children(id, parsed[id], 1) > 0 then
       add(times, now_text, id)
-      name_ended(id, standing[id])
+      report_finished(id, parsed[id])
     end
   end
   write('ZADD', untold, times)
-  write('ZADD', leaving, stays)
+  write('ZADD', leaving, pinned)
 end

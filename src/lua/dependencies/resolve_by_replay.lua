@@ -1,25 +1,25 @@
--- A replay that ends well makes good what it replays, and what that one replayed. `terms` says so for as long as the job is kept: an earlier release
--- reads there what it knows, and no more.
+-- A replay that completes resolves the job that it replays, and any job which that one replayed. The resolution is
+-- stored as `madeGoodBy` in `terms` for as long as the job is retained. Earlier releases ignore that field.
 local REPLAYS_MAX = 100
 
--- The replay that did, or nothing; and the terms as they are.
-local function made_good_by(id)
+-- Returns the id of the replay that resolved the job (or nil), and the stored terms.
+local function resolved_by(id)
   local text = redis.call('HGET', terms, id)
   return string.match(text or '', '^{"madeGoodBy":"([^"]*)"'), text
 end
 
-local function make_good(id, by)
+local function resolve_by_replay(id, by)
   for _ = 1, REPLAYS_MAX do
     local def = string.find(redis.call('HGET', run, id) or '', '^[KD]') and redis.call('HGET', defs, id)
     if not def then return end
-    local before, text = made_good_by(id)
+    local before, text = resolved_by(id)
     if before then return end
     redis.call('HSET', terms, id, '{"madeGoodBy":"' .. by .. '"' .. (text and ',' .. string.sub(text, 2) or '}'))
-    local parent = parent_of(redis.call('HGET', parents, id))
+    local parent = parse_parent(redis.call('HGET', parents, id))
     if has_mark(parent, 'n') then
-      spread(id, parent)
+      index_children(id, parent)
       mark(parent, 'g')
-      has_to_tell(id, parent)
+      mark_for_notification(id, parent)
     end
     local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
     id = string.match(options, '"replayOf":"[^"/]*/([^"]*)"}$') or string.match(options, '"replayOf":"[^"/]*/([^"]*)","keyHash":%d+}$')

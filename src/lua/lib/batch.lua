@@ -1,4 +1,4 @@
--- Commands with many members, in chunks that unpack can take.
+-- Helpers for commands with many members. Lists are sent in chunks, because `unpack` cannot take a long list.
 local CHUNK = 1000
 
 local function add(list, first, second)

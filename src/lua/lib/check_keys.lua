@@ -2,9 +2,10 @@
 --@if dependencies
 --@include lib/permissions
 --@end
--- Looks at every key of a lane before anything is written. Keys that are not there, as most of them usually are, cost one command together.
-local ENDED_HASHES = { idempotency, keyed, failures, terms, history, outputs, progress, logs, concurrency, steps }
-local ENDED_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
+-- Checks the type of every key of a queue before any write. Most of these keys usually do not exist, and one EXISTS
+-- covers them all.
+local OPTIONAL_HASHES = { idempotency, keyed, failures, terms, history, outputs, progress, logs, concurrency, steps }
+local OPTIONAL_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
 
 local function check_each(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
@@ -14,15 +15,15 @@ end
 local function check_keys()
   redis.call('HLEN', defs)
   redis.call('LLEN', fifo)
-  check_each('HLEN', ENDED_HASHES)
-  check_each('ZCARD', ENDED_SETS)
-  local paused, removed, limits, waited, has_links = check_claim_keys()
+  check_each('HLEN', OPTIONAL_HASHES)
+  check_each('ZCARD', OPTIONAL_SETS)
+  local paused, removed, limits, waited, has_dependencies = check_claim_keys()
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
-  if has_links then permit(meta, MOVES) end
+  if has_dependencies then check_permissions(meta, MOVE_COMMANDS) end
 --@else
   -- This variant would finish parents without notifying their children. The client retries with the other variant.
-  if has_links then error({ err = 'HOLDFAST_LINKED the queue has jobs with dependencies' }) end
+  if has_dependencies then error({ err = 'HOLDFAST_LINKED the queue has jobs with dependencies' }) end
 --@end
   return paused, removed, limits, waited
 end

@@ -1,4 +1,5 @@
--- How many members of a sorted set have a score up to `time`. A binary search, because ACLs written for 0.2.0 allow no command that counts by score.
+-- Counts the members of a sorted set with a score up to `time`. This is a binary search, because ACLs written for 0.2.0
+-- allow no command that counts by score.
 local function count_due(set, time)
   local low, high = 0, redis.call('ZCARD', set)
   while low < high do

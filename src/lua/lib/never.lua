@@ -1,2 +1,3 @@
--- When a job is due that waits for others: the last moment of 13 digits. So it stands in `scheduled`, where nothing takes it before its time.
+-- The due time of a job that waits for its parents: the largest 13-digit time. The job stays in `scheduled`, and is
+-- never promoted.
 local NEVER = '9999999999999'

@@ -1,13 +1,14 @@
--- Looks at what the user may send before anything is written: where a right was withdrawn, a script that has taken a job off its list could
--- not put it on the next one. To ask costs half of what a command does, so the most usual calls ask only for what they send behind their first write.
-local MOVES = { 'HSET', 'HSETNX', 'HDEL', 'HINCRBY', 'ZADD', 'ZREM', 'ZREMRANGEBYRANK', 'LTRIM', 'LSET', 'DEL' }
-local PLAIN_MOVES = { 'ZADD', 'LTRIM', 'HSET', 'ZREM' }
-local has_asked = false
+-- Checks ACL permissions before the first write. Otherwise a script could remove a job from one key and then be denied
+-- adding it to the next. A check costs half as much as a command, so the most frequent calls check only the commands
+-- that follow their first write.
+local MOVE_COMMANDS = { 'HSET', 'HSETNX', 'HDEL', 'HINCRBY', 'ZADD', 'ZREM', 'ZREMRANGEBYRANK', 'LTRIM', 'LSET', 'DEL' }
+local PLAIN_MOVE_COMMANDS = { 'ZADD', 'LTRIM', 'HSET', 'ZREM' }
+local has_checked = false
 
--- Once a script, with any of its keys. `count`: of the commands, the first ones.
-local function permit(key, commands, count)
-  if has_asked then return end
-  has_asked = true
+-- Checks the first `count` commands (default: all) against any key of the script. Only the first call has an effect.
+local function check_permissions(key, commands, count)
+  if has_checked then return end
+  has_checked = true
   for index = 1, count or #commands do
     local command = commands[index]
     -- Redis 8.6 and later check the argument count, so every command passed here must accept three arguments.

@@ -1,5 +1,5 @@
--- A lane that counts what it accepts has its sequence this much higher: so whoever stores a job sees it in the number that it needs anyway,
--- and a lane that does not count costs nothing.
-local GATED = 1000000000000000
--- The same, and on top of that, where the feed is told of every change of state.
-local MOVES_TOLD = 2000000000000000
+-- Flags that are added to a queue's sequence counter. An enqueue reads the counter anyway, so a queue without these
+-- features pays nothing for them. This flag marks a queue with an enqueue rate limiter.
+local RATE_LIMITER_FLAG = 1000000000000000
+-- This flag marks a queue whose feed records every state change. The two flags can be combined.
+local FEED_MOVES_FLAG = 2000000000000000

@@ -1,5 +1,6 @@
--- Jobs that were set aside since their key is at its limit: members of `parked` in the order of texts, `<digest of the key 40><inverse of the
--- priority 10><entry>`, so that the first of a key, and the next key, are one look-up. They are in `aside` as all that is not in fifo.
+-- `parked` holds runnable jobs whose concurrency key is at its limit. A member is `<key digest 40><inverted priority
+-- 10><entry>` and members sort lexically, so one lookup finds the first job of a key, or the next key. Like every
+-- waiting job outside `fifo`, a parked job is also in `aside`.
 local PRIORITY_MAX = 2147483647
 
 local function rank_of(score)

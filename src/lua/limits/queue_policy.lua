@@ -2,17 +2,20 @@
 --! args: paused in_flight rate per_key gate note
 --! flags: allow-oom
 --! returns: 1
--- Changes the policy of a lane, also when memory is full, since that is when an operator may want it.
--- `-` leaves a part as it is, nothing takes it away. paused: 1 or 0, with a note of who and why behind the time since when it is; rate: `<limit> <per ms> <burst>`; gate: `<limit> <per ms>` of enqueues.
+-- Changes a queue's policy. It also runs when Redis is out of memory, because an operator may need it just then. For
+-- each argument, `-` leaves the setting unchanged and an empty string removes it.
+-- - paused: 1 or 0. `note` says who paused the queue and why, and is stored after the time of the pause.
+-- - rate: `<limit> <per ms> <burst>`, for job starts.
+-- - gate: `<limit> <per ms>`, for enqueues.
 --@include lib/now
 --@include lib/sequence_flags
 --@include lib/permissions
 local before = redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused')
-local is_sound = not before[3] or (#before[3] <= 16 and string.find(before[3], '^%-?%d+$'))
+local is_valid = not before[3] or (#before[3] <= 16 and string.find(before[3], '^%-?%d+$'))
 local old_in_flight, old_rate, old_per_key = string.match(before[1] or '    ', '^(%d*) (%d* %d* %d*) (%d*)$')
-if not old_in_flight or not is_sound then return redis.error_reply('HOLDFAST_DAMAGED the limits of the lane') end
+if not old_in_flight or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
 local is_parked = redis.call('ZCARD', parked) > 0
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 if paused == '1' then redis.call('HSET', meta, 'paused', (string.match(before[4] or '', '^%d+ ') or now_text .. ' ') .. note) elseif paused == '0' then redis.call('HDEL', meta, 'paused') end
 local new_rate = rate == '-' and old_rate or (rate == '' and '  ' or rate)
 local new_in_flight = in_flight == '-' and old_in_flight or in_flight
@@ -29,8 +32,8 @@ local new_gate = gate ~= '' and gate
 if gate == '-' then new_gate = before[2] end
 if new_gate ~= before[2] then redis.call('HDEL', meta, 'arrivals') end
 if new_gate then redis.call('HSET', meta, 'gate', new_gate) else redis.call('HDEL', meta, 'gate') end
-if new_gate and not before[2] then redis.call('HINCRBY', meta, 'sequence', GATED) end
-if before[2] and not new_gate then redis.call('HINCRBY', meta, 'sequence', -GATED) end
+if new_gate and not before[2] then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
+if before[2] and not new_gate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
 if not (is_limited or new_gate or (is_parked and before[1])) then
   redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
 end

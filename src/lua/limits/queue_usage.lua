@@ -1,8 +1,8 @@
 --! keys: meta leases concurrency parked
 --! args: keys_max
 --! flags: no-writes
---! returns: leases, parked jobs, starts that the rate permits or nothing, enqueues or nothing, keys at their limit, `held_I`, `held_R`, `held_K`, `held_E` or nothing
--- How much of the limits of a lane is used.
+--! returns: running jobs, parked jobs, start tokens or empty, enqueue tokens or empty, concurrency keys at their limit, then `held_I`, `held_R`, `held_K` and `held_E` or nil
+-- Reads how much of a queue's limits is in use.
 --@include lib/now
 --@include lib/batch
 --@include limits/token_bucket
@@ -12,16 +12,16 @@ local gate_limit, gate_per = string.match(state[3] or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
   if not rate.limit or rate.limit == '' then return '' end
   local numbers = { limit = tonumber(rate.limit), per = tonumber(rate.per), burst = tonumber(rate.burst) }
-  return string.format('%.0f', tokens_of(numbers, owed(numbers.limit, text)))
+  return string.format('%.0f', available_tokens(numbers, current_debt(numbers.limit, text)))
 end
-local held, full = {}, {}
+local running, full = {}, {}
 if per_key and per_key ~= '' then
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for _, key in ipairs(read('HMGET', concurrency, ids)) do
-    if key then held[key] = (held[key] or 0) + 1 end
+    if key then running[key] = (running[key] or 0) + 1 end
   end
 end
-for key, count in pairs(held) do
+for key, count in pairs(running) do
   if count >= tonumber(per_key) then full[#full + 1] = key end
 end
 table.sort(full)

@@ -1,5 +1,5 @@
--- Jobs that claims passed over since they were for workers with other handlers: parked under a label of their type in place of their key.
--- Keys hold no control characters, so no label is a key. The key itself is read off the options in the definition.
+-- When a claim skips a job because the worker has no handler for it, the job is parked under a label for its type
+-- instead of its concurrency key. Keys contain no control characters, so a label never equals a key.
 local BLANK_LIMITS = '    '
 
 local function label_of(type_)
@@ -14,7 +14,8 @@ local function type_in(def)
   return string.match(def, '^[^\n]*\n([^\n]*)\n')
 end
 
--- nil: it has none. What stands before `metadata` holds no text of users but escaped.
+-- Reads the job's own concurrency key from its definition, or returns nil. All user text in the options before
+-- `metadata` is escaped, so a plain search is safe.
 local function own_key(def)
   local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
   options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
@@ -29,8 +30,8 @@ local function own_key(def)
   end
 end
 
--- The key or label under which a member of `parked` is there.
-local function place_of(member)
+-- Returns the key or label that a member of `parked` is parked under.
+local function parked_under(member)
 --@if topic
   -- A topic parks only heads for which the claiming worker had no handler. `concurrency` keeps the job's own key.
   local def = member and redis.call('HGET', defs, string.sub(member, 78))
@@ -40,13 +41,13 @@ local function place_of(member)
 --@end
 end
 
--- Whether any of what is parked waits for its key, not for a worker. Looks at so many of them.
+-- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks up to `most` digests.
 local function is_any_keyed(most)
   local from = '-'
   for _ = 1, redis.call('EXISTS', parked) == 1 and most or 0 do
     local member = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
     if not member then return false end
-    if not is_label(place_of(member)) then return true end
+    if not is_label(parked_under(member)) then return true end
     from = '(' .. string.sub(member, 1, 40) .. ':'
   end
   return false

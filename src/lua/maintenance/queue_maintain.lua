@@ -1,8 +1,8 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit
 --! flags: allow-oom
---! returns: pruned, outputs dropped, promoted, whether more is due of retention, whether deadlines have passed, whether jobs are set aside
--- Removes jobs and outputs whose time is over and steps without a job, and makes due jobs ready.
+--! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked
+-- Applies retention to jobs and outputs, deletes orphaned checkpoints, and promotes due jobs.
 --@include lib/now
 --@include lib/batch
 --@include jobs/waiting/promote_due
@@ -16,9 +16,9 @@
 local function without_parents(ids, set, letter)
   local free = {}
   for index, text in ipairs(read('HMGET', parents, ids)) do
-    if text and has_mark(parent_of(text), 'n') then
+    if text and has_mark(parse_parent(text), 'n') then
       redis.call('ZREM', set, ids[index])
-      hold(ids[index], letter)
+      pin_parent(ids[index], letter)
     else
       free[#free + 1] = ids[index]
     end
@@ -28,13 +28,13 @@ end
 
 --@end
 check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 local promoted = promote_due(scheduled, 500) + promote_due(retrying, 500)
 local gone = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
 --@if dependencies
-if #gone > 0 then remove_ended(without_parents(gone, keep, 't')) end
+if #gone > 0 then remove_finished(without_parents(gone, keep, 't')) end
 --@else
-if #gone > 0 then remove_ended(gone) end
+if #gone > 0 then remove_finished(gone) end
 --@end
 local left = limit - #gone
 local stale = left > 0 and redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, left) or {}
@@ -44,6 +44,6 @@ dropped = without_parents(stale, keep_outputs, 'o')
 --@end
 write('HDEL', outputs, dropped)
 write('ZREM', keep_outputs, dropped)
-local is_more = redis.call('EXISTS', stepped) == 1 and shelves().sweep() or left <= #stale
+local is_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or left <= #stale
 local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
 return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked) }

@@ -1,9 +1,10 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: source after limit older_ms set_back_ms states
 --! flags: allow-oom
---! returns: how many were removed, and the sequence behind which to go on or nothing: that was all of this source
--- Removes jobs of one source that ended so long ago or, if they wait, were enqueued so long ago, in order of arrival. source: a letter as in job_list;
--- states, for what is aside: letters of queued q, scheduled s, waiting h, retry_wait w.
+--! returns: the number of jobs removed, and the sequence to continue after (empty if this source is exhausted)
+-- Removes old jobs from one source, in arrival order. Age counts from the finish time for finished jobs, and from the
+-- enqueue time for waiting jobs. `source` is a letter as in job_list. `states` filters `aside`: q queued, s scheduled,
+-- h waiting, w retry_wait.
 --@include lib/now
 --@include lib/batch
 --@include jobs/control/remove_job
@@ -13,10 +14,10 @@
 --@include lib/never
 local BYTES_MAX = 524288
 local _, removed_places = check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 local oldest_kept = now - older_ms
 
--- The front of fifo, without what was removed before.
+-- Purges the front of `fifo`. Placeholders are dropped too, but are not counted.
 local function purge_fifo()
   local entries, gone, count, is_over = redis.call('LRANGE', fifo, 0, limit - 1), {}, 0, false
   for _, entry in ipairs(entries) do
@@ -25,45 +26,45 @@ local function purge_fifo()
     count = count + 1
     if #entry > 27 then gone[#gone + 1] = string.sub(entry, 28) end
   end
-  take_off({ 0, count }, count - #gone, removed_places)
+  remove_claimed({ 0, count }, count - #gone, removed_places)
   delete_jobs(gone)
   write('ZREM', deadlines, gone)
   return { #gone, (is_over or #entries < tonumber(limit)) and '' or after }
 end
 
 local function enqueued_at(id)
-  local head = header_of(redis.call('HGET', defs, id) or '')
-  return head and tonumber(head.created) or 0
+  local header = parse_header(redis.call('HGET', defs, id) or '')
+  return header and tonumber(header.created) or 0
 end
 
-local function purge_ended(set)
+local function purge_finished(set)
   local found, ids, gone = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), {}, {}
   for index = 1, #found, 2 do ids[#ids + 1] = found[index] end
   if #ids == 0 then return { 0, '' } end
   local is_over = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > oldest_kept + set_back_ms
   for index, text in ipairs(read('HMGET', run, ids)) do
-    local job = text and run_of(text)
+    local job = text and parse_run(text)
     if not job or tonumber(job.updated) <= oldest_kept then gone[#gone + 1] = ids[index] end
   end
-  remove_ended(gone)
+  remove_finished(gone)
   return { #gone, is_over and '' or found[#found] }
 end
 
-local function state_of(id, head)
-  local member = delayed_member(id, head)
+local function state_of(id, header)
+  local member = delayed_member(id, header)
   local due = redis.call('ZSCORE', scheduled, member)
   return due and (due == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
 end
 
--- A definition is as large as its payload, so they are read one by one, and not too many.
+-- Definitions include their payloads, so they are read one by one, up to a byte limit.
 local function purge_aside()
   local found, count, bytes = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), 0, 0
   for index = 1, #found, 2 do
     local id = found[index]
     local def = redis.call('HGET', defs, id)
-    local head = def and header_of(def)
-    if head and tonumber(head.created) > oldest_kept + set_back_ms then return { count, '' } end
-    if not head or (tonumber(head.created) <= oldest_kept and string.find(states, state_of(id, head), 1, true)) then
+    local header = def and parse_header(def)
+    if header and tonumber(header.created) > oldest_kept + set_back_ms then return { count, '' } end
+    if not header or (tonumber(header.created) <= oldest_kept and string.find(states, state_of(id, header), 1, true)) then
       remove_job(id, def, redis.call('HGET', run, id))
       count = count + 1
     end
@@ -75,4 +76,4 @@ end
 
 if source == 'f' then return purge_fifo() end
 if source == 'a' then return purge_aside() end
-return purge_ended(({ c = completed, k = cancelled, d = dlq })[source])
+return purge_finished(({ c = completed, k = cancelled, d = dlq })[source])

@@ -1,9 +1,9 @@
 --! keys: lanes feed
---! args: lane
+--! args: queue
 --! flags: allow-oom
---! returns: 1 while the ends of jobs are told to the feed, 2 while their moves are too
--- Notes in the registry of the namespace that a lane is in use.
+--! returns: 0 if the feed is disabled, 1 if it records finished jobs, 2 if it records all state changes
+-- Records in the namespace's registry that a queue is in use.
 --@include lib/now
-local fed = redis.call('ZSCORE', feed, 'on') and (redis.call('ZSCORE', feed, 'moves') and 2 or 1) or 0
-redis.call('ZADD', lanes, string.format('%.0f', now), lane)
-return fed
+local feed_mode = redis.call('ZSCORE', feed, 'on') and (redis.call('ZSCORE', feed, 'moves') and 2 or 1) or 0
+redis.call('ZADD', lanes, string.format('%.0f', now), queue)
+return feed_mode

@@ -1,8 +1,8 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: completed_count cancelled_count dlq_count limit
 --! flags: allow-oom
---! returns: how many were removed
--- Removes ended jobs that are too many of their state, those that came first; an empty count stands for any number.
+--! returns: the number of jobs removed
+-- Removes the oldest finished jobs beyond the retention count of each state. An empty count means no limit.
 --@include lib/now
 --@include lib/batch
 --@include jobs/ack/finish
@@ -10,7 +10,8 @@
 --@include lib/permissions
 
 --@if dependencies
--- As surplus.lua, where jobs have links: parents stay where they are, however many, so each look is at another page of what is too many.
+-- Returns up to `limit` jobs beyond the newest `most` of one state, skipping parents. Any number of parents may remain,
+-- so the page of the surplus that is scanned rotates with the time.
 local PAGE = 1000
 local function surplus_of(key, most, limit)
   local surplus = most == '' and 0 or redis.call('ZCARD', key) - most
@@ -18,13 +19,13 @@ local function surplus_of(key, most, limit)
   local from = math.floor(now / 1000) % math.ceil(surplus / PAGE) * PAGE
   local ids, free = redis.call('ZRANGE', key, from, math.min(from + PAGE, surplus) - 1), {}
   for index, text in ipairs(read('HMGET', parents, ids)) do
-    if text and has_mark(parent_of(text), 'n') then hold(ids[index])
+    if text and has_mark(parse_parent(text), 'n') then pin_parent(ids[index])
     elseif #free < limit then free[#free + 1] = ids[index] end
   end
   return free
 end
 --@else
--- Up to `limit` jobs of one state that are too many, those that came first; empty `most`: any number may stay.
+-- Returns up to `limit` of the oldest jobs beyond the newest `most` of one state. An empty `most` means no limit.
 local function surplus_of(key, most, limit)
   local surplus = most == '' and 0 or math.min(redis.call('ZCARD', key) - most, limit)
   return surplus > 0 and redis.call('ZRANGE', key, 0, surplus - 1) or {}
@@ -32,11 +33,11 @@ end
 --@end
 
 check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 local removed = 0
 local function trim(key, most)
   local ids = surplus_of(key, most, limit - removed)
-  if #ids > 0 then remove_ended(ids) end
+  if #ids > 0 then remove_finished(ids) end
   removed = removed + #ids
 end
 trim(completed, completed_count)

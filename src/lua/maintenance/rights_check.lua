@@ -1,8 +1,9 @@
 --! keys: meta
 --! args: ...
 --! flags: no-writes
---! returns: of the commands named, those that this user may not send with this key
--- Asks the server without sending any of them. Each comes with its arguments, such as `hget K K`, where K stands for the key.
+--! returns: the listed commands that this user may not run on this key
+-- Checks ACL permissions without running any command. Each argument is a command with its arguments, such as `hget K
+-- K`, where K stands for the key.
 local missing = {}
 redis.call('EXISTS', meta)
 for at = 1, #ARGV do

@@ -1,7 +1,8 @@
 --! keys: series_names series
 --! args: bucket_ms ...3
---! returns: how many names the bucket has
--- Adds numbers to a bucket, by lane and type: of names that come when there are many already all is put under one without a name.
+--! returns: the number of names in the bucket
+-- Adds counts to a time bucket, per queue and job type. Once there are NAMES_MAX names, new ones are counted together
+-- under an empty name.
 --@include lib/now
 local NAMES_MAX, KEPT_MS = 1000, 691200000
 local function numbers_of(text)
@@ -9,8 +10,8 @@ local function numbers_of(text)
   for number in string.gmatch(text or '', '%d+') do numbers[#numbers + 1] = tonumber(number) end
   return numbers
 end
-local forgotten = string.format('%.0f', now - KEPT_MS)
-local old = redis.call('ZRANGEBYSCORE', series_names, '-inf', forgotten, 'LIMIT', 0, 100)
+local cutoff = string.format('%.0f', now - KEPT_MS)
+local old = redis.call('ZRANGEBYSCORE', series_names, '-inf', cutoff, 'LIMIT', 0, 100)
 if #old > 0 then redis.call('ZREM', series_names, unpack(old)) end
 for at = args_read + 1, #ARGV, 3 do
   local name = ARGV[at] .. '\n' .. ARGV[at + 1]

@@ -1,8 +1,8 @@
 --! keys: series_names ...
 --! args: since
 --! flags: no-writes
---! returns: the names of which something was heard since then, then for each bucket their numbers, or nothing where it has none
--- Reads some buckets.
+--! returns: the names that were counted since `since`, then per bucket their counts, or nil if the bucket does not exist
+-- Reads time buckets.
 --@include lib/batch
 local NAMES_MAX = 1001
 local names = redis.call('ZRANGEBYSCORE', series_names, since, '+inf', 'LIMIT', 0, NAMES_MAX)

@@ -1,8 +1,8 @@
 --! keys: workers beats
 --! args: ...
 --! flags: allow-oom
---! returns: how many workers are known
--- Takes out workers that have left.
+--! returns: the number of registered workers
+-- Unregisters workers that have stopped.
 redis.call('HLEN', workers)
 redis.call('ZCARD', beats)
 for at = 1, #ARGV do

@@ -1,8 +1,9 @@
 --! keys: workers beats schedule_looks
 --! args: forget_ms ...2
 --! flags: allow-oom
---! returns: how many workers are known, ms until the first schedule has to be looked at or nothing
--- Notes workers as heard of now, and forgets a bounded number of those not heard of for long; with nobody left all goes by itself.
+--! returns: the number of registered workers, and ms until the next schedule check or empty
+-- Records worker heartbeats, and removes a bounded number of workers whose last heartbeat is too old. The keys expire
+-- when no worker is left.
 --@include lib/now
 redis.call('HLEN', workers)
 redis.call('ZCARD', beats)
@@ -14,7 +15,7 @@ local function forget(from, to)
   redis.call('ZREM', beats, unpack(old))
 end
 forget('-inf', string.format('(%.0f', now - forget_ms))
--- The clock was set back: whoever is there beats again soon.
+-- A heartbeat far in the future means that the clock was set back. Live workers will send a new one soon.
 forget(string.format('(%.0f', now + forget_ms), '+inf')
 for at = args_read + 1, #ARGV, 2 do
   redis.call('HSET', workers, ARGV[at], ARGV[at + 1])

@@ -1,8 +1,8 @@
 --! keys: workers beats
 --! args: forget_ms limit
 --! flags: no-writes
---! returns: now, then id, time and record of each worker heard of within that time, the latest first
--- Who works on the namespace.
+--! returns: now, then the id, last heartbeat and record of each worker seen within `forget_ms`, most recent first
+-- Lists the workers of the namespace.
 --@include lib/now
 local from = string.format('%.0f', now - forget_ms)
 local seen = redis.call('ZREVRANGEBYSCORE', beats, '+inf', from, 'WITHSCORES', 'LIMIT', 0, limit)

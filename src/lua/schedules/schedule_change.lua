@@ -1,17 +1,18 @@
 --! keys: schedules schedule_ids schedule_looks schedule_jobs
 --! args: again_ms ...7
---! returns: one letter a change: a it was made, e the same and its jobs are still to be enqueued, c the schedule is another one by now, r those that it enqueued last still are
--- Replaces schedules, each only where it is as the caller has seen it: id, revision before, revision, next look, record, name of its jobs, jobs.
--- The jobs are kept in the same step until schedule_confirm, so that others enqueue them if the caller dies before it has.
+--! returns: one letter per change: a applied, e applied and its jobs must be enqueued, c revision conflict, r the jobs of the previous tick are still pending
+-- Replaces schedules by compare-and-set. Each change has seven arguments: id, expected revision, new revision, next
+-- check time, record, the name of its jobs, and the jobs. The jobs are stored atomically with the change until
+-- schedule_confirm, so that another process enqueues them if the caller dies first.
 --@include lib/now
 --@include lib/permissions
 redis.call('HLEN', schedules)
 redis.call('ZCARD', schedule_ids)
 redis.call('ZCARD', schedule_looks)
 redis.call('HLEN', schedule_jobs)
-permit(schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
+check_permissions(schedules, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
 
-local function replace(id, revision, look_at, record)
+local function replace(id, revision, check_at, record)
   if revision == '' then
     redis.call('HDEL', schedules, id)
     redis.call('ZREM', schedule_ids, id)
@@ -19,16 +20,16 @@ local function replace(id, revision, look_at, record)
     redis.call('HSET', schedules, id, record)
     redis.call('ZADD', schedule_ids, 0, id)
   end
-  if look_at == '' then
+  if check_at == '' then
     redis.call('ZREM', schedule_looks, 's' .. id)
   else
-    redis.call('ZADD', schedule_looks, look_at, 's' .. id)
+    redis.call('ZADD', schedule_looks, check_at, 's' .. id)
   end
 end
 
 local letters = {}
 for at = args_read + 1, #ARGV, 7 do
-  local id, from, to, look_at, record, name, jobs = unpack(ARGV, at, at + 6)
+  local id, from, to, check_at, record, name, jobs = unpack(ARGV, at, at + 6)
   local revision = string.match(redis.call('HGET', schedules, id) or '', '^[^ ]*')
   local letter = 'a'
   if revision == to then
@@ -39,7 +40,7 @@ for at = args_read + 1, #ARGV, 7 do
   elseif jobs ~= '' and redis.call('HEXISTS', schedule_jobs, from .. ' ' .. id) == 1 then
     letter = 'r'
   else
-    replace(id, to, look_at, record)
+    replace(id, to, check_at, record)
     if jobs ~= '' then
       redis.call('HSET', schedule_jobs, name, jobs)
       redis.call('ZADD', schedule_looks, string.format('%.0f', now + again_ms), 'j' .. name)

@@ -1,8 +1,9 @@
 --! keys: schedule_looks schedule_jobs
 --! args: ...3
 --! flags: allow-oom
---! returns: how many schedules have jobs that are still to be enqueued
--- Forgets jobs of schedules that are enqueued by now: name, those that are left or nothing, after how long to try again.
+--! returns: the number of schedules that still have pending jobs
+-- Removes pending jobs of schedules after they were enqueued. Each entry has three arguments: name, the remaining jobs
+-- (or empty), and the retry delay in milliseconds.
 --@include lib/now
 redis.call('ZCARD', schedule_looks)
 redis.call('HLEN', schedule_jobs)

@@ -1,8 +1,9 @@
 --! keys: schedule_looks schedule_jobs
 --! args: again_ms ...
 --! flags: allow-oom
---! returns: name and jobs of those that are there
--- Takes up jobs of schedules that somebody has not enqueued; others do so again if this caller does not either.
+--! returns: the name and jobs of each entry that exists
+-- Takes over pending jobs of schedules that another process did not enqueue. If this caller fails too, they become due
+-- again after `again_ms`.
 --@include lib/now
 redis.call('ZCARD', schedule_looks)
 redis.call('HLEN', schedule_jobs)

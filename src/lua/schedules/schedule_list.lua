@@ -1,8 +1,8 @@
 --! keys: schedules schedule_ids schedule_looks schedule_jobs
 --! args: kind after limit ...
 --! flags: no-writes
---! returns: now, time of the first look of all or nothing, names of jobs that somebody has not enqueued in time, or before the next tick, then id and record of each schedule
--- Schedules by kind: d those that are due, the earliest first; a all by id, from behind `after`; n those that are named.
+--! returns: now; the earliest check time or empty; the names of pending jobs that are overdue or block the next tick; then the id and record of each schedule
+-- Lists schedules. `kind` is d (due, earliest first), a (all, by id, starting after `after`) or n (the listed ids).
 --@include lib/now
 local function ids_of()
   if kind == 'a' then

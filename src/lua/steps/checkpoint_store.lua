@@ -1,13 +1,13 @@
 --@include lib/batch
--- What changes shelves (shelf.lua), made by the first call: where jobs have no steps nobody pays for it.
-local Shelves = nil
+-- The checkpoint store (see checkpoint_header.lua). It is built on first use, so jobs without steps do not pay for it.
+local Checkpoints = nil
 
-local function shelves()
-  if Shelves then return Shelves end
-  Shelves = {}
+local function checkpoint_store()
+  if Checkpoints then return Checkpoints end
+  Checkpoints = {}
 --@include lib/now
 --@include steps/checkpoint_header
 --@include steps/delete_checkpoints
 --@include steps/write_checkpoints
-  return Shelves
+  return Checkpoints
 end

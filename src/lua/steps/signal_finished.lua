@@ -4,8 +4,8 @@
 --! returns: 1 when the job has seen the signal key, else 0; then the ids of the replays that continue the job, oldest first
 -- Finds where to forward a signal that was sent to a finished job.
 --@include steps/checkpoint_header
-local answer = { redis.call('HEXISTS', steps, 'k' .. redis.sha1hex(signal_key) .. ' ' .. id) }
-for replay in string.gmatch(shelf_of(id, redis.call('HGET', steps, 'h ' .. id)).awaits, '\n>([^\n]+)') do
-  answer[#answer + 1] = replay
+local reply = { redis.call('HEXISTS', steps, 'k' .. redis.sha1hex(signal_key) .. ' ' .. id) }
+for replay in string.gmatch(parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id)).awaits, '\n>([^\n]+)') do
+  reply[#reply + 1] = replay
 end
-return answer
+return reply

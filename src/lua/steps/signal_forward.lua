@@ -5,9 +5,9 @@
 --@include steps/checkpoint_store
 --@include lib/permissions
 redis.call('ZCARD', stepped)
-permit(defs, MOVES)
+check_permissions(defs, MOVE_COMMANDS)
 if redis.call('HEXISTS', defs, id) == 0 then return 0 end
-local shelf, line = shelves().open(id), '\n>' .. replay
-if not string.find(shelf.awaits, line, 1, true) then shelf.awaits = shelf.awaits .. line end
-Shelves.save()
+local stored, line = checkpoint_store().open(id), '\n>' .. replay
+if not string.find(stored.awaits, line, 1, true) then stored.awaits = stored.awaits .. line end
+Checkpoints.save()
 return 1

@@ -5,13 +5,13 @@
 --@include steps/checkpoint_store
 --@include lib/permissions
 redis.call('ZCARD', stepped)
-permit(defs, MOVES)
+check_permissions(defs, MOVE_COMMANDS)
 if redis.call('HEXISTS', defs, id) == 1 then return 0 end
-local shelf = shelves().open(id)
+local stored = checkpoint_store().open(id)
 for at = args_read + 1, #ARGV, 3 do
   local digest = redis.sha1hex(ARGV[at])
   local is_resent = redis.call('HEXISTS', steps, 'k' .. digest .. ' ' .. id) == 1
-  if not is_resent then Shelves.signal(shelf, ARGV[at + 1] .. '\n' .. ARGV[at + 2], digest) end
+  if not is_resent then Checkpoints.signal(stored, ARGV[at + 1] .. '\n' .. ARGV[at + 2], digest) end
 end
-Shelves.save()
+Checkpoints.save()
 return 1

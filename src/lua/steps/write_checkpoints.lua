@@ -1,52 +1,53 @@
--- Shelves are opened, changed here, and saved together: three commands for all.
+-- Writes checkpoints and signals. Changes are buffered, and `save` writes them for all jobs with three commands.
 local opened, added, taken = {}, {}, {}
 
-function Shelves.open(id)
-  local shelf = opened[id] or shelf_of(id, redis.call('HGET', steps, 'h ' .. id))
+function Checkpoints.open(id)
+  local stored = opened[id] or parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id))
   -- @guard redis-new-job-drops-stale-checkpoints
-  if shelf.is_gone then
-    -- Of an earlier job with this id.
-    clear(shelf)
-    shelf = shelf_of(id, nil)
+  if stored.is_gone then
+    -- This data belongs to an earlier job with the same id.
+    clear(stored)
+    stored = parse_checkpoint_header(id, nil)
   end
-  opened[id] = shelf
-  return shelf
+  opened[id] = stored
+  return stored
 end
 
--- `count` records in `list` from that place on: number, the signal that it takes or nothing, text. Those that came before are known by their numbers.
-function Shelves.record(id, list, from, count)
-  local shelf = Shelves.open(id)
+-- Adds `count` checkpoints from `list`, starting at `from`. Each has three values: its number, the signal that it
+-- consumes (or empty), and its data. A resent checkpoint is recognised by its number.
+function Checkpoints.record(id, list, from, count)
+  local stored = Checkpoints.open(id)
   for at = from, from + count * 3 - 1, 3 do
     local number, takes = tonumber(list[at]), list[at + 1]
     -- @guard redis-checkpoint-is-stored-once
-    if number > shelf.last then
-      shelf.last = number
+    if number > stored.last then
+      stored.last = number
       add(added, 'r' .. list[at] .. ' ' .. id, now_text .. list[at + 2])
       -- @guard redis-step-consumes-signal
       if takes ~= '' then
-        shelf.untaken = string.gsub(shelf.untaken, ',' .. takes .. ',', ',', 1)
+        stored.unconsumed = string.gsub(stored.unconsumed, ',' .. takes .. ',', ',', 1)
         taken[#taken + 1] = 's' .. takes .. ' ' .. id
       end
     end
   end
 end
 
--- `digest`: of its key, if it has one.
-function Shelves.signal(shelf, text, digest)
-  shelf.signalled = shelf.signalled + 1
-  shelf.untaken = shelf.untaken .. shelf.signalled .. ','
-  add(added, 's' .. shelf.signalled .. ' ' .. shelf.id, now_text .. text)
+-- Adds a signal. `digest` is the digest of the signal's key, if it has one.
+function Checkpoints.signal(stored, text, digest)
+  stored.signalled = stored.signalled + 1
+  stored.unconsumed = stored.unconsumed .. stored.signalled .. ','
+  add(added, 's' .. stored.signalled .. ' ' .. stored.id, now_text .. text)
   if not digest then return end
-  add(added, 'n' .. shelf.signalled .. ' ' .. shelf.id, digest)
-  add(added, 'k' .. digest .. ' ' .. shelf.id, '')
+  add(added, 'n' .. stored.signalled .. ' ' .. stored.id, digest)
+  add(added, 'k' .. digest .. ' ' .. stored.id, '')
 end
 
-function Shelves.save()
+function Checkpoints.save()
   local fresh = {}
-  for id, shelf in pairs(opened) do
-    if shelf.is_new then add(fresh, next_look, id) end
-    -- A damaged one stays so: were it taken for empty, steps would run again.
-    if not shelf.is_damaged then add(added, 'h ' .. id, shelf.last .. ' ' .. shelf.signalled .. ' ' .. shelf.untaken .. shelf.awaits) end
+  for id, stored in pairs(opened) do
+    if stored.is_new then add(fresh, next_check, id) end
+    -- A corrupt header is left as it is. Treating it as empty would run the steps again.
+    if not stored.is_corrupt then add(added, 'h ' .. id, stored.last .. ' ' .. stored.signalled .. ' ' .. stored.unconsumed .. stored.awaits) end
   end
   write('HDEL', steps, taken)
   write('ZADD', stepped, fresh)

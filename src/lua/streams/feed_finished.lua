@@ -1,18 +1,18 @@
 --@include streams/feed_moves
--- Tells the feed how jobs end, of each once.
-local is_told = {}
+-- Writes a feed event when a job finishes, at most once per job.
+local is_recorded = {}
 
-local function tell_end(id, state, attempts, code)
-  if not fed.is_on or is_told[id] then return end
-  is_told[id] = true
-  fed.tell_placed()
-  fed.tell(id, state, attempts, code)
+local function record_finished(id, state, attempts, code)
+  if not feed_writer.is_on or is_recorded[id] then return end
+  is_recorded[id] = true
+  feed_writer.flush_moves()
+  feed_writer.add_event(id, state, attempts, code)
 end
 
--- Those that have completed; or others that somebody takes away, which cancels what has not ended.
-local function tell_all(ids, state)
-  for index, text in ipairs(fed.is_on and read('HMGET', run, ids) or {}) do
+-- Records completed jobs (state C), or jobs that are being deleted (state K). Deleting an unfinished job cancels it.
+local function record_all_finished(ids, state)
+  for index, text in ipairs(feed_writer.is_on and read('HMGET', run, ids) or {}) do
     local before, attempts = string.match(text or '', '^(%u)[^|]*|(%d+)')
-    if state == 'C' or not string.find(before or '', '[CKD]') then tell_end(ids[index], state, attempts or 0, '') end
+    if state == 'C' or not string.find(before or '', '[CKD]') then record_finished(ids[index], state, attempts or 0, '') end
   end
 end

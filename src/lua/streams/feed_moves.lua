@@ -1,19 +1,20 @@
 --@include streams/feed_writer
 --@include lib/move_hook
--- Pairs of an id and a state, of jobs that have moved and whose record, which has their attempts, may have yet to be written.
-fed.placed = {}
-if fed.has_moves then move_feed = fed end
+-- Buffers state changes for the feed, as pairs of an id and a state. They become events later, because the `run` record
+-- with the job's attempt count may not be written yet.
+feed_writer.moves = {}
+if feed_writer.has_moves then move_feed = feed_writer end
 
-function fed.add_move(id, state)
-  add(fed.placed, id, state)
+function feed_writer.add_move(id, state)
+  add(feed_writer.moves, id, state)
 end
 
--- Before any of them changes again.
-function fed.tell_placed()
-  if #fed.placed == 0 then return end
-  for at = 1, #fed.placed, 2 do
-    local id = fed.placed[at]
-    fed.tell(id, fed.placed[at + 1], string.match(redis.call('HGET', run, id) or '', '^[^|]*|(%d+)') or 0, '')
+-- Turns the buffered moves into events. Call it before any of these jobs changes again.
+function feed_writer.flush_moves()
+  if #feed_writer.moves == 0 then return end
+  for at = 1, #feed_writer.moves, 2 do
+    local id = feed_writer.moves[at]
+    feed_writer.add_event(id, feed_writer.moves[at + 1], string.match(redis.call('HGET', run, id) or '', '^[^|]*|(%d+)') or 0, '')
   end
-  fed.placed = {}
+  feed_writer.moves = {}
 end

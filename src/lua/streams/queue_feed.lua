@@ -1,16 +1,16 @@
 --! keys: meta parents waits
---! args: is_fed moves
+--! args: is_enabled moves
 --! flags: allow-oom
 --! returns: 1
--- Says whether the ends of jobs of the lane are told to the feed. Where they are, only scripts that mind links end jobs.
--- moves: 1 or 0, whether other changes of state are told too; `-`: as it is.
+-- Enables or disables the job event feed for a queue. While it is enabled, only the dependency variants of scripts
+-- finish jobs. `moves` is 1 or 0 for whether other state changes are recorded too, or `-` to leave that unchanged.
 --@include lib/sequence_flags
 --@include lib/permissions
-if moves ~= '-' and (moves == '1') ~= ((tonumber(redis.call('HGET', meta, 'sequence')) or 0) >= MOVES_TOLD) then
-  permit(meta, MOVES)
-  redis.call('HINCRBY', meta, 'sequence', moves == '1' and MOVES_TOLD or -MOVES_TOLD)
+if moves ~= '-' and (moves == '1') ~= ((tonumber(redis.call('HGET', meta, 'sequence')) or 0) >= FEED_MOVES_FLAG) then
+  check_permissions(meta, MOVE_COMMANDS)
+  redis.call('HINCRBY', meta, 'sequence', moves == '1' and FEED_MOVES_FLAG or -FEED_MOVES_FLAG)
 end
-if is_fed == '1' then
+if is_enabled == '1' then
   redis.call('HSET', meta, 'feed', 1, 'linked', 1)
 else
   redis.call('HDEL', meta, 'feed')

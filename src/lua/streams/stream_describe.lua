@@ -1,8 +1,8 @@
 --! keys: meta events positions
 --! args: ...
 --! flags: no-writes
---! returns: now, the last offset that was given, the first that is kept, then for each group named where it is, or nothing
--- Tells how a partition of a stream stands.
+--! returns: now, the last offset, the first retained offset, then per listed group its position or nil
+-- Describes a stream partition.
 --@include lib/now
 --@include lib/batch
 local last = tonumber(redis.call('HGET', meta, 'end') or 0)

@@ -1,11 +1,15 @@
 --! keys: meta events positions
 --! args: group join seen from ...4
 --! flags: allow-oom
---! returns: now, last and first offset as stream_describe, where the group is and its crash record, a letter for each change: d done, h held, l lost, b beyond; or the join alone that is there in place of this one
--- Changes where a group is in a partition, in order: kind, epoch, number and holder. Where it is: `join offset epoch until holder`.
--- With `from` a group that is not there yet joins before that, and takes over the place of a later join if the caller has `seen` that and found it nowhere else:
--- the namespace has lost it. It is never behind the end, should events have been lost.
--- The crash record is a field of its own, `join text`, so that release 0.2.0 neither reads nor overwrites it.
+--! returns: now, last and first offset, the group's position and crash record, and a letter per change (d done, h leased by another, l lease lost, b out of range); or only the stored join number if it differs from `join`
+-- Applies changes to a group's position in a partition, in order. Each change has four arguments: kind, epoch, number
+-- and holder. A position is stored as `join offset epoch until holder`.
+--
+-- With `from`, a group without a position joins first. It takes over the position of a later join only if the caller
+-- has `seen` that join and did not find it in the namespace, which means that the namespace lost it. The offset is
+-- capped at the end of the partition, in case events were lost.
+--
+-- The crash record is a separate field, `join text`, so that release 0.2.0 neither reads nor overwrites it.
 --@include lib/now
 local state = redis.call('HMGET', meta, 'end', 'joins')
 local last = tonumber(state[1] or 0)

@@ -1,8 +1,9 @@
 --! keys: streams
 --! args: stream group from
 --! flags: allow-oom
---! returns: what is known of the stream, or nothing where there is none
--- Notes that a group reads the stream from there on, or reads it no more where `from` is nothing. Its place in each partition comes after that.
+--! returns: the stream's record, or nil if the stream does not exist
+-- Adds a group to a stream, starting at `from`, or removes the group if `from` is empty. The caller updates the group's
+-- position in each partition afterwards.
 local record = redis.call('HGET', streams, stream)
 if not record then return false end
 local is_there = false

@@ -1,8 +1,8 @@
 --! keys: positions
 --! args: group join
 --! flags: allow-oom
---! returns: 1 when it was there
--- Forgets where a group is in a partition, unless it has joined again after `join`.
+--! returns: 1 if the position existed
+-- Deletes a group's position in a partition, unless the group has joined again after `join`.
 local joined = string.match(redis.call('HGET', positions, group) or '', '^%d+')
 if not joined or tonumber(joined) > tonumber(join) then return 0 end
 return math.min(1, redis.call('HDEL', positions, group, group .. '\ncrashes'))

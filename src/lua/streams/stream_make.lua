@@ -1,9 +1,9 @@
 --! keys: streams
 --! args: stream partitions kept
 --! flags: allow-oom
---! returns: what is known of the stream
--- Makes a stream that is not there. One that is there takes over what it is to keep, unless that is nothing.
--- Known are `partitions age events joins`, then a line for each group: which join it was, `s` for the start or `e` for the end, its name.
+--! returns: the stream's record
+-- Creates a stream. For an existing stream it updates the retention, unless `kept` is empty. The record is `partitions
+-- age events joins`, then a line per group: its join number, `s` or `e` (began at the start or the end), and its name.
 local record = redis.call('HGET', streams, stream)
 local changed = record
 if not record then

@@ -1,9 +1,10 @@
 --! keys: meta events positions
 --! args: through most force limit joins ...3
 --! flags: allow-oom
---! returns: how many events were removed, 1 when more are to go, how many of them each group had not acknowledged; or the last join alone, if that is later than `joins`
--- Removes the oldest events of a partition: those up to `through`, and all but the newest `most` unless that is nothing.
--- Groups are name, join and from: one that has no place here yet will begin there, so pruning waits for it too.
+--! returns: the number of events removed, 1 if more remain to remove, and per group how many of them were unacknowledged; or only the last join number if it is later than `joins`
+-- Removes the oldest events of a partition: those up to `through`, and all but the newest `most` (if given). Each group
+-- has three arguments: name, join and from. A group that has no position here yet counts as being at `from`, so pruning
+-- waits for it too.
 local state = redis.call('HMGET', meta, 'end', 'joins')
 if tonumber(state[2] or 0) > tonumber(joins) then return { state[2] } end
 local last = tonumber(state[1] or 0)

@@ -1,9 +1,11 @@
 --! keys: meta events sent_even sent_odd
 --! args: nonce resend ...2
---! returns: offset of the first event, 1 while somebody waits for events
--- Appends events to a partition, each with what is said of it and its payload. What was sent before by this nonce is told and not stored again.
--- Nonces of a minute are together, in one of two hashes in turn.
--- A pair whose first argument is empty is not an event: it sets the trace context of the events that follow.
+--! returns: the offset of the first event, and 1 if a consumer is waiting for events
+-- Appends events to a partition. Each event is a header and a payload. A pair with an empty header is not an event: it
+-- sets the trace context of the events that follow.
+--
+-- A resend with the same nonce returns the original offset and stores nothing. Nonces are grouped by minute, in two
+-- alternating hashes.
 --@include lib/now
 --@include lib/permissions
 local minute = math.floor(now / 60000)
@@ -17,7 +19,7 @@ end
 local is_first = state[2] ~= tostring(minute)
 local first = (state[1] or 0) + 1
 local is_waited = tonumber(state[3] or 0) > now
-permit(meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_first and 3 or 1)
+check_permissions(meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_first and 3 or 1)
 if not is_first then redis.call('HLEN', hash) end
 
 local offset, trace = first - 1, ''

@@ -1,10 +1,10 @@
 --@include lib/running_record_tail
 --@include jobs/claim/read_definitions
 --@include jobs/lease/lease_token
--- The usual turn of a topic, tried before all others: heads have completed, and the next job of each partition starts in its place.
--- That takes a third of the commands of a turn that can do everything, to which this leaves whatever is not so, with nothing changed.
+-- The fast path of ack-and-claim on a topic: heads have completed, and the next job of each partition starts. It needs
+-- a third of the commands of the general script. In every other case it changes nothing and falls through.
 
--- What stands behind heads of a topic that have completed, and its first leases.
+-- Returns whether the hash has a field for any of these ids.
 local function is_any_in(column, ids)
   for _, value in ipairs(redis.call('HMGET', column, unpack(ids))) do
     if value then return true end
@@ -12,14 +12,15 @@ local function is_any_in(column, ids)
   return false
 end
 
--- The members of `line` that these jobs are, and the ids behind them; nothing unless each is the head, is held by its token, and is named.
+-- Returns these jobs' members of `line`, and the ids of the jobs that follow them. Returns nil unless every job is a
+-- head, is leased under its token, and is in a partition that the claim names.
 local function heads_of(ids, tokens, named, tail)
-  local texts, stood = redis.call('HMGET', run, unpack(ids)), redis.call('HMGET', places, unpack(ids))
+  local texts, positions = redis.call('HMGET', run, unpack(ids)), redis.call('HMGET', places, unpack(ids))
   local members, followers = {}, {}
   for index, id in ipairs(ids) do
-    local text, place = texts[index], stood[index]
+    local text, place = texts[index], positions[index]
     -- @guard redis-next-in-partition-checks-lease
-    if not place or not text or not is_held(text, tokens[index]) or tail and not string.find(text, tail, -57) then return end
+    if not place or not text or not holds_lease(text, tokens[index]) or tail and not string.find(text, tail, -57) then return end
     local partition = string.sub(place, 1, 3)
     if not string.find(named, string.sub(partition, 2) .. ',', 1, true) then return end
     local first = redis.call('ZRANGEBYLEX', line, '[' .. partition, '(' .. partition .. '~', 'LIMIT', '0', '2')
@@ -30,7 +31,8 @@ local function heads_of(ids, tokens, named, tail)
   return members, followers
 end
 
--- Their first runs and their leases; nothing unless all are fresh, of a type that is wanted, and as usual in whatever says when they may run.
+-- Builds the first runs and the leases of the next jobs. Returns nil unless every job has a type that the claim covers,
+-- and no priority, deadline or run time.
 local function leases_of(ids, definitions, types)
   local records, expiries, expires = {}, {}, string.format('%.0f', now + lease_ms)
   local holder, times = 'R' .. string.format('%.0f', now_us) .. ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
@@ -44,12 +46,13 @@ local function leases_of(ids, definitions, types)
   return records, expiries
 end
 
--- Ids and tokens of what has completed, either not kept or kept alike; nothing when there is anything else to settle.
+-- Returns the ids and tokens of the completed jobs. Returns nil unless all acks are completions with the same
+-- retention.
 local function completed_heads()
-  local ids, tokens, first, step, count = {}, {}, args_read + 1, 2, tonumber(forgotten)
-  if notes .. others ~= '00' then return end
-  if kept == '1' and count == 0 then first, step, count = args_read + 4, 4, tonumber(ARGV[args_read + 3]) end
-  if not count or count == 0 or count > 999 or #ARGV ~= first + count * step - 1 or kept ~= '0' and step == 2 then return end
+  local ids, tokens, first, step, count = {}, {}, args_read + 1, 2, tonumber(unretained_count)
+  if update_count .. other_count ~= '00' then return end
+  if retained_groups == '1' and count == 0 then first, step, count = args_read + 4, 4, tonumber(ARGV[args_read + 3]) end
+  if not count or count == 0 or count > 999 or #ARGV ~= first + count * step - 1 or retained_groups ~= '0' and step == 2 then return end
   for index = 1, count do
     local at = first + index * step - step
     ids[index], tokens[index] = ARGV[at], ARGV[at + 1]
@@ -57,8 +60,8 @@ local function completed_heads()
   return ids, tokens
 end
 
--- Whether there is anything of them beside what every job has.
-local function is_any_beside(ids)
+-- Returns whether any of these jobs has data outside `defs`, `run` and `places`.
+local function has_extra_data(ids)
   if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, stepped) == 0 then return false end
   for _, id in ipairs(redis.call('EXISTS', stepped) == 1 and ids or {}) do
     if redis.call('ZSCORE', stepped, id) then return true end
@@ -69,30 +72,31 @@ local function is_any_beside(ids)
   return false
 end
 
-local function keep_heads()
+local function retain_heads()
 --@include jobs/ack/ack_retained
-  settle_kept()
+  ack_retained()
 end
 
 local function next_heads()
   local ids, tokens = completed_heads()
   local most, named, types = string.match(limit, '^(%d+)([,%x]*)(.*)$')
   if not ids or not most or redis.call('EXISTS', heads, scheduled, retrying, deadlines, parked) > 0 then return end
-  local state, is_kept = redis.call('HMGET', meta, 'paused', 'limits', 'before', 'waited', 'linked'), kept == '1'
+  local state, is_retained = redis.call('HMGET', meta, 'paused', 'limits', 'before', 'waited', 'linked'), retained_groups == '1'
   if state[1] or state[2] or state[3] or state[5] then return end
-  local members, followers = heads_of(ids, tokens, named .. ',', is_kept and TAIL)
+  local members, followers = heads_of(ids, tokens, named .. ',', is_retained and TAIL)
   if not members or #followers > tonumber(most) or #followers > 0 and is_any_in(run, followers) then return end
-  if not is_kept and is_any_beside(ids) then return end
+  if not is_retained and has_extra_data(ids) then return end
   local definitions = read_definitions(followers)
   local records, expiries = leases_of(followers, definitions, types .. '\n')
   if not records then return end
-  for _, set in ipairs(is_kept and { aside, completed, keep, keep_outputs } or { aside }) do redis.call('ZCARD', set) end
-  if is_kept then redis.call('HLEN', outputs) end
-  -- A small set is a list in the server, of which each command reads half: the shorter the better. A large one becomes that when it is emptied.
+  for _, set in ipairs(is_retained and { aside, completed, keep, keep_outputs } or { aside }) do redis.call('ZCARD', set) end
+  if is_retained then redis.call('HLEN', outputs) end
+  -- Redis stores a small sorted set as a list that each command scans, so remove the old leases first. For a large set
+  -- remove them last, because an emptied set falls back to the list encoding.
   local is_small = redis.call('ZCARD', leases) <= 128
   -- Redis 8.6 and later check the argument count, hence the padding.
   for _, command in ipairs({ 'HSET', 'ZADD', 'ZREM' }) do if not redis.acl_check_cmd(command, meta, '0', '0') then return end end
-  if is_kept then keep_heads()
+  if is_retained then retain_heads()
   else for _, column in ipairs({ defs, run, places }) do redis.call('HDEL', column, unpack(ids)) end end
   redis.call('ZREM', line, unpack(members))
   if is_small then redis.call('ZREM', leases, unpack(ids)) end
@@ -106,5 +110,5 @@ local function next_heads()
   return { string.rep('a', #ids), string.format('%.0f', now_us), flags, '', followers, definitions, {}, {} }
 end
 
-local answer = next_heads()
-if answer then return answer end
+local reply = next_heads()
+if reply then return reply end

@@ -3,24 +3,26 @@
 --@include limits/read_limits
 --@include limits/type_label
 --@include limits/parked_member
--- As turn.lua, in a topic. Flags also: o there is a new head, for another claim.
+-- The topic version of jobs/claim/claim_and_reply.lua. It has one more flag: o, a new head is ready for another claim.
 local types = nil
 
 --@include topics/partition_generations
--- What a claim on a topic may have: heads of the partitions that it names, by the time from which they can run.
+-- A claim on a topic takes the heads of the partitions that it names, ordered by run time.
 local HEADS_MAX = 1024
 
--- `<how many>`, then `,<number>` of each partition, then a line feed and the name of each type; without types it is for all.
+-- On a topic, `limit` is `<count>`, then `,<hex number>` per partition, then a line feed and a name per job type.
+-- Without types, the claim covers all types.
 local most, named, type_names = string.match(limit, '^(%-?%d+)([,%x]*)(.*)$')
 for name in string.gmatch(type_names or '', '\n([^\n]*)') do
   types = types or {}
   types[name] = true
 end
 
--- Members of heads and their times. Also whether this very script has made heads that the claim does not name: their worker may be idle.
+-- Returns the claimable members of `heads` and their run times. Also returns whether this call created a head in a
+-- partition that the claim does not name, because that partition's worker may be idle.
 local function open_heads()
   local found, members, times, is_for_others = redis.call('ZRANGE', heads, 0, HEADS_MAX - 1, 'WITHSCORES'), {}, {}, false
-  local is_open = #found > 0 and gate_of_partitions()
+  local is_open = #found > 0 and partition_barrier()
   for index = 1, #found, 2 do
     local partition = string.sub(found[index], 15, 17)
     if not string.find(named, ',' .. string.sub(partition, 2), 1, true) then
@@ -32,8 +34,8 @@ local function open_heads()
   return members, times, is_for_others
 end
 
--- How many jobs run with each key. What this very turn has completed still has its lease.
-local function held_keys()
+-- Counts running jobs by concurrency key. Jobs that this call completed still have their leases, and are not counted.
+local function count_running_by_key()
   local done, held = {}, {}
   for _, id in ipairs(completed_leases) do done[id] = true end
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
@@ -43,21 +45,21 @@ local function held_keys()
   return held
 end
 
--- Up to `room` of them in the form that `grant` takes. Behind: strangers, whose type the claim is not for; whether a key held one back; where it
--- stopped looking.
+-- Picks up to `room` heads, in the form that `lease_jobs` takes. The result also has `unhandled` (heads of types that
+-- the claim does not cover), `is_keyed` (a key limit blocked a head) and `has_more`.
 local function pick_heads(members, times, room, per_key)
-  local found = { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, strangers = {} }
-  local held, at, is_cut = per_key and held_keys(), 1, false
-  while #found.ids < room and at <= #members and not is_cut do
+  local found = { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, unhandled = {} }
+  local held, at, is_truncated = per_key and count_running_by_key(), 1, false
+  while #found.ids < room and at <= #members and not is_truncated do
     local ids = {}
     for index = at, math.min(#members, at + room - #found.ids - 1) do ids[#ids + 1] = string.sub(members[index], 18) end
     local definitions, keys = read_definitions(ids), per_key and read('HMGET', concurrency, ids) or {}
-    is_cut = #definitions < #ids
+    is_truncated = #definitions < #ids
     for index, def in ipairs(definitions) do
       local n, key = #found.ids + 1, keys[index]
       local entry = string.format('%013.0f', times[at]) .. string.sub(def or '', 15, 28) .. ids[index]
       if def and types and not types[type_in(def)] then
-        add(found.strangers, 0, parked_member(label_of(type_in(def) or ''), 0, entry))
+        add(found.unhandled, 0, parked_member(label_of(type_in(def) or ''), 0, entry))
       elseif key and (held[key] or 0) >= per_key then
         found.is_keyed = true
       else
@@ -75,7 +77,7 @@ local function limited_claims(limits_text)
   return read_limits(limits_text)
 end
 
--- What was granted runs, and waits nowhere. One without its definition was deleted by hand.
+-- Removes the leased heads from `heads` and `parked`. A head without a definition was deleted by hand.
 local function start_heads(found)
   local gone, has_parked = {}, redis.call('EXISTS', parked) == 1
   for index, def in ipairs(found.definitions) do
@@ -85,44 +87,45 @@ local function start_heads(found)
     end
   end
   write('ZREM', heads, found.members)
-  write('ZADD', parked, found.strangers)
+  write('ZADD', parked, found.unhandled)
   if #gone > 0 then delete_jobs(gone) end
 end
 
--- Returns the grant, whether the same claim again might be given something, and what held it back, as `grant_limited`.
-local function grant_heads(limits)
+-- Returns the claimed jobs, whether repeating the claim could get more, the throttle reason, and whether a new head is
+-- ready for another worker.
+local function claim_heads(limits)
   local members, times, is_for_others = open_heads()
   local slots = limits.in_flight and math.max(0, limits.in_flight - redis.call('ZCARD', leases) + #completed_leases) or math.huge
-  local tokens = limits.rate and tokens_of(limits.rate, limits.debt) or math.huge
+  local tokens = limits.rate and available_tokens(limits.rate, limits.debt) or math.huge
   local free, wanted = math.min(slots, tokens), tonumber(most)
   local found = pick_heads(members, times, math.min(wanted, free), limits.per_key)
   found.ready_ids, found.runs = found.ids, read('HMGET', run, found.ids)
-  if #found.ids + #found.strangers > 0 then found.move_aside = start_heads end
-  local ids, given, before, settled_terms = grant(found, 0)
+  if #found.ids + #found.unhandled > 0 then found.update_parked = start_heads end
+  local ids, claimed_definitions, before, retry_terms = lease_jobs(found, 0)
   if limits.rate and #ids > 0 then
     limits.debt = limits.debt + #ids * limits.rate.per
-    redis.call('HSET', meta, 'starts', bucket_text(limits.debt))
+    redis.call('HSET', meta, 'starts', format_bucket(limits.debt))
   end
   local held, is_full, is_left = '', #ids >= wanted, found.has_more or found.is_keyed
   if is_full or not is_left then held = ''
   elseif #ids < free then held = found.has_more and '' or 'K'
-  else held = slots <= tokens and 'I' or 'R' .. string.format('%.0f', wait_of(limits.rate, limits.debt)) end
-  if held ~= '' then count_held(string.sub(held, 1, 1), 1) end
-  return { ids, given, before, settled_terms }, #ids < free and (found.has_more or is_full and is_left or false), held, is_for_others
+  else held = slots <= tokens and 'I' or 'R' .. string.format('%.0f', ms_until_token(limits.rate, limits.debt)) end
+  if held ~= '' then count_throttled(string.sub(held, 1, 1), 1) end
+  return { ids, claimed_definitions, before, retry_terms }, #ids < free and (found.has_more or is_full and is_left or false), held, is_for_others
 end
 
-local function claim_and_answer(first, paused, _, limits_text)
-  local kept = {}
+local function claim_and_reply(first, paused, _, limits_text)
+  local retained = {}
   for _, id in ipairs(completed_leases) do
-    if not has_left[id] then kept[#kept + 1] = id end
+    if not has_left[id] then retained[#retained + 1] = id end
   end
-  leave(kept)
+  leave_partitions(retained)
   fill_heads()
-  local flags, granted, more, held, is_for_others = '', { {}, {}, {}, {} }, false, '', false
-  -- A call that settles before another one claims moves nothing by time: what it has put back is where its settlement left it.
+  local flags, claimed, more, held, is_for_others = '', { {}, {}, {}, {} }, false, '', false
+  -- A call that only acks promotes no due jobs, so that each job stays where its ack put it.
   local due = most ~= '-1' and most ~= '0' and not paused and is_any_delayed() and next_due()
   if due and due <= now then
-    permit(meta, MOVES)
+    check_permissions(meta, MOVE_COMMANDS)
     promote_due(scheduled, MOVED_MAX)
     promote_due(retrying, MOVED_MAX)
     fill_heads()
@@ -132,13 +135,13 @@ local function claim_and_answer(first, paused, _, limits_text)
   elseif most == '-1' then flags = next(filled) and 'o' or ''
   elseif deadline and deadline <= now then flags = 'dm'
   else
-    -- Of what waits `grant` only needs to know whether anything has a deadline.
+    -- `lease_jobs` uses this flag only to decide whether there are deadlines to remove.
     has_later = deadline
-    granted, more, held, is_for_others = grant_heads(limits_text and read_limits(limits_text) or {})
+    claimed, more, held, is_for_others = claim_heads(limits_text and read_limits(limits_text) or {})
     flags = (more and 'm' or '') .. (is_for_others and 'o' or '') .. (limits_text and limits_text ~= BLANK_LIMITS and 'l' or '')
   end
   has_later = is_any_delayed()
   due = not paused and next_due()
   local next_text = due and string.format('%.0f', due) or ''
-  return { first, string.format('%.0f', now_us), flags, next_text, granted[1], granted[2], granted[3], granted[4], held ~= '' and held or nil }
+  return { first, string.format('%.0f', now_us), flags, next_text, claimed[1], claimed[2], claimed[3], claimed[4], held ~= '' and held or nil }
 end

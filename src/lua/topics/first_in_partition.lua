@@ -1,4 +1,4 @@
--- The first member of a partition in `line`, or of a whole generation of partitions.
-local function first_of(partition)
+-- Returns the first member in `line` of a partition, or of a whole generation of partitions.
+local function first_in_partition(partition)
   return redis.call('ZRANGEBYLEX', line, '[' .. partition, '(' .. partition .. '~', 'LIMIT', 0, 1)[1]
 end

@@ -1,16 +1,19 @@
 --@include lib/batch
 --@include topics/first_in_partition
--- The lines of a topic. `line`: of each unfinished job `<partition 3><place 14><sequence 14><id>`, all with score 0, so that the first of a partition is
--- one look-up. `places`: by id the same without the id, then the time from which it can run in 13 digits. `heads`: `<sequence><partition><id>` of the
--- first of each line by that time, unless it runs or waits for its time. A partition is the letter of its generation and its number in two hexadecimal digits.
+-- The partition queues of a topic. A partition is its generation letter and its number as two hexadecimal digits.
+-- - `line` holds `<partition 3><position 14><sequence 14><id>` for each unfinished job, all with score 0, so one lookup
+--   finds the first job of a partition.
+-- - `places` maps an id to the same string without the id, followed by the job's 13-digit run time.
+-- - `heads` holds `<sequence><partition><id>` for the first job of each partition, scored by run time, unless that job
+--   is running or delayed.
 local AHEAD = string.rep(' ', 28)
 redis.call('ZCARD', line)
 redis.call('ZCARD', heads)
 redis.call('HLEN', places)
--- Partitions that may want another head, and those that were given one here.
+-- The partitions that may need a new head, and the partitions that got one in this call.
 local vacated, filled = {}, {}
 
--- Behind the time is where a job stood that others were put before.
+-- If a replay was inserted before a started job, that job's original position and sequence follow the run time.
 local function sequence_of(place)
   return #place > 44 and string.sub(place, 59, 72) or string.sub(place, 18, 31)
 end
@@ -19,8 +22,8 @@ local function head_member(place, id)
   return sequence_of(place) .. string.sub(place, 1, 3) .. id
 end
 
--- Takes jobs out of their lines, wherever they stand there.
-local function leave(ids)
+-- Removes jobs from their partition queues, at any position.
+local function leave_partitions(ids)
   local members = {}
   for index, place in ipairs(read('HMGET', places, ids)) do
     if place then
@@ -31,7 +34,7 @@ local function leave(ids)
   write('ZREM', line, members)
 end
 
--- Whether any job waits for its time; `has_delayed` is nothing until it is asked.
+-- Whether any job is delayed. It is nil until `is_any_delayed` first reads it.
 local has_delayed = nil
 local function is_any_delayed()
   if has_delayed == nil then has_delayed = redis.call('EXISTS', scheduled, retrying) > 0 end
@@ -43,11 +46,11 @@ local function is_delayed(place, id)
   return redis.call('ZSCORE', scheduled, member) or redis.call('ZSCORE', retrying, member)
 end
 
--- Puts the first job of each line that may lack its head among the heads, once it is ready.
+-- Adds the first job of each vacated partition to `heads`, if that job is runnable.
 local function fill_heads()
   local ids, fresh = {}, {}
   for partition in pairs(vacated) do
-    local first = first_of(partition)
+    local first = first_in_partition(partition)
     if first then ids[#ids + 1] = string.sub(first, 32) end
   end
   vacated = {}

@@ -1,19 +1,19 @@
 --! keys: meta line
 --! args: has_lines
 --! flags: no-writes
---! returns: number of partitions or nothing, number before while jobs of it are left, time; then for each partition that holds jobs: o for an old one or nothing, its number, how many there are, the id of its head
--- Tells how the lines of a topic stand.
+--! returns: empty if the queue is not a topic; else the partition count, the previous count while its jobs remain, now, and per non-empty partition: o if it is old or empty, its number, its length, the id of its head
+-- Describes the partition queues of a topic.
 --@include lib/now
 --@include topics/first_in_partition
 --@include topics/partition_generations
 local state = redis.call('HMGET', meta, 'partitions', 'before')
-local letter, count = generation_of(state[1])
-local old, before = generation_of(state[2])
+local letter, count = parse_generation(state[1])
+local old, before = parse_generation(state[2])
 if not letter then return {} end
-if old and not first_of(old) then old = nil end
+if old and not first_in_partition(old) then old = nil end
 local found = { count, old and before or '', now_text }
 for _, generation in ipairs({ old or letter, old and letter }) do
-  local member = has_lines == '1' and first_of(generation)
+  local member = has_lines == '1' and first_in_partition(generation)
   while member do
     local partition = string.sub(member, 1, 3)
     found[#found + 1] = generation == old and 'o' or ''

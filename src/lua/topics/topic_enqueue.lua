@@ -1,7 +1,8 @@
 --! keys: meta defs run scheduled retrying aside deadlines idempotency keyed concurrency line heads places feed
 --! args: ...5
---! returns: as job_enqueue; only m's where the lane is no topic
--- Stores new jobs of a topic: id, spec and definition of each as in job_enqueue, then for each the hash of its key and the id that it replays, or nothing.
+--! returns: as job_enqueue; the letter m for every job if the queue is not a topic
+-- Enqueues jobs into a topic. First come id, spec and definition per job, as in job_enqueue. Then come, per job, the
+-- hash of its key and the id of the job that it replays (or empty).
 --@include lib/now
 --@include lib/permissions
 --@include jobs/enqueue/enqueue_spec
@@ -9,24 +10,25 @@
 --@include topics/partition_generations
 --@include limits/enqueue_rate_limiter
 
--- Where new jobs of a topic stand: behind all others of their partition, and a replay where its source stood, or before all that waits when that is
--- not kept any more.
+-- A new job goes to the end of its partition. A replay takes the position of its source, or goes before all waiting
+-- jobs if the source is no longer retained.
 local function partition_for(hash, generation, count)
   return generation .. string.format('%02x', hash % count)
 end
 
--- The partition and place of the source, which stays in an old partition for as long as that holds anything.
+-- Returns the partition and position of a replay's source. An old partition is used for as long as it has jobs.
 local function source_place(source, partition)
   local text = redis.call('HGET', places, source)
   if not text then return partition, string.rep('0', 14) end
-  local stood = string.sub(text, 1, 3)
-  local is_old = string.sub(stood, 1, 1) ~= string.sub(partition, 1, 1) and first_of(stood)
-  return is_old and stood or partition, #text > 44 and string.sub(text, 45, 58) or string.sub(text, 4, 17)
+  local source_partition = string.sub(text, 1, 3)
+  local is_old = string.sub(source_partition, 1, 1) ~= string.sub(partition, 1, 1) and first_in_partition(source_partition)
+  return is_old and source_partition or partition, #text > 44 and string.sub(text, 45, 58) or string.sub(text, 4, 17)
 end
 
--- What was started stays the first of its line, whatever is put before it. The head is looked for again afterwards.
+-- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
+-- recomputes the head afterwards.
 local function make_way(partition, member)
-  local first = first_of(partition)
+  local first = first_in_partition(partition)
   if not first or first < member then return end
   local id = string.sub(first, 32)
   local text, place = redis.call('HGET', run, id), redis.call('HGET', places, id)
@@ -40,20 +42,20 @@ end
 
 local count, ids, seen = #ARGV / 5, {}, {}
 for index = 1, count do ids[index] = ARGV[index * 3 - 2] end
-local generation, partitions = generation_of(redis.call('HGET', meta, 'partitions'))
+local generation, partitions = parse_generation(redis.call('HGET', meta, 'partitions'))
 if not generation then return { string.rep('m', count), {}, '' } end
 local existing, specs, owners = read('HMGET', defs, ids), {}, {}
 for index = 1, count do
-  specs[index] = spec_of(ARGV[index * 3 - 1])
+  specs[index] = parse_spec(ARGV[index * 3 - 1])
   local name = specs[index].name
   if name ~= '' and owners[name] == nil then owners[name] = owner_of(name) end
 end
 for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
 for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('HLEN', hash) end
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, has_head = {}, {}, false
-local stored, standing, later, beside, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
+local stored, positions, later, aside_members, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index, id in ipairs(ids) do
   local spec, number = specs[index], string.format('%014.0f', sequence + index)
   if existing[index] or seen[id] then
@@ -73,11 +75,11 @@ for index, id in ipairs(ids) do
       partition, place = source_place(source, partition)
       make_way(partition, partition .. place .. number)
     end
-    -- Others of this call are not in their lines yet.
-    if source ~= '' or not first_of(partition) then vacated[partition] = true end
+    -- Earlier jobs of this call are not in `line` yet.
+    if source ~= '' or not first_in_partition(partition) then vacated[partition] = true end
     add(members, 0, partition .. place .. number .. id)
-    add(standing, id, partition .. place .. number .. string.format('%013.0f', at))
-    add(beside, number, id)
+    add(positions, id, partition .. place .. number .. string.format('%013.0f', at))
+    add(aside_members, number, id)
     if at > now then add(later, at_text, number .. '0:' .. id) end
     if spec.deadline ~= '' then add(limits, spec.deadline, id) end
     if spec.name ~= '' then
@@ -88,9 +90,9 @@ for index, id in ipairs(ids) do
     if spec.shared ~= '' then add(shares, id, spec.shared) end
   end
 end
-for key, list in pairs({ [defs] = stored, [places] = standing, [idempotency] = keys, [keyed] = names, [concurrency] = shares }) do write('HSET', key, list) end
-for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = beside, [deadlines] = limits }) do write('ZADD', key, list) end
+for key, list in pairs({ [defs] = stored, [places] = positions, [idempotency] = keys, [keyed] = names, [concurrency] = shares }) do write('HSET', key, list) end
+for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = aside_members, [deadlines] = limits }) do write('ZADD', key, list) end
 has_head = next(vacated) ~= nil
 fill_heads()
-if tell_stored then tell_stored(letters) end
-return { table.concat(letters), deduplicated, has_head and 'w' or '', gate and close_gate(gate) }
+if record_enqueued then record_enqueued(letters) end
+return { table.concat(letters), deduplicated, has_head and 'w' or '', gate and close_rate_limiter(gate) }

@@ -1,8 +1,9 @@
 --! keys: meta fifo ready scheduled retrying leases parked topic_meta ...2
 --! args: partitions
---! returns: 1 when the lane is a topic now, 0 when it was one or holds jobs that have not ended
--- Makes a lane a topic, and moves what has ended there: behind the named keys are pairs of one of the lane and that of the topic.
--- The lane itself is left paused, and with the sequence of one that counts what it accepts: so nobody stores or starts a job there.
+--! returns: 1 if the queue became a topic, 0 if it already was one or has unfinished jobs
+-- Turns a queue into a topic, and moves its finished jobs there. The named keys are followed by pairs of a queue key
+-- and the matching topic key. The plain queue is left paused and with the rate limiter flag set, so that no process can
+-- enqueue or claim there.
 --@include lib/sequence_flags
 if redis.call('HEXISTS', meta, 'topic') == 1 then return 0 end
 if redis.call('EXISTS', fifo, ready, scheduled, retrying, leases, parked) > 0 then return 0 end
@@ -11,5 +12,5 @@ for at = 9, #KEYS, 2 do
   if redis.call('EXISTS', KEYS[at]) == 1 then redis.call('RENAME', KEYS[at], KEYS[at + 1]) end
 end
 redis.call('HSET', topic_meta, 'partitions', 'a' .. partitions)
-redis.call('HSET', meta, 'topic', 1, 'paused', 1, 'sequence', string.format('%.0f', GATED))
+redis.call('HSET', meta, 'topic', 1, 'paused', 1, 'sequence', string.format('%.0f', RATE_LIMITER_FLAG))
 return 1

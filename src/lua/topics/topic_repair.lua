@@ -1,22 +1,22 @@
 --! keys: meta defs run scheduled retrying line heads places
 --! args: most
 --! flags: allow-oom
---! returns: how many lines had no head
--- Gives each line its head where a hand has taken it, and forgets the number of partitions before when nothing is left of it.
+--! returns: the number of partitions that had no head
+-- Restores heads that were deleted by hand, and forgets the previous partition count once its jobs are gone.
 --@include topics/partition_queue
 --@include topics/partition_generations
-local old = generation_of(redis.call('HGET', meta, 'before'))
-if old and not first_of(old) then redis.call('HDEL', meta, 'before') end
+local old = parse_generation(redis.call('HGET', meta, 'before'))
+if old and not first_in_partition(old) then redis.call('HDEL', meta, 'before') end
 local before, removed = redis.call('ZCARD', heads), 0
 for _, generation in ipairs({ 'a', 'b' }) do
-  local member = first_of(generation)
+  local member = first_in_partition(generation)
   while member and removed < tonumber(most) do
     local partition, id = string.sub(member, 1, 3), string.sub(member, 32)
     local after = partition .. '~'
     if redis.call('HEXISTS', defs, id) == 1 and redis.call('HEXISTS', places, id) == 1 then
       vacated[partition] = true
     else
-      -- Somebody deleted the job by hand.
+      -- The job was deleted by hand.
       redis.call('ZREM', line, member)
       removed, after = removed + 1, member
     end

@@ -2,7 +2,7 @@
 --! args:
 --! flags: no-writes
 --! returns: as queue_stats
--- Counts a topic by the sizes of its sets. Of what is ready only the heads can be the oldest.
+-- Counts the jobs of a topic from the sizes of its sets. Only heads are considered for the oldest runnable job.
 --@include lib/now
 --@include lib/count_due
 --@include topics/first_in_partition
@@ -14,7 +14,7 @@ local function first_due_head(set)
   for index = 1, #due, 2 do
     local id = string.sub(due[index], 17)
     local partition = string.sub(redis.call('HGET', places, id) or '', 1, 3)
-    head_of[partition] = head_of[partition] or string.sub(first_of(partition) or '', 32)
+    head_of[partition] = head_of[partition] or string.sub(first_in_partition(partition) or '', 32)
     if head_of[partition] == id then return due[index + 1] end
   end
 end

@@ -1,74 +1,74 @@
 --@include jobs/ack/ack
 --@include jobs/waiting/place_job
 --@include jobs/ack/ack_other_arguments
--- Every other way an attempt ends, one by one.
+-- Applies acks other than completions, one at a time. APPLY has one function per kind.
 local APPLY = {}
 --@include steps/suspend_job
 
-function APPLY.release(s, job, head)
-  if s.outcome ~= '' then add_attempt(s.id, job, 'released', s.duration, '') end
+function APPLY.release(ack, job, header)
+  if ack.outcome ~= '' then add_attempt(ack.id, job, 'released', ack.duration, '') end
   -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
   job.state = 'Q'
-  place_ready(s.id, head, job.run_at)
+  place_ready(ack.id, header, job.run_at)
 end
 
-function APPLY.requeue(s, job, head)
-  add_attempt(s.id, job, s.outcome, '', s.failure)
-  redis.call('HSET', failures, s.id, s.failure)
-  job.crashes, job.state = s.crashes, 'Q'
-  place_ready(s.id, head, job.run_at)
+function APPLY.requeue(ack, job, header)
+  add_attempt(ack.id, job, ack.outcome, '', ack.failure)
+  redis.call('HSET', failures, ack.id, ack.failure)
+  job.crashes, job.state = ack.crashes, 'Q'
+  place_ready(ack.id, header, job.run_at)
 end
 
-function APPLY.retry(s, job, head)
-  add_attempt(s.id, job, s.outcome, s.duration, s.failure)
-  redis.call('HSET', failures, s.id, s.failure)
-  redis.call('HSET', terms, s.id, s.terms)
-  job.crashes, job.state, job.run_at = s.crashes, 'W', string.format('%.0f', now + s.extra)
-  place_later(retrying, s.id, head, job.run_at)
+function APPLY.retry(ack, job, header)
+  add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
+  redis.call('HSET', failures, ack.id, ack.failure)
+  redis.call('HSET', terms, ack.id, ack.terms)
+  job.crashes, job.state, job.run_at = ack.crashes, 'W', string.format('%.0f', now + ack.extra)
+  place_later(retrying, ack.id, header, job.run_at)
 end
 
--- `crashes` is empty for a job that is dead because its definition is damaged.
-function APPLY.dead(s, job)
-  add_attempt(s.id, job, s.outcome, s.duration, s.failure)
-  redis.call('HSET', failures, s.id, s.failure)
-  if s.crashes ~= '' then job.crashes = s.crashes end
+-- `crashes` is empty for a job that is dead-lettered because its definition is corrupt.
+function APPLY.dead(ack, job)
+  add_attempt(ack.id, job, ack.outcome, ack.duration, ack.failure)
+  redis.call('HSET', failures, ack.id, ack.failure)
+  if ack.crashes ~= '' then job.crashes = ack.crashes end
   job.state = 'D'
 end
 
-function APPLY.cancel(s, job)
-  add_attempt(s.id, job, 'cancelled', s.duration, s.failure)
-  redis.call('HSET', failures, s.id, s.failure)
+function APPLY.cancel(ack, job)
+  add_attempt(ack.id, job, 'cancelled', ack.duration, ack.failure)
+  redis.call('HSET', failures, ack.id, ack.failure)
   job.state = 'K'
 end
 
--- `is_reaped`: only if the lease has run out, and the token is not to be recognised afterwards.
-local function settle_other(s, is_reaped)
-  local text = redis.call('HGET', run, s.id)
-  if not text or not is_held(text, s.token) then
-    local verdict = missed(s.id, text, s.token, s.kind)
-    return (is_reaped and verdict == 's') and 'l' or verdict
+-- Returns the ack result. With `is_reaped`, the ack applies only if the lease has expired, and it revokes the token.
+local function ack_other(ack, is_reaped)
+  local text = redis.call('HGET', run, ack.id)
+  if not text or not holds_lease(text, ack.token) then
+    local result = unapplied_result(ack.id, text, ack.token, ack.kind)
+    return (is_reaped and result == 's') and 'l' or result
   end
-  local def = redis.call('HGET', defs, s.id)
+  local def = redis.call('HGET', defs, ack.id)
   if not def then return 'g' end
   -- @guard redis-reap-checks-expiry
-  if is_reaped and tonumber(redis.call('ZSCORE', leases, s.id) or 0) > now then return 'l' end
-  local job, head, kind, verdict = run_of(text), header_of(def), s.kind, 'a'
+  if is_reaped and tonumber(redis.call('ZSCORE', leases, ack.id) or 0) > now then return 'l' end
+  local job, header, kind, result = parse_run(text), parse_header(def), ack.kind, 'a'
   if not job then return 'l' end
   -- @guard redis-ack-honours-cancellation
-  if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait') then kind, verdict = 'cancel', 'c' end
-  -- What cannot be read cannot wait anywhere either.
-  if not head and kind ~= 'cancel' then kind, s.extra = 'dead', 'STORE_CORRUPT' end
+  if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait') then kind, result = 'cancel', 'c' end
+  -- A job with a corrupt definition cannot be queued again.
+  if not header and kind ~= 'cancel' then kind, ack.extra = 'dead', 'STORE_CORRUPT' end
   -- @guard redis-failure-removes-lease
-  redis.call('ZREM', leases, s.id)
-  APPLY[kind](s, job, head)
+  redis.call('ZREM', leases, ack.id)
+  APPLY[kind](ack, job, header)
   -- @guard redis-reap-clears-token
-  if is_reaped then job.token = wiped(job.token) end
-  if kind == 'dead' then finish(s.id, job, { set = dlq, state = 'D', keep_ms = s.keep_ms, code = s.extra })
-  elseif kind == 'cancel' then finish(s.id, job, { set = cancelled, state = 'K', keep_ms = s.keep_ms, code = '' })
+  if is_reaped then job.token = revoked_token(job.token) end
+  if kind == 'dead' then finish(ack.id, job, { set = dlq, state = 'D', keep_ms = ack.keep_ms, code = ack.extra })
+  elseif kind == 'cancel' then finish(ack.id, job, { set = cancelled, state = 'K', keep_ms = ack.keep_ms, code = '' })
   else
     job.updated = now_text
-    redis.call('HSET', run, s.id, run_text(job))
+    redis.call('HSET', run, ack.id, format_run(job))
   end
-  return verdict
+  return result
 end

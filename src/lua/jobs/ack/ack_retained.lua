@@ -3,32 +3,33 @@
 --@if dependencies
 --@include dependencies/completion_hook
 --@end
--- Completed jobs that are kept: `keep_ms keep_output_ms count`, then id, token, duration, and the output behind a `=` or nothing.
-local function settle_kept()
+-- Completes a group of jobs that are retained. The arguments are keep_ms, keep_output_ms and count, and then for each
+-- job its id, token, duration and output (prefixed with `=`, or empty).
+local function ack_retained()
   local keep_ms, keep_output_ms, count = ARGV[args_read + 1], ARGV[args_read + 2], tonumber(ARGV[args_read + 3])
   args_read = args_read + 3
   local ids = {}
   for index = 1, count do ids[index] = ARGV[args_read + index * 4 - 3] end
 --@if dependencies
   -- Completions with keep_ms 0 come here too, because a parent must be stored with its output for its children.
-  local is_kept, parent_texts = keep_ms ~= '0', {}
+  local is_retained, parent_texts = keep_ms ~= '0', {}
   for index, text in ipairs(read('HMGET', parents, ids)) do parent_texts[ids[index]] = text end
-  if not is_kept then keep_ms = '' end
+  if not is_retained then keep_ms = '' end
 --@end
   local texts = read('HMGET', run, ids)
-  local done, runs, kept, order, until_, until_output = {}, {}, {}, {}, {}, {}
+  local done, runs, output_fields, order, expiries, output_expiries = {}, {}, {}, {}, {}, {}
   local keep_end = keep_ms ~= '' and string.format('%.0f', now + keep_ms)
   local output_end = keep_output_ms ~= '' and string.format('%.0f', now + keep_output_ms)
   for index, id in ipairs(ids) do
     local at = args_read + index * 4
     local text, token, output = texts[index], ARGV[at - 2], ARGV[at]
-    if text and is_held(text, token) and string.find(text, TAIL, -57) then
-      verdicts[#verdicts + 1] = 'a'
+    if text and holds_lease(text, token) and string.find(text, TAIL, -57) then
+      ack_results[#ack_results + 1] = 'a'
       done[#done + 1] = id
       local is_stored = true
 --@if dependencies
       local has_children = string.find(parent_texts[id] or '', '^.%l*n')
-      is_stored = is_kept or has_children
+      is_stored = is_retained or has_children
       -- With keepResult: 0 the output is stored only for children to read.
       if not has_children and keep_output_ms == '0' then output = '' end
 --@end
@@ -40,23 +41,23 @@ local function settle_kept()
         runs[pair] = 'C' .. string.sub(text, 2, -28) .. now_text .. string.sub(text, -14) .. '|' .. marks .. ARGV[at - 1] .. '|'
         order[pair - 1], order[pair] = string.sub(text, -56, -43), id
         if output ~= '' then
-          add(kept, id, string.sub(output, 2))
-          if keep_output_ms ~= '' then add(until_output, output_end, id) end
+          add(output_fields, id, string.sub(output, 2))
+          if keep_output_ms ~= '' then add(output_expiries, output_end, id) end
         end
-        if keep_ms ~= '' then until_[pair - 1], until_[pair] = keep_end, id end
+        if keep_ms ~= '' then expiries[pair - 1], expiries[pair] = keep_end, id end
       end
     else
-      verdicts[#verdicts + 1] = missed(id, text, token, 'complete')
+      ack_results[#ack_results + 1] = unapplied_result(id, text, token, 'complete')
     end
   end
   args_read = args_read + count * 4
   for _, id in ipairs(done) do completed_leases[#completed_leases + 1] = id end
   write('HSET', run, runs)
-  write('HSET', outputs, kept)
+  write('HSET', outputs, output_fields)
   write('ZADD', completed, order)
-  write('ZADD', keep, until_)
-  write('ZADD', keep_outputs, until_output)
+  write('ZADD', keep, expiries)
+  write('ZADD', keep_outputs, output_expiries)
 --@if dependencies
-  after_jobs_completed(done, parent_texts, is_kept)
+  after_jobs_completed(done, parent_texts, is_retained)
 --@end
 end

@@ -1,8 +1,9 @@
--- The attempts of a job that did not complete it, in `history`: the first ones as lines of one text under its id; behind them each has a field of its
--- own, `<id>#<place>`, of which there are so many, used in turn. `<id>#` counts those. So an attempt costs the same however many there were.
+-- `history` holds the attempts that did not complete a job. The first attempts are lines of one string under the job's
+-- id. Later attempts go into a ring of fields `<id>#<slot>`, and `<id>#` counts them. Recording an attempt therefore
+-- costs the same however many came before it.
 local FIRST_ATTEMPTS, NEWEST_ATTEMPTS = 10, 50
 
--- Processes of an older release keep all in the text: what is too much there moves behind it, once.
+-- An older release stored all attempts in the one string. This moves the surplus into the ring, once.
 local function split_attempts(id, text)
   local first, count, newest = {}, 0, {}
   for line in string.gmatch(text, '[^\n]*\n') do
@@ -20,7 +21,7 @@ local function split_attempts(id, text)
   return count
 end
 
-local function keep_attempt(id, line)
+local function store_attempt(id, line)
   local count = redis.call('HGET', history, id .. '#')
   if not count then
     local text = redis.call('HGET', history, id) or ''
@@ -31,8 +32,8 @@ local function keep_attempt(id, line)
   redis.call('HSET', history, id .. '#', count + 1, id .. '#' .. count % NEWEST_ATTEMPTS, line)
 end
 
--- What jobs have beside the text.
-local function forget_attempts(ids)
+-- Deletes the counters and ring fields. The caller deletes the strings under the ids.
+local function delete_attempts(ids)
   local counters, fields = {}, {}
   for index, id in ipairs(ids) do counters[index] = id .. '#' end
   for index, count in ipairs(read('HMGET', history, counters)) do

@@ -1,14 +1,14 @@
 --@include lib/job_record
 --@include jobs/ack/attempt_history
 --@include steps/checkpoint_store
--- How jobs end. A terminal job is in one of completed, cancelled, dlq by sequence, with what is known of its end in `run`, and in
--- keep when it is to be removed some day.
+-- Finishes and deletes jobs. A finished job is in `completed`, `cancelled` or `dlq`, scored by sequence, and its `run`
+-- record says how it finished. It is also in `keep` if retention will remove it.
 local function delete_columns(ids)
   write('HDEL', defs, ids)
   write('HDEL', run, ids)
   if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then return end
-  if redis.call('EXISTS', steps) == 1 then shelves().drop(ids) end
-  if redis.call('EXISTS', history) == 1 then forget_attempts(ids) end
+  if redis.call('EXISTS', steps) == 1 then checkpoint_store().drop(ids) end
+  if redis.call('EXISTS', history) == 1 then delete_attempts(ids) end
   for _, column in ipairs({ failures, terms, history, outputs, progress, logs, concurrency }) do
     if redis.call('EXISTS', column) == 1 then write('HDEL', column, ids) end
   end
@@ -20,7 +20,7 @@ local function delete_columns(ids)
       owners[#owners + 1] = ids[index]
     end
   end
-  -- Whoever deleted a job by hand left its name here, and another may have the key since.
+  -- A job that was deleted by hand leaves its entry in `keyed`, and another job may own the idempotency key by now.
   for index, owner in ipairs(read('HMGET', idempotency, named)) do
     if owner == owners[index] then own[#own + 1] = named[index] end
   end
@@ -36,7 +36,7 @@ local has_left = {}
 -- Deletes everything that is stored under these ids, without running the dependency hooks.
 local function delete_records(ids)
 --@if topic
-  leave(ids)
+  leave_partitions(ids)
   for _, id in ipairs(ids) do has_left[id] = true end
   write('HDEL', places, ids)
 --@end
@@ -60,7 +60,7 @@ local function delete_jobs(ids)
 end
 
 -- Removes finished jobs from the state and retention sets, and deletes them.
-local function remove_ended(ids)
+local function remove_finished(ids)
   unindex_finished(ids)
   delete_jobs(ids)
 end
@@ -68,24 +68,25 @@ end
 local function add_attempt(id, job, outcome, duration, failure)
   local line = job.attempts .. '|' .. job.token .. '|' .. job.started .. '|' .. now_text .. '|'
     .. outcome .. '|' .. duration .. '|' .. failure .. '\n'
-  keep_attempt(id, line)
+  store_attempt(id, line)
 end
 
--- `ending`: set, state (D or K), keep_ms (text, empty: for ever), code. `job` is the parsed run.
+-- Cancels or dead-letters a job. `job` is its parsed run. `ending` has `set`, `state` (D or K), `code`, and `keep_ms`
+-- (a string; empty means forever).
 local function finish(id, job, ending)
 --@if dependencies
   before_job_finished(id, job, ending)
 --@end
 --@if topic
   -- A retained job keeps its entry in `places`, so that a replay can take its position.
-  leave({ id })
+  leave_partitions({ id })
 --@end
   if ending.keep_ms == '0' then
     delete_jobs({ id })
   else
     job.state = ending.state
     job.updated = now_text
-    redis.call('HSET', run, id, run_text(job) .. '|' .. job.asked .. '|' .. ending.code)
+    redis.call('HSET', run, id, format_run(job) .. '|' .. job.cancel_mark .. '|' .. ending.code)
     redis.call('ZADD', ending.set, job.sequence, id)
     if ending.keep_ms ~= '' then redis.call('ZADD', keep, string.format('%.0f', now + ending.keep_ms), id) end
   end
@@ -94,10 +95,10 @@ local function finish(id, job, ending)
 --@end
 end
 
--- The run of a job that never ran, for one that ends or is moved before its first claim.
-local function first_run(head)
+-- Builds the run of a job that finishes or moves before its first claim.
+local function first_run(header)
   return {
-    state = 'Q', token = '', attempts = 0, crashes = '0', sequence = head.sequence, started = '', updated = now_text,
-    run_at = (head.run_at ~= '' and head.run_at) or head.created, asked = '',
+    state = 'Q', token = '', attempts = 0, crashes = '0', sequence = header.sequence, started = '', updated = now_text,
+    run_at = (header.run_at ~= '' and header.run_at) or header.created, cancel_mark = '',
   }
 end

@@ -1,10 +1,12 @@
 --! keys: lanes ...8
 --! args:
 --! flags: no-writes
---! returns: for each lane whether it could give something: now, in how many milliseconds or nothing, and when its first lease runs out or nothing; at the end a mark
--- Looks at many lanes of one server in one call, eight keys a lane: meta, fifo, ready, scheduled, retrying, leases, deadlines,
--- parked.
--- The mark is another one when a lane was added to the registry since. A paused lane gives nothing; a deadline that has passed is something to give, as whoever comes for it ends the job.
+--! returns: per queue: 1 if a claim has work now, ms until a job is due or empty, ms until the first lease expires or empty; at the end, the registry version
+-- Checks many queues on one server in one call. Each queue has eight keys: meta, fifo, ready, scheduled, retrying,
+-- leases, deadlines, parked.
+--
+-- A paused queue has no work. A passed deadline counts as work, because the next claim dead-letters the job. The
+-- registry version changes whenever a queue is added to the registry.
 --@include lib/now
 --@include lib/never
 local function first(key)

@@ -1,4 +1,4 @@
--- As many definitions as a reply should carry, in chunks that grow with what the first ones showed.
+-- Reads job definitions until the reply is full. The size of each chunk is estimated from the definitions read so far.
 local BYTES_MAX = 524288
 
 local function read_definitions(ids)

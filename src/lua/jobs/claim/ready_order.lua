@@ -1,7 +1,7 @@
 --@include jobs/waiting/promote_due
 --@include jobs/claim/read_definitions
--- What a claim is given: first all of ready above priority 0, then ready at 0 and fifo by time and sequence, then the rest.
--- All is read first; what is granted is then taken off the front of both.
+-- The order in which jobs are claimed: first `ready` above priority 0, then `ready` at priority 0 merged with `fifo` by
+-- time and sequence, then the rest. A claim reads first, and then removes the claimed jobs from the front of both.
 local MOVED_MAX = 250
 local REMOVED_SKIPPED_MAX = 1000
 
@@ -16,8 +16,11 @@ local function next_due()
   return first or second
 end
 
--- Entries in the order in which they run, up to `limit`; the scores of those that come from ready; and how many leave fifo up to each, removed ones
--- included (nothing there: as many as its place says). Also how many leave both orders when all are taken.
+-- Returns four values:
+-- 1. up to `limit` entries, in claim order;
+-- 2. by position, the scores of the entries that come from `ready`;
+-- 3. by position, how many `fifo` entries are consumed up to there, counting removed ones (nil: same as the position);
+-- 4. how many entries leave `ready` and `fifo` if all are claimed.
 local function first_waiting(limit, removed)
   local prior = has_ready and redis.call('ZRANGE', ready, 0, limit - 1, 'WITHSCORES') or {}
   local window = limit + math.min(removed, REMOVED_SKIPPED_MAX)
@@ -43,8 +46,9 @@ local function first_waiting(limit, removed)
   return entries, is_ready, fifo_taken, { (p - 1) / 2, f - 1 }
 end
 
--- `skipped` of the `removed` entries of fifo go with what is taken. A fifo of nothing but removed entries would look like work.
-local function take_off(taken, skipped, removed)
+-- Removes claimed entries from `ready` and `fifo`. `fifo` has `removed` placeholders, of which `skipped` go too. A
+-- `fifo` with only placeholders left is deleted, because it would look like runnable work.
+local function remove_claimed(taken, skipped, removed)
   if taken[1] > 0 then redis.call('ZREMRANGEBYRANK', ready, 0, taken[1] - 1) end
   -- @guard redis-claim-removes-job-from-queue
   if taken[2] > 0 then redis.call('LTRIM', fifo, taken[2], -1) end

@@ -1,9 +1,9 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: force keep_ms failure ...
 --! flags: allow-oom
---! returns: one letter an id: c cancelled, r requested of the owner, t already terminal, n not found, x damaged
--- Cancels jobs that wait; asks the owner of a running one to stop, or with force takes it from its owner.
--- force: 1, or `1=CODE` for jobs that are to end in the dead letters, with that code and the failure.
+--! returns: one letter per id: c cancelled, r cancellation requested, t already finished, n not found, x corrupt
+-- Cancels waiting jobs. For a running job it requests cancellation, or with `force` revokes the lease. `force` is 0, 1,
+-- or `1=CODE` to dead-letter the jobs with that code and `failure`.
 --@include lib/now
 --@include lib/batch
 --@include jobs/waiting/unplace_job
@@ -11,7 +11,7 @@
 --@include lib/check_keys
 --@include lib/permissions
 check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 local letters, code = {}, string.match(force, '^1=(.+)$')
 for at = args_read + 1, #ARGV do
   local id = ARGV[at]
@@ -19,7 +19,7 @@ for at = args_read + 1, #ARGV do
   local state = text and string.sub(text, 1, 1) or 'Q'
   if not def then
     letters[#letters + 1] = 'n'
-  elseif not header_of(def) or (text and not run_of(text)) then
+  elseif not parse_header(def) or (text and not parse_run(text)) then
     letters[#letters + 1] = 'x'
   elseif state == 'C' or state == 'K' or state == 'D' then
     letters[#letters + 1] = 't'
@@ -27,16 +27,16 @@ for at = args_read + 1, #ARGV do
     redis.call('HSET', run, id, 'X' .. string.sub(text, 2))
     letters[#letters + 1] = 'r'
   else
-    local head = header_of(def)
-    local job = text and run_of(text) or first_run(head)
+    local header = parse_header(def)
+    local job = text and parse_run(text) or first_run(header)
     if state == 'R' or state == 'X' then
       redis.call('ZREM', leases, id)
       add_attempt(id, job, code and 'failed' or 'cancelled', '', failure)
     else
-      unplace(id, head, text and job)
+      unplace(id, header, text and job)
     end
     -- @guard redis-force-cancel-clears-token
-    job.token = wiped(job.token)
+    job.token = revoked_token(job.token)
     if code then
       if keep_ms ~= '0' then redis.call('HSET', failures, id, failure) end
       finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = code })

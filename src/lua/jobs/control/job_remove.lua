@@ -1,15 +1,16 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: ...
 --! flags: allow-oom
---! returns: one letter an id: m removed, r it runs, n not found
--- Removes jobs that do not run, with all that is kept of them. Also what is left of one whose definition somebody deleted by hand.
+--! returns: one letter per id: m removed, r running, n not found
+-- Removes jobs that are not running, with all of their data. It also cleans up after a job whose definition was deleted
+-- by hand.
 --@include lib/now
 --@include lib/batch
 --@include jobs/control/remove_job
 --@include lib/check_keys
 --@include lib/permissions
 check_keys()
-permit(meta, MOVES)
+check_permissions(meta, MOVE_COMMANDS)
 local letters = {}
 for at = 1, #ARGV do
   local id = ARGV[at]

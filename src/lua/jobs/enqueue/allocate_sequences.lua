@@ -1,20 +1,22 @@
--- Takes numbers for the new jobs `ids`, behind `sequence`. Its marks say whether there is a `gate`, and whether the feed hears of them by `tell_stored`.
-local sequence, gate, tell_stored = redis.call('HINCRBY', meta, 'sequence', #ids) - #ids, nil, nil
-local is_told = sequence >= MOVES_TOLD
-if is_told then sequence = sequence - MOVES_TOLD end
-if sequence >= GATED then sequence, gate = sequence - GATED, open_gate(#ids) end
+-- Allocates sequence numbers for the new jobs in `ids`, starting after `sequence`. Depending on the counter's flags
+-- (lib/sequence_flags.lua), it also sets `gate` (the enqueue rate limiter) and `record_enqueued` (which writes feed
+-- events).
+local sequence, gate, record_enqueued = redis.call('HINCRBY', meta, 'sequence', #ids) - #ids, nil, nil
+local has_feed_moves = sequence >= FEED_MOVES_FLAG
+if has_feed_moves then sequence = sequence - FEED_MOVES_FLAG end
+if sequence >= RATE_LIMITER_FLAG then sequence, gate = sequence - RATE_LIMITER_FLAG, open_rate_limiter(#ids) end
 if sequence < 0 or sequence + #ids > SEQUENCE_MAX then
   redis.call('HINCRBY', meta, 'sequence', -#ids)
-  return redis.error_reply('HOLDFAST_DAMAGED the sequence of the lane')
+  return redis.error_reply('HOLDFAST_DAMAGED the sequence of the queue is out of range')
 end
-if is_told then
+if has_feed_moves then
 --@include lib/never
 --@include streams/feed_writer
-  tell_stored = fed.has_moves and function(letters)
+  record_enqueued = feed_writer.has_moves and function(letters)
     for index, letter in ipairs(letters) do
       local state = letter == 'q' and 'Q' or letter == 's' and (specs[index].run_at == NEVER and 'H' or 'S')
-      if state then fed.tell(ids[index], state, 0, '') end
+      if state then feed_writer.add_event(ids[index], state, 0, '') end
     end
-    fed.write()
+    feed_writer.write()
   end
 end

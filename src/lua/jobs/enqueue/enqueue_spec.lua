@@ -1,17 +1,19 @@
--- What is said of a new job, see job_enqueue.
+-- Decodes the spec of a new job: `<priority> <run_at> <delay_ms> <deadline> <idempotency key>`, where all but the
+-- priority may be empty. A job with a concurrency key has the prefix `@<bytes> <concurrency key> `. An empty spec means
+-- all defaults. `packSpec` in backends/redis/jobs/definition.ts encodes it.
 local SPEC = '^(%-?%d+) (%-?%d*) (%d*) (%-?%d*) (.*)$'
 -- Sequences have 14 digits.
 local SEQUENCE_MAX = 99999999999999
-local ADDS = { 'RPUSH', 'HSET', 'ZADD' }
+local ENQUEUE_COMMANDS = { 'RPUSH', 'HSET', 'ZADD' }
 
--- A job that somebody deleted by hand owns nothing any more.
+-- Returns the job that owns an idempotency key. A job that was deleted by hand no longer owns its key.
 local function owner_of(name)
   local id = redis.call('HGET', idempotency, name)
   return id and redis.call('HEXISTS', defs, id) == 1 and id
 end
 
--- A spec that cannot be fails.
-local function spec_of(spec)
+-- Raises an error for an invalid spec.
+local function parse_spec(spec)
   local shared, rest = '', spec
   local bytes, from = string.match(spec, '^@(%d+) ()')
   if bytes then shared, rest = string.sub(spec, from, from + bytes - 1), string.sub(spec, from + bytes + 1) end

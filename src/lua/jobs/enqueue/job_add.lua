@@ -1,7 +1,8 @@
 --! keys: meta defs fifo ready wake?
 --! args: id definition
---! returns: q and then w when nothing else of the lane could run, n when it is the first of the lane; e the id exists; or nothing: nothing was done, it is a case for job_enqueue
--- Stores one plain job: the most usual call, with half the work of job_enqueue. With the wake list of the lane it wakes a worker, too.
+--! returns: q (queued), plus n for the queue's first job and w if no other job was runnable; e if the id exists; or empty if nothing was done and job_enqueue must be used
+-- Enqueues one plain job. This is the most frequent call, and takes half the work of job_enqueue. If the wake key is
+-- given, it also wakes a worker.
 --@include jobs/enqueue/wake_worker
 local time = redis.call('TIME')
 local now_text = string.format('%013.0f', math.floor(time[1] * 1000 + time[2] / 1000))
@@ -17,7 +18,7 @@ end
 redis.call('HSET', defs, id, now_text .. ' ' .. number .. ' 0  \n' .. definition)
 local length = redis.pcall('RPUSH', fifo, now_text .. number .. id)
 if type(length) == 'table' then
-  -- The right to it was withdrawn: a definition that waits nowhere would look like a job that is stored.
+  -- RPUSH was denied. Undo the write, because a definition without a queue entry would look like a stored job.
   redis.call('HDEL', defs, id)
   return length
 end

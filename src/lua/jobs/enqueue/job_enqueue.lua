@@ -1,9 +1,8 @@
 --! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency feed wake?
 --! args: ...3
---! returns: one letter a job (q queued, s scheduled, e the id exists, d the key exists, r refused by the rate of the lane), ids of those that own the keys, w when the lane has something to start sooner than before, n when they are the first of the lane; ms until those that were refused may come again
--- Stores new jobs: for each id, spec, definition. spec: nothing, or `<priority> <run_at> <delay_ms> <deadline> <key>`, all but the
--- first may be nothing; before it `@<bytes> <concurrency key> ` of a job that has one.
--- With the wake list of the lane it wakes a worker, too.
+--! returns: one letter per job (q queued, s scheduled, e id exists, d idempotency key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried
+-- Enqueues jobs. Each has three arguments: id, spec (see enqueue_spec.lua) and definition. If the wake key is given, it
+-- also wakes a worker.
 --@include lib/now
 --@include lib/batch
 --@include lib/permissions
@@ -11,14 +10,14 @@
 --@include limits/enqueue_rate_limiter
 --@include jobs/enqueue/wake_worker
 
--- By place: nothing for a job that goes to the end of fifo like all others. Also who owns the keys that are named.
--- Specs that cannot be, and keys of another type, fail before anything is written.
+-- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), and the current owners of
+-- their idempotency keys. An invalid spec or a key of the wrong type fails the call before any write.
 local function read_specs(count, is_plain)
   local specs, owners = {}, {}
   for index = 1, count do
     local spec = ARGV[index * 3 - 1]
     if spec ~= '' or not is_plain then
-      local each = spec_of(spec)
+      local each = parse_spec(spec)
       specs[index] = each
       if each.name ~= '' and owners[each.name] == nil then owners[each.name] = owner_of(each.name) end
     end
@@ -28,11 +27,12 @@ local function read_specs(count, is_plain)
     redis.call('HLEN', keyed)
     redis.call('HLEN', concurrency)
   end
-  permit(meta, ADDS, next(specs) and 3 or 2)
+  check_permissions(meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
   return specs, owners
 end
 
--- The 14 digits of a sequence number: all but the last, and that. Lua writes a number as a fraction, which is slow: so of ten in a row one is written.
+-- Returns a 14-digit sequence number as its first 13 digits and its last digit. Lua formats numbers as floats, which is
+-- slow, so only one in ten consecutive numbers is formatted.
 local UNITS, written_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
 local function digits_of(number)
   local unit = number % 10
@@ -47,7 +47,7 @@ local existing = read('HMGET', defs, ids)
 local specs, owners = read_specs(#ids, is_plain)
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, first_at = {}, {}, nil
-local stored, fresh, prior, later, beside, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
+local stored, fresh, prior, later, aside_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index = 1, #ids do
   local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
   -- @guard redis-enqueue-deduplicates-id
@@ -70,13 +70,13 @@ for index = 1, #ids do
     add(stored, id, now_text .. ' ' .. number .. ' ' .. priority .. ' ' .. deadline .. ' ' .. at_text .. '\n' .. body)
     if at > now then
       add(later, at_text, number .. priority .. ':' .. id)
-      add(beside, number, id)
+      add(aside_members, number, id)
       first_at = math.min(first_at or at, at)
     elseif priority == '0' and at == now and is_plain then
       fresh[#fresh + 1] = now_text .. number .. id
     else
       add(prior, -priority, string.format('%013.0f', at) .. number .. id)
-      add(beside, number, id)
+      add(aside_members, number, id)
     end
     if deadline ~= '' then add(limits, deadline, id) end
     if name ~= '' then
@@ -93,17 +93,17 @@ if first_at then
   local first_due = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
   is_sooner = not first_due or first_at < tonumber(first_due)
 end
--- An order that exists has something to run in it: what was removed from it goes when it is all that is left.
+-- An existing `fifo` always has a runnable job, because it is deleted when only placeholders remain.
 if not is_sooner and #fresh + #prior > 0 and last == '' then is_sooner = redis.call('EXISTS', ready) == 0 end
 write('HSET', defs, stored)
 write('RPUSH', fifo, fresh)
 write('ZADD', ready, prior)
 write('ZADD', scheduled, later)
-write('ZADD', aside, beside)
+write('ZADD', aside, aside_members)
 write('ZADD', deadlines, limits)
 write('HSET', idempotency, keys)
 write('HSET', keyed, names)
 write('HSET', concurrency, shares)
 if is_sooner and wake then wake_one(1) end
-if tell_stored then tell_stored(letters) end
-return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_gate(gate) }
+if record_enqueued then record_enqueued(letters) end
+return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_rate_limiter(gate) }

@@ -1,4 +1,5 @@
--- Leaves a wake-up for one idle worker; `limit` of them at most, since one worker wakes the next while there is work.
+-- Pushes a wake-up token for one idle worker. At most `limit` tokens are stored, because each worker wakes the next one
+-- while work remains.
 local function wake_one(limit)
   local waiting = redis.call('LLEN', wake)
   if waiting >= limit then return waiting end

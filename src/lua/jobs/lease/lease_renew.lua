@@ -1,8 +1,8 @@
 --! keys: defs run leases
 --! args: lease_ms ...2
 --! flags: allow-oom
---! returns: one letter a lease: r renewed, c renewed and cancellation was requested, l lost, g gone
--- Moves the expiry of leases that are still held: for each id, token.
+--! returns: one letter per lease: r renewed, c renewed and cancellation requested, l lost, g gone
+-- Extends the leases that are still held. The arguments are pairs of id and token.
 --@include lib/now
 --@include lib/batch
 --@include jobs/lease/lease_token
@@ -13,7 +13,7 @@ local texts = read('HMGET', run, ids)
 for index, id in ipairs(ids) do
   local text, token = texts[index], ARGV[args_read + index * 2]
   -- @guard redis-renew-checks-token
-  if text and is_held(text, token) then
+  if text and holds_lease(text, token) then
     letters[index] = string.byte(text, 1) == 88 and 'c' or 'r'
     add(renewed, expires, id)
   else

@@ -1,16 +1,18 @@
 --! keys: defs run fifo ready scheduled retrying aside parked leases completed cancelled dlq
---! args: before since limit looks sources states type
+--! args: before since limit scan_max sources states type
 --! flags: no-writes
---! returns: ids, sequences, times and sizes of jobs that fit; the sequence before which to look on, or 0; a time that nothing there was made after; how many were looked at
--- Looks at the jobs of a lane before a sequence, newest first, until `limit` fit, `looks` were looked at, or one was made before `since`.
--- sources: letters of fifo f, aside a, leases l, completed c, cancelled k, dlq d. states: of those in `aside`, letters as in state.lua; nothing: all.
--- type: nothing for all.
+--! returns: ids, sequences, creation times and sizes of the matching jobs; the sequence to continue before, or 0; an upper bound on the creation time of the remaining jobs; the number scanned
+-- Scans a queue's jobs before a sequence, newest first. It stops when `limit` jobs match, when `scan_max` were scanned,
+-- or at a job created before `since`.
+-- - sources: f fifo, a aside, l leases, c completed, k cancelled, d dlq.
+-- - states: filters the jobs in `aside`, with the letters of state_letters.lua. Empty means all.
+-- - type: empty means all.
 --@include jobs/read/newest_first
 --@include jobs/read/list_rare_states
--- Definitions are as large as their payloads.
+-- Bounds the bytes that one call reads, because definitions include their payloads.
 local BYTES = 1048576
 local SETS = { a = aside, c = completed, k = cancelled, d = dlq }
-before, since, limit, looks = tonumber(before), tonumber(since), tonumber(limit), tonumber(looks)
+before, since, limit, scan_max = tonumber(before), tonumber(since), tonumber(limit), tonumber(scan_max)
 
 local function is_wanted(job, def)
   if type ~= '' and string.match(def, '^[^\n]*\n([^\n]*)') ~= type then return false end
@@ -24,14 +26,14 @@ end
 local lists = {}
 for letter in string.gmatch(sources, '.') do
   if letter == 'l' then lists[#lists + 1] = { found = running_before(leases, run, before) }
-  elseif letter == 'f' then lists[#lists + 1] = { found = fresh_before(fifo, before, looks) }
+  elseif letter == 'f' then lists[#lists + 1] = { found = fresh_before(fifo, before, scan_max) }
   else
-    local few = letter == 'a' and states ~= '' and few_aside(states, before)
-    lists[#lists + 1] = { found = few or ended_before(SETS[letter], before, looks), is_aside = not few and letter == 'a' }
+    local few = letter == 'a' and states ~= '' and list_rare_states(states, before)
+    lists[#lists + 1] = { found = few or indexed_before(SETS[letter], before, scan_max), is_aside = not few and letter == 'a' }
   end
 end
 local jobs = {}
-while #jobs < looks do
+while #jobs < scan_max do
   local newest, most = nil, 0
   for _, list in ipairs(lists) do
     local sequence = list.found[(list.taken or 0) + 2]
@@ -42,22 +44,22 @@ while #jobs < looks do
   jobs[#jobs + 1] = { id = newest.found[newest.taken - 1], sequence = most, is_aside = newest.is_aside }
 end
 
-local ids, sequences, times, sizes, looked, bytes, made = {}, {}, {}, {}, 0, 0, 0
-local function answer(next) return { ids, sequences, times, sizes, next, made, looked } end
-while looked < #jobs and bytes < BYTES do
-  -- The first few tell how large the others are.
-  local names, count = {}, looked == 0 and 20 or math.ceil(math.min(500, BYTES / 4 * looked / (bytes + 1)))
-  for index = looked + 1, math.min(looked + count, #jobs) do names[#names + 1] = jobs[index].id end
+local ids, sequences, times, sizes, scanned, bytes, created = {}, {}, {}, {}, 0, 0, 0
+local function reply(next) return { ids, sequences, times, sizes, next, created, scanned } end
+while scanned < #jobs and bytes < BYTES do
+  -- The first few definitions give an estimate of the size of the others.
+  local names, count = {}, scanned == 0 and 20 or math.ceil(math.min(500, BYTES / 4 * scanned / (bytes + 1)))
+  for index = scanned + 1, math.min(scanned + count, #jobs) do names[#names + 1] = jobs[index].id end
   for _, def in ipairs(redis.call('HMGET', defs, unpack(names))) do
-    local job = jobs[looked + 1]
+    local job = jobs[scanned + 1]
     local time = def and tonumber(string.sub(def, 1, 13))
-    made = time or made
-    if time and time < since then return answer(job.sequence + 1) end
-    looked, bytes = looked + 1, bytes + #(def or '')
+    created = time or created
+    if time and time < since then return reply(job.sequence + 1) end
+    scanned, bytes = scanned + 1, bytes + #(def or '')
     if def and is_wanted(job, def) then
-      ids[#ids + 1], sequences[#ids + 1], times[#ids + 1], sizes[#ids + 1] = job.id, job.sequence, made, #def
-      if #ids == limit then return answer(job.sequence) end
+      ids[#ids + 1], sequences[#ids + 1], times[#ids + 1], sizes[#ids + 1] = job.id, job.sequence, created, #def
+      if #ids == limit then return reply(job.sequence) end
     end
   end
 end
-return answer(#jobs < looks and looked == #jobs and 0 or jobs[looked].sequence)
+return reply(#jobs < scan_max and scanned == #jobs and 0 or jobs[scanned].sequence)

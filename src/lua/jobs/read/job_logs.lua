@@ -1,7 +1,7 @@
 --! keys: logs
 --! args: ...
 --! flags: no-writes
---! returns: for each id its log as it is stored, or nothing
--- Reads what jobs have logged.
+--! returns: per id, its stored log or nil
+-- Reads the logs of jobs.
 --@include lib/batch
 return read('HMGET', logs, ARGV)

@@ -1,10 +1,11 @@
 --! keys: meta defs run scheduled retrying leases failures terms outputs progress history
 --! args: values ...
 --! flags: no-writes
---! returns: for each id: nothing, or definition, run, place (s scheduled, w retrying, q neither), run_at there, expiry of its lease, failure, terms, output, progress, attempts and how many there were behind the first ones, 1 where jobs of the lane have links
--- Reads jobs with all their columns; without values, payload and output are left out. values: 1 with them, 0 without, h without and with attempts.
+--! returns: per id, nil or: definition, run, set (s scheduled, w retrying, q neither), due time there, lease expiry, failure, terms, output, progress, attempts, number of attempts after the first ones, 1 if the queue has dependencies
+-- Reads jobs. `values` selects the detail: 1 includes payload and output, 0 omits them, and h omits them but includes
+-- the attempt history.
 local NEWEST_ATTEMPTS = 50
--- In order: see attempts.lua.
+-- Returns the attempts in order. See jobs/ack/attempt_history.lua for the layout.
 local function attempts_of(id)
   local text, count = redis.call('HGET', history, id) or '', tonumber(redis.call('HGET', history, id .. '#') or 0)
   local fields = {}
@@ -12,7 +13,7 @@ local function attempts_of(id)
   if #fields > 0 then text = text .. table.concat(redis.call('HMGET', history, unpack(fields))) end
   return text, count
 end
-local found, has_links = {}, values == '1' and redis.call('HEXISTS', meta, 'linked')
+local found, has_dependencies = {}, values == '1' and redis.call('HEXISTS', meta, 'linked')
 for at = args_read + 1, #ARGV do
   local id = ARGV[at]
   local def = redis.call('HGET', defs, id)
@@ -28,7 +29,7 @@ for at = args_read + 1, #ARGV do
       def, redis.call('HGET', run, id), due and 's' or retry and 'w' or 'q', due or retry or '', redis.call('ZSCORE', leases, id),
       redis.call('HGET', failures, id), redis.call('HGET', terms, id),
       values == '1' and redis.call('HGET', outputs, id), redis.call('HGET', progress, id), attempts, count,
-      has_links,
+      has_dependencies,
     }
   else
     found[#found + 1] = false

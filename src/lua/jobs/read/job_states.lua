@@ -1,7 +1,7 @@
 --! keys: defs run scheduled retrying aside
 --! args: ...
 --! flags: no-writes
---! returns: one letter an id, as in state.lua
--- The states of jobs and nothing else of them: what many who wait for an end look at again and again.
+--! returns: one letter per id, as in state_letters.lua
+-- Reads only the states of jobs. Clients that wait for results poll this script.
 --@include jobs/read/state_letters
 return table.concat(state_letters(ARGV))

@@ -1,10 +1,11 @@
 --@include lib/batch
 --@include lib/never
--- Jobs of `aside` in some states, newest first, where these are few: found where they wait, so that thousands in other states are not looked at.
--- Nothing: they are many, or the lane is a topic, where what is ready stands in its line.
+-- Lists the jobs of `aside` that are in the given states, newest first, when there are few of them. Reading each
+-- state's own set avoids scanning thousands of jobs in other states. Returns nil if there are too many, or if the queue
+-- is a topic, whose runnable jobs are in partition queues.
 local FEW = 1000
 
-local function few_aside(states, before)
+local function list_rare_states(states, before)
   local later, retries = redis.call('ZCARD', scheduled), redis.call('ZCARD', retrying)
   local queued, found, flat = redis.call('ZCARD', aside) - later - retries, {}, {}
   local is_later, is_retry, is_queued = string.find(states, '[sh]'), string.find(states, 'w'), string.find(states, 'q')

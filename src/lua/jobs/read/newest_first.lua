@@ -1,8 +1,8 @@
 --@include lib/batch
--- Jobs of a lane from a sequence on back, newest first: ids and sequences in turn.
+-- Lists a queue's jobs before a given sequence, newest first, as a flat list of ids and sequences.
 local RUNNING_MAX = 10000
 
--- Running jobs are as many as the workers have slots, so all of them are looked at, up to a bound.
+-- Leases are not ordered by sequence. There are only as many as workers have slots, so all are read, up to a bound.
 local function running_before(set, hash, before)
   local ids, found, flat = redis.call('ZRANGE', set, -RUNNING_MAX, -1), {}, {}
   for index, text in ipairs(read('HMGET', hash, ids)) do
@@ -14,7 +14,7 @@ local function running_before(set, hash, before)
   return flat
 end
 
--- fifo is in the order of sequences too; an entry without an id is the place of a job that was cancelled.
+-- `fifo` is ordered by sequence. An entry without an id is the placeholder of a cancelled job.
 local function fresh_before(key, before, limit)
   local low, high, flat = 0, redis.call('LLEN', key), {}
   while low < high do
@@ -34,7 +34,7 @@ local function fresh_before(key, before, limit)
   return flat
 end
 
-local function ended_before(set, before, limit)
+local function indexed_before(set, before, limit)
   local from = string.format('(%.0f', before)
   local found = redis.call('ZREVRANGEBYSCORE', set, from, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
   for index = 2, #found, 2 do found[index] = tonumber(found[index]) end

@@ -1,13 +1,14 @@
 --! keys: ...8
 --! args: sources ...
 --! flags: no-writes
---! returns: for each lane the sequence and the time of its newest job that was made before the time given for it, or 0 twice
--- Looks at many lanes of one server in one call, eight keys a lane: defs, run, fifo, aside, leases, completed, cancelled, dlq.
--- sources: as for job_list.
+--! returns: per queue, the sequence and creation time of its newest job created before the given time, or 0 and 0
+-- Checks many queues on one server in one call. Each queue has eight keys: defs, run, fifo, aside, leases, completed,
+-- cancelled, dlq. `sources` is the same as in job_list.
 --@include jobs/read/newest_first
-local function made_at(hash, id) return tonumber(string.sub(redis.call('HGET', hash, id) or '', 1, 13)) or 0 end
+local function created_at(hash, id) return tonumber(string.sub(redis.call('HGET', hash, id) or '', 1, 13)) or 0 end
 
--- Jobs were made in the order of their sequences: growing steps from the newest on, then halves. The place of the first that was made before.
+-- Returns the index of the newest job created before `limit`. Creation times follow the sequence order, so this is an
+-- exponential search from the newest job, followed by bisection.
 local function search(count, limit, time_of)
   local high, low, step = count, count - 1, 1
   while low >= 0 and time_of(low) >= limit do high, low, step = low, low - step, step * 2 end
@@ -20,10 +21,10 @@ local function search(count, limit, time_of)
 end
 
 local function newest_of(set, hash, limit)
-  local place = search(redis.call('ZCARD', set), limit, function(at) return made_at(hash, redis.call('ZRANGE', set, at, at)[1]) end)
+  local place = search(redis.call('ZCARD', set), limit, function(at) return created_at(hash, redis.call('ZRANGE', set, at, at)[1]) end)
   if place < 0 then return 0, 0 end
   local found = redis.call('ZRANGE', set, place, place, 'WITHSCORES')
-  return tonumber(found[2]), made_at(hash, found[1])
+  return tonumber(found[2]), created_at(hash, found[1])
 end
 
 local function newest_fresh(key, limit)
@@ -36,22 +37,22 @@ end
 local function newest_running(set, hash, texts, limit)
   local found = redis.call('EXISTS', set) == 1 and running_before(set, texts, math.huge) or {}
   for index = 1, #found, 2 do
-    local made = made_at(hash, found[index])
-    if made < limit then return found[index + 1], made end
+    local created = created_at(hash, found[index])
+    if created < limit then return found[index + 1], created end
   end
   return 0, 0
 end
 
-local PLACES, answer = { a = 3, c = 5, k = 6, d = 7 }, {}
+local PLACES, reply = { a = 3, c = 5, k = 6, d = 7 }, {}
 for at = 1, #KEYS, 8 do
-  local limit, sequence, made = tonumber(ARGV[args_read + (at + 7) / 8]), 0, 0
+  local limit, sequence, created = tonumber(ARGV[args_read + (at + 7) / 8]), 0, 0
   for letter in string.gmatch(sources, '.') do
     local number, time = 0, 0
     if letter == 'f' then number, time = newest_fresh(KEYS[at + 2], limit)
     elseif letter == 'l' then number, time = newest_running(KEYS[at + 4], KEYS[at], KEYS[at + 1], limit)
     else number, time = newest_of(KEYS[at + PLACES[letter]], KEYS[at], limit) end
-    if number > sequence then sequence, made = number, time end
+    if number > sequence then sequence, created = number, time end
   end
-  add(answer, sequence, made)
+  add(reply, sequence, created)
 end
-return answer
+return reply

@@ -1,15 +1,15 @@
 --! keys: ...11
 --! args:
 --! flags: no-writes
---! returns: for each lane: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, time of the oldest that is ready or nothing, now, how many of the scheduled wait for others, how many of the scheduled are due, how many of retry_wait are due
--- Counts lanes of one server by the sizes of their sets: nothing is counted twice, so nothing can drift. Eleven keys a lane: meta, fifo, ready, scheduled,
--- retrying, leases, completed, cancelled, dlq, parked, waits.
+--! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of the oldest runnable job or empty, now, scheduled jobs that wait for parents, due scheduled jobs, due retry_wait jobs
+-- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift. Each queue has
+-- eleven keys: meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits.
 --@include lib/now
 --@include lib/count_due
 local PRIORITIES_MAX = 100
 
 local function oldest_fresh(key)
-  -- Nearly always the first is a job, and not the place of one that was cancelled.
+  -- The first entry is almost always a job, and not the placeholder of a cancelled one.
   for _, last in ipairs({ 0, 999 }) do
     for _, entry in ipairs(redis.call('LRANGE', key, 0, last)) do
       if #entry > 27 then return string.sub(entry, 1, 13) end
@@ -21,7 +21,7 @@ local function earlier(oldest, at)
   return (not oldest or at < oldest) and at or oldest
 end
 
--- Of each priority the first is the oldest.
+-- Within each priority, the first entry is the oldest.
 local function oldest_of(set, oldest)
   local first = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')
   for _ = 1, PRIORITIES_MAX do

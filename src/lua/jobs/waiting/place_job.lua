@@ -8,9 +8,9 @@
 --   aside: a secondary index of ready, scheduled and retrying, scored by sequence.
 --   deadlines: the waiting jobs that have a deadline.
 -- A topic uses neither fifo nor ready. Its jobs keep their position in `line`, and only their run time changes.
-local function index_waiting(id, head, run_at)
-  redis.call('ZADD', aside, head.sequence, id)
-  if head.deadline ~= '' then redis.call('ZADD', deadlines, head.deadline, id) end
+local function index_waiting(id, header, run_at)
+  redis.call('ZADD', aside, header.sequence, id)
+  if header.deadline ~= '' then redis.call('ZADD', deadlines, header.deadline, id) end
 --@if topic
   local place = redis.call('HGET', places, id)
   if not place then return end
@@ -19,19 +19,19 @@ local function index_waiting(id, head, run_at)
 --@end
 end
 
-local function place_ready(id, head, run_at)
+local function place_ready(id, header, run_at)
 --@if not topic
-  redis.call('ZADD', ready, -head.priority, ready_entry(id, head, run_at))
+  redis.call('ZADD', ready, -header.priority, ready_entry(id, header, run_at))
 --@end
-  index_waiting(id, head, run_at)
+  index_waiting(id, header, run_at)
   if move_feed then move_feed.add_move(id, 'Q') end
 end
 
-local function place_later(set, id, head, run_at)
-  redis.call('ZADD', set, string.format('%.0f', run_at), delayed_member(id, head))
+local function place_later(set, id, header, run_at)
+  redis.call('ZADD', set, string.format('%.0f', run_at), delayed_member(id, header))
 --@if topic
   has_delayed = true
 --@end
-  index_waiting(id, head, run_at)
+  index_waiting(id, header, run_at)
   if move_feed then move_feed.add_move(id, set == retrying and 'W' or 'S') end
 end

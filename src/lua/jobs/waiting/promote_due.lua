@@ -1,7 +1,8 @@
 --@include lib/batch
 --@include lib/move_hook
 --@if topic
--- As due.lua, in a topic: what is due stands in its line already, and may be its head.
+-- Removes up to `limit` due jobs from `set`, and returns how many. In a topic a due job is already in its partition
+-- queue, and may now become its head.
 local function promote_due(set, limit)
   local due, ids = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, limit), {}
   for index, member in ipairs(due) do ids[index] = string.match(member, '^[^:]*:(.*)$') or '' end
@@ -15,7 +16,8 @@ local function promote_due(set, limit)
   return #due
 end
 --@else
--- Moves up to `limit` due jobs of one set to ready; returns how many left it. A member that names no job is dropped.
+-- Moves up to `limit` due jobs from `set` to `ready`, and returns how many left the set. A malformed member is dropped
+-- and counted as an orphan.
 local function promote_due(set, limit)
   local due = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
   local moved, added = {}, {}
