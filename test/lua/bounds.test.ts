@@ -1,4 +1,4 @@
-/** The edges of what the scripts decide: whole tokens, the exact millisecond, order, and what a job leaves behind. Time stands still. */
+/** Boundary cases of the scripts, with a frozen clock: token checks, exact times, ordering, and leftover data. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { type Answer, other, Queue } from './lane.ts'
@@ -39,7 +39,7 @@ const ackResult = (answer: Answer): Answer | undefined => list(answer)[0]
 const claimed = async (limit = 10): Promise<readonly Answer[]> => list(list(await queue.turn({}, limit))[4])
 const afterUpkeep = async (): Promise<readonly Answer[]> => {
   await queue.run('queue_maintain', [10])
-  // What upkeep made ready is given without a look at what is due.
+  // Maintenance must have promoted the jobs, so that the claim does not do it.
   const looked = list(await queue.run('queue_stats', []))
   return looked[3] === 0 && looked[4] === 0 ? claimed() : []
 }
@@ -48,12 +48,12 @@ const runOf = async (id: string): Promise<readonly string[]> =>
   ((await queue.redis.hget(queue.key('run'), id)) ?? '').split('|')
 const epochOf = async (id: string): Promise<number> => Number((await queue.token(id)).split(':')[0])
 
-describe('a token', () => {
+describe('fencing tokens', () => {
   beforeEach(fill)
 
   const PARTS = [(token: string) => token.slice(0, -1), (token: string) => token.split(':')[0] ?? '', () => '']
 
-  test.each(PARTS)('is compared to its end (%#)', async (partOf) => {
+  test.each(PARTS)('rejects a prefix of the token (%#)', async (partOf) => {
     const part = partOf(of('r1'))
     expect(await queue.run('lease_renew', [HOUR, 'r1', part])).toBe('l')
     expect(await queue.run('job_update', [1, 'r1', part, 'j9', 9, 0])).toBe('l')
@@ -65,7 +65,7 @@ describe('a token', () => {
     expect((await runOf('r1'))[0]).toBe(`R${of('r1')}`)
   })
 
-  test.each(['c1', 'k1', 'd1', 'w1'])('of the attempt that is over holds nothing: %s', async (id) => {
+  test.each(['c1', 'k1', 'd1', 'w1'])('rejects the token of a finished attempt: %s', async (id) => {
     const before = await runOf(id)
     expect(await queue.run('lease_renew', [HOUR, id, of(id)])).toBe('l')
     expect(await queue.run('job_update', [1, id, of(id), 'j9', 9, 0])).toBe('l')
@@ -75,13 +75,13 @@ describe('a token', () => {
     expect(await queue.redis.zscore(queue.key('leases'), id)).toBeNull()
   })
 
-  test('of another job takes nothing back', async () => {
+  test('does not reap a job with the token of another job', async () => {
     at(HOUR)
     expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r2'))]))).toBe('l')
     expect((await runOf('r1'))[0]).toBe(`R${of('r1')}`)
   })
 
-  test('of a job that was taken back or cancelled by force is known no more', async () => {
+  test('rejects the token of a job that was reaped or force-cancelled', async () => {
     at(HOUR)
     expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', of('r1'))]))).toBe('a')
     expect(await queue.run('job_cancel', [1, '', '{}', 'r2'])).toBe('c')
@@ -95,7 +95,7 @@ describe('a token', () => {
     }
   })
 
-  test('of a later attempt is higher, whatever the clock does, and follows the clock', async () => {
+  test('gives a later attempt a higher epoch even if the clock goes back, and otherwise follows the clock', async () => {
     await empty()
     await queue.enqueue(['e', ''])
     const release = async () => queue.turn({ others: [other('release', 'e', await queue.token('e'))] })
@@ -113,8 +113,8 @@ describe('a token', () => {
   })
 })
 
-describe('the exact millisecond', () => {
-  test('of a lease: over when its time is reached, not before', async () => {
+describe('exact times', () => {
+  test('a lease expires at its expiry time, and not a millisecond earlier', async () => {
     await fill()
     const decide = (id: string) => queue.run('lease_reap', [0, 1, ...other('requeue', id, of(id))])
     at(LEASE_MS - 1)
@@ -128,7 +128,7 @@ describe('the exact millisecond', () => {
   test.each([
     ['a claim', claimed],
     ['upkeep', afterUpkeep],
-  ] as const)('of delayed jobs and of retries, by %s', async (_who, take) => {
+  ] as const)('%s promotes delayed jobs and retries at their due time', async (_who, take) => {
     await empty()
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
@@ -140,7 +140,7 @@ describe('the exact millisecond', () => {
     expect([...(await take())].sort()).toEqual(['delayed', 'retry'])
   })
 
-  test('of a deadline', async () => {
+  test('a job is dead-lettered at its deadline', async () => {
     await empty()
     await queue.enqueue(['limited', `0   ${now + 1000} `], ['other', ''])
     at(999)
@@ -152,7 +152,7 @@ describe('the exact millisecond', () => {
     expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual(['limited'])
   })
 
-  test('of a retention', async () => {
+  test('jobs and outputs are removed when their retention expires', async () => {
     await fill()
     await queue.turn({
       kept: [5000, 1000, 1, 'r1', of('r1'), 7, '=j1'],
@@ -171,10 +171,10 @@ describe('the exact millisecond', () => {
   })
 })
 
-describe('an order', () => {
+describe('claim order', () => {
   beforeEach(empty)
 
-  test('of what became due: priority first, then time, then arrival', async () => {
+  test('due jobs are claimed by priority, then run time, then arrival', async () => {
     await queue.enqueue(
       ['b', '0  500  '],
       ['a', '0  500  '],
@@ -191,14 +191,14 @@ describe('an order', () => {
     expect(await sequences('run', /\|(\d{14})\|/)).toEqual(await sequences('defs', /^\d+ (\d{14}) /))
   })
 
-  test('of what was given back is what it was', async () => {
+  test('released jobs keep their order', async () => {
     await queue.enqueue(['low', '-1    '], ['first', ''], ['second', ''], ['high', '1    '])
     tokens = await queue.claim(4)
     await queue.turn({ others: [...tokens.keys()].map((id) => other('release', id, of(id))) })
     expect(await claimed()).toEqual(['high', 'first', 'second', 'low'])
   })
 
-  test('goes past jobs that were cancelled while they waited, and counts without them', async () => {
+  test('cancelled jobs are skipped and not counted', async () => {
     await queue.enqueue(...['1', '2', '3', '4', '5'].map((id) => [id, ''] as const))
     await queue.run('job_cancel', [0, '0', '{}', '1', '2', '4'])
     const queued = async () => list(await queue.run('queue_stats', []))[2]
@@ -210,7 +210,7 @@ describe('an order', () => {
     expect(await queue.redis.exists(queue.key('fifo'))).toBe(0)
   })
 
-  test('has no place left of a job that was cancelled after its retry became due', async () => {
+  test('a job that is cancelled after its retry became due leaves no entry', async () => {
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
     await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
@@ -220,7 +220,7 @@ describe('an order', () => {
     expect(await queue.redis.exists(queue.key('ready'))).toBe(0)
   })
 
-  test('names the next due time of both sets, and a look at many queues sees what is due', async () => {
+  test('a claim reports the earliest due time of both sets, and a probe sees due jobs', async () => {
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
     await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
@@ -232,23 +232,23 @@ describe('an order', () => {
   })
 })
 
-describe('what stays', () => {
+describe('leftover data', () => {
   beforeEach(fill)
 
-  test('of an attempt that was given back or crashed: its charge', async () => {
+  test('a release does not use an attempt, and a crash does', async () => {
     await queue.turn({ others: [other('release', 'r1', of('r1')), other('requeue', 'r2', of('r2'), { crashes: 1 })] })
     expect((await runOf('r1')).slice(1, 3)).toEqual(['0', '0'])
     expect((await runOf('r2')).slice(1, 3)).toEqual(['1', '1'])
   })
 
-  test('of a granted job: no deadline', async () => {
+  test('a claim removes the deadline entry', async () => {
     await queue.enqueue(['limited', `9   ${now + HOUR} `])
     await queue.run('queue_expire_deadlines', [10, '', '{}'])
     expect(await claimed(1)).toEqual(['limited'])
     expect(await queue.redis.zscore(queue.key('deadlines'), 'limited')).toBeNull()
   })
 
-  test('of jobs that are not kept: nothing, under whatever key they were', async () => {
+  test('a job that is not retained leaves nothing in any key', async () => {
     await queue.run('queue_expire_deadlines', [10, '', '{}'])
     await queue.enqueue(['keyed', '9    its key'])
     const token = (await queue.claim(1)).get('keyed') ?? ''
@@ -280,7 +280,7 @@ describe('what stays', () => {
     ['kept', (id: string) => ({ kept: [HOUR, '', 1, id, of(id), 7, ''] })],
     ['dead', (id: string) => ({ others: [other('dead', id, of(id), { extra: 'X' })] })],
     ['to be tried again', (id: string) => ({ others: [other('retry', id, of(id), { extra: HOUR })] })],
-  ])('of the lease of a job that is %s: nothing', async (_how, ack) => {
+  ])('the lease is removed when the job is %s', async (_how, ack) => {
     expect(ackResult(await queue.turn(ack('r1')))).toBe('a')
     expect(await queue.redis.zscore(queue.key('leases'), 'r1')).toBeNull()
     at(HOUR)

@@ -1,4 +1,4 @@
-/** Redis walks a list to reach an index, so what a cancellation costs in a long queue is how often it looks into `fifo`. */
+/** Redis walks a list to reach an index, so the cost of cancelling in a long queue is the number of `fifo` probes. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Queue } from './lane.ts'
 
@@ -16,14 +16,14 @@ test.each([
   { gaps: 'even gaps', gapBefore: () => 30, looks: 6 },
   { gaps: 'one wide gap', gapBefore: (batch: number) => (batch === 20 ? 1_000_000 : 0), looks: 6 },
   { gaps: 'ever wider gaps', gapBefore: (batch: number) => 2 ** batch, looks: 20 },
-])('with $gaps between sequences a job is found in $looks looks, and no other goes', async ({ gapBefore, looks }) => {
+])('with $gaps between sequences, cancel finds a job in $looks probes and removes no other', async ({ gapBefore, looks }) => {
   await queue.redis.flushall()
   const ids = Array.from({ length: BATCHES * BATCH }, (_, index) => `j${index}`)
   for (let batch = 0; batch < BATCHES; batch += 1) {
     await queue.redis.hincrby(queue.key('meta'), 'sequence', gapBefore(batch))
     await queue.enqueue(...ids.slice(batch * BATCH, (batch + 1) * BATCH).map((id) => [id, ''] as const))
   }
-  // The first and the last are among them.
+  // This includes the first and the last job.
   const gone = ids.filter((_, index) => index % 43 === 0)
   await queue.redis.config('RESETSTAT')
   expect(await queue.run('job_cancel', [0, '', '{}', ...gone])).toBe('c'.repeat(gone.length))

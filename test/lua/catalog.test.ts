@@ -1,4 +1,4 @@
-/** The Lua scripts as texts: headers, names of keys and arguments, forbidden commands, and that files and catalog agree. */
+/** Static checks of the Lua sources: headers, key and argument names, forbidden commands, and the catalog. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -16,19 +16,19 @@ const read = (path: string): string => readFileSync(`${folder}${path}.lua`, 'utf
 const scripts = all.filter((path) => read(path).startsWith('--!'))
 const includes = all.filter((path) => !scripts.includes(path))
 
-/** Without comments, header and texts in quotes: what Lua takes for code. */
+/** Strips comments and header lines. */
 const codeOf = (text: string): string => text.replace(/--[^\n]*/g, '')
 const withoutTexts = (code: string): string => code.replace(/'(?:[^'\\]|\\.)*'/g, "''")
-/** The text after the lines that the loader put in front. */
+/** Returns the source after the loader's preamble. */
 const bodyOf = (source: string): string => source.slice(source.indexOf('local args_read = '))
 const isNamed = (code: string, name: string): boolean => new RegExp(`(?<![\\w.])${name}\\b(?! = )`).test(code)
 
 const catalog = Object.values(loadCatalog())
 
-/** All that the store ever calls a key of a queue or a namespace. */
+/** Every key role that any script declares. */
 const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.startsWith('...')))
 
-/** Scripts that go on when the server is at maxmemory, and why: what they write is less than what they free, or must not wait. */
+/** The scripts that run when Redis is at maxmemory, and why: they free more than they write, or must not wait. */
 const DRAINING: Readonly<Record<string, string>> = {
   feed_relay: 'what it appends is cut off a queue then, and only here it can be pruned',
   job_cancel: 'ends jobs',
@@ -69,7 +69,7 @@ const DRAINING: Readonly<Record<string, string>> = {
 }
 
 describe('the catalog', () => {
-  test('has every file of the folder, and every name a file', () => {
+  test('lists exactly the script files', () => {
     expect([...SCRIPT_NAMES].sort()).toEqual(scripts.map((path) => basename(path)).sort())
   })
 
@@ -80,20 +80,20 @@ describe('the catalog', () => {
     expect([...new Set([...named, ...Object.values(WRAPPERS)])].sort()).toEqual(includes)
   })
 
-  test('gives every script its own text', () => {
+  test('has no two scripts with the same source', () => {
     expect(new Set(catalog.map(({ sha1 }) => sha1)).size).toBe(SCRIPT_NAMES.length)
   })
 })
 
 describe('headers', () => {
-  test.each(scripts)('%s declares keys, args and returns, and says what it is for', (path) => {
+  test.each(scripts)('%s declares keys, args and returns, and has a description', (path) => {
     const text = read(path)
     for (const field of ['keys', 'args', 'returns'])
       expect(text).toMatch(new RegExp(`^--! ${field}:${field === 'returns' ? ' \\S' : ''}`, 'm'))
     expect(text).toMatch(/^--! returns: .*\n-- [A-Z](?:.*\n-- )*.*\.$/m)
   })
 
-  test('a file without a header, or without its include, is refused', () => {
+  test('rejects a missing script, header or include', () => {
     expect(() => loadScript('no_such')).toThrow(/no_such.lua: there is no such script/)
     expect(() => parseScript('mine', 'return 1')).toThrow(/mine.lua: no 'keys' in the header/)
     const header = '--! keys: meta\n--! args: queue\n--! returns: OK\n'
@@ -105,12 +105,12 @@ describe('headers', () => {
     expect(script.source).toMatch(/^#!lua( flags=[a-z,-]+)?\n/)
   })
 
-  test('scripts that only read say so, and no other', () => {
+  test('exactly the scripts without write commands are flagged no-writes', () => {
     const writes = /'(?:HSET|HSETNX|SET|HDEL|HINCRBY|ZADD|ZREM|ZREMRANGEBYRANK|RPUSH|LTRIM|LSET|DEL|XADD|XTRIM)'/
     for (const { name, source, isWriting } of catalog) expect([name, isWriting]).toEqual([name, writes.test(source)])
   })
 
-  test('scripts that drain, and no others, run when memory is full', () => {
+  test('exactly the listed scripts run when memory is full', () => {
     const draining = catalog.filter(({ source }) => /^#!lua flags=\S*allow-oom/.test(source)).map(({ name }) => name)
     expect(draining).toEqual(Object.keys(DRAINING))
   })
@@ -121,11 +121,11 @@ describe('names', () => {
   const forLinks = [false, true].flatMap((isTopic) => {
     const { ending, enqueue } = loadDependencyCatalog(isTopic)
     return [...ending.values(), enqueue].map(
-      (script) => [`${script.name} for links${isTopic ? ' in topics' : ''}`, script] as const,
+      (script) => [`${script.name} with dependencies${isTopic ? ' in topics' : ''}`, script] as const,
     )
   })
   const each = [...catalog.map((script) => [script.name, script] as const), ...forTopics, ...forLinks]
-  test.each(each)('%s uses what it declares', (_name, script) => {
+  test.each(each)('%s uses every name that it declares, and no undeclared key', (_name, script) => {
     const code = withoutTexts(codeOf(bodyOf(script.source)))
     const declared = [...script.keys, script.optionalKey ?? '...', ...script.args].filter(
       (name) => !name.startsWith('...'),
@@ -135,12 +135,12 @@ describe('names', () => {
     expect(undeclared).toEqual([])
   })
 
-  test.each(forLinks)('%s has no include beside what stands for it', (_name, script) => {
+  test.each(forLinks)('%s defines no function twice', (_name, script) => {
     const defined = [...script.source.matchAll(/^local function (\w+)/gm)].map(([, name]) => name)
     expect(defined.filter((name, index) => defined.indexOf(name) !== index)).toEqual([])
   })
 
-  test('the first test of names sees a role that is used and not declared', () => {
+  test('the name check detects a role that is used but not declared', () => {
     expect(isKey("redis.call('', leases, id)", 'leases')).toBe(true)
     expect(isKey('local leases = {}', 'leases')).toBe(false)
     expect(isNamed('local x = queues', 'queues')).toBe(true)
@@ -148,20 +148,20 @@ describe('names', () => {
   })
 
   test.each(catalog.map((script) => [script.name, script] as const))(
-    '%s reaches for keys and arguments by place only behind the named ones',
+    '%s indexes KEYS and ARGV only beyond the named ones',
     (_name, script) => {
-      // Where jobs have links, the names come twice.
+      // The dependency variants declare the names twice.
       const code = codeOf(script.source.slice(script.source.lastIndexOf('local args_read = ')))
       const isOpen = (list: readonly string[]): boolean => list.at(-1)?.startsWith('...') ?? false
       if (!isOpen(script.keys)) expect(code).not.toMatch(/KEYS/)
       if (!isOpen(script.args)) expect(code).not.toMatch(/ARGV/)
-      // A number as the index would be a name that is missing from the header.
+      // A literal index means that a name is missing from the header.
       expect(code).not.toMatch(/(?:KEYS|ARGV)\[\d+\]/)
     },
   )
 })
 
-/** As the key of a command, or of one of the functions and lists that hand keys on. */
+/** Returns whether the code reads `role` without declaring a local of that name. */
 function isKey(code: string, role: string): boolean {
   const written = new RegExp(`local (?:[\\w, ]*\\b)?${role}\\b`).test(code)
   return !written && new RegExp(`(?<![\\w.])${role}\\b(?! =)`).test(code)
@@ -169,10 +169,10 @@ function isKey(code: string, role: string): boolean {
 
 describe('commands', () => {
   const KEYLESS = ['TIME']
-  /** Names under which a role is handed to a function, or comes from a list of roles. */
+  /** Variable names that hold a key which was passed to a function or taken from a list. */
   const HANDED_ON = new Set(['key', 'set', 'hash', 'column', 'ending.set'])
 
-  test.each(all)('%s names its commands, and never takes a key from data', (path) => {
+  test.each(all)('%s uses literal commands, and never builds a key from data', (path) => {
     const name = basename(path)
     const code = codeOf(read(path))
     const calls = [...code.matchAll(/redis\.(p?call)\(([^,()]+)(?:, *([^,()]+(?:\([^)]*\))?))?/g)]
@@ -194,12 +194,12 @@ describe('commands', () => {
     expect(code).not.toContain('hf:')
   })
 
-  test.each(all)('%s has nothing slow, nothing that another version answers differently', (path) => {
+  test.each(all)('%s uses no slow or version-dependent command', (path) => {
     const code = codeOf(read(path))
     expect(code).not.toMatch(
       /cjson|cmsgpack|struct\.|bit\.|math\.random|loadstring|'(?:KEYS|SCAN|HGETALL|HVALS|HKEYS|SMEMBERS|SORT|EVAL|FLUSHALL|FLUSHDB|SELECT|CONFIG)'/,
     )
-    // Whole sets and lists: a range must end at a computed place or have a LIMIT.
+    // A range must have a computed end or a LIMIT, so that it never reads a whole set or list.
     expect(code).not.toMatch(/'(?:ZRANGE|LRANGE)', *\w+, *0, *-1/)
     for (const [whole] of code.matchAll(/'Z(?:REV)?RANGEBYSCORE'[^)]*\)/g)) expect(whole).toContain("'LIMIT'")
   })

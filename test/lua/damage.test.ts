@@ -1,4 +1,4 @@
-/** A queue that somebody else wrote into: a script either refuses and writes nothing, or answers as usual. */
+/** Runs the scripts on corrupted data. Each must either fail without writing, or reply as usual. */
 import { Buffer } from 'node:buffer'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -10,7 +10,7 @@ import { callOf, Queue } from './lane.ts'
 let queue: Queue
 let clock: ServerClock
 let tokens: ReadonlyMap<string, string>
-/** The filled queue as DUMP gives it. */
+/** A DUMP of every key of the filled queue. */
 let saved: readonly (readonly [key: string, dump: Buffer])[]
 
 beforeAll(async () => {
@@ -62,7 +62,7 @@ const junk = fc.oneof(
   fc.string({ maxLength: 60 }),
   fc.string({ unit: 'binary', maxLength: 40 }),
   digits,
-  // Records that are nearly right.
+  // Records that are almost valid.
   fc
     .tuple(
       fc.constantFrom(...'RXQWCKDZ'),
@@ -137,14 +137,14 @@ async function staysWhole(name: ScriptName, damages: readonly Damage[]): Promise
     try {
       await queue.run(name, callOf(name, tokens))
     } catch (error) {
-      // A second call of what refused would find the same.
+      // Nothing changed, so a second call would fail in the same way.
       expect(await queue.digest(), String(error)).toBe(before)
       return
     }
   }
 }
 
-describe('whatever is damaged', () => {
+describe('with random corruption', () => {
   test.each(SCRIPT_NAMES)('%s writes all or nothing', async (name) => {
     const runs = queue.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? shareOf(150)) : 30
     await fc.assert(
@@ -154,8 +154,8 @@ describe('whatever is damaged', () => {
   })
 })
 
-describe('records that are damaged in one place', () => {
-  /** The same damage in the records of all jobs. */
+describe('with records that are corrupt at one offset', () => {
+  /** Corrupts the records of all jobs in the same way. */
   async function spoil(role: string, at: number, insert: string, cut: number): Promise<void> {
     const records = await queue.redis.hgetall(queue.key(role))
     const spoilt = Object.entries(records).map(([each, text]) => [
@@ -184,7 +184,7 @@ describe('records that are damaged in one place', () => {
     'queue_expire_deadlines',
     'queue_maintain',
   ] as const)(
-    '%s writes all or nothing, wherever it is',
+    '%s writes all or nothing for every offset',
     async (name) => {
       for (const [what, insert, cut] of someOf(SPOILS, 1)) {
         for (const [role, at] of places) {

@@ -1,4 +1,4 @@
-/** One queue on a private server, driven through the bare scripts, with a job in every state, and what it takes to damage it. */
+/** A test fixture that drives one queue on a private server through the raw scripts, with a job in every state. */
 import { Redis } from 'ioredis'
 import { NEVER } from '#dist/src/backends/redis/jobs/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
@@ -7,7 +7,7 @@ import type { LuaScript } from '#dist/src/lua/script.js'
 import { RedisServer } from '../support/redis-server.ts'
 
 export type Argument = string | number | Buffer
-/** Replies with texts as latin1, so that any bytes compare. */
+/** A reply whose strings are decoded as latin1, so that arbitrary bytes can be compared. */
 export type Answer = string | number | null | readonly Answer[]
 
 export const NAMESPACE = 'lua'
@@ -26,7 +26,7 @@ export class Queue {
   readonly scripts = loadCatalog()
   private readonly keys = new QueueKeys(NAMESPACE, QUEUE)
   private readonly topic = new QueueKeys(NAMESPACE, QUEUE, true)
-  /** Where jobs have links. */
+  /** A queue whose jobs have dependencies. */
   private readonly linked = new QueueKeys(NAMESPACE, 'linked')
   /** A partition of a stream. */
   private readonly partition = new QueueKeys(NAMESPACE, '$orders/0')
@@ -87,7 +87,7 @@ export class Queue {
     }
   }
 
-  /** Of all that the server holds. */
+  /** Returns a digest of all data on the server. */
   async digest(): Promise<string> {
     return String(await this.redis.call('DEBUG', 'DIGEST'))
   }
@@ -99,7 +99,7 @@ export class Queue {
     )
   }
 
-  /** Claims one job by one; the tokens by id. */
+  /** Claims jobs, and returns their tokens by id. */
   async claim(limit: number): Promise<ReadonlyMap<string, string>> {
     const answer = (await this.run('job_claim', [limit, WORKER, 'nonce', 60_000, 0])) as readonly Answer[]
     const ids = answer[4] as readonly string[]
@@ -123,7 +123,7 @@ export class Queue {
     ])
   }
 
-  /** A job in every state and place; the tokens of those that run. */
+  /** Creates a job in every state and key, and returns the tokens of the claimed ones. */
   async fill(): Promise<ReadonlyMap<string, string>> {
     await this.redis.flushall()
     const now = Date.now()
@@ -162,7 +162,7 @@ export class Queue {
     return tokens
   }
 
-  /** `l1` waits for jobs of other queues, `l2` to `l5` for `o1`, which runs no more, and so does one that is told of it; `o2` is to go. */
+  /** `l1` waits for jobs in other queues. `l2` to `l5` wait for `o1`, which was cancelled. `o2` is a pinned parent. */
   private async fillDependencies(): Promise<void> {
     const { enqueue, ending } = loadDependencyCatalog(false)
     const held = `0 ${NEVER}   `
@@ -178,11 +178,11 @@ export class Queue {
     await this.call(cancel, [0, 0, '{}', 'o1', 'o2'], this.linked.of(cancel))
   }
 
-  /** Four events, of which `billing` has acknowledged one, and holds the partition. */
+  /** Publishes four events. The group `billing` has acknowledged one, and holds the partition. */
   private async fillStream(): Promise<void> {
     await this.redis.hset(this.key('streams'), 'orders', '1 - - 2\n1 s billing\n2 e mail\n')
     await this.run('stream_publish', ['n0', 0, ...['a', 'b', 'c', 'd'].flatMap((type) => [type, 'j1'])])
-    // The clock of tests goes on by hours.
+    // The tests advance the clock by hours, which would expire these keys.
     for (const role of ['sent_even', 'sent_odd']) await this.redis.persist(this.partition.key(role))
     await this.run('stream_group', ['billing', 1, '', 's', 'hold', '', 60_000, 'w', 'ack', '', 1, ''])
     await this.run('stream_group', [
@@ -201,13 +201,13 @@ export class Queue {
     ])
   }
 
-  /** With which a group holds its partition, or held it last. */
+  /** Returns the epoch of the group's current or last lease on the partition. */
   async epochOf(group: string): Promise<number> {
     const place = await this.redis.hget(this.partition.key('positions'), group)
     return Number(place?.split(' ')[2])
   }
 
-  /** Two jobs in one partition, whose head somebody took away, and one that is delayed in another. */
+  /** Creates two jobs in a partition whose head entry was deleted, and a delayed job in another partition. */
   private async fillTopic(): Promise<void> {
     await this.redis.hset(this.topic.key('meta'), 'partitions', 'a4')
     await this.run('topic_enqueue', [
@@ -218,7 +218,7 @@ export class Queue {
   }
 }
 
-/** The ten arguments of one settlement in the last section. */
+/** Builds the ten arguments of an ack other than a completion. */
 export function other(
   kind: string,
   id: string,
@@ -230,7 +230,7 @@ export function other(
   return [kind, id, token, keepMs, 5, outcome, crashes, '{"code":"X"}', terms, extra]
 }
 
-/** A call of each script that touches as much of a filled queue as it can. */
+/** Returns arguments with which the script touches as much of a filled queue as possible. */
 export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): readonly Argument[] {
   const of = (id: string): string => tokens.get(id) ?? ''
   const everyId = ['f1', 'p1', 's1', 'dl', 'i1', 'past', 'w1', 'r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'none']

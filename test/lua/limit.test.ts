@@ -1,4 +1,4 @@
-/** Limits of queues in the bare scripts: what is damaged fails before anything is written, a claim is bounded, every key has its turn. */
+/** Queue limits in the raw scripts: corrupt state fails before any write, claims are bounded, and no key starves. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { type Answer, Queue } from './lane.ts'
 
@@ -30,7 +30,7 @@ async function refusesUnchanged(call: () => Promise<unknown>): Promise<void> {
 }
 
 test.each(['x', '1', '1 2 3', '-1    ', '     ', `${'9'.repeat(70)}    `, '1 2 3 4 5 6'])(
-  'the limits %j fail every claim before anything is written',
+  'malformed limits %j fail a claim before any write',
   async (text) => {
     await queue.enqueue(['a', ''], ['b', ''])
     const token = (await queue.claim(1)).get('a') ?? ''
@@ -41,7 +41,7 @@ test.each(['x', '1', '1 2 3', '-1    ', '     ', `${'9'.repeat(70)}    `, '1 2 3
 )
 
 test.each(['x', '1', '-1 0', '1 2 3', `${'9'.repeat(17)} 0`])(
-  'a bucket %j fails claim and enqueue alike',
+  'a malformed token bucket %j fails both claim and enqueue',
   async (text) => {
     await queue.enqueue(['a', ''], ['b', ''])
     await limit('', '5 1000 5', '', '5 1000')
@@ -52,14 +52,14 @@ test.each(['x', '1', '-1 0', '1 2 3', `${'9'.repeat(17)} 0`])(
   },
 )
 
-test.each(['concurrency', 'parked'])('%s of another type fails a claim before anything is written', async (role) => {
+test.each(['concurrency', 'parked'])('a %s key of the wrong type fails a claim before any write', async (role) => {
   await queue.enqueue(['a', ''])
   await limit('', '', 1)
   await queue.redis.set(queue.key(role), 'text')
   await refusesUnchanged(() => claim(1))
 })
 
-test('a plain job of a queue that counts goes the long way, and its sequence comes back when it counts no more', async () => {
+test('job_add declines while the queue has an enqueue rate limit, and works again once the limit is removed', async () => {
   expect(await queue.run('job_add', ['a', 't\n\nu'])).toBe('qnw')
   await limit('', '', '', '2 60000')
   expect(await queue.run('job_add', ['b', 't\n\nu'])).toBe('')
@@ -70,7 +70,7 @@ test('a plain job of a queue that counts goes the long way, and its sequence com
   expect(await claim(9)).toEqual(['a', 'b', 'c', 'd'])
 })
 
-test('of a flood of one key a claim moves a bounded part aside, once', async () => {
+test('a claim parks a bounded number of jobs of a flooded key, and parks each only once', async () => {
   const flood = Array.from({ length: 3_000 }, (_, n) => withKey(`f${n}`, 'flood'))
   await limit('', '', 1)
   await enqueue([...flood, withKey('other', 'other')])
@@ -84,14 +84,14 @@ test('of a flood of one key a claim moves a bounded part aside, once', async () 
     expect(calls).toBeLessThan(3_000 / LOOKED_MAX + 2)
   }
   expect(await queue.redis.zcard(queue.key('parked'))).toBe(2_999)
-  // Nothing is left to move: a claim that finds all keys full is a few look-ups.
+  // Nothing is left to park, so a claim that finds every key full only reads.
   const before = await queue.digest()
   expect(await claim(5)).toEqual([])
   await queue.redis.hdel(queue.key('meta'), 'held_K')
   expect(await queue.digest()).toBe(before)
 })
 
-test('with more keys set aside than a claim looks at, each has its turn', async () => {
+test('no key starves when more keys are parked than one claim scans', async () => {
   const keys = Array.from({ length: 2 * DIGESTS_MAX + 50 }, (_, n) => `key ${n}`)
   await limit('', '', 1)
   await enqueue(keys.map((key, n) => withKey(`a${n}`, key)))

@@ -1,4 +1,4 @@
-/** No script fails half-way: wrong calls and keys of another type are refused before anything is written. */
+/** No script fails halfway: invalid calls and keys of the wrong type are rejected before any write. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { loadCatalog, SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
@@ -22,7 +22,7 @@ const isOpen = (list: readonly string[]): boolean => list.at(-1)?.startsWith('..
 
 const MORE = ['hf:{lua:default}:more']
 
-/** Of scripts that take any number of groups of keys: one too many for a group, and too few for the others. */
+/** Invalid key lists for a script that takes groups of keys: an incomplete group, and missing named keys. */
 function wrongAmong(keys: readonly string[], listed: readonly string[]): (readonly string[])[] {
   const isGrouped = listed.at(-1) !== '...'
   return [...(isGrouped ? [[...keys, ...MORE]] : []), ...(listed.length > 1 ? [[]] : [])]
@@ -35,7 +35,7 @@ async function refused(name: ScriptName, args: readonly Argument[], keys?: reado
   return error.message
 }
 
-/** All is due: retention, retries, leases. */
+/** Fills the queue, and advances the clock until retention, retries and leases are all due. */
 async function fillAndWait(): Promise<void> {
   clock.set(0)
   tokens = await queue.fill()
@@ -43,7 +43,7 @@ async function fillAndWait(): Promise<void> {
 }
 
 describe.each(SCRIPT_NAMES)('%s', (name) => {
-  test('does what it is asked on a queue with jobs in every state', async () => {
+  test('runs on a queue with jobs in every state, and writes only if it is a writing script', async () => {
     await fillAndWait()
     const before = await queue.digest()
     await queue.run(name, callOf(name, tokens))
@@ -51,7 +51,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
     expect(changes).toBe(queue.scripts[name].isWriting && !['queue_drop', 'queue_forget'].includes(name))
   })
 
-  test('refuses another number of keys', async () => {
+  test('rejects the wrong number of keys', async () => {
     await fillAndWait()
     const keys = queue.keysOf(name)
     const args = callOf(name, tokens)
@@ -62,7 +62,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
       expect(await refused(name, args, some)).toContain(`HOLDFAST_ARGUMENTS ${name}`)
   })
 
-  test('refuses too few arguments, and too many', async () => {
+  test('rejects too few or too many arguments', async () => {
     await fillAndWait()
     const args = callOf(name, tokens)
     const { args: listed } = queue.scripts[name]
@@ -75,7 +75,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
     expect(await refused(name, [...args, 'more'])).toContain('HOLDFAST_ARGUMENTS')
   })
 
-  test('meets a key of another type before it has written anything', async () => {
+  test('detects a key of the wrong type before any write', async () => {
     for (const [at, key] of queue.keysOf(name).entries()) {
       for (const value of ['text', 'stream'] as const) {
         await fillAndWait()
@@ -87,7 +87,7 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
           (error: Error) => error.message,
         )
         if (failure === null) continue
-        // A stream in place of a stream has other ids.
+        // If the key is meant to be a stream, the replacement has conflicting ids instead.
         expect(failure, `key ${at + 1}: ${key}`).toMatch(/WRONGTYPE|ID specified in XADD/)
         expect(await queue.digest(), `key ${at + 1}: ${key}`).toBe(before)
       }
@@ -95,13 +95,15 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
   })
 })
 
-describe('a right that was withdrawn', () => {
+describe('with a revoked ACL permission', () => {
   const WRITES = 'HSET HSETNX HDEL HINCRBY ZADD ZREM ZREMRANGEBYRANK RPUSH LTRIM LSET DEL'.split(' ')
   const moving = SCRIPT_NAMES.filter(
     (name) => /^(?:job|queue|lease)_(?!drop|forget)/.test(name) && loadCatalog()[name].isWriting,
   )
 
-  /** With how many of the commands it does nothing. `fill` gives the arguments. */
+  /**
+   * Denies each write command in turn, and counts the calls that fail without changes. `fill` returns the arguments.
+   */
   async function refusalsOf(name: ScriptName, fill: () => Promise<readonly Argument[]>): Promise<number> {
     let refusals = 0
     for (const command of WRITES) {
@@ -117,7 +119,7 @@ describe('a right that was withdrawn', () => {
       if (failure === null) continue
       refusals += 1
       expect(failure, command).toMatch(/user executing the script|ACL failure in script|NOPERM/)
-      // A number that no job was given.
+      // An unused sequence number is harmless.
       await queue.redis.hset(queue.key('meta'), 'sequence', sequence ?? '')
       expect(await queue.digest(), command).toBe(before)
     }
@@ -132,7 +134,7 @@ describe('a right that was withdrawn', () => {
     expect(await refusalsOf(name, fill)).toBeGreaterThan(0)
   })
 
-  test('a queue whose jobs all wait in order of arrival loses none either', async () => {
+  test('the fast path for plain FIFO jobs loses no job either', async () => {
     const claim = [5, 'w', 'n', 60_000, 0]
     const fill = async () => {
       await queue.redis.flushall()
@@ -145,12 +147,12 @@ describe('a right that was withdrawn', () => {
   })
 })
 
-describe('settlements that cannot be', () => {
+describe('invalid arguments', () => {
   test.each([
     ['an unknown kind', 0, 'explode'],
     ['a retention that is no number', 3, 'soon'],
     ['a delay that is no number', 9, 'later'],
-  ])('%s is refused with all others of the call', async (_what, place, value) => {
+  ])('an ack with %s fails the whole call', async (_what, place, value) => {
     await fillAndWait()
     for (const name of ['job_ack_and_claim', 'lease_reap'] as const) {
       const args = [...callOf(name, tokens)]
@@ -160,7 +162,7 @@ describe('settlements that cannot be', () => {
     }
   })
 
-  test('a group of kept completions with a wrong count is refused', async () => {
+  test('a group of retained completions with the wrong count is rejected', async () => {
     await fillAndWait()
     const args = [...callOf('job_ack_and_claim', tokens)]
     for (const count of [0, 2, 'many']) {
@@ -170,7 +172,7 @@ describe('settlements that cannot be', () => {
   })
 
   test.each(['5 x   ', 'x    ', '5   - ', '0 -   ', '5', 'a b c d e'])(
-    'the spec %j is refused with all other jobs of the call',
+    'the spec %j fails the whole enqueue',
     async (spec) => {
       await fillAndWait()
       expect(await refused('job_enqueue', ['n1', '', 't\n\nu', 'n2', spec, 't\n\nu'])).toContain('HOLDFAST_ARGUMENTS')

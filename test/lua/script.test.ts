@@ -1,4 +1,4 @@
-/** What each script answers: success, every letter of refusal, and the same call again. */
+/** The replies of each script: success, every failure letter, and a repeated call. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { type Answer, other, Queue } from './lane.ts'
@@ -27,7 +27,7 @@ const first = (answer: Answer): Answer | undefined => list(answer)[0]
 const state = async (id: string): Promise<string | undefined> => (await queue.redis.hget(queue.key('run'), id))?.[0]
 
 describe('job_enqueue', () => {
-  test('stores, and answers e for ids and d for keys that are there', async () => {
+  test('stores jobs, and returns e for an existing id and d for an existing idempotency key', async () => {
     const now = Date.now()
     const jobs = [
       ['n1', ''],
@@ -42,12 +42,12 @@ describe('job_enqueue', () => {
     const before = await queue.digest()
     const sequence = (await queue.redis.hget(queue.key('meta'), 'sequence')) ?? ''
     expect(await queue.enqueue(...jobs)).toEqual(['eeeeedd', ['n3', 'i1'], ''])
-    // Sequences that were counted for nothing are no harm.
+    // Unused sequence numbers are harmless.
     await queue.redis.hset(queue.key('meta'), { sequence })
     expect(await queue.digest()).toBe(before)
   })
 
-  test('says w when the queue has something to start sooner than before', async () => {
+  test('returns w when a job can start sooner than before', async () => {
     await queue.redis.flushall()
     const now = Date.now()
     expect(await queue.enqueue(['a', ''])).toEqual(['q', [], 'wn'])
@@ -59,7 +59,7 @@ describe('job_enqueue', () => {
 })
 
 describe('job_add', () => {
-  test('q with n for the first of a queue and w for one that nothing stands before; e for an id that is there', async () => {
+  test('returns q, with n for the first job and w if no other is runnable, or e for an existing id', async () => {
     await queue.redis.flushall()
     expect(await queue.run('job_add', ['a', 'type\n\nj1'])).toBe('qnw')
     expect(await queue.run('job_add', ['a', 'type\n\nj2'])).toBe('e')
@@ -69,7 +69,7 @@ describe('job_add', () => {
     expect(await queue.redis.hget(queue.key('defs'), 'a')).toMatch(/^\d{13} 0{13}1 0 {2}\ntype\n\nj1$/)
   })
 
-  test('with the wake list: one token, and only where there is something to start sooner than before', async () => {
+  test('pushes one wake-up token, and only when a job can start sooner than before', async () => {
     await queue.redis.flushall()
     const wakes = queue.key('wakes')
     const keys = [...queue.keysOf('job_add'), wakes]
@@ -90,13 +90,13 @@ describe('job_add', () => {
     expect(tokens).toEqual([1, 1, 1, 0, 1])
   })
 
-  test('w only when ready has nothing either', async () => {
+  test('does not return w while a prioritised job is runnable', async () => {
     await queue.redis.flushall()
     await queue.enqueue(['first', '5    '])
     expect(await queue.run('job_add', ['a', 'type\n\nj1'])).toBe('q')
   })
 
-  test('nothing, and nothing done, when the clock went back or the sequence is at its end', async () => {
+  test('declines without writing when the clock went back or the sequence is exhausted', async () => {
     await queue.redis.flushall()
     await queue.redis.rpush(queue.key('fifo'), `9999999999999${'1'.padStart(14, '0')}later`)
     expect(await queue.run('job_add', ['a', 'type\n\nj1'])).toBe('')
@@ -109,14 +109,14 @@ describe('job_add', () => {
 })
 
 describe('job_ack_and_claim', () => {
-  test('settles: a, then s; l for another token, g for no job', async () => {
+  test('returns a for an ack, s for its resend, l for a wrong token and g for a missing job', async () => {
     const settle = () =>
       queue.turn({
         forgotten: ['r1', of('r1'), 'r2', '1:w:x.0', 'none', of('r1')],
         kept: [HOUR, '', 1, 'r3', of('r3'), 7, ''],
       })
     expect(first(await settle())).toBe('alga')
-    // What is not kept is gone with its token.
+    // A job that is not retained is gone, so its resend is not recognised.
     expect(first(await settle())).toBe('glgs')
     expect(await state('r3')).toBe('C')
   })
@@ -127,7 +127,7 @@ describe('job_ack_and_claim', () => {
     ['cancel', 'a', 'K', {}],
     ['release', 'a', 'Q', {}],
     ['requeue', 'a', 'Q', {}],
-  ] as const)('%s is applied, and known as repeated', async (kind, ackResult, after, options) => {
+  ] as const)('applies a %s ack, and recognises its resend', async (kind, ackResult, after, options) => {
     const settle = (token: string) => queue.turn({ others: [other(kind, 'r1', token, options)] })
     expect(first(await settle(of('r2')))).toBe('l')
     expect(first(await settle(of('r1')))).toBe(ackResult)
@@ -136,18 +136,18 @@ describe('job_ack_and_claim', () => {
     expect(first(await queue.turn({ others: [other(kind, 'none', of('r1'), options)] }))).toBe('g')
   })
 
-  test.each(['retry', 'release', 'requeue'])('%s of a job that is to be cancelled cancels it', async (kind) => {
+  test.each(['retry', 'release', 'requeue'])('a %s ack cancels a job whose cancellation was requested', async (kind) => {
     expect(first(await queue.turn({ others: [other(kind, 'x1', of('x1'), { extra: 5 })] }))).toBe('c')
     expect(await state('x1')).toBe('K')
   })
 
-  test('a job whose definition is damaged is dead, with its crashes as they were', async () => {
+  test('dead-letters a job with a corrupt definition, and keeps its crash count', async () => {
     await queue.redis.hset(queue.key('defs'), 'r1', 'x')
     expect(first(await queue.turn({ others: [other('release', 'r1', of('r1'), { crashes: '' })] }))).toBe('a')
     expect(await queue.redis.hget(queue.key('run'), 'r1')).toMatch(/^D[^|]+\|1\|0\|\d{14}\|/)
   })
 
-  test('claims by priority, time and order of arrival, and says what is left', async () => {
+  test('claims by priority, run time and arrival, and reports whether more can run', async () => {
     clock.set(HOUR)
     await queue.run('queue_expire_deadlines', [10, '', '{}'])
     const answer = list(await queue.turn({}, 3))
@@ -157,7 +157,7 @@ describe('job_ack_and_claim', () => {
     expect(list(await queue.turn({}, 10))[2]).toBe('')
   })
 
-  test('d: a deadline has passed, nothing is claimed; p: the queue is paused', async () => {
+  test('claims nothing after a passed deadline (d) or while paused (p)', async () => {
     expect(list(await queue.turn({}, 5)).slice(2, 5)).toEqual(['dm', expect.anything(), []])
     await queue.redis.hset(queue.key('meta'), 'paused', '1')
     expect(list(await queue.turn({}, 5)).slice(2, 5)).toEqual(['p', expect.anything(), []])
@@ -165,14 +165,14 @@ describe('job_ack_and_claim', () => {
 })
 
 describe('leases', () => {
-  test('lease_renew: r, c, l, g', async () => {
+  test('lease_renew reports renewed, cancellation requested, lost and gone leases', async () => {
     const args = ['r1', of('r1'), 'x1', of('x1'), 'r2', of('r1'), 'f1', '', 'none', '']
     expect(await queue.run('lease_renew', [HOUR, ...args])).toBe('rcllg')
     expect(await queue.run('lease_renew', [HOUR, ...args])).toBe('rcllg')
     expect(Number(await queue.redis.zscore(queue.key('leases'), 'r1'))).toBeGreaterThan(Date.now() + HOUR - 60_000)
   })
 
-  test('lease_reap: names what ran out, then a, and l for one that was renewed or taken', async () => {
+  test('lease_reap lists expired leases, and reaps those that were not renewed or reaped already', async () => {
     expect(list(await queue.run('lease_reap', [10, 0]))[2]).toEqual([])
     const requeue = (id: string) => other('requeue', id, of(id), { crashes: 1 })
     expect(first(await queue.run('lease_reap', [0, 1, ...requeue('r1')]))).toBe('l')
@@ -181,12 +181,12 @@ describe('leases', () => {
     await queue.run('lease_renew', [HOUR, 'r2', of('r2')])
     const decide = () => queue.run('lease_reap', [0, 3, ...requeue('r1'), ...requeue('r2'), ...requeue('x1')])
     expect(first(await decide())).toBe('alc')
-    // The token of one that was taken is not known any more.
+    // The token of a reaped job is revoked.
     expect(first(await decide())).toBe('lll')
     expect(first(await queue.turn({ forgotten: ['r1', of('r1')] }))).toBe('l')
   })
 
-  test("lease_reap: a lease of what does not run is nobody's, and goes", async () => {
+  test('lease_reap deletes the lease of a job that is not running', async () => {
     await queue.redis.zadd(queue.key('leases'), '1', 'c1', '1', 'k1', '1', 'd1')
     expect(list(await queue.run('lease_reap', [10, 0]))[2]).toEqual([])
     expect(await queue.redis.zrangebyscore(queue.key('leases'), '0', '1')).toEqual([])
@@ -199,7 +199,7 @@ describe('leases', () => {
     ])
   })
 
-  test('lease_find: what a claim was given, page by page', async () => {
+  test('lease_find returns the jobs of a claim page by page', async () => {
     const page = list(await queue.run('lease_find', [':w:nonce.', 0, 3]))
     expect(page[1]).toBe(3)
     const rest = list(await queue.run('lease_find', [':w:nonce.', 3, 3]))
@@ -207,7 +207,7 @@ describe('leases', () => {
     expect(list(await queue.run('lease_find', [':w:nonc.', 0, 9]))[2]).toEqual([])
   })
 
-  test('job_update: a, l, g', async () => {
+  test('job_update applies only updates whose token holds the lease', async () => {
     const none = [9, 0]
     const first = [4, 'r1', of('r1'), 'j5', ...none, 'f1', '', 'j', ...none]
     const args = [...first, 'r2', of('r1'), 'j', ...none, 'none', '', 'j', ...none]
@@ -217,8 +217,8 @@ describe('leases', () => {
   })
 })
 
-describe('operators', () => {
-  test('job_cancel: c, r, t, n, x; the same again', async () => {
+describe('operator scripts', () => {
+  test('job_cancel reports each outcome, and is idempotent', async () => {
     await queue.redis.hset(queue.key('defs'), 'i1', 'damaged')
     const ids = ['f1', 'p1', 's1', 'w1', 'r1', 'x1', 'c1', 'd1', 'none', 'i1', 'f1']
     expect(await queue.run('job_cancel', [0, '', '{}', ...ids])).toBe('ccccrrttnxt')
@@ -228,26 +228,26 @@ describe('operators', () => {
     expect(await queue.run('job_cancel', [0, 0, '{}', 'f2', 'f2'])).toBe('cn')
   })
 
-  test('job_promote: p, i, n, x; the same again', async () => {
+  test('job_promote reports each outcome, and is idempotent', async () => {
     await queue.redis.hset(queue.key('defs'), 'i1', 'damaged')
     expect(await queue.run('job_promote', ['s1', 'w1', 'f1', 'r1', 'c1', 'none', 'i1'])).toBe('ppiiinx')
     expect(await queue.run('job_promote', ['s1', 'w1'])).toBe('ii')
     expect(await queue.redis.zcard(queue.key('scheduled'))).toBe(0)
   })
 
-  test('queue_expire_deadlines: only what is past its deadline, once', async () => {
+  test('queue_expire_deadlines dead-letters only overdue jobs, once', async () => {
     expect(await queue.run('queue_expire_deadlines', [10, '', '{"code":"D"}'])).toEqual(['dl'])
     expect(await state('dl')).toBe('D')
     expect(await queue.run('queue_expire_deadlines', [10, '', '{"code":"D"}'])).toEqual([])
   })
 
-  test('queue_expire_deadlines does not name what it could not read', async () => {
+  test('queue_expire_deadlines does not report a corrupt job', async () => {
     await queue.redis.hset(queue.key('defs'), 'dl', 'damaged')
     expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual([])
     expect(await queue.redis.zcard(queue.key('deadlines'))).toBe(0)
   })
 
-  test('queue_maintain: outputs first go, then jobs, and due jobs are made ready', async () => {
+  test('queue_maintain removes expired outputs and jobs, and promotes due jobs', async () => {
     expect(await queue.run('queue_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0])
     clock.set(120_000)
     expect(await queue.run('queue_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0])
@@ -258,7 +258,7 @@ describe('operators', () => {
     expect(await queue.run('queue_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0])
   })
 
-  test('queue_maintain drops a member that names no job, and counts it', async () => {
+  test('queue_maintain drops a malformed member, and counts it as an orphan', async () => {
     await queue.redis.zadd(queue.key('scheduled'), '1', 'junk')
     expect(list(await queue.run('queue_maintain', [100]))[2]).toBe(1)
     expect(list(await queue.run('queue_stats', []))[1]).toBe(1)
@@ -271,7 +271,7 @@ describe('operators', () => {
     expect(counts.slice(0, 7)).toEqual([6, 1, 1, 5, 1, 1, 1])
   })
 
-  test('queue_probe: ready, next due, next expiry', async () => {
+  test('queue_probe reports runnable work, the next due time and the next lease expiry', async () => {
     const [ready, due, expires] = list(await queue.run('queue_probe', []))
     expect(ready).toBe(1)
     expect(Number(due)).toBeGreaterThan(0)
@@ -288,7 +288,7 @@ describe('operators', () => {
     await queue.redis.del(queue.key('lanes'))
   })
 
-  test('queue_drop: 0 with jobs or a policy, 1 for a queue without', async () => {
+  test('queue_drop deletes only a queue without jobs or a policy', async () => {
     expect(await queue.run('queue_drop', [])).toBe(0)
     await queue.redis.del(queue.key('defs'))
     await queue.redis.hset(queue.key('meta'), 'paused', '1')
@@ -299,7 +299,7 @@ describe('operators', () => {
     expect(await queue.run('queue_drop', [])).toBe(1)
   })
 
-  test('queue_forget: a queue noted before a time, and not one noted since', async () => {
+  test('queue_forget keeps a queue that was registered again', async () => {
     await queue.run('queue_register', ['a queue'])
     const at = Number(await queue.redis.zscore(queue.key('lanes'), 'a queue'))
     expect(await queue.run('queue_forget', ['a queue', at - 1])).toBe(0)
@@ -309,7 +309,7 @@ describe('operators', () => {
     expect(await queue.redis.zscore(queue.key('lanes'), 'a queue')).toBeNull()
   })
 
-  test('queue_register and wake_push: again changes nothing but the time', async () => {
+  test('queue_register and wake_push are idempotent', async () => {
     await queue.run('queue_register', ['a queue'])
     await queue.run('queue_register', ['a queue'])
     expect(await queue.redis.zrange(queue.key('lanes'), '0', '-1')).toEqual(['a queue'])
@@ -320,7 +320,7 @@ describe('operators', () => {
     ]).toEqual([1, 1, 2])
   })
 
-  test('worker_heartbeat, worker_gone, worker_list: who was heard of lately, and nothing of those who were not', async () => {
+  test('the worker scripts list workers with a recent heartbeat, and remove the others', async () => {
     await queue.redis.del(queue.key('workers'), queue.key('beats'), queue.key('schedule_looks'))
     const ask = async (ms: number) => list(await queue.run('worker_list', [ms, 10])).slice(1)
     expect(await ask(60_000)).toEqual([])
@@ -344,7 +344,7 @@ describe('operators', () => {
     expect(await queue.redis.exists(queue.key('workers'), queue.key('beats'))).toBe(0)
   })
 
-  test('series_add, series_read: numbers are added up by name, and go by themselves; beyond 1,000 names under none', async () => {
+  test('series_add sums counts by name, sets an expiry, and merges names beyond 1,000', async () => {
     const [names, bucket, other] = ['series_names', 'series:1', 'series:2'].map((role) => queue.key(role))
     const keys = [names ?? '', bucket ?? '']
     const read = () => queue.run('series_read', [0], [...keys, other ?? ''])
@@ -360,7 +360,7 @@ describe('operators', () => {
     await queue.redis.del(...keys)
   })
 
-  test('keyspace_step: moves the version on for the owner of the lock alone, and only from where it was', async () => {
+  test('keyspace_step advances the version only for the lock owner, and only from the expected version', async () => {
     const [version, lock] = [queue.key('keyspace'), queue.key('lock')]
     expect(await queue.run('keyspace_step', ['another', '1', '2'])).toBe(0)
     expect(await queue.redis.mget(version, lock)).toEqual(['1', 'token'])
@@ -383,7 +383,7 @@ describe('operators', () => {
       return list(await queue.run('job_list', [Number(before), since, limit, looks, sources, states, type]))
     }
 
-    test('has every job, newest first, each before the one that came first', async () => {
+    test('lists every job, newest first', async () => {
       const [ids, sequences, , , next, , looked] = await listed({})
       expect([...list(ids)].sort()).toEqual(
         ['r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'w1', 'f1', 'f2', 'p1', 's1', 'dl', 'i1', 'past'].sort(),
@@ -394,7 +394,7 @@ describe('operators', () => {
       expect(older).toEqual(['f1'])
     })
 
-    test('holds those that are set aside against their states, and all against a type', async () => {
+    test('filters by state and by type', async () => {
       const idsOf = async (...sieve: string[]) => [...list((await listed({}, ...sieve))[0])].sort()
       expect(await idsOf('fa', 'q')).toEqual(['dl', 'f1', 'f2', 'i1', 'p1', 'past'])
       expect(await idsOf('a', 's')).toEqual(['s1'])
@@ -404,7 +404,7 @@ describe('operators', () => {
       expect(await idsOf('falckd', '', 'typ')).toEqual([])
     })
 
-    test('goes on where it ended: at a limit, after so many looks, before a time', async () => {
+    test('continues after stopping at the limit, the scan bound or a creation time', async () => {
       for (const end of [{ limit: 3 }, { looks: 3 }]) {
         const seen: Answer[] = []
         let before: Answer | undefined = Number.MAX_SAFE_INTEGER
@@ -422,7 +422,7 @@ describe('operators', () => {
     })
   })
 
-  test('job_read: columns of a job, nothing for no job, no payload without values', async () => {
+  test('job_read returns the records of a job, nil for a missing job, and values only on request', async () => {
     const [found, none] = list(await queue.run('job_read', [1, 'c1', 'none']))
     expect(none).toBeNull()
     expect(list(found)[0]).toMatch(/\n\nj\{"n":1\}$|\nj\{"n":1\}$/)

@@ -1,4 +1,4 @@
-/** The usual turn of a topic takes a way of its own: whatever it does, the script behind it would have answered and stored the same. */
+/** The fast path of ack-and-claim on a topic must reply and write exactly as the general script would. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { loadCatalog, loadTopicCatalog } from '#dist/src/lua/catalog.js'
@@ -29,7 +29,7 @@ afterAll(async () => {
   await clock.remove()
 })
 
-/** The same numbers for the same seed. */
+/** A seeded random number generator. */
 function dice(seed: number): (sides: number) => number {
   let state = seed
   return (sides) => {
@@ -44,17 +44,19 @@ const run = async (script: LuaScript, args: readonly Argument[]): Promise<readon
   return Array.isArray(reply) ? reply : [reply]
 }
 
-/** Which job of a turn has which number says nothing. */
+/** Strips the ordinals from tokens, because the order of jobs within one claim is not specified. */
 const withoutPlaces = (text: string): string => text.replace(/(:n\d+\.)\d+/g, '$1')
 
-/** Whether the turn did without the look at every key. */
+/** Returns whether the call took the fast path, which skips the type check of every key. */
 async function isQuick(work: () => Promise<unknown>): Promise<boolean> {
   await queue.redis.config('RESETSTAT')
   await work()
   return !(await queue.redis.info('commandstats')).includes('cmdstat_llen')
 }
 
-/** Plays jobs of five partitions; what each turn answered, what was left, and how many turns were quick. */
+/**
+ * Runs a random workload on five partitions. Returns the replies, the final data, and the number of fast-path calls.
+ */
 async function play(seed: number, script: LuaScript) {
   const roll = dice(seed)
   const answers: unknown[] = []
@@ -66,7 +68,7 @@ async function play(seed: number, script: LuaScript) {
     clock.freeze(NOW + step * 1_000)
     if (step % 10 === 0) {
       const ids = Array.from({ length: 12 }, (_, index) => `s${step}j${index}`)
-      // Now and then one that is delayed, has a name, shares a key, or has a deadline.
+      // Occasionally a job has a delay, an idempotency key, a concurrency key or a deadline.
       const specs = ['0  4000  ', '0    name', '@3 key 0    ', `0   ${NOW + (step + 6) * 1_000} `]
       const jobs = ids.flatMap((id) => [
         id,
@@ -80,7 +82,7 @@ async function play(seed: number, script: LuaScript) {
     const named = Array.from({ length: PARTITIONS }, (_, number) => number).filter(() => roll(25) > 0)
     const limit = `${roll(10) === 0 ? 1 : PARTITIONS}${named.map((number) => `,0${number}`).join('')}${roll(3) === 0 ? '' : '\nt1'}`
     const token = (id: string): string => (roll(60) === 0 ? 'stale' : (running.get(id) ?? ''))
-    // What a turn has completed is kept, for a while or for ever, or is not.
+    // Completed jobs are not retained, retained for an hour, or retained forever.
     const keep = [[], [HOUR, ''], ['', HOUR]][roll(3)] ?? []
     const isKept = keep.length > 0 && ended.length > 0
     const output = (): string => ['', '=j1', '=u'][roll(3)] ?? ''
@@ -111,7 +113,7 @@ const plain = ([name, column]: readonly [string, object]) => [
   Object.values(column).map((part) => (part instanceof Map ? [...part].sort() : part)),
 ]
 
-test.each([1, 2, 3, 4])('the same as without it, seed %i', async (seed) => {
+test.each([1, 2, 3, 4])('gives the same replies and data as the general script, seed %i', async (seed) => {
   const [usual, whole] = [await play(seed, turn), await play(seed, slow)]
   expect(usual.answers).toEqual(whole.answers)
   expect(usual.left).toBe(whole.left)
@@ -125,7 +127,7 @@ test.each([
   ['is not kept', [0, 1, 0, 0], [], ['completed', 'keep', 'keep_outputs']],
   ['is kept', [0, 0, 1, 0], [HOUR, HOUR, 1], BESIDE],
 ])(
-  'writes all or nothing where a key is of another type and what completed %s',
+  'writes all or nothing with a key of the wrong type, when the completed job %s',
   async (_name, counts, kept, unused) => {
     clock.freeze(NOW)
     const harmless: string[] = []
@@ -145,7 +147,7 @@ test.each([
       if (isDone) harmless.push(role)
       else expect(await queue.digest(), role).toBe(before)
     }
-    // What such a turn has nothing to do with.
+    // These are the keys that the fast path does not touch.
     expect(harmless.sort()).toEqual([...UNUSED, ...unused].sort())
   },
 )

@@ -1,4 +1,4 @@
-/** What passes through the scripts unchanged: any bytes, any id, large values, large numbers, empty and largest batches. */
+/** Values pass through the scripts unchanged: any bytes, any id, large values and numbers, and batches of any size. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { BATCH } from '#dist/src/backends/redis/session.js'
 import { SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
@@ -37,7 +37,7 @@ const ODD_IDS = [
 ]
 
 describe('ids', () => {
-  test('of any characters live through every move', async () => {
+  test('with any characters survive every state change', async () => {
     const now = Date.now()
     await queue.enqueue(...ODD_IDS.map((id) => [id, `-7   ${now + 3_600_000} key of ${id}`] as const))
     expect(await queue.run('job_cancel', [0, '', '{}', 'none'])).toBe('n')
@@ -63,7 +63,7 @@ describe('ids', () => {
       expect([place, await queue.redis.exists(queue.key(place))]).toEqual([place, 0])
   })
 
-  test('of any characters leave fifo when they are cancelled before they ran', async () => {
+  test('with any characters leave fifo when they are cancelled before running', async () => {
     await queue.enqueue(...ODD_IDS.map((id) => [id, ''] as const))
     expect(await queue.run('job_cancel', [0, 0, '{}', ...ODD_IDS])).toBe('c'.repeat(ODD_IDS.length))
     expect(await queue.redis.keys('hf:{lua:default}:*')).toEqual([queue.key('meta')])
@@ -77,7 +77,7 @@ describe('values', () => {
     ['with every byte, NUL and newline', ALL_BYTES],
     ['of 1 MiB', Buffer.alloc(1_048_576, ALL_BYTES)],
     ['that is empty', Buffer.of()],
-  ])('a payload, output, progress and failure %s comes back as it was', async (_what, bytes) => {
+  ])('a payload, output, progress and failure %s is returned unchanged', async (_what, bytes) => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), bytes])
     await queue.run('job_enqueue', ['a', '', body, 'b', '', body])
     const answer = list(await queue.turn({}, 2))
@@ -94,7 +94,7 @@ describe('values', () => {
     expect((await queue.redis.hgetBuffer(queue.key('failures'), 'b'))?.equals(bytes)).toBe(true)
   })
 
-  test('a claim answers with as many jobs as fit into about half a megabyte, and leaves the rest in order', async () => {
+  test('a claim returns about half a megabyte of jobs at most, and leaves the rest in order', async () => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), Buffer.alloc(400_000, 1)])
     for (let n = 0; n < 8; n += 1) await queue.run('job_enqueue', [`j${n}`, '', body])
     const claimed: Answer[] = []
@@ -109,10 +109,10 @@ describe('values', () => {
   })
 })
 
-describe('numbers of 16 digits', () => {
+describe('16-digit numbers', () => {
   const LARGE = 8_640_000_000_000_000
 
-  test('are times, retentions, leases and delays', async () => {
+  test('work as times, retentions, leases and delays', async () => {
     await queue.enqueue(
       ['s', `0 ${LARGE}   `],
       ['d', `0   ${LARGE} `],
@@ -151,7 +151,7 @@ describe('batches', () => {
     expect(await queue.digest()).toBe(before)
   })
 
-  test('that are the largest the store sends, and ten times that, pass', async () => {
+  test('work at ten times the largest size that the backend sends', async () => {
     const size = BATCH.enqueueJobs * 10
     const ids = Array.from({ length: size }, (_, n) => `job-${n}`)
     expect(list(await queue.enqueue(...ids.map((id) => [id, ''] as const)))[0]).toBe('q'.repeat(size))
@@ -169,7 +169,7 @@ describe('batches', () => {
   })
 })
 
-test.each(SCRIPT_NAMES)('%s answers the same after SCRIPT FLUSH', async (name) => {
+test.each(SCRIPT_NAMES)('%s gives the same reply after SCRIPT FLUSH', async (name) => {
   let tokens = await queue.fill()
   const shape = (answer: Answer): string => JSON.stringify(answer).replace(/\d{5,}/g, 'N')
   const before = shape(await queue.run(name, callOf(name, tokens)))

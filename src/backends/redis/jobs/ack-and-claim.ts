@@ -1,6 +1,7 @@
 /**
- * The turn: settlements by queue first, then what each claim may have. One queue, one script: the usual turn of a worker with one queue
- * is a single call. Settlements may be repeated freely; a claim whose answer was lost is looked up by its nonce before it claims anew.
+ * Runs one ack-and-claim request: first the acks, grouped by queue, then the claims. Each queue takes one script, so a
+ * worker with one queue usually makes a single call. Acks are idempotent. A resent claim is first looked up by its
+ * nonce, in case only the reply was lost.
  */
 import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
@@ -18,15 +19,14 @@ import { keepDeadIn } from '../../shared/retention.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
-import { ACK_RESULTS, AckSections, ackBytes, DEADLINE_PASSED, type LocalAck, otherArguments } from './ack.ts'
-import { type Grantee, readClaimResult, readHeld } from './claim.ts'
+import { ACK_RESULTS, AckSections, ackBytes, ackAndClaimArguments, type ClaimArguments, claimArguments, expireDeadlines, NO_CLAIM, type LocalAck, sendOtherAcks } from './ack.ts'
+import { type ClaimReply, readClaimReply, readHeld } from './claim.ts'
 import { ClaimState, type QueueView } from './claim-state.ts'
-import { NEVER } from './definition.ts'
 import { probe } from './lease.ts'
 import { giveBack, type MixedQueues, strangeIn } from './mixed-queues.ts'
 import { occupied, WAITING } from './non-empty-queues.ts'
 
-/** A claim on one queue: how many, and where its ordinals go on. */
+/** A claim on one queue. `ordinal` numbers the token of its first job. */
 interface QueueClaim {
   readonly claim: Claim
   readonly queue: string
@@ -34,15 +34,15 @@ interface QueueClaim {
   readonly ordinal: number
 }
 
-/** Told of queues that others want to hear of. */
+/** Receives the events of a call that other workers or clients may need to know about. */
 export interface ClaimListener {
-  /** Work is left that somebody else could do. */
+  /** The queue still has runnable jobs that another worker could take. */
   left(queue: string, isClaimed: boolean): void
-  /** An attempt has ended in a topic, and the next job is for another worker. */
+  /** An attempt finished in a topic, and the next job is for another worker. */
   freed(queue: string): void
-  /** Attempts were settled, and somebody waits for ends. */
+  /** Jobs finished while a client waits for results from this queue. */
   ended(queue: string): void
-  /** A job was set aside for workers with other handlers, of a type of which there were none. */
+  /** The first job of a type that this worker does not handle was parked. */
   strange(queue: string): void
   readonly mixed: MixedQueues
 }
@@ -77,7 +77,7 @@ export class Turn {
     return { ackResults: this.ackResults, claimResults, ...this.session.links.news() }
   }
 
-  /** What came before this call was done, so that the turn as a whole is not "not done". */
+  /** If earlier scripts of the request may have run, a `notDone` outcome becomes `unknown`. */
   private afterSomething(error: unknown): unknown {
     const { acks, claims } = this.request
     if (!isHoldfastError(error) || error.details.outcome !== 'notDone') return error
@@ -88,7 +88,7 @@ export class Turn {
     })
   }
 
-  /** Settles all queues; the last call on the first queue of the only claim claims too. */
+  /** Applies all acks. If the request has a single claim, the last call on that claim's first queue also claims. */
   private async settle(only: Claim | null): Promise<QueueView | null> {
     const queue = only?.queues[0]
     const groups = groupByQueue(this.request.acks, ({ id }) => id)
@@ -114,7 +114,8 @@ export class Turn {
       const limit = isLast ? Math.min(claim.limit, BATCH.claimJobs) : -1
       view = await this.call(queue, round, isLast ? { claim, queue, limit, ordinal: 0 } : null)
       if (isLast || !view.more || this.session.isTopic(queue)) continue
-      // Where completions let nothing start, what is left is no news: a busy worker would make a third call for each two.
+      // Wake another worker only if these acks could have made a job runnable. Otherwise a busy worker would make three
+      // calls instead of two.
       const mayFree =
         view.isLimited ||
         hadLinks ||
@@ -125,24 +126,23 @@ export class Turn {
     return view
   }
 
-  /** One script. Verdicts go to their places. */
+  /** Runs one script, and stores its ack results. */
   private async call(queue: string, items: readonly LocalAck[], claim: QueueClaim | null): Promise<QueueView> {
-    const { workerId = '', nonce = '', leaseMs = 0 } = claim?.claim ?? {}
-    const ordinal = claim?.ordinal ?? 0
+    const { workerId, nonce, leaseMs } = claim?.claim ?? NO_CLAIM
+    const { ordinal, limit: count } = claim ?? NO_CLAIM
     const isTopic = this.session.isTopic(queue)
-    const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(queue)) : (claim?.limit ?? -1)
-    const asked = [limit, workerId, nonce, leaseMs, ordinal]
+    const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(queue)) : count
+    const asked: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
     const types = claim === null ? [] : this.listener.mixed.typesFor(claim.claim, queue)
     const reply = listOf(
       items.length === 0 && !isTopic
-        ? await this.session.run('job_claim', queue, [...asked, ...types])
+        ? await this.session.run('job_claim', queue, [...claimArguments(asked), ...types])
         : await this.settleAnd(queue, items, asked),
     )
-    const nowUs = numberOf(reply[1])
-    return this.view(reply, { queue, workerId, nonce, ordinal, nowUs }, claim?.claim ?? null)
+    return this.view(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
   }
 
-  /** What this turn claims of a topic after it has settled: then the next jobs of these partitions are not for others. */
+  /** An empty claim that names the partitions which this request claims later, so no other worker is woken for them. */
   private laterClaim(queue: string): QueueClaim | null {
     const claim = this.request.claims.find(({ partitions }) => partitions?.[queue] !== undefined)
     return claim === undefined ? null : { claim, queue, limit: 0, ordinal: 0 }
@@ -151,13 +151,13 @@ export class Turn {
   private async settleAnd(
     queue: string,
     items: readonly LocalAck[],
-    asked: readonly RedisArgument[],
+    asked: ClaimArguments,
   ): Promise<RedisReply> {
     let sections = new AckSections(items, this.session.links.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
       if (sections.hasDependencies !== this.session.links.has(queue))
         sections = new AckSections(items, !sections.hasDependencies)
-      return [...asked, ...sections.counts, ...sections.arguments]
+      return ackAndClaimArguments(asked, sections)
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
     const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
@@ -168,47 +168,40 @@ export class Turn {
     return reply
   }
 
-  private async view(reply: readonly RedisReply[], grantee: Grantee, claim: Claim | null): Promise<QueueView> {
-    const flags = textOf(reply[2])
-    const nextAt = optionalNumber(reply[3])
-    const dueAt = nextAt === NEVER ? null : nextAt
-    if (flags.includes('w')) this.listener.ended(grantee.queue)
-    const { jobs, damaged } = readClaimResult(reply.slice(4, 8), grantee)
-    if (damaged.length > 0) await this.bury(grantee.queue, damaged)
-    if (flags.includes('t')) this.listener.mixed.met(grantee.queue)
-    if (flags.includes('a')) this.listener.strange(grantee.queue)
-    if (flags.includes('o')) this.listener.freed(grantee.queue)
+  private async view(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueView> {
+    const { jobs, damaged, flags, nextDueAt, nowMs } = reply
+    if (flags.includes('w')) this.listener.ended(queue)
+    if (damaged.length > 0) await this.bury(queue, damaged)
+    if (flags.includes('t')) this.listener.mixed.met(queue)
+    if (flags.includes('a')) this.listener.strange(queue)
+    if (flags.includes('o')) this.listener.freed(queue)
     const strange = claim === null ? [] : strangeIn(jobs, claim)
-    if (strange.length > 0) await this.refuse(grantee.queue, strange)
+    if (strange.length > 0) await this.refuse(queue, strange)
     return {
       more: flags.includes('m') || strange.length > 0,
       isDeadlined: flags.includes('d'),
-      dueInMs: dueAt === null ? null : Math.max(0, dueAt - Math.floor(grantee.nowUs / 1000)),
+      dueInMs: nextDueAt === null ? null : Math.max(0, nextDueAt - nowMs),
       isLimited: flags.includes('l'),
-      throttle: throttleOf(grantee.queue, optionalText(reply[8])),
+      throttle: throttleOf(queue, reply.throttle),
       grant: strange.length === 0 ? jobs : jobs.filter((job) => !strange.includes(job)),
     }
   }
 
-  /** The next claim sets them aside. */
+  /** Releases jobs that this worker has no handler for. The next claim parks them. */
   private async refuse(queue: string, strange: readonly ClaimedJob[]): Promise<void> {
     this.listener.mixed.met(queue)
     await giveBack(this.session, queue, strange)
   }
 
-  /** Jobs that cannot be read must not hold up their queue for ever. */
+  /** Dead-letters jobs whose records are corrupt, so that they do not block their queue. */
   private async bury(
     queue: string,
     damaged: readonly { readonly local: string; readonly token: string }[],
   ): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'the record of the job is damaged' }
-    const args = damaged.flatMap(({ local, token }) =>
-      otherArguments(
-        { kind: 'dead', id: '', token, durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 },
-        local,
-      ),
-    )
-    await this.session.end('job_ack_and_claim', queue, () => [-1, '', '', 0, 0, 0, 0, 0, damaged.length, ...args])
+    const dead = { kind: 'dead', durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 } as const
+    const acks = damaged.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
+    await sendOtherAcks(this.session, queue, acks)
   }
 
   private async claim(claim: Claim, joined: QueueView | null): Promise<ClaimResult> {
@@ -216,14 +209,14 @@ export class Turn {
     const held = this.request.resend ? await this.heldBy(claim) : []
     const state = new ClaimState(claim, held)
     const [first, ...others] = claim.queues
-    // An idle worker with many queues looks at all of them in one call; one that has just settled has seen the first.
+    // An idle worker probes all of its queues in one call. After an ack, the first queue has already been claimed.
     const isFirstSeen = joined !== null || others.length === 0 || state.isFull
     if (first !== undefined && isFirstSeen) await this.claimQueue(first, state, joined)
     if (others.length > 0) await this.claimQueues(isFirstSeen ? others : claim.queues, state)
     return state.grant()
   }
 
-  /** In growing parts: where the first queues fill the claim, the others cost nothing. */
+  /** Visits the queues in growing groups, so later queues cost nothing if the first ones fill the claim. */
   private async claimQueues(queues: readonly string[], state: ClaimState): Promise<void> {
     for (let from = 0, size = FIRST_QUEUES; from < queues.length; from += size, size *= 4) {
       for (const queue of await this.worthwhile(queues.slice(from, from + size), state)) {
@@ -233,7 +226,7 @@ export class Turn {
     }
   }
 
-  /** Of several queues on one server, a look at all of them in one call tells which can give something. */
+  /** Probes several queues on one server in one call, and returns those that have runnable jobs. */
   private async worthwhile(all: readonly string[], state: ClaimState): Promise<readonly string[]> {
     if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
     const queues = await occupied(this.session, all, WAITING)
@@ -257,7 +250,7 @@ export class Turn {
       const { isDeadlined, more, dueInMs } = view
       view = null
       if (isDeadlined) {
-        state.deadlined.push(...(await this.deadLetterExpired(queue, keepDeadIn(state.claim, queue))))
+        state.deadlined.push(...(await expireDeadlines(this.session, queue, keepDeadIn(state.claim, queue))))
         if (round < ROUNDS_MAX) continue
       }
       if (more && state.left > 0 && round < ROUNDS_MAX) continue
@@ -267,16 +260,7 @@ export class Turn {
     }
   }
 
-  private async deadLetterExpired(queue: string, keepMs: number | null): Promise<readonly JobId[]> {
-    const ids = await this.session.end('queue_expire_deadlines', queue, () => [
-      BATCH.buried,
-      keepMs ?? '',
-      DEADLINE_PASSED,
-    ])
-    return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
-  }
-
-  /** What this very claim was given when it was first sent, in the same order. */
+  /** Returns the jobs that this claim leased when it was first sent, in their original order. */
   private async heldBy(claim: Claim): Promise<readonly ClaimedJob[]> {
     const { queues, workerId, nonce } = claim
     const owner = `:${workerId}:${nonce}.`
@@ -309,13 +293,13 @@ export class Turn {
   }
 }
 
-/** Looks at one queue in one turn: each moves or removes something, the next turn goes on. */
+/** The most claims on one queue per request. Each round moves or removes jobs, and the next request continues. */
 const ROUNDS_MAX = 100
 const FIRST_QUEUES = 32
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 
-/** As `topic_pick.lua` reads it: how many, the partitions, and the types. */
+/** Encodes the count, partitions and types of a topic claim, as `claim_heads.lua` reads them. */
 function limitInTopic(wanted: QueueClaim | null): string {
   if (wanted === null) return '-1'
   const { claim, queue, limit } = wanted
@@ -325,7 +309,7 @@ function limitInTopic(wanted: QueueClaim | null): string {
   return [limit, ...named, ...known.map((type) => `\n${type}`)].join('')
 }
 
-/** A script compares all tokens before it writes, so a job that is settled twice in one turn needs a call for each. */
+/** A script compares all tokens before it writes, so two acks for the same job need separate calls. */
 function withoutRepeats(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
   if (new Set(items.map(({ local }) => local)).size === items.length) return items.length === 0 ? [] : [items]
   return items.map((item) => [item])
@@ -337,7 +321,7 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
   K: 'KEY_LIMIT_EXCEEDED',
 }
 
-/** A letter, and behind that of a rate when the next may start. */
+/** Parses a throttle reason: a letter, followed for a rate limit by the milliseconds until the next start. */
 function throttleOf(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
   return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }

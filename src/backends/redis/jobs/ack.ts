@@ -1,12 +1,14 @@
 /**
- * Settlements as the scripts take them: the last notes of their attempts, then three sections: completed and not kept (the fast one), completed and kept, everything
- * else. Verdicts come back in the order of the sections and are put back into the order asked.
+ * Encodes the arguments of `job_ack_and_claim.lua`. After the claim come the final job updates and three sections of
+ * acks: completions that are not retained (the fast one), retained completions, and all other acks. The script returns
+ * results in section order, and `AckSections.order` maps them back.
  */
 
 import type { Payload } from '../../../core/job.ts'
 import type { Ack, AckResult, JobUpdate } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
-import { BATCH } from '../session.ts'
+import { listOf, textOf } from '../reply.ts'
+import { BATCH, type RedisSession } from '../session.ts'
 import { outcomeOf, termsText } from './record.ts'
 import { updateArguments, updateBytes } from './update.ts'
 
@@ -25,7 +27,7 @@ export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
 }
 
 /** The failure of a job whose deadline passed while it waited. */
-export const DEADLINE_PASSED = JSON.stringify({
+const DEADLINE_PASSED = JSON.stringify({
   code: 'DEADLINE_EXCEEDED',
   message: 'the deadline passed before the job could start',
 })
@@ -33,6 +35,7 @@ export const DEADLINE_PASSED = JSON.stringify({
 const text = (value: number | null): RedisArgument => (value === null ? '' : value)
 
 type Completion = Extract<Ack, { kind: 'complete' }>
+type OtherAck = Exclude<Ack, Completion>
 
 function outputArgument(output: Payload | null): RedisArgument {
   if (output === null) return ''
@@ -40,10 +43,10 @@ function outputArgument(output: Payload | null): RedisArgument {
   return Buffer.concat([Buffer.from('=b'), output])
 }
 
-/** What a settlement that is no completion costs, in bytes of output that cost the same. */
+/** The cost of an ack other than a completion, expressed in bytes of output. */
 const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
 
-/** How much a settlement adds to a call. */
+/** Estimates how much an ack adds to the size of a call. */
 export function ackBytes({ item }: LocalAck): number {
   const noted = item.note === undefined ? 0 : updateBytes(item.note)
   if (item.kind !== 'complete') return OTHER_BYTES + noted
@@ -56,7 +59,7 @@ interface KeptGroup {
   readonly items: { readonly ack: Completion; readonly local: string }[]
 }
 
-/** Arguments of the sections, and for each verdict in their order its place in the whole. */
+/** Sorts acks into the script's sections. `order` gives the index in the request of each result. */
 export class AckSections {
   readonly hasDependencies: boolean
   readonly order: number[] = []
@@ -68,7 +71,7 @@ export class AckSections {
   private readonly others: RedisArgument[] = []
   private readonly othersOrder: number[] = []
 
-  /** `hasDependencies`: what is not kept may be a parent there, so all of it goes with its output. */
+  /** With `hasDependencies`, any completed job may be a parent, so every completion is sent with its output. */
   constructor(acks: readonly LocalAck[], hasDependencies: boolean) {
     this.hasDependencies = hasDependencies
     for (const { item, local, index } of acks) {
@@ -101,12 +104,12 @@ export class AckSections {
     this.keptOrder.get(key)?.push(index)
   }
 
-  private addOther(item: Exclude<Ack, Completion>, local: string, index: number): void {
+  private addOther(item: OtherAck, local: string, index: number): void {
     this.others.push(...otherArguments(item, local))
     this.othersOrder.push(index)
   }
 
-  /** How many are in each section: notes, those not kept, groups of kept ones, others. */
+  /** The size of each section: updates, unretained completions, groups of retained completions, other acks. */
   get counts(): readonly [number, number, number, number] {
     return [this.noted, this.forgotten.length / 2, this.kept.size, this.othersOrder.length]
   }
@@ -128,7 +131,41 @@ export class AckSections {
   }
 }
 
-/** Failure of an attempt that was given back while its cancellation was asked for. */
+/** The claim that a script call makes. On a topic, `limit` also names the partitions and types. */
+export interface ClaimArguments {
+  readonly limit: number | string
+  readonly workerId: string
+  readonly nonce: string
+  readonly leaseMs: number
+  /** Numbers the token of the first claimed job. */
+  readonly ordinal: number
+}
+
+export const NO_CLAIM: ClaimArguments = { limit: -1, workerId: '', nonce: '', leaseMs: 0, ordinal: 0 }
+
+/** Encodes the named arguments that `job_claim.lua` and `job_ack_and_claim.lua` both start with. */
+export function claimArguments({ limit, workerId, nonce, leaseMs, ordinal }: ClaimArguments): RedisArgument[] {
+  return [limit, workerId, nonce, leaseMs, ordinal]
+}
+
+export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): readonly RedisArgument[] {
+  return [...claimArguments(claim), ...acks.counts, ...acks.arguments]
+}
+
+/** Applies acks that the backend makes by itself, and ignores their results. */
+export async function sendOtherAcks(session: RedisSession, queue: string, acks: readonly OtherAck[]): Promise<void> {
+  const items = acks.map((item, index) => ({ item, local: item.id.slice(queue.length + 1), index }))
+  const args = ackAndClaimArguments(NO_CLAIM, new AckSections(items, false))
+  await session.end('job_ack_and_claim', queue, () => args)
+}
+
+/** Dead-letters one batch of jobs whose deadline has passed, and returns their ids. */
+export async function expireDeadlines(session: RedisSession, queue: string, keepMs: number | null): Promise<string[]> {
+  const ids = await session.end('queue_expire_deadlines', queue, () => [BATCH.buried, text(keepMs), DEADLINE_PASSED])
+  return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
+}
+
+/** The failure to record if a job is released or suspended after its cancellation was requested. */
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
 function termsOf(item: Ack): string {
@@ -136,8 +173,8 @@ function termsOf(item: Ack): string {
   return item.kind === 'retry' ? termsText(item) : ''
 }
 
-/** The ten arguments of one settlement in the last section. */
-export function otherArguments(item: Exclude<Ack, Completion>, local: string): readonly RedisArgument[] {
+/** Encodes an ack other than a completion as the ten arguments that `ack_other_arguments.lua` decodes. */
+export function otherArguments(item: OtherAck, local: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
     item.kind,

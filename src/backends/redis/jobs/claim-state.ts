@@ -1,9 +1,9 @@
-/** What one claim has been granted so far, and what its queues have said of themselves. */
+/** Accumulates the result of one claim across its queues. */
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Throttle } from '../../protocol/index.ts'
 import { Load } from '../../shared/claim-bytes.ts'
 
-/** What is left of a queue after a turn on it. */
+/** The claimed jobs and the state of a queue after one script call. */
 export interface QueueView {
   readonly more: boolean
   readonly dueInMs: number | null
@@ -58,7 +58,7 @@ export class ClaimState {
     if (dueInMs !== null) this.dueInMs = Math.min(this.dueInMs ?? dueInMs, dueInMs)
   }
 
-  /** A queue was not looked at: it may hold more. */
+  /** Records that a queue was skipped, so more jobs may be available. */
   unvisited(): void {
     this.more = true
   }

@@ -1,17 +1,20 @@
-/** From what a claim script answers to jobs with their leases. The script and this file make the same token from the same parts. */
+/**
+ * Decodes the reply of a claim script into leased jobs. The reply omits the tokens: the script and this file build the
+ * same token from the same parts.
+ */
 import type { ClaimedJob } from '../../protocol/index.ts'
 import { leaseToken, nextEpochUs } from '../../rules.ts'
 import type { RedisReply } from '../connection/servers.ts'
-import { bufferOf, listOf, optionalText, textOf } from '../reply.ts'
-import { type ClaimedDefinition, unpackClaimed } from './definition.ts'
+import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
+import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
 import { parseRun, parseTerms, type Run, type Terms } from './record.ts'
 
-/** Who claims, and when by the server's clock. */
+/** The parts of a lease token. `nowUs` is the server's time. */
 export interface Grantee {
   readonly queue: string
   readonly workerId: string
   readonly nonce: string
-  /** Of the first job. */
+  /** The ordinal of the first job. */
   readonly ordinal: number
   readonly nowUs: number
 }
@@ -25,7 +28,7 @@ interface Granted {
   readonly terms: Terms | null
   readonly nowMs: number
   readonly startedAt: number
-  /** null: it never ran, and nobody has moved it. */
+  /** null if the job has never run or been moved. */
   readonly runAt: number | null
   /** An earlier run may have stored steps. */
   readonly isResumed: boolean
@@ -57,14 +60,39 @@ function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob
   return granted.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 
-/** What a claim got; of the damaged ones nothing is known but their tokens. */
+/** The jobs of a claim. For a corrupt job, only its id and token are known. */
 export interface ParsedClaimResult {
   readonly jobs: readonly ClaimedJob[]
   readonly damaged: readonly { readonly local: string; readonly token: string }[]
 }
 
-/** `ids, definitions, runs before, terms`, the last two empty when no job ran before. */
-export function readClaimResult(reply: readonly RedisReply[], grantee: Grantee): ParsedClaimResult {
+/** The reply of `job_claim.lua` and `job_ack_and_claim.lua`, apart from the ack results. */
+export interface ClaimReply extends ParsedClaimResult {
+  readonly nowMs: number
+  /** The letters are listed in `claim_and_reply.lua`, `claim_heads.lua` and `job_ack_and_claim.lua`. */
+  readonly flags: string
+  readonly nextDueAt: number | null
+  readonly throttle: string | null
+}
+
+export function readClaimReply(reply: readonly RedisReply[], claimant: Omit<Grantee, 'nowUs'>): ClaimReply {
+  const [, time, flags, nextDue, ids, definitions, previousRuns, terms, throttle] = reply
+  const { queue, workerId, nonce, ordinal } = claimant
+  const nowUs = numberOf(time)
+  const dueAt = optionalNumber(nextDue)
+  const { jobs, damaged } = readClaimResult([ids, definitions, previousRuns, terms], { queue, workerId, nonce, ordinal, nowUs })
+  return {
+    jobs,
+    damaged,
+    nowMs: Math.floor(nowUs / 1000),
+    flags: textOf(flags),
+    nextDueAt: dueAt === NEVER ? null : dueAt,
+    throttle: optionalText(throttle),
+  }
+}
+
+/** Decodes `ids, definitions, previous runs, terms`. The last two are empty if no job has run before. */
+export function readClaimResult(reply: readonly (RedisReply | undefined)[], grantee: Grantee): ParsedClaimResult {
   const { queue, workerId, nonce, ordinal, nowUs } = grantee
   const [ids = [], definitions, before, terms] = reply.map(listOf)
   const nowMs = Math.floor(nowUs / 1000)
@@ -102,7 +130,7 @@ function termsOf(reply: RedisReply | undefined): Terms | null {
   return text === null ? null : parseTerms(text)
 }
 
-/** A job whose lease is known already: what an earlier claim was given. */
+/** Decodes a job that an earlier claim already leased. */
 export function readHeld(
   parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
   at: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },

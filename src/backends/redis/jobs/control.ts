@@ -1,4 +1,4 @@
-/** What operators and upkeep do: cancel, make due, counts, retention, health. */
+/** Operator and maintenance requests: cancel, promote, maintain and health. */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Failure, JobId } from '../../../core/job.ts'
 import {
@@ -18,7 +18,7 @@ import { keepTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { hasMissing, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
-import { DEADLINE_PASSED } from './ack.ts'
+import { expireDeadlines } from './ack.ts'
 
 const CANCELLED: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
   c: 'cancelled',
@@ -37,7 +37,7 @@ const BY_FORCE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by forc
 
 export function sound<T extends string>(outcome: T | 'damaged', id: JobId): T {
   if (outcome !== 'damaged') return outcome as T
-  throw new HoldfastError('STORE_CORRUPT', `the record of ${id} is damaged`, { details: { outcome: 'refused', id } })
+  throw new HoldfastError('STORE_CORRUPT', `The stored record of job ${id} is corrupt`, { details: { outcome: 'refused', id } })
 }
 
 const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
@@ -46,7 +46,7 @@ const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] 
   JSON.stringify(dead),
 ]
 
-/** `onReady`: where a running job was taken by force, a limit may let another begin; in a topic the next one can. */
+/** Calls `onReady` if a cancellation may let another job start: it freed a limited slot, or a topic partition. */
 export async function cancel(
   session: RedisSession,
   { ids, force, keepMs, dead }: Request<'job.cancel'>,
@@ -67,7 +67,7 @@ export async function cancel(
   return { outcomes, ...session.links.news() }
 }
 
-/** `onReady` is told of queues that have something to run now. */
+/** Calls `onReady` for each queue that now has a runnable job. */
 export async function promote(
   session: RedisSession,
   { ids }: Request<'job.promote'>,
@@ -99,7 +99,7 @@ export interface ControlContext {
   readonly onReady: (queue: string) => void
 }
 
-/** One bounded step over all queues. */
+/** Runs one bounded round of maintenance over all queues. */
 export async function maintain(
   { session, registry, onReady }: ControlContext,
   request: Request<'store.maintain'>,
@@ -128,15 +128,9 @@ export async function maintain(
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= room
     if (hasDeadlines === 1) {
-      const buried = listOf(
-        await session.end('queue_expire_deadlines', queue, () => [
-          BATCH.buried,
-          keepDeadIn(request, queue) ?? '',
-          DEADLINE_PASSED,
-        ]),
-      )
+      const buried = await expireDeadlines(session, queue, keepDeadIn(request, queue))
       total.deadlined += buried.length
-      overdue.push(...buried.map((id) => `${queue}/${textOf(id)}`))
+      overdue.push(...buried)
       total.more ||= buried.length >= BATCH.buried
     }
     if (hasAside === 1) {
@@ -157,7 +151,7 @@ export async function maintain(
   }
 }
 
-/** True when a line of the topic had lost its head: what stands there can start again. */
+/** Returns true if a partition had lost its head and can now continue. */
 const mend = async (session: RedisSession, topic: string): Promise<boolean> =>
   numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
@@ -173,7 +167,7 @@ async function trim(session: RedisSession, queue: string, { counts, limit }: Tri
   return numberOf(await session.end('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
 }
 
-/** As in `queue_maintain.lua`, for each of both sets. */
+/** The most jobs that `queue_maintain.lua` promotes from each of `scheduled` and `retrying`. */
 const PROMOTED_MAX = 500
 
 export async function health(

@@ -1,6 +1,7 @@
 /**
- * The immutable definition of a job as the column `defs` holds it, in lines: what Lua reads (times, sequence, priority), the type,
- * options that differ from the usual as JSON, then one letter for the kind of payload and the payload itself.
+ * Encodes and decodes the immutable definition of a job in the `defs` hash. It has four lines: the header that Lua
+ * writes and reads (times, sequence, priority), the type, the non-default options as JSON, and the payload prefixed
+ * with a letter for its kind.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, Payload } from '../../../core/job.ts'
@@ -31,7 +32,7 @@ function packOptions(job: JobDefinition): string {
   return options === null ? '' : JSON.stringify(options)
 }
 
-/** The lines below the first one, which the script writes. */
+/** Encodes the definition without its header line, which the script adds. */
 export function packDefinition(job: JobDefinition): RedisArgument {
   const { type, payload } = job
   const lines = `${type}\n${packOptions(job)}\n`
@@ -39,14 +40,14 @@ export function packDefinition(job: JobDefinition): RedisArgument {
   return Buffer.concat([Buffer.from(lines + BYTES_PAYLOAD, 'utf8'), payload])
 }
 
-/** What the enqueue script must know of a job beside its definition; empty for one that is queued now at priority 0. */
+/** Encodes the spec that `enqueue_spec.lua` decodes. It is empty for a job that is queued now at priority 0. */
 export function packSpec(job: JobDefinition): string {
   const { concurrencyKey } = job
   if (concurrencyKey === null) return packPlaces(job)
   return `@${Buffer.byteLength(concurrencyKey)} ${concurrencyKey} ${packPlaces(job)}`
 }
 
-/** When a job is due that waits for others, as in `never.lua`. */
+/** The due time of a job that waits for its parents, as in `never.lua`. */
 export const NEVER = 9_999_999_999_999
 
 function packPlaces(job: JobDefinition): string {
@@ -56,9 +57,9 @@ function packPlaces(job: JobDefinition): string {
   return `${priority} ${runAt ?? ''} ${runAt === null && delayMs > 0 ? delayMs : ''} ${deadlineAt ?? ''} ${idempotencyKey ?? ''}`
 }
 
-/** A definition as a claim reads it. */
+/** The parts of a definition that a claim needs. */
 export interface ClaimedDefinition {
-  /** From when on a job that has not run yet could do so. */
+  /** The time from which the first attempt could start. */
   readonly runAt: number
   readonly deadlineAt: number | null
   readonly type: string
@@ -68,7 +69,7 @@ export interface ClaimedDefinition {
   readonly payload: Payload
 }
 
-/** A definition as read back. */
+/** A fully decoded definition. */
 interface StoredDefinition extends ClaimedDefinition {
   readonly createdAt: number
   readonly sequence: number
@@ -89,21 +90,21 @@ function payloadOf(bytes: Buffer, from: number): Payload {
   const kind = bytes[from]
   if (kind === JSON_PAYLOAD.charCodeAt(0)) return bytes.toString('utf8', from + 1)
   if (kind === BYTES_PAYLOAD.charCodeAt(0)) return Uint8Array.from(bytes.subarray(from + 1))
-  // Lists leave the payload out.
+  // Listings omit the payload.
   if (kind === NO_PAYLOAD.charCodeAt(0) || kind === undefined) return ''
   throw damaged()
 }
 
 const optional = (text: string | undefined): number | null => (text === undefined || text === '' ? null : Number(text))
 
-/** A job without options that could run at once, with JSON as its input. */
+/** Matches a job that has no options and was runnable immediately. */
 const PLAIN = /^(\d+) \d+ 0 {2}\n([^\n]*)\n\n/
-/** Beyond this, to decode in vain costs more than it can save. */
+/** Above this size, decoding a definition that turns out not to match costs more than the fast path saves. */
 const PLAIN_BYTES_MAX = 512
-/** Jobs that share the very text of their type find their handler and counters without it being hashed again. */
+/** Reusing the same string for the type saves hashing it again to look up handlers and counters. */
 let lastType = ''
 
-/** The most usual definition, with one call into the buffer in place of six; null: it is another. */
+/** Decodes the most common definition with one buffer call instead of six. Returns null for any other. */
 function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
   if (bytes.length > PLAIN_BYTES_MAX) return null
   const text = bytes.toString()
@@ -121,7 +122,7 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
   }
 }
 
-/** What a claim needs of a definition. Throws STORE_CORRUPT. */
+/** Decodes the parts that a claim needs. Throws STORE_CORRUPT. */
 export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   const plain = unpackPlain(bytes)
   if (plain !== null) return plain
@@ -134,7 +135,7 @@ export function unpackClaimed(bytes: Buffer): ClaimedDefinition {
   if (Number.isNaN(createdAt)) throw damaged()
   const json = third - second > 1 ? bytes.toString('utf8', second + 1, third) : ''
   const options = json === '' ? NO_OPTIONS : readOptions(json)
-  // Nearly always the last two are empty, and nothing is to be cut.
+  // The last two fields are almost always empty, and then the split can be skipped.
   const [, , , deadline, runAt] = places.endsWith('  ') ? [] : places.split(' ')
   return {
     runAt: optional(runAt) ?? createdAt,

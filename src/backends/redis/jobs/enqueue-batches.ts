@@ -1,6 +1,7 @@
 /**
- * Packs the jobs of one queue and cuts them into calls, where it can between graphs: what waits for each other and is stored by one script needs no
- * entries of its own for that, and nobody has to ask how it stands. Each part is given as soon as it is full, so that the server has it while the next is packed.
+ * Encodes the jobs of one queue and splits them into batches, between graphs where possible. A graph that one script
+ * stores keeps its dependencies inline, which needs no extra entries and no polling. Each batch is yielded as soon as
+ * it is full, so that the server works on it while the next one is encoded.
  */
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import type { RedisArgument } from '../connection/servers.ts'
@@ -12,11 +13,11 @@ export interface Packed {
   readonly local: string
   readonly spec: string
   readonly body: RedisArgument
-  /** How many ids of other jobs go with it. */
+  /** The number of parent and child ids that are sent with the job. */
   readonly links: number
 }
 
-/** What an id of another job costs, in bytes of payload that cost the same. */
+/** The cost of one parent or child id, expressed in bytes of payload. */
 const LINK_BYTES = 100
 
 export const bytesOf = ({ body, links }: Packed): number =>
@@ -32,7 +33,7 @@ export const packed = ({ item, local, index }: Items[number]): Packed => ({
   links: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
 })
 
-/** Jobs for one call, and how much they are. */
+/** The jobs for one call, and their size. */
 class Part {
   readonly jobs: Packed[] = []
   bytes = 0
@@ -66,7 +67,7 @@ export function* partsOf(items: Items): Generator<readonly Packed[]> {
       part.bytes += bytes
       continue
     }
-    // One that is too large for a call goes as it comes.
+    // A graph that is too large for one call is split where the call is full.
     if (!graph.hasRoom(1, bytes)) {
       if (graph.jobs.length > 0) yield graph.jobs
       graph = new Part()

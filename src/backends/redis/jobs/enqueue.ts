@@ -1,4 +1,4 @@
-/** Stores new jobs, queue by queue. Sending the same ids again creates nothing twice, so a call that fails in part is simply repeated. */
+/** Enqueues jobs, queue by queue. Enqueues are idempotent by job id, so a partly failed call can be resent. */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
@@ -16,7 +16,7 @@ import { bytesOf, type Packed, packed, partsOf } from './enqueue-batches.ts'
 export interface EnqueueContext {
   readonly session: RedisSession
   readonly registry: QueueRegistry
-  /** States of jobs by id, for answers about jobs that were there before. */
+  /** Reads job states by id, for results about jobs that already existed. */
   readonly statesOf: (ids: readonly string[]) => Promise<readonly (JobState | null)[]>
   readonly queues: QueueListener
 }
@@ -26,7 +26,7 @@ export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>
   return job !== undefined && request.jobs.length === 1 ? enqueueOne(context, job) : enqueueMany(context, request)
 }
 
-/** A plain job by itself takes a script of half the work: one awaited enqueue is mostly what it costs while both sides sleep between. */
+/** A single plain job uses a script with half the work, which dominates the latency of one awaited enqueue. */
 async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<Reply<'job.enqueue'>> {
   const { id, queue } = job
   const slash = queue.length
@@ -69,7 +69,7 @@ interface Storing {
   readonly results: (EnqueueResult | null)[]
 }
 
-/** With what is said of links, if any job has some: then the queue must be found by whoever looks for what is left over. */
+/** Runs the enqueue script. If any job has dependencies, it first registers the queue so that polling finds it. */
 async function send(
   { session, registry }: EnqueueContext,
   queue: string,
@@ -93,14 +93,14 @@ async function send(
 const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
   chunk.map(({ index }) => jobs[index] as JobDefinition)
 
-/** Not by `flatMap`, which took a tenth of a bulk enqueue. */
+/** A loop, because `flatMap` took a tenth of the time of a bulk enqueue. */
 function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
   const args: RedisArgument[] = []
   for (const { local, spec, body } of chunk) args.push(local, spec, body)
   return args
 }
 
-/** One script. What was there before is answered later, since its state must be read. */
+/** Stores one batch. Results for jobs that already existed are filled in later, because their states must be read. */
 async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
   const { session, registry, queues } = context
   if (session.isTopic(queue)) return misplace(context, storing, true)
@@ -123,7 +123,7 @@ async function store(context: EnqueueContext, queue: string, storing: Storing): 
   if (flags.includes('n')) await registry.isFirst(queue)
 }
 
-/** Jobs of a topic: one script after the other, so that none is stored before those in front of it. */
+/** Stores the jobs of a topic one batch at a time, to preserve their order. */
 async function storeInOrder(context: EnqueueContext, queue: string, all: Storing): Promise<void> {
   const { session, queues } = context
   const { jobs, results } = all
@@ -142,7 +142,7 @@ async function storeInOrder(context: EnqueueContext, queue: string, all: Storing
   }
 }
 
-/** But for those that were stored before, as long as they are there: whoever sends them again is told that. */
+/** Reports jobs as sent to the wrong kind of queue. A resent job that is already stored keeps its normal result. */
 async function misplace({ statesOf }: EnqueueContext, storing: Storing, isTopic: boolean): Promise<void> {
   const { chunk, jobs, results } = storing
   const ids = chunk.map(({ index }) => jobs[index]?.id ?? '')
@@ -178,7 +178,7 @@ function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, 
 const isAnswer = (result: EnqueueResult | null): result is EnqueueResult =>
   result !== null && result.outcome !== 'deduplicated'
 
-/** Fills in the jobs that were there before. One that is gone by now has ended. */
+/** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
 async function answered(
   { statesOf }: EnqueueContext,
   results: readonly (EnqueueResult | null)[],

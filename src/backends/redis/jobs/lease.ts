@@ -1,6 +1,6 @@
-/** Leases between claim and settlement: renewed, and taken back when they have run out. */
+/** Renews leases, reaps expired ones, and probes queues for work. */
 import type { AckResult, ExpiredLease, RenewOutcome, Reply, Request } from '../../protocol/index.ts'
-import type { RedisReply } from '../connection/servers.ts'
+import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyLinkDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
@@ -37,7 +37,14 @@ export async function renew(
   return { outcomes }
 }
 
-/** All queues of the namespace, those of the decisions first. */
+type Decision = { readonly item: Request<'lease.reap'>['decisions'][number]; readonly local: string }
+
+/** Encodes the arguments of `lease_reap.lua`: how many expired leases to return, and the decisions to apply first. */
+function reapArguments(limit: number, decisions: readonly Decision[]): readonly RedisArgument[] {
+  return [limit, decisions.length, ...decisions.flatMap(({ item, local }) => otherArguments(item, local))]
+}
+
+/** Applies the reaper's decisions, then looks for expired leases in all queues of the namespace. */
 export async function reap(
   { session, registry, onReady }: ControlContext,
   { decisions, limit }: Request<'lease.reap'>,
@@ -45,13 +52,12 @@ export async function reap(
   const ackResults: AckResult[] = decisions.map(() => 'gone')
   for (const { queue, items } of groupByQueue(decisions, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.otherAcks, () => 0)) {
-      const args = chunk.flatMap(({ item, local }) => otherArguments(item, local))
-      const reply = listOf(await session.end('lease_reap', queue, () => [0, args.length / 10, ...args]))
+      const reply = listOf(await session.end('lease_reap', queue, () => reapArguments(0, chunk)))
       const letters = textOf(reply[0])
       chunk.forEach(({ index }, place) => {
         ackResults[index] = meaningOf(ACK_RESULTS, letters[place])
       })
-      // What ran counts no more, and what is requeued can be taken.
+      // The reaped job has freed its slot, and may be runnable again.
       if (/[ac]/.test(letters)) onReady(queue)
     }
   }
@@ -59,7 +65,7 @@ export async function reap(
   for (const queue of await expiredQueues(session, registry)) {
     if (expired.length >= limit) break
     const reply = listOf(
-      await session.end('lease_reap', queue, () => [Math.min(BATCH.reads, limit - expired.length), 0]),
+      await session.end('lease_reap', queue, () => reapArguments(Math.min(BATCH.reads, limit - expired.length), [])),
     )
     expired.push(...readExpired(reply, queue))
   }
@@ -67,7 +73,7 @@ export async function reap(
   return { ackResults, expired, ...session.links.news(), ...(dependenciesDue && { dependenciesDue }) }
 }
 
-/** On one server a single look tells which queues have a lease that ran out, and whether there are queues that are not known here. */
+/** On a single server, one probe finds the queues with expired leases, and detects newly registered queues. */
 async function expiredQueues(session: RedisSession, registry: QueueRegistry): Promise<readonly string[]> {
   if (session.servers.facts().isCluster) return registry.list()
   const { queues, looks } = await lookAtAll(session, registry)
@@ -82,7 +88,7 @@ interface AllQueues {
   readonly looks: readonly QueueLook[]
 }
 
-/** The mark was read before the list, so a list that lacks a queue has an old one. */
+/** The registry version is read before the queue list, so a list that misses a queue has an outdated version. */
 async function lookAtAll(session: RedisSession, registry: QueueRegistry): Promise<AllQueues> {
   const { remembered } = registry
   const first = await lookAtLeased(session, remembered?.queues ?? [])
@@ -106,17 +112,17 @@ export interface QueueLook {
 const LOOKED_AT = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'] as const
 const QUEUES_A_PROBE = 200
 
-/** Of a topic its heads are what may be ready. */
+/** For a topic, the runnable jobs are in `heads`. */
 const keysToLookAt = (keys: QueueKeys): readonly string[] =>
   LOOKED_AT.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
 
 export interface Probed {
   readonly looks: readonly QueueLook[]
-  /** Another one than before: a queue was added since. */
+  /** The registry version. It changes when a queue is added. */
   readonly mark: string
 }
 
-/** What many queues of one server could give, in one call each 200. Not for Clusters: the keys have many tags. */
+/** Probes queues for work, 200 per call. It cannot be used on a cluster, because the keys span hash slots. */
 export async function probe(session: RedisSession, queues: readonly string[]): Promise<Probed> {
   const looks: QueueLook[] = []
   let mark = ''
@@ -139,7 +145,7 @@ function spanOf(reply: RedisReply | undefined): number | null {
   return text === '' ? null : Number(text)
 }
 
-/** Of what the script could read; nothing can be decided about the rest. */
+/** Decodes expired leases. Corrupt jobs are skipped, because the reaper cannot decide anything about them. */
 function readExpired(reply: readonly RedisReply[], queue: string): readonly ExpiredLease[] {
   const now = numberOf(reply[1])
   const [ids = [], expiries, definitions, runs, terms] = reply.slice(2).map(listOf)

@@ -1,13 +1,13 @@
 /**
- * Where a page of a list ends: a place in each queue while there are few, else one moment for all of them. Jobs of one moment are listed by queue, so that
- * a moment and a place in one queue say it of every other.
+ * Encodes the cursor of a job listing. With few queues it holds a position in each. Otherwise it holds one creation
+ * time and a position in one queue. That is enough, because jobs with the same creation time are ordered by queue.
  */
 import { invalidArgument } from '../../../core/errors.ts'
 
-/** What is left of a queue comes before this sequence. */
+/** The remaining jobs of the queue have sequences below `before`. */
 export type QueuePlace = readonly [queue: string, before: number]
 
-/** `madeBy`: when the job at that place was made. */
+/** `createdBy` is the creation time of the job at that position. */
 export interface Moment {
   readonly madeBy: number
   readonly queue: string
@@ -16,7 +16,7 @@ export interface Moment {
 
 export type ListPlace = { readonly queues: ReadonlyMap<string, number> } | Moment
 
-/** Beyond so many characters a cursor names a moment. */
+/** A cursor that would be longer than this many characters uses the time-based form. */
 const CURSOR_LENGTH = 1_000
 
 const encoded = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
@@ -26,7 +26,7 @@ export function writeCursor(places: readonly QueuePlace[], next: Moment): string
   return exact !== null && exact.length <= CURSOR_LENGTH ? exact : encoded([next.madeBy, next.queue, next.before])
 }
 
-/** Throws INVALID_ARGUMENT for what no page of this store ended with. */
+/** Throws INVALID_ARGUMENT if this store did not produce the cursor. */
 export function readCursor(cursor: string): ListPlace {
   try {
     const value: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'))
@@ -36,7 +36,7 @@ export function readCursor(cursor: string): ListPlace {
       if (isCount(madeBy) && isPlace([queue, before])) return { madeBy, queue, before }
     }
   } catch {
-    // Falls through: whatever it is, no page of this store ended with it.
+    // An unparsable cursor is reported below.
   }
   throw invalidArgument('cursor', 'expected the cursor of the page before')
 }

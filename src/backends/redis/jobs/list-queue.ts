@@ -1,11 +1,14 @@
-/** What is known of each queue while a page of jobs is put together, and the calls that tell more: `queue_newest` about many, `job_list` about one. */
+/**
+ * Tracks the scan of each queue while a page of jobs is built. `queue_newest` positions many queues at once, and
+ * `job_list` reads from one.
+ */
 import type { JobState } from '../../../core/job.ts'
 import type { Request } from '../../protocol/index.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 import type { ListPlace } from './list-cursor.ts'
 
-/** Where jobs of a state may be found, as letters for the scripts. */
+/** The keys that can hold jobs of each state, as the scripts' source letters. */
 const SOURCES: Readonly<Record<JobState, string>> = {
   waiting: 'a',
   scheduled: 'a',
@@ -16,7 +19,7 @@ const SOURCES: Readonly<Record<JobState, string>> = {
   cancelled: 'k',
   dlq: 'd',
 }
-/** Those that share one order, as letters for `job_list.lua`. */
+/** The states that share the `aside` index, as letters for `job_list.lua`. */
 const ASIDE: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   scheduled: 's',
@@ -26,13 +29,13 @@ const ASIDE: Readonly<Partial<Record<JobState, string>>> = {
 
 export interface Sieve {
   readonly sources: string
-  /** Nothing: every state. */
+  /** Empty means every state. */
   readonly aside: string
-  /** Nothing: every type. */
+  /** Empty means every type. */
   readonly type: string
 }
 
-/** Whether jobs of its sources may not fit. */
+/** Returns whether the filter can reject jobs from its sources. */
 export const isSieve = ({ aside, type }: Sieve): boolean => aside !== '' || type !== ''
 
 export function sieveOf({ states, type }: Request<'job.list'>): Sieve {
@@ -49,25 +52,25 @@ export interface Candidate {
   readonly id: string
   readonly sequence: number
   readonly madeAt: number
-  /** Of its definition, payload included. */
+  /** The size of the definition, including the payload. */
   readonly bytes: number
 }
 
 export interface Front {
   readonly queue: string
-  /** Jobs that fit and are on no page yet, newest first. */
+  /** Matching jobs that are not on a page yet, newest first. */
   found: readonly Candidate[]
-  /** What nobody has looked at comes before this sequence; 0: nothing is left. */
+  /** Unscanned jobs have sequences below this. 0 means that none is left. */
   before: number
-  /** None of that was made later. */
+  /** An upper bound on the creation time of the unscanned jobs. */
   madeBy: number
 }
 
-/** So many are read without a look at which of them matter. */
+/** Up to this many queues are scanned without first checking which of them can contribute to the page. */
 const FEW_QUEUES = 25
 const QUEUES_A_LOOK = 50
 
-/** Queues with something left behind the place; null: from the newest on. */
+/** Starts a scan of each queue at the cursor's position, or at the newest job if `place` is null. */
 export async function openFronts(
   session: RedisSession,
   queues: readonly string[],
@@ -99,23 +102,23 @@ export async function openFronts(
 
 const LOOKED_AT = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
 
-/** What is left of a queue was made before this: of one moment, queues that come first are on the page already. */
+/** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
 const beforeIn = (queue: string, place: Exclude<ListPlace, { queues: unknown }> | null): number =>
   place === null ? Number.MAX_SAFE_INTEGER : place.madeBy + (queue > place.queue ? 1 : 0)
 
 export interface Look extends Sieve {
-  /** Jobs that are wanted. */
+  /** The number of matching jobs to return. */
   readonly count: number
-  /** Not those that were made earlier. */
+  /** Stop at jobs created before this time. */
   readonly since: number
-  /** Many more may have to be looked at than are wanted. */
+  /** Matches are rare, so many more than `count` jobs may have to be scanned. */
   readonly isRare: boolean
 }
 
-/** Jobs that one call holds against a sieve: about two milliseconds of the server. */
+/** The most jobs that one call scans. This takes the server about two milliseconds. */
 const LOOKS_MAX = 1_000
 
-/** Reads on in one queue; gives how many jobs were looked at. */
+/** Continues the scan of one queue. Returns how many jobs were scanned. */
 export async function readOn(session: RedisSession, front: Front, look: Look): Promise<number> {
   const { queue, before } = front
   const { count, since, sources, aside, type } = look
@@ -133,7 +136,7 @@ export async function readOn(session: RedisSession, front: Front, look: Look): P
     bytes: numberOf(sizes[index]),
   }))
   front.before = next
-  // Nothing where only records were missing.
+  // The time is 0 if none of the scanned jobs had a definition.
   if (madeBy > 0) front.madeBy = madeBy
   return looked
 }

@@ -1,6 +1,6 @@
 /**
- * Pages of jobs, newest first, of one queue or merged from all. Each queue has its own order: the one whose next job is youngest goes first, and of a queue
- * no more is read than may come onto the page.
+ * Lists jobs newest first, from one queue or merged from all. Each queue has its own order, and the merge takes the
+ * queue with the newest next job. A queue is read only as far as it can contribute to the page.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
@@ -28,15 +28,15 @@ export async function listJobs(
   do {
     const picked: Candidate[] = []
     const room = query.limit - jobs.length
-    // One more than there is room for tells whether there is a next page.
+    // Reading one extra job shows whether there is a next page.
     while (!merge.pick(picked, room) && !isOver) {
       await merge.readMore(room + 1 - picked.length)
       isOver = clock.monotonic() >= endsAt
     }
     jobs.push(...(await readPicked(session, picked, query)))
-    // Some may have gone, or moved on to another state, since they were found.
+    // Some jobs may have been removed or changed state since the scan.
   } while (jobs.length < query.limit && merge.next !== null && !isOver)
-  // Without a sieve each one that was looked at fits.
+  // Without a filter every scanned job matches, so the count is not reported.
   return { jobs, cursor: merge.cursor, ...(isSieve(sieve) && { looked: merge.looked }) }
 }
 
@@ -52,18 +52,20 @@ async function readPicked(
   )
 }
 
-/** With fewer looks in one round the next one reaches further back, with more it does less so. */
+/**
+ * After a round that scanned few jobs the next one reaches further back in time, and after many it reaches less far.
+ */
 const FEW_LOOKS = 2_000
 const MANY_LOOKS = 10_000
 const SHARE_MIN = 10
 
-/** The order over all queues, as far as it is known. */
+/** Merges the scans of all queues. */
 class Merge {
   looked = 0
   private readonly session: RedisSession
   private readonly sieve: Sieve
   private readonly fronts: readonly Front[]
-  /** How much further back than it seems necessary is read on, where hardly anything fits. */
+  /** A factor that widens the time range of a round when few jobs match. */
   private reach = 1
 
   constructor(session: RedisSession, sieve: Sieve, fronts: readonly Front[]) {
@@ -72,14 +74,14 @@ class Merge {
     this.fronts = fronts.filter(({ before }) => before > 0)
   }
 
-  /** The queue whose next job is the youngest, the first by name of several; null: all are read to their ends. */
+  /** The queue with the newest next job, or the first by name on a tie. null when all queues are exhausted. */
   get next(): Front | null {
     let best: Front | null = null
     for (const front of this.fronts) if (!isRead(front) && (best === null || ageOf(front) > ageOf(best))) best = front
     return best
   }
 
-  /** Takes what comes next, up to `limit` in all. False: what comes then has to be read first. */
+  /** Picks jobs in order until there are `limit`. Returns false if more must be read first. */
   pick(picked: Candidate[], limit: number): boolean {
     for (let front = this.next; front !== null; front = this.next) {
       const [first, ...others] = front.found
@@ -91,17 +93,17 @@ class Merge {
     return true
   }
 
-  /** Reads on wherever one of the next `count` jobs may be. */
+  /** Continues the scan of every queue that may hold one of the next `count` jobs. */
   async readMore(count: number): Promise<void> {
     const ages = this.fronts.filter((front) => !isRead(front)).map(ageOf)
     ages.sort((a, b) => b - a)
     const [newest = 0, last = 0] = [ages[0], ages[count - 1]]
     const since = newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - last + 1) * this.reach)
     const open = this.fronts.filter((front) => !isRead(front) && front.found.length === 0 && front.madeBy >= since)
-    // Most of what is ready has never been aside, so that the first round counts on it to fit.
+    // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
     const { type, sources } = this.sieve
     const isRare = isSieve(this.sieve) && (type !== '' || !sources.includes('f') || this.looked > 0)
-    // Twice its share of each queue: one that has more of the page is read on in the next round.
+    // Read twice the average share from each queue. A queue that contributes more is read again in the next round.
     const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
     const look = { ...this.sieve, count: isRare ? count : share, since, isRare }
     const looks = await Promise.all(open.map((front) => readOn(this.session, front, look)))

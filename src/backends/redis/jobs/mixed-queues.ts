@@ -1,13 +1,14 @@
 /**
- * Queues that workers with different handlers share. A claim names its types to the store only where jobs for other workers were met of late:
- * elsewhere their types are seen here, as the jobs are read, and the queue pays nothing. What was met is given back and set aside by the next claim.
+ * Handles queues that are shared by workers with different handlers. A claim sends its job types only to queues in
+ * which it recently met a job that it cannot handle, so other queues pay nothing for the filter. Such a job is
+ * released, and the next claim parks it.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'
-import { BATCH, chunksOf, localId, type RedisSession } from '../session.ts'
-import { otherArguments } from './ack.ts'
+import { BATCH, chunksOf, type RedisSession } from '../session.ts'
+import { sendOtherAcks } from './ack.ts'
 
-/** A queue that is emptied again and again is not to be met anew each time. */
+/** How long a queue counts as mixed, so that it is not rediscovered every time it drains. */
 const REMEMBERED_MS = 60_000
 
 export class MixedQueues {
@@ -22,7 +23,7 @@ export class MixedQueues {
     this.metAt.set(queue, this.clock.monotonic())
   }
 
-  /** Whether the claim must name its types there. */
+  /** Returns whether the claim must send its types to this queue. */
   isMixed({ types }: Claim, queue: string): boolean {
     const at = types === undefined ? undefined : this.metAt.get(queue)
     if (at === undefined) return false
@@ -31,7 +32,7 @@ export class MixedQueues {
     return false
   }
 
-  /** Arguments of `job_claim`; none stand for all types, so one that no job has for no type. */
+  /** The type arguments of `job_claim`. No arguments mean all types, so a claim for no types sends an empty name. */
   typesFor(claim: Claim, queue: string): readonly string[] {
     const { types = [] } = claim
     if (!this.isMixed(claim, queue)) return []
@@ -41,7 +42,7 @@ export class MixedQueues {
 
 const setsOf = new WeakMap<readonly string[], ReadonlySet<string>>()
 
-/** What of a grant is for other workers. */
+/** Returns the claimed jobs whose types the claim does not cover. */
 export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readonly ClaimedJob[] {
   if (types === undefined || jobs.length === 0) return []
   let known = setsOf.get(types)
@@ -53,15 +54,13 @@ export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readon
   return size === 0 ? jobs : jobs.filter(({ type }) => !known.has(type))
 }
 
-/** Uncharged, and to its place. */
+/** Releases jobs to their previous position, without using an attempt. */
 export async function giveBack(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   for (const part of chunksOf(jobs, BATCH.otherAcks, () => 0)) {
-    const args = part.flatMap(({ id, token }) =>
-      otherArguments(
-        { kind: 'release', id, token, durationMs: 0, keepMs: null, started: false },
-        localId(id)?.local ?? '',
-      ),
+    await sendOtherAcks(
+      session,
+      queue,
+      part.map(({ id, token }) => ({ kind: 'release', id, token, durationMs: 0, keepMs: null, started: false })),
     )
-    await session.end('job_ack_and_claim', queue, () => [-1, '', '', 0, 0, 0, 0, 0, part.length, ...args])
   }
 }

@@ -1,13 +1,16 @@
-/** Of many queues most are empty. One plain command tells that of a whole group, at a twentieth of what it costs a script to look at each. */
+/** Skips empty queues cheaply. One EXISTS checks a group of queues at a twentieth of the cost of probing each. */
 import { numberOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 
 const QUEUES_A_GROUP = 32
 
-/** All that waits in an ordinary queue is in one of these. */
+/** Every waiting job of an ordinary queue is in one of these keys. */
 export const WAITING = ['fifo', 'aside'] as const
 
-/** In their order, without those that surely have none of these keys; topics stay. Not for Clusters: the keys have many tags. */
+/**
+ * Drops the groups of queues that have none of these keys, and keeps the order. Topics are never dropped. It cannot be
+ * used on a cluster, because the keys span hash slots.
+ */
 export async function occupied(
   session: RedisSession,
   queues: readonly string[],

@@ -1,18 +1,18 @@
-/** How many ready jobs come before one: only the head of its queue is read, so the price is bounded however many wait. */
+/** Finds the queue position of a job. Only the front of the queue is read, so the cost is bounded. */
 import type { JobId } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { localId, type RedisSession } from '../session.ts'
 import { readJobs } from './read.ts'
 
-/** Digits of the time and of the sequence in front of an id. */
+/** The digits of the time and the sequence that precede the id in an entry. */
 const PREFIX_CHARS = 27
 const GAPS_MAX = 10_000
 
 interface Waiting {
-  /** Lower comes first. */
+  /** Lower ranks are claimed first. */
   readonly rank: number
-  /** Time, sequence and id: sorts as they do. */
+  /** Time, sequence and id, which sort correctly as a string. */
   readonly entry: string
 }
 
@@ -36,11 +36,11 @@ async function aheadOf(session: RedisSession, id: JobId, limit: number): Promise
   return place === -1 ? limit : Math.min(place, limit)
 }
 
-/** The ready jobs in order, those without a priority and all others merged; at least the first `limit`. */
+/** Returns at least the first `limit` runnable jobs in claim order, merged from `fifo` and `ready`. */
 async function headOf(session: RedisSession, queue: string, limit: number): Promise<readonly Waiting[]> {
   const keys = session.keys(queue)
   const [meta, fifo, ready] = [keys.key('meta'), keys.key('fifo'), keys.key('ready')]
-  // Places of jobs that were cancelled.
+  // Cancelled jobs leave placeholders in `fifo`.
   const gaps = optionalNumber(await session.servers.command('HGET', meta, [meta, 'removed'])) ?? 0
   const [plain, ranked] = await Promise.all([
     session.servers.command('LRANGE', fifo, [fifo, 0, limit + Math.min(gaps, GAPS_MAX)]),

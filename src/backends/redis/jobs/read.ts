@@ -1,4 +1,4 @@
-/** Reads: jobs with all their columns, their attempts, pages of a list. Reads never write. */
+/** Reads jobs and their attempts, and decodes the reply of `job_read.lua`. Reads never write. */
 import type { AttemptRecord, JobState } from '../../../core/job.ts'
 import type { StoredJob } from '../../protocol/index.ts'
 import { abridged, NEWEST_ATTEMPTS } from '../../shared/history.ts'
@@ -8,12 +8,12 @@ import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import { NEVER, unpackDefinition } from './definition.ts'
 import { parseAttempts, parseFailure, parseRun, parseTerms, type Run } from './record.ts'
 
-/** A job and its attempts, from one look at its columns. */
+/** A job and its attempts, read atomically. */
 export interface JobView {
   readonly job: StoredJob
   readonly sequence: number
   readonly attempts: readonly AttemptRecord[]
-  /** Jobs of its queue have links. Only where values are read. */
+  /** Whether the job's queue has dependencies. It is set only when values are read. */
   readonly hasDependencies: boolean
 }
 
@@ -29,7 +29,7 @@ function stateOf(run: Run | null, place: string, placedAt: number | null): JobSt
   return place === 's' ? 'scheduled' : place === 'w' ? 'retry_wait' : 'queued'
 }
 
-/** The columns as `job_read.lua` lists them. */
+/** The decoded fields of the reply that determine the job's state. */
 interface Columns {
   readonly run: Run | null
   readonly state: JobState
@@ -37,14 +37,14 @@ interface Columns {
   readonly leaseExpiresAt: number | null
 }
 
-/** Behind the letter of its generation, the first of a place in a line. */
+/** An entry in `places` starts with the generation letter and the partition number in hexadecimal. */
 const partitionOf = (place: string | null): number | null =>
   place === null ? null : Number.parseInt(place.slice(1, 3), 16)
 
 interface Named {
   readonly id: string
   readonly queue: string
-  /** Where it stands in its topic; null: it is in none. */
+  /** The job's entry in `places`, or null if it is not in a topic. */
   readonly place: string | null
 }
 
@@ -110,14 +110,14 @@ function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisRepl
   }
 }
 
-/** `behind`: how many there were behind the first ones. An older release beside puts its own among those. */
+/** `behind` counts the attempts after the first ones. An older release stores its attempts among the first, so sort. */
 function pastOf(history: string, behind: number): readonly AttemptRecord[] {
   if (history === '') return []
   const kept = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
   return abridged(kept, Math.max(0, behind - NEWEST_ATTEMPTS))
 }
 
-/** The attempts in order; the one that runs, or that completed the job, is read off the run. */
+/** Returns the attempts in order. The running or successful attempt is derived from the run record. */
 function attemptsOf(job: StoredJob, { run }: Columns, past: readonly AttemptRecord[]): readonly AttemptRecord[] {
   if (run === null || (job.state !== 'running' && job.state !== 'completed')) return past
   const last: AttemptRecord = {
@@ -133,14 +133,17 @@ function attemptsOf(job: StoredJob, { run }: Columns, past: readonly AttemptReco
   return [...past, last]
 }
 
-/** A long history is as large as many values. */
+/** The script's detail letter and the batch size of each kind of read. One history can be as large as many values. */
 const READS = {
   values: { letter: '1', count: BATCH.values },
   attempts: { letter: 'h', count: 1 },
   plain: { letter: '0', count: BATCH.reads },
 } as const
 
-/** Jobs in the order asked, with their attempts only where these are the `columns` that are wanted; null: not there. `sizeOf`: where it is known. */
+/**
+ * Reads jobs in the order of `ids`, with null for a missing job. Past attempts are included only for `attempts`.
+ * `sizeOf` gives a job's size where it is known, to bound each call.
+ */
 export async function readJobs(
   session: RedisSession,
   ids: readonly string[],

@@ -1,14 +1,17 @@
-/** What the mutable columns of a job hold, as texts and read back: its run, its end, its terms and its attempts. */
+/** Codecs for the mutable records of a job: its run, retry terms and attempts. See also `lib/job_record.lua`. */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, RetryPolicy } from '../../../core/job.ts'
 import type { Ack } from '../../protocol/index.ts'
 
-/** R running, X running and asked to cancel, Q queued, W asleep, waiting for a retry or queued after it, C completed, K cancelled, D dead. */
+/**
+ * R running, X running with a cancellation request, Q queued, W suspended or waiting for a retry (or queued after
+ * that), C completed, K cancelled, D dead.
+ */
 export type RunState = 'R' | 'X' | 'Q' | 'W' | 'C' | 'K' | 'D'
 
 export interface Run {
   readonly state: RunState
-  /** The whole token, or what is left of one that must not be recognised any more, or empty. */
+  /** The full token, the epoch and worker of a revoked token, or empty. */
   readonly token: string
   readonly leaseEpoch: number | null
   readonly workerId: string | null
@@ -17,15 +20,15 @@ export interface Run {
   readonly startedAt: number | null
   readonly updatedAt: number
   readonly runAt: number
-  /** Of a terminal job, which was updated when it ended; else null. */
+  /** Set only for a finished job, whose `updatedAt` is its finish time. */
   readonly ending: Ending | null
 }
 
 export interface Ending {
   readonly cancelRequested: boolean
-  /** The handler gave nothing back, and that is kept. */
+  /** The handler returned undefined, and that result is retained. */
   readonly isOutputNothing: boolean
-  /** Only of completed jobs. */
+  /** Set only for completed jobs. */
   readonly durationMs: number | null
   readonly dlqCode: string | null
 }
@@ -66,7 +69,7 @@ export function parseRun(text: string): Run {
   }
 }
 
-/** What a first failure froze: the policy and the budget that follows from it. */
+/** The retry policy and max attempts, which are frozen by a job's first failure. */
 export interface Terms {
   readonly retry: RetryPolicy
   readonly maxAttempts: number
@@ -87,7 +90,7 @@ export function parseJson<T>(text: string, what: string): T {
   }
 }
 
-/** How the attempt that a settlement ends is recorded; empty where it is not. */
+/** Returns how the history records the attempt that this ack ends, or '' if it is not recorded. */
 export function outcomeOf(ack: Ack): AttemptOutcome | '' {
   switch (ack.kind) {
     case 'release':
@@ -108,7 +111,7 @@ export function outcomeOf(ack: Ack): AttemptOutcome | '' {
   }
 }
 
-/** One line an attempt: `attempt|token|started|finished|outcome|duration|failure`. */
+/** Parses one line per attempt: `attempt|token|started|finished|outcome|duration|failure`. */
 export function parseAttempts(text: string): AttemptRecord[] {
   return text
     .split('\n')

@@ -1,4 +1,4 @@
-/** Removes jobs that do not run: those named, and step by step those of a queue that are old enough. */
+/** Removes jobs that are not running: by id, or by purging the old jobs of a queue in batches. */
 import type { JobState } from '../../../core/job.ts'
 import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
@@ -7,7 +7,7 @@ import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 
 const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
 
-/** `onEnded`: somebody may wait for one of them. */
+/** Calls `onEnded` for each queue, because a client may be waiting for one of the removed jobs. */
 export async function remove(
   session: RedisSession,
   { ids }: Request<'job.remove'>,
@@ -27,7 +27,7 @@ export async function remove(
   return { outcomes }
 }
 
-/** As in `job_list.lua`, and which states are there. */
+/** The source letters of `job_list.lua`, and the states that each source holds. */
 const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])[] = [
   ['f', ['queued']],
   ['a', ['waiting', 'queued', 'scheduled', 'retry_wait']],

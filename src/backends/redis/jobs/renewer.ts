@@ -1,4 +1,4 @@
-/** Renews leases of a Redis store on connections of its own: what the lease keeper's thread needs of the store. */
+/** Renews leases over separate connections. This is the part of the Redis backend that the lease thread needs. */
 import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../lease/renewer.ts'
 import { openServers } from '../connection/connect.ts'
 import type { RedisLocation } from '../connection/location.ts'
@@ -8,7 +8,7 @@ import { GroupCall } from '../streams/stream-group.ts'
 import { StreamRecords } from '../streams/stream-record.ts'
 import { renew } from './lease.ts'
 
-/** Plain data. */
+/** Plain data, so that it can be sent to another thread. */
 export interface RedisPlace {
   readonly kind: 'redis'
   readonly location: RedisLocation
@@ -19,7 +19,7 @@ export async function openRedisRenewer(place: RedisPlace, options: RenewerOption
   const { namespace } = place
   const { login } = options
   const location = login === undefined ? place.location : { ...place.location, login }
-  // What the server's settings promise, the main thread has said.
+  // The main thread has already warned about the server's settings.
   const warn = (): void => {}
   const opening = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
   const servers = await openServers(location, opening)

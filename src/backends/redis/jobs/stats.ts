@@ -1,4 +1,4 @@
-/** Counts of queues: the sizes of their sets, of many queues in one call where one server has them. */
+/** Counts the jobs of queues from the sizes of their sets. On a single server, one call covers many queues. */
 
 import type { QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
@@ -11,23 +11,20 @@ export async function readStats(
   { session, registry }: { readonly session: RedisSession; readonly registry: QueueRegistry },
   { queues }: Request<'queue.stats'>,
 ): Promise<Reply<'queue.stats'>> {
-  // Which of them are topics is known from there.
+  // Listing the registry also reveals which queues are topics.
   if (queues === null) return { queues: await statsOf(session, await registry.list()) }
   const found = await statsOf(session, queues)
   return { queues: await Promise.all(found.map((stats) => ofTopic(session, stats))) }
 }
 
-/** A topic leaves a paused queue to those who do not know it. */
+/** A topic looks like a paused queue to a process that does not know it yet, so check paused queues. */
 async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
   const { queue, paused } = stats
   if (!paused || session.isTopic(queue) || !(await session.learnTopic(queue))) return stats
   return topicStats(session, queue)
 }
 
-const COUNTED = [
-  ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
-  ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
-] as const
+const COUNTED = 'meta fifo ready scheduled retrying leases completed cancelled dlq parked waits'.split(' ')
 const QUEUES_A_CALL = 100
 const NUMBERS = 14
 

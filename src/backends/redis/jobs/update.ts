@@ -1,4 +1,7 @@
-/** What running jobs say of themselves, and reading their logs. The lines of a job are one text of a hash, trimmed as it grows. */
+/**
+ * Stores job updates (progress, logs and checkpoints), and reads logs and states. A job's log is one hash value that is
+ * trimmed as it grows.
+ */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../../core/job.ts'
 import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLine } from '../../protocol/index.ts'
@@ -10,8 +13,8 @@ import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 const NOTED: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
 /**
- * What a note adds to a call. Its lines are put behind those that are there, so these count too: as many as the attempt has logged, as
- * long as those at hand, and something for earlier attempts, of which nothing is known here.
+ * Estimates how much an update adds to the cost of a call. Appending rewrites the stored log, so the estimate includes
+ * the lines that this attempt has already logged, and an allowance for earlier attempts.
  */
 export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdate): number {
   const reported = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
@@ -25,7 +28,7 @@ export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdat
 const LINE_BYTES_MIN = 150
 const EARLIER_BYTES_A_LINE = 40
 
-/** The arguments of one note, as `note.lua` takes them. */
+/** Encodes one update as the arguments that `apply_updates.lua` decodes. */
 export function updateArguments(
   { progress, lines, keepLines, steps = [] }: JobUpdate,
   { local, token }: { readonly local: string; readonly token: string },
@@ -45,14 +48,14 @@ export function updateArguments(
 
 export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
 
-/** The arguments of one record, as `shelf_write.lua` takes them. */
+/** Encodes one checkpoint as the arguments that `write_checkpoints.lua` decodes. */
 export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
   const stored = valueArgument(value)
   const text = typeof stored === 'string' ? `${head}\n${stored}` : Buffer.concat([Buffer.from(`${head}\n`), stored])
   return [number, takes ?? '', text]
 }
 
-/** A value with the letter of its kind in front. */
+/** Prefixes a value with the letter of its kind: j JSON, b bytes, u undefined. */
 export function valueArgument(value: string | Uint8Array): string | Uint8Array {
   if (typeof value === 'string') return value === '' ? 'u' : `j${value}`
   return Buffer.concat([Buffer.from('b'), value])
@@ -62,7 +65,7 @@ export async function note(session: RedisSession, { updates }: Request<'job.upda
   const ackResults: AckResult[] = updates.map(() => 'gone')
   const calls = groupByQueue(updates, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
-      // Every step comes this way, and flatMap is slow.
+      // Every step takes this path, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
       const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
