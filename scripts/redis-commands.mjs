@@ -1,4 +1,4 @@
-// The commands that the Redis store sends, read off the scripts and the store's source: what an ACL user must be allowed.
+// Lists the commands that an ACL user needs, by scanning the Lua scripts and the source of the Redis backend.
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
@@ -11,12 +11,12 @@ const textsOf = (folder, ending) =>
 const IN_SCRIPTS = /\b(?:redis\.call|write|read|check_each)\('([A-Z]+)'/g
 const IN_STORE =
   /\b(?:send|command|execute)\((?:link, )?(?:\w+ \? )?'([A-Z]+|subscribe)'(?: : '([A-Z]+)')?(?:, \[\s*'([A-Z]+)')?/g
-/** Those of which one kind alone is sent. */
+/** Commands of which only specific subcommands are sent. */
 const CONTAINERS = ['CONFIG', 'CLUSTER']
-/** Sent by everybody, allowed or not; the first needs no permission, the second is only asked to know more. */
+/** HELLO needs no permission, and CONFIG GET is optional. */
 const NOT_NEEDED = ['hello', 'config|get']
 
-/** Needed only with a certain setting. */
+/** Commands that only some setups need. */
 export const CONDITIONAL = {
   asking: 'a Cluster',
   'cluster|nodes': 'a Cluster',
@@ -28,7 +28,7 @@ export const CONDITIONAL = {
   zlexcount: 'topics, and for jobs that wait for others',
 }
 
-/** Sorted, in the form of ACL rules such as `config|get`. */
+/** Returns the sorted command names in ACL syntax, such as `config|get`. */
 export function redisCommands() {
   const found = new Set()
   for (const text of textsOf('lua', '.lua'))
@@ -43,7 +43,7 @@ export function redisCommands() {
 }
 
 /**
- * The rules of a user for one namespace.
+ * Returns the ACL rules of a user for one namespace.
  * @param {string} namespace
  * @param {readonly string[]} commands
  */

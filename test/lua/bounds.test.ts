@@ -1,7 +1,7 @@
 /** Boundary cases of the scripts, with a frozen clock: token checks, exact times, ordering, and leftover data. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, other, Queue } from './lane.ts'
+import { other, Queue, type ScriptReply } from './queue.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -34,16 +34,16 @@ async function empty(): Promise<void> {
 
 const of = (id: string): string => tokens.get(id) ?? ''
 const at = (ms: number): void => clock.freeze(now + ms)
-const list = (answer: Answer | undefined): readonly Answer[] => answer as readonly Answer[]
-const ackResult = (answer: Answer): Answer | undefined => list(answer)[0]
-const claimed = async (limit = 10): Promise<readonly Answer[]> => list(list(await queue.turn({}, limit))[4])
-const afterUpkeep = async (): Promise<readonly Answer[]> => {
+const list = (reply: ScriptReply | undefined): readonly ScriptReply[] => reply as readonly ScriptReply[]
+const ackResult = (reply: ScriptReply): ScriptReply | undefined => list(reply)[0]
+const claimed = async (limit = 10): Promise<readonly ScriptReply[]> => list(list(await queue.ackAndClaim({}, limit))[4])
+const afterMaintenance = async (): Promise<readonly ScriptReply[]> => {
   await queue.run('queue_maintain', [10])
   // Maintenance must have promoted the jobs, so that the claim does not do it.
   const looked = list(await queue.run('queue_stats', []))
   return looked[3] === 0 && looked[4] === 0 ? claimed() : []
 }
-const flags = async (limit: number): Promise<Answer | undefined> => list(await queue.turn({}, limit))[2]
+const flags = async (limit: number): Promise<ScriptReply | undefined> => list(await queue.ackAndClaim({}, limit))[2]
 const runOf = async (id: string): Promise<readonly string[]> =>
   ((await queue.redis.hget(queue.key('run'), id)) ?? '').split('|')
 const epochOf = async (id: string): Promise<number> => Number((await queue.token(id)).split(':')[0])
@@ -57,9 +57,9 @@ describe('fencing tokens', () => {
     const part = partOf(of('r1'))
     expect(await queue.run('lease_renew', [HOUR, 'r1', part])).toBe('l')
     expect(await queue.run('job_update', [1, 'r1', part, 'j9', 9, 0])).toBe('l')
-    expect(ackResult(await queue.turn({ forgotten: ['r1', part] }))).toBe('l')
-    expect(ackResult(await queue.turn({ kept: [HOUR, '', 1, 'r1', part, 7, ''] }))).toBe('l')
-    expect(ackResult(await queue.turn({ others: [other('release', 'r1', part)] }))).toBe('l')
+    expect(ackResult(await queue.ackAndClaim({ unretained: ['r1', part] }))).toBe('l')
+    expect(ackResult(await queue.ackAndClaim({ kept: [HOUR, '', 1, 'r1', part, 7, ''] }))).toBe('l')
+    expect(ackResult(await queue.ackAndClaim({ others: [other('release', 'r1', part)] }))).toBe('l')
     at(HOUR)
     expect(ackResult(await queue.run('lease_reap', [0, 1, ...other('requeue', 'r1', part)]))).toBe('l')
     expect((await runOf('r1'))[0]).toBe(`R${of('r1')}`)
@@ -69,8 +69,8 @@ describe('fencing tokens', () => {
     const before = await runOf(id)
     expect(await queue.run('lease_renew', [HOUR, id, of(id)])).toBe('l')
     expect(await queue.run('job_update', [1, id, of(id), 'j9', 9, 0])).toBe('l')
-    expect(ackResult(await queue.turn({ others: [other('release', id, of(id))] }))).not.toBe('a')
-    expect(ackResult(await queue.turn({ others: [other('dead', id, of(id), { extra: 'X' })] }))).not.toBe('a')
+    expect(ackResult(await queue.ackAndClaim({ others: [other('release', id, of(id))] }))).not.toBe('a')
+    expect(ackResult(await queue.ackAndClaim({ others: [other('dead', id, of(id), { extra: 'X' })] }))).not.toBe('a')
     expect(await runOf(id)).toEqual(before)
     expect(await queue.redis.zscore(queue.key('leases'), id)).toBeNull()
   })
@@ -91,14 +91,14 @@ describe('fencing tokens', () => {
       ['r2', 'cancel'],
       ['r2', 'retry'],
     ] as const) {
-      expect(ackResult(await queue.turn({ others: [other(kind, id, of(id), { extra: 5 })] }))).toBe('l')
+      expect(ackResult(await queue.ackAndClaim({ others: [other(kind, id, of(id), { extra: 5 })] }))).toBe('l')
     }
   })
 
   test('gives a later attempt a higher epoch even if the clock goes back, and otherwise follows the clock', async () => {
     await empty()
     await queue.enqueue(['e', ''])
-    const release = async () => queue.turn({ others: [other('release', 'e', await queue.token('e'))] })
+    const release = async () => queue.ackAndClaim({ others: [other('release', 'e', await queue.token('e'))] })
     const epochs: number[] = []
     for (const ms of [0, 0, -HOUR, HOUR]) {
       at(ms)
@@ -127,12 +127,12 @@ describe('exact times', () => {
 
   test.each([
     ['a claim', claimed],
-    ['upkeep', afterUpkeep],
+    ['maintenance', afterMaintenance],
   ] as const)('%s promotes delayed jobs and retries at their due time', async (_who, take) => {
     await empty()
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
-    await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
+    await queue.ackAndClaim({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     await queue.enqueue(['delayed', '0  1000  '])
     at(999)
     expect(await take()).toEqual([])
@@ -154,7 +154,7 @@ describe('exact times', () => {
 
   test('jobs and outputs are removed when their retention expires', async () => {
     await fill()
-    await queue.turn({
+    await queue.ackAndClaim({
       kept: [5000, 1000, 1, 'r1', of('r1'), 7, '=j1'],
       others: [other('dead', 'r2', of('r2'), { extra: 'X', keepMs: '3000' })],
     })
@@ -194,7 +194,7 @@ describe('claim order', () => {
   test('released jobs keep their order', async () => {
     await queue.enqueue(['low', '-1    '], ['first', ''], ['second', ''], ['high', '1    '])
     tokens = await queue.claim(4)
-    await queue.turn({ others: [...tokens.keys()].map((id) => other('release', id, of(id))) })
+    await queue.ackAndClaim({ others: [...tokens.keys()].map((id) => other('release', id, of(id))) })
     expect(await claimed()).toEqual(['high', 'first', 'second', 'low'])
   })
 
@@ -213,7 +213,7 @@ describe('claim order', () => {
   test('a job that is cancelled after its retry became due leaves no entry', async () => {
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
-    await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
+    await queue.ackAndClaim({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     at(1000)
     await queue.run('queue_maintain', [10])
     expect(await queue.run('job_cancel', [0, '0', '{}', 'retry'])).toBe('c')
@@ -223,9 +223,9 @@ describe('claim order', () => {
   test('a claim reports the earliest due time of both sets, and a probe sees due jobs', async () => {
     await queue.enqueue(['retry', ''])
     tokens = await queue.claim(1)
-    await queue.turn({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
+    await queue.ackAndClaim({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     await queue.enqueue(['delayed', '0  2000  '])
-    expect(list(await queue.turn({}, 1))[3]).toBe(String(now + 1000))
+    expect(list(await queue.ackAndClaim({}, 1))[3]).toBe(String(now + 1000))
     expect(list(await queue.run('queue_probe', [])).slice(0, 2)).toEqual([0, '1000'])
     at(1000)
     expect(list(await queue.run('queue_probe', []))[0]).toBe(1)
@@ -236,7 +236,9 @@ describe('leftover data', () => {
   beforeEach(fill)
 
   test('a release does not use an attempt, and a crash does', async () => {
-    await queue.turn({ others: [other('release', 'r1', of('r1')), other('requeue', 'r2', of('r2'), { crashes: 1 })] })
+    await queue.ackAndClaim({
+      others: [other('release', 'r1', of('r1')), other('requeue', 'r2', of('r2'), { crashes: 1 })],
+    })
     expect((await runOf('r1')).slice(1, 3)).toEqual(['0', '0'])
     expect((await runOf('r2')).slice(1, 3)).toEqual(['1', '1'])
   })
@@ -253,9 +255,9 @@ describe('leftover data', () => {
     await queue.enqueue(['keyed', '9    its key'])
     const token = (await queue.claim(1)).get('keyed') ?? ''
     await queue.run('job_update', [1, 'keyed', token, 'j1', 9, 1, '7 1 {}'])
-    await queue.turn({ others: [other('retry', 'keyed', token, { extra: 0 })] })
+    await queue.ackAndClaim({ others: [other('retry', 'keyed', token, { extra: 0 })] })
     const again = (await queue.claim(1)).get('keyed') ?? ''
-    await queue.turn({ forgotten: ['keyed', again] })
+    await queue.ackAndClaim({ unretained: ['keyed', again] })
     for (const column of [
       'defs',
       'run',
@@ -276,12 +278,12 @@ describe('leftover data', () => {
   })
 
   test.each([
-    ['forgotten', (id: string) => ({ forgotten: [id, of(id)] })],
-    ['kept', (id: string) => ({ kept: [HOUR, '', 1, id, of(id), 7, ''] })],
+    ['completed and not retained', (id: string) => ({ unretained: [id, of(id)] })],
+    ['completed and retained', (id: string) => ({ kept: [HOUR, '', 1, id, of(id), 7, ''] })],
     ['dead', (id: string) => ({ others: [other('dead', id, of(id), { extra: 'X' })] })],
-    ['to be tried again', (id: string) => ({ others: [other('retry', id, of(id), { extra: HOUR })] })],
+    ['retried', (id: string) => ({ others: [other('retry', id, of(id), { extra: HOUR })] })],
   ])('the lease is removed when the job is %s', async (_how, ack) => {
-    expect(ackResult(await queue.turn(ack('r1')))).toBe('a')
+    expect(ackResult(await queue.ackAndClaim(ack('r1')))).toBe('a')
     expect(await queue.redis.zscore(queue.key('leases'), 'r1')).toBeNull()
     at(HOUR)
     expect(list(list(await queue.run('lease_reap', [10, 0]))[2])).not.toContain('r1')

@@ -30,41 +30,41 @@ const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.s
 
 /** The scripts that run when Redis is at maxmemory, and why: they free more than they write, or must not wait. */
 const DRAINING: Readonly<Record<string, string>> = {
-  feed_relay: 'what it appends is cut off a queue then, and only here it can be pruned',
-  job_cancel: 'ends jobs',
-  job_claim: 'a worker must get at the jobs that fill the memory',
-  job_update: 'a handler waits for it; one bounded value, a bounded log and bounded steps for each job that runs',
-  job_promote: 'moves jobs towards their end',
+  feed_relay: 'relayed events are trimmed from their queue, and can only be pruned here',
+  job_cancel: 'finishes jobs',
+  job_claim: 'workers must reach the jobs that fill the memory',
+  job_update: 'a handler waits for it, and progress, logs and checkpoints are bounded per running job',
+  job_promote: 'lets jobs run and finish',
   job_remove: 'removes jobs',
-  job_ack_and_claim: 'ends jobs, and a worker must get at the jobs that fill the memory',
-  keyspace_step: 'a migration that began must come to its end; one number',
-  queue_expire_deadlines: 'ends jobs',
-  queue_drop: 'removes what an empty queue has',
+  job_ack_and_claim: 'finishes jobs, and workers must reach the jobs that fill the memory',
+  keyspace_step: 'a started migration must finish; writes one number',
+  queue_expire_deadlines: 'finishes jobs',
+  queue_drop: 'deletes the keys of an empty queue',
   queue_feed: 'two fields',
   queue_forget: 'removes a queue from the registry',
-  queue_maintain: 'removes what retention has given up',
-  queue_policy: 'an operator may want it just then; a few fields',
+  queue_maintain: 'applies retention',
+  queue_policy: 'an operator may need it just then; writes a few fields',
   queue_purge: 'removes jobs',
-  queue_register: 'a queue must be known before it is paused or its jobs are moved; one short name',
-  queue_trim: 'removes ended jobs that are too many',
-  queue_types: 'removes what nobody can run',
+  queue_register: 'a queue must be registered before it is paused or its jobs are moved; writes one name',
+  queue_trim: 'removes surplus finished jobs',
+  queue_types: 'dead-letters jobs that no worker handles',
   lease_reap: 'ends attempts whose worker is gone',
-  lease_renew: 'a worker must keep the lease of what it runs; changes a score in place',
-  dependency_due: 'jobs that wait for others must go on; numbers and times in place',
+  lease_renew: 'workers must keep their leases; updates a score in place',
+  dependency_due: 'waiting children must make progress; updates counters and times in place',
   dependency_forget: 'lets retention remove jobs',
-  dependency_create: 'jobs that wait ask by it, and must go on; one short member a link',
-  dependency_notify: 'jobs that wait must go on, or end',
+  dependency_create: 'waiting children poll through it; writes one short member per dependency',
+  dependency_notify: 'waiting children must be released or finished',
   dependency_notified: 'one letter in place',
-  schedule_confirm: 'removes jobs that are in their queues',
-  schedule_left: 'changes a score in place, for jobs that are there already',
-  stream_group: 'what a consumer has done with can be pruned; one short place a group and partition',
-  stream_join: 'lets a group go, so that pruning goes on; one short line a group',
-  stream_leave: 'removes the place of a group',
-  stream_make: 'who reads a stream, and prunes it, says first what it is; one short line a stream',
+  schedule_confirm: 'removes pending jobs that were enqueued',
+  schedule_left: 'updates the score of existing pending jobs',
+  stream_group: 'acknowledged events can be pruned; writes one position per group and partition',
+  stream_join: 'removing a group unblocks pruning; writes one line per group',
+  stream_leave: 'removes the position of a group',
+  stream_make: 'consumers declare a stream before they read or prune it; writes one line per stream',
   stream_prune: 'removes events',
-  topic_repair: 'what stands behind a line without a head could not leave',
-  wake_push: 'tells a worker that there is something to take away; one byte a queue',
-  worker_heartbeat: 'who works must be known just then; one short record a worker, written in place',
+  topic_repair: 'a partition without a head could never drain',
+  wake_push: 'wakes a worker to drain the queue; writes one byte per queue',
+  worker_heartbeat: 'operators need to see the workers just then; overwrites one record per worker',
   worker_gone: 'removes workers that have left',
 }
 
@@ -118,13 +118,13 @@ describe('headers', () => {
 
 describe('names', () => {
   const forTopics = [...loadTopicCatalog().values()].map((script) => [`${script.name} for topics`, script] as const)
-  const forLinks = [false, true].flatMap((isTopic) => {
+  const forDependencies = [false, true].flatMap((isTopic) => {
     const { ending, enqueue } = loadDependencyCatalog(isTopic)
     return [...ending.values(), enqueue].map(
       (script) => [`${script.name} with dependencies${isTopic ? ' in topics' : ''}`, script] as const,
     )
   })
-  const each = [...catalog.map((script) => [script.name, script] as const), ...forTopics, ...forLinks]
+  const each = [...catalog.map((script) => [script.name, script] as const), ...forTopics, ...forDependencies]
   test.each(each)('%s uses every name that it declares, and no undeclared key', (_name, script) => {
     const code = withoutTexts(codeOf(bodyOf(script.source)))
     const declared = [...script.keys, script.optionalKey ?? '...', ...script.args].filter(
@@ -135,7 +135,7 @@ describe('names', () => {
     expect(undeclared).toEqual([])
   })
 
-  test.each(forLinks)('%s defines no function twice', (_name, script) => {
+  test.each(forDependencies)('%s defines no function twice', (_name, script) => {
     const defined = [...script.source.matchAll(/^local function (\w+)/gm)].map(([, name]) => name)
     expect(defined.filter((name, index) => defined.indexOf(name) !== index)).toEqual([])
   })

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
 import { shareOf, someOf } from '../../scripts/slice.mjs'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { callOf, Queue } from './lane.ts'
+import { callOf, Queue } from './queue.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -90,8 +90,11 @@ const damage: fc.Arbitrary<Damage> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc.record({
-      ...{ kind: fc.constant('spoilt' as const), role: fc.constantFrom('defs', 'run'), field: id },
-      ...{ at: fc.integer({ min: 0, max: 90 }), value: fc.oneof(fc.string({ maxLength: 3 }), digits) },
+      kind: fc.constant('spoilt' as const),
+      role: fc.constantFrom('defs', 'run'),
+      field: id,
+      at: fc.integer({ min: 0, max: 90 }),
+      value: fc.oneof(fc.string({ maxLength: 3 }), digits),
     }),
   },
   fc.record({
@@ -103,7 +106,9 @@ const damage: fc.Arbitrary<Damage> = fc.oneof(
   {
     weight: 3,
     arbitrary: fc.record({
-      ...{ kind: fc.constant('member' as const), role: fc.constantFrom(...SETS), member: fc.oneof(junk, id) },
+      kind: fc.constant('member' as const),
+      role: fc.constantFrom(...SETS),
+      member: fc.oneof(junk, id),
       score: fc.constantFrom('0', '-1', '1.5', '-inf', '+inf', '1e300', '1700000000000', '99999999999999'),
     }),
   },
@@ -129,7 +134,7 @@ async function apply(each: Damage): Promise<void> {
   }
 }
 
-async function staysWhole(name: ScriptName, damages: readonly Damage[]): Promise<void> {
+async function expectAtomic(name: ScriptName, damages: readonly Damage[]): Promise<void> {
   await restore()
   for (const each of damages) await apply(each)
   for (let round = 1; round <= 2; round += 1) {
@@ -148,7 +153,7 @@ describe('with random corruption', () => {
   test.each(SCRIPT_NAMES)('%s writes all or nothing', async (name) => {
     const runs = queue.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? shareOf(150)) : 30
     await fc.assert(
-      fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => staysWhole(name, damages)),
+      fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => expectAtomic(name, damages)),
       { numRuns: runs },
     )
   })
@@ -156,7 +161,7 @@ describe('with random corruption', () => {
 
 describe('with records that are corrupt at one offset', () => {
   /** Corrupts the records of all jobs in the same way. */
-  async function spoil(role: string, at: number, insert: string, cut: number): Promise<void> {
+  async function corrupt(role: string, at: number, insert: string, cut: number): Promise<void> {
     const records = await queue.redis.hgetall(queue.key(role))
     const spoilt = Object.entries(records).map(([each, text]) => [
       each,
@@ -168,7 +173,7 @@ describe('with records that are corrupt at one offset', () => {
   const places = (['defs', 'run'] as const).flatMap((role) =>
     Array.from({ length: role === 'defs' ? 52 : 95 }, (_, at) => [role, at] as const),
   )
-  const SPOILS = [
+  const CORRUPTIONS = [
     ['a letter', 'x', 1],
     ['a sign', '-', 1],
     ['nothing', '', 1],
@@ -186,10 +191,10 @@ describe('with records that are corrupt at one offset', () => {
   ] as const)(
     '%s writes all or nothing for every offset',
     async (name) => {
-      for (const [what, insert, cut] of someOf(SPOILS, 1)) {
+      for (const [what, insert, cut] of someOf(CORRUPTIONS, 1)) {
         for (const [role, at] of places) {
           await restore()
-          await spoil(role, at, insert, cut)
+          await corrupt(role, at, insert, cut)
           const before = await queue.digest()
           const failure = await queue.run(name, callOf(name, tokens)).then(
             () => null,

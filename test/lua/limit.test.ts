@@ -1,6 +1,6 @@
 /** Queue limits in the raw scripts: corrupt state fails before any write, claims are bounded, and no key starves. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { type Answer, Queue } from './lane.ts'
+import { Queue, type ScriptReply } from './queue.ts'
 
 let queue: Queue
 beforeAll(async () => {
@@ -9,12 +9,12 @@ beforeAll(async () => {
 afterAll(() => queue.close())
 beforeEach(() => queue.redis.flushall())
 
-const LOOKED_MAX = 400
+const SCAN_MAX = 400
 const DIGESTS_MAX = 100
 
 const limit = (inFlight: string | number, rate: string, perKey: string | number, gate = '-') =>
   queue.run('queue_policy', ['-', inFlight, rate, perKey, gate, ''])
-const claimed = (answer: Answer): readonly string[] => (answer as readonly Answer[])[4] as readonly string[]
+const claimed = (reply: ScriptReply): readonly string[] => (reply as readonly ScriptReply[])[4] as readonly string[]
 const claim = async (count: number): Promise<readonly string[]> =>
   claimed(await queue.run('job_claim', [count, 'w', 'n', 60_000, 0]))
 const withKey = (id: string, key: string) => [id, `@${Buffer.byteLength(key)} ${key} 0    `] as const
@@ -36,7 +36,7 @@ test.each(['x', '1', '1 2 3', '-1    ', '     ', `${'9'.repeat(70)}    `, '1 2 3
     const token = (await queue.claim(1)).get('a') ?? ''
     await queue.redis.hset(queue.key('meta'), 'limits', text)
     await refusesUnchanged(() => claim(1))
-    await refusesUnchanged(() => queue.turn({ forgotten: ['a', token] }, 1))
+    await refusesUnchanged(() => queue.ackAndClaim({ unretained: ['a', token] }, 1))
   },
 )
 
@@ -63,7 +63,7 @@ test('job_add declines while the queue has an enqueue rate limit, and works agai
   expect(await queue.run('job_add', ['a', 't\n\nu'])).toBe('qnw')
   await limit('', '', '', '2 60000')
   expect(await queue.run('job_add', ['b', 't\n\nu'])).toBe('')
-  expect(await queue.enqueue(['b', ''], ['c', ''], ['d', '']).then((answer) => (answer as Answer[])[0])).toBe('qqr')
+  expect(await queue.enqueue(['b', ''], ['c', ''], ['d', '']).then((reply) => (reply as ScriptReply[])[0])).toBe('qqr')
   await limit('', '', '', '')
   expect(await queue.run('job_add', ['d', 't\n\nu'])).toBe('q')
   expect(Number(await queue.redis.hget(queue.key('meta'), 'sequence'))).toBeLessThan(10)
@@ -79,9 +79,9 @@ test('a claim parks a bounded number of jobs of a flooded key, and parks each on
   for (let given: readonly string[] = []; given.length === 0; calls += 1) {
     const parked = await queue.redis.zcard(queue.key('parked'))
     given = await claim(1)
-    expect((await queue.redis.zcard(queue.key('parked'))) - parked).toBeLessThanOrEqual(LOOKED_MAX + 2)
+    expect((await queue.redis.zcard(queue.key('parked'))) - parked).toBeLessThanOrEqual(SCAN_MAX + 2)
     if (given.length > 0) expect(given).toEqual(['other'])
-    expect(calls).toBeLessThan(3_000 / LOOKED_MAX + 2)
+    expect(calls).toBeLessThan(3_000 / SCAN_MAX + 2)
   }
   expect(await queue.redis.zcard(queue.key('parked'))).toBe(2_999)
   // Nothing is left to park, so a claim that finds every key full only reads.

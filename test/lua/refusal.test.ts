@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { loadCatalog, SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { rejection } from '../support/event.ts'
-import { type Argument, callOf, Queue } from './lane.ts'
+import { type Argument, callOf, Queue } from './queue.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -150,8 +150,8 @@ describe('with a revoked ACL permission', () => {
 describe('invalid arguments', () => {
   test.each([
     ['an unknown kind', 0, 'explode'],
-    ['a retention that is no number', 3, 'soon'],
-    ['a delay that is no number', 9, 'later'],
+    ['a non-numeric retention', 3, 'soon'],
+    ['a non-numeric delay', 9, 'later'],
   ])('an ack with %s fails the whole call', async (_what, place, value) => {
     await fillAndWait()
     for (const name of ['job_ack_and_claim', 'lease_reap'] as const) {

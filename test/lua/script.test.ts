@@ -1,7 +1,7 @@
 /** The replies of each script: success, every failure letter, and a repeated call. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, other, Queue } from './lane.ts'
+import { other, Queue, type ScriptReply } from './queue.ts'
 
 let queue: Queue
 let clock: ServerClock
@@ -22,8 +22,8 @@ beforeEach(async () => {
 
 const of = (id: string): string => tokens.get(id) ?? ''
 const HOUR = 3_600_000
-const list = (answer: Answer | undefined): readonly Answer[] => answer as readonly Answer[]
-const first = (answer: Answer): Answer | undefined => list(answer)[0]
+const list = (reply: ScriptReply | undefined): readonly ScriptReply[] => reply as readonly ScriptReply[]
+const first = (reply: ScriptReply): ScriptReply | undefined => list(reply)[0]
 const state = async (id: string): Promise<string | undefined> => (await queue.redis.hget(queue.key('run'), id))?.[0]
 
 describe('job_enqueue', () => {
@@ -110,14 +110,14 @@ describe('job_add', () => {
 
 describe('job_ack_and_claim', () => {
   test('returns a for an ack, s for its resend, l for a wrong token and g for a missing job', async () => {
-    const settle = () =>
-      queue.turn({
-        forgotten: ['r1', of('r1'), 'r2', '1:w:x.0', 'none', of('r1')],
+    const sendAck = () =>
+      queue.ackAndClaim({
+        unretained: ['r1', of('r1'), 'r2', '1:w:x.0', 'none', of('r1')],
         kept: [HOUR, '', 1, 'r3', of('r3'), 7, ''],
       })
-    expect(first(await settle())).toBe('alga')
+    expect(first(await sendAck())).toBe('alga')
     // A job that is not retained is gone, so its resend is not recognised.
-    expect(first(await settle())).toBe('glgs')
+    expect(first(await sendAck())).toBe('glgs')
     expect(await state('r3')).toBe('C')
   })
 
@@ -128,39 +128,42 @@ describe('job_ack_and_claim', () => {
     ['release', 'a', 'Q', {}],
     ['requeue', 'a', 'Q', {}],
   ] as const)('applies a %s ack, and recognises its resend', async (kind, ackResult, after, options) => {
-    const settle = (token: string) => queue.turn({ others: [other(kind, 'r1', token, options)] })
-    expect(first(await settle(of('r2')))).toBe('l')
-    expect(first(await settle(of('r1')))).toBe(ackResult)
+    const sendAck = (token: string) => queue.ackAndClaim({ others: [other(kind, 'r1', token, options)] })
+    expect(first(await sendAck(of('r2')))).toBe('l')
+    expect(first(await sendAck(of('r1')))).toBe(ackResult)
     expect(await state('r1')).toBe(after)
-    expect(first(await settle(of('r1')))).toBe('s')
-    expect(first(await queue.turn({ others: [other(kind, 'none', of('r1'), options)] }))).toBe('g')
+    expect(first(await sendAck(of('r1')))).toBe('s')
+    expect(first(await queue.ackAndClaim({ others: [other(kind, 'none', of('r1'), options)] }))).toBe('g')
   })
 
-  test.each(['retry', 'release', 'requeue'])('a %s ack cancels a job whose cancellation was requested', async (kind) => {
-    expect(first(await queue.turn({ others: [other(kind, 'x1', of('x1'), { extra: 5 })] }))).toBe('c')
-    expect(await state('x1')).toBe('K')
-  })
+  test.each(['retry', 'release', 'requeue'])(
+    'a %s ack cancels a job whose cancellation was requested',
+    async (kind) => {
+      expect(first(await queue.ackAndClaim({ others: [other(kind, 'x1', of('x1'), { extra: 5 })] }))).toBe('c')
+      expect(await state('x1')).toBe('K')
+    },
+  )
 
   test('dead-letters a job with a corrupt definition, and keeps its crash count', async () => {
     await queue.redis.hset(queue.key('defs'), 'r1', 'x')
-    expect(first(await queue.turn({ others: [other('release', 'r1', of('r1'), { crashes: '' })] }))).toBe('a')
+    expect(first(await queue.ackAndClaim({ others: [other('release', 'r1', of('r1'), { crashes: '' })] }))).toBe('a')
     expect(await queue.redis.hget(queue.key('run'), 'r1')).toMatch(/^D[^|]+\|1\|0\|\d{14}\|/)
   })
 
   test('claims by priority, run time and arrival, and reports whether more can run', async () => {
     clock.set(HOUR)
     await queue.run('queue_expire_deadlines', [10, '', '{}'])
-    const answer = list(await queue.turn({}, 3))
-    expect(answer[4]).toEqual(['p1', 'f1', 'f2'])
-    expect(answer[2]).toBe('m')
-    expect(list(list(await queue.turn({}, 10))[4])).toEqual(expect.arrayContaining(['i1', 'w1', 's1', 'past']))
-    expect(list(await queue.turn({}, 10))[2]).toBe('')
+    const reply = list(await queue.ackAndClaim({}, 3))
+    expect(reply[4]).toEqual(['p1', 'f1', 'f2'])
+    expect(reply[2]).toBe('m')
+    expect(list(list(await queue.ackAndClaim({}, 10))[4])).toEqual(expect.arrayContaining(['i1', 'w1', 's1', 'past']))
+    expect(list(await queue.ackAndClaim({}, 10))[2]).toBe('')
   })
 
   test('claims nothing after a passed deadline (d) or while paused (p)', async () => {
-    expect(list(await queue.turn({}, 5)).slice(2, 5)).toEqual(['dm', expect.anything(), []])
+    expect(list(await queue.ackAndClaim({}, 5)).slice(2, 5)).toEqual(['dm', expect.anything(), []])
     await queue.redis.hset(queue.key('meta'), 'paused', '1')
-    expect(list(await queue.turn({}, 5)).slice(2, 5)).toEqual(['p', expect.anything(), []])
+    expect(list(await queue.ackAndClaim({}, 5)).slice(2, 5)).toEqual(['p', expect.anything(), []])
   })
 })
 
@@ -183,7 +186,7 @@ describe('leases', () => {
     expect(first(await decide())).toBe('alc')
     // The token of a reaped job is revoked.
     expect(first(await decide())).toBe('lll')
-    expect(first(await queue.turn({ forgotten: ['r1', of('r1')] }))).toBe('l')
+    expect(first(await queue.ackAndClaim({ unretained: ['r1', of('r1')] }))).toBe('l')
   })
 
   test('lease_reap deletes the lease of a job that is not running', async () => {
@@ -224,7 +227,7 @@ describe('operator scripts', () => {
     expect(await queue.run('job_cancel', [0, '', '{}', ...ids])).toBe('ccccrrttnxt')
     expect(await queue.run('job_cancel', [0, '', '{}', ...ids])).toBe('ttttrrttnxt')
     expect(await queue.run('job_cancel', [1, '', '{}', 'r1', 'x1'])).toBe('cc')
-    expect(first(await queue.turn({ forgotten: ['r1', of('r1')] }))).toBe('l')
+    expect(first(await queue.ackAndClaim({ unretained: ['r1', of('r1')] }))).toBe('l')
     expect(await queue.run('job_cancel', [0, 0, '{}', 'f2', 'f2'])).toBe('cn')
   })
 
@@ -375,12 +378,12 @@ describe('operator scripts', () => {
 
   describe('job_list', () => {
     const listed = async (
-      from: { before?: Answer | undefined; since?: number; limit?: number; looks?: number },
-      ...sieve: string[]
+      from: { before?: ScriptReply | undefined; since?: number; limit?: number; probes?: number },
+      ...filter: string[]
     ) => {
-      const { before = Number.MAX_SAFE_INTEGER, since = 0, limit = 50, looks = 50 } = from
-      const [sources = 'falckd', states = '', type = ''] = sieve
-      return list(await queue.run('job_list', [Number(before), since, limit, looks, sources, states, type]))
+      const { before = Number.MAX_SAFE_INTEGER, since = 0, limit = 50, probes = 50 } = from
+      const [sources = 'falckd', states = '', type = ''] = filter
+      return list(await queue.run('job_list', [Number(before), since, limit, probes, sources, states, type]))
     }
 
     test('lists every job, newest first', async () => {
@@ -395,7 +398,7 @@ describe('operator scripts', () => {
     })
 
     test('filters by state and by type', async () => {
-      const idsOf = async (...sieve: string[]) => [...list((await listed({}, ...sieve))[0])].sort()
+      const idsOf = async (...filter: string[]) => [...list((await listed({}, ...filter))[0])].sort()
       expect(await idsOf('fa', 'q')).toEqual(['dl', 'f1', 'f2', 'i1', 'p1', 'past'])
       expect(await idsOf('a', 's')).toEqual(['s1'])
       expect(await idsOf('a', 'w')).toEqual(['w1'])
@@ -405,9 +408,9 @@ describe('operator scripts', () => {
     })
 
     test('continues after stopping at the limit, the scan bound or a creation time', async () => {
-      for (const end of [{ limit: 3 }, { looks: 3 }]) {
-        const seen: Answer[] = []
-        let before: Answer | undefined = Number.MAX_SAFE_INTEGER
+      for (const end of [{ limit: 3 }, { probes: 3 }]) {
+        const seen: ScriptReply[] = []
+        let before: ScriptReply | undefined = Number.MAX_SAFE_INTEGER
         for (let calls = 0; calls < 20 && before !== 0; calls += 1) {
           const reply = await listed({ before, ...end })
           seen.push(...list(reply[0]))
@@ -415,9 +418,9 @@ describe('operator scripts', () => {
         }
         expect([before, seen.length, new Set(seen).size]).toEqual([0, 16, 16])
       }
-      const [none, , , , next, madeBy, looked] = await listed({ since: Date.now() + 60_000 })
+      const [none, , , , next, createdBy, looked] = await listed({ since: Date.now() + 60_000 })
       expect([none, looked]).toEqual([[], 0])
-      expect(Number(madeBy)).toBeLessThanOrEqual(Date.now())
+      expect(Number(createdBy)).toBeLessThanOrEqual(Date.now())
       expect((await listed({ before: next }))[6]).toBe(16)
     })
   })

@@ -5,15 +5,18 @@ import { loadCatalog, loadTopicCatalog } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { Dumper } from '../redis/dump.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { type Answer, type Argument, other, Queue } from './lane.ts'
+import { type Argument, other, Queue, type ScriptReply } from './queue.ts'
 
 const NOW = Date.UTC(2026, 5, 1)
 const HOUR = 3_600_000
 const STEPS = 120
 const PARTITIONS = 5
 const topic = new QueueKeys('lua', 'default', true)
-const turn = loadTopicCatalog().get('job_ack_and_claim') as LuaScript
-const slow: LuaScript = { ...turn, source: turn.source.replace('local reply = next_heads()', 'local reply = nil') }
+const ackAndClaim = loadTopicCatalog().get('job_ack_and_claim') as LuaScript
+const slow: LuaScript = {
+  ...ackAndClaim,
+  source: ackAndClaim.source.replace('local reply = next_heads()', 'local reply = nil'),
+}
 
 let clock: ServerClock
 let queue: Queue
@@ -38,9 +41,9 @@ function dice(seed: number): (sides: number) => number {
   }
 }
 
-const run = async (script: LuaScript, args: readonly Argument[]): Promise<readonly Answer[]> => {
+const run = async (script: LuaScript, args: readonly Argument[]): Promise<readonly ScriptReply[]> => {
   const keys = topic.of(script)
-  const reply = (await queue.redis.call('EVAL', script.source, keys.length, ...keys, ...args)) as Answer
+  const reply = (await queue.redis.call('EVAL', script.source, keys.length, ...keys, ...args)) as ScriptReply
   return Array.isArray(reply) ? reply : [reply]
 }
 
@@ -59,7 +62,7 @@ async function isQuick(work: () => Promise<unknown>): Promise<boolean> {
  */
 async function play(seed: number, script: LuaScript) {
   const roll = dice(seed)
-  const answers: unknown[] = []
+  const replies: unknown[] = []
   const running = new Map<string, string>()
   let quick = 0
   await queue.redis.flushall()
@@ -84,28 +87,28 @@ async function play(seed: number, script: LuaScript) {
     const token = (id: string): string => (roll(60) === 0 ? 'stale' : (running.get(id) ?? ''))
     // Completed jobs are not retained, retained for an hour, or retained forever.
     const keep = [[], [HOUR, ''], ['', HOUR]][roll(3)] ?? []
-    const isKept = keep.length > 0 && ended.length > 0
+    const isRetained = keep.length > 0 && ended.length > 0
     const output = (): string => ['', '=j1', '=u'][roll(3)] ?? ''
-    const settled = [
-      ...(isKept ? [...keep, ended.length, ...ended.flatMap((id) => [id, token(id), 5, output()])] : []),
-      ...(isKept ? [] : ended.flatMap((id) => [id, token(id)])),
+    const acked = [
+      ...(isRetained ? [...keep, ended.length, ...ended.flatMap((id) => [id, token(id), 5, output()])] : []),
+      ...(isRetained ? [] : ended.flatMap((id) => [id, token(id)])),
       ...failing.flatMap((id) => other('retry', id, running.get(id) ?? '', { extra: 3_000 })),
     ]
-    const counts = [0, isKept ? 0 : ended.length, isKept ? 1 : 0, failing.length]
-    let answer: readonly Answer[] = []
+    const counts = [0, isRetained ? 0 : ended.length, isRetained ? 1 : 0, failing.length]
+    let reply: readonly ScriptReply[] = []
     const isWithoutAll = await isQuick(async () => {
-      answer = await run(script, [limit, 'w', `n${step}`, 60_000, 0, ...counts, ...settled])
+      reply = await run(script, [limit, 'w', `n${step}`, 60_000, 0, ...counts, ...acked])
     })
     if (isWithoutAll) quick += 1
-    const [ackResults, , flags, due, ids, definitions] = answer as readonly [string, ...Answer[]]
+    const [ackResults, , flags, due, ids, definitions] = reply as readonly [string, ...ScriptReply[]]
     const started = (ids as readonly string[]).map((id, index) => `${id} ${(definitions as readonly string[])[index]}`)
-    answers.push([ackResults, flags, due, started.sort()])
+    replies.push([ackResults, flags, due, started.sort()])
     const records = await queue.redis.hgetall(topic.key('run'))
     running.clear()
     for (const [id, text] of Object.entries(records))
       if (text.startsWith('R')) running.set(id, text.slice(1, text.indexOf('|')))
   }
-  return { answers, left: withoutPlaces(JSON.stringify([...(await dumper.dump('lua'))].map(plain))), quick }
+  return { replies, left: withoutPlaces(JSON.stringify([...(await dumper.dump('lua'))].map(plain))), quick }
 }
 
 const plain = ([name, column]: readonly [string, object]) => [
@@ -114,8 +117,8 @@ const plain = ([name, column]: readonly [string, object]) => [
 ]
 
 test.each([1, 2, 3, 4])('gives the same replies and data as the general script, seed %i', async (seed) => {
-  const [usual, whole] = [await play(seed, turn), await play(seed, slow)]
-  expect(usual.answers).toEqual(whole.answers)
+  const [usual, whole] = [await play(seed, ackAndClaim), await play(seed, slow)]
+  expect(usual.replies).toEqual(whole.replies)
   expect(usual.left).toBe(whole.left)
   expect(whole.quick).toBe(0)
   expect(usual.quick).toBeGreaterThan(5)
@@ -124,23 +127,23 @@ test.each([1, 2, 3, 4])('gives the same replies and data as the general script, 
 const UNUSED = ['steps', 'fifo', 'ready', 'idempotency', 'cancelled', 'dlq']
 const BESIDE = ['keyed', 'failures', 'terms', 'history', 'progress', 'logs', 'concurrency', 'stepped']
 test.each([
-  ['is not kept', [0, 1, 0, 0], [], ['completed', 'keep', 'keep_outputs']],
-  ['is kept', [0, 0, 1, 0], [HOUR, HOUR, 1], BESIDE],
+  ['is not retained', [0, 1, 0, 0], [], ['completed', 'keep', 'keep_outputs']],
+  ['is retained', [0, 0, 1, 0], [HOUR, HOUR, 1], BESIDE],
 ])(
   'writes all or nothing with a key of the wrong type, when the completed job %s',
   async (_name, counts, kept, unused) => {
     clock.freeze(NOW)
     const harmless: string[] = []
-    for (const role of turn.keys) {
+    for (const role of ackAndClaim.keys) {
       await queue.redis.flushall()
       await queue.redis.hset(topic.key('meta'), 'partitions', 'a1')
       await run(loadCatalog().topic_enqueue, [...['a', '', 't\n\nu', 'b', '', 't\n\nu'], ...[0, '', 0, '']])
-      await run(turn, ['1,00', 'w', 'n1', 60_000, 0, 0, 0, 0, 0])
+      await run(ackAndClaim, ['1,00', 'w', 'n1', 60_000, 0, 0, 0, 0, 0])
       const token = (await queue.redis.hget(topic.key('run'), 'a'))?.slice(1).split('|')[0] ?? ''
       await queue.redis.set(topic.key(role), 'damaged')
       const before = await queue.digest()
-      const settled = [...kept, 'a', token, ...(kept.length > 0 ? [5, '=j1'] : [])]
-      const isDone = await run(turn, ['1,00', 'w', 'n2', 60_000, 0, ...counts, ...settled]).then(
+      const acked = [...kept, 'a', token, ...(kept.length > 0 ? [5, '=j1'] : [])]
+      const isDone = await run(ackAndClaim, ['1,00', 'w', 'n2', 60_000, 0, ...counts, ...acked]).then(
         () => true,
         () => false,
       )

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { BATCH } from '#dist/src/backends/redis/session.js'
 import { SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
-import { type Answer, callOf, other, Queue } from './lane.ts'
+import { callOf, other, Queue, type ScriptReply } from './queue.ts'
 
 let queue: Queue
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => queue.close())
 beforeEach(() => queue.redis.flushall())
 
-const list = (answer: Answer | undefined): readonly Answer[] => answer as readonly Answer[]
+const list = (reply: ScriptReply | undefined): readonly ScriptReply[] => reply as readonly ScriptReply[]
 
 const ODD_IDS = [
   ...[
@@ -53,9 +53,9 @@ describe('ids', () => {
       for (const id of ODD_IDS) {
         const token = await queue.token(id)
         if (move === 'promote') expect(await queue.run('job_promote', [id])).toBe('p')
-        else if (move === 'claim') await queue.turn({}, 1)
+        else if (move === 'claim') await queue.ackAndClaim({}, 1)
         else if (move === 'cancel') expect(await queue.run('job_cancel', [0, '', '{}', id])).toBe('c')
-        else expect(list(await queue.turn({ others: [other(move, id, token, { extra: 60_000 })] }))[0]).toBe('a')
+        else expect(list(await queue.ackAndClaim({ others: [other(move, id, token, { extra: 60_000 })] }))[0]).toBe('a')
       }
       for (const id of ODD_IDS) expect([id, (await queue.redis.hget(queue.key('run'), id))?.[0]]).toEqual([id, state])
     }
@@ -80,8 +80,8 @@ describe('values', () => {
   ])('a payload, output, progress and failure %s is returned unchanged', async (_what, bytes) => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), bytes])
     await queue.run('job_enqueue', ['a', '', body, 'b', '', body])
-    const answer = list(await queue.turn({}, 2))
-    const definition = String(list(answer[5])[0])
+    const reply = list(await queue.ackAndClaim({}, 2))
+    const definition = String(list(reply[5])[0])
     expect(Buffer.from(definition.slice(definition.indexOf('\n') + 1), 'latin1').equals(body)).toBe(true)
     const [a, b] = [await queue.token('a'), await queue.token('b')]
     const reported = Buffer.concat([Buffer.from('b'), bytes])
@@ -89,7 +89,10 @@ describe('values', () => {
     expect((await queue.redis.hgetBuffer(queue.key('progress'), 'a'))?.equals(reported)).toBe(true)
     const failed = other('retry', 'b', b, { extra: 0 })
     failed[7] = bytes
-    await queue.turn({ kept: ['', '', 1, 'a', a, 1, Buffer.concat([Buffer.from('='), bytes])], others: [failed] })
+    await queue.ackAndClaim({
+      kept: ['', '', 1, 'a', a, 1, Buffer.concat([Buffer.from('='), bytes])],
+      others: [failed],
+    })
     expect((await queue.redis.hgetBuffer(queue.key('outputs'), 'a'))?.equals(bytes)).toBe(true)
     expect((await queue.redis.hgetBuffer(queue.key('failures'), 'b'))?.equals(bytes)).toBe(true)
   })
@@ -97,10 +100,10 @@ describe('values', () => {
   test('a claim returns about half a megabyte of jobs at most, and leaves the rest in order', async () => {
     const body = Buffer.concat([Buffer.from('type\n\nb'), Buffer.alloc(400_000, 1)])
     for (let n = 0; n < 8; n += 1) await queue.run('job_enqueue', [`j${n}`, '', body])
-    const claimed: Answer[] = []
+    const claimed: ScriptReply[] = []
     const sizes: number[] = []
     while (claimed.length < 8) {
-      const ids = list(list(await queue.turn({}, 200))[4])
+      const ids = list(list(await queue.ackAndClaim({}, 200))[4])
       claimed.push(...ids)
       sizes.push(ids.length)
     }
@@ -121,10 +124,10 @@ describe('16-digit numbers', () => {
     )
     expect(await queue.redis.zscore(queue.key('scheduled'), '000000000000010:s')).toBe(String(LARGE))
     expect(await queue.run('job_cancel', [0, '', '{}', 's', 'q'])).toBe('cc')
-    const answer = list(await queue.run('job_ack_and_claim', [2, 'w', 'n', LARGE, 0, 0, 0, 0, 0]))
-    expect(answer[4]).toEqual(['p', 'd'])
+    const reply = list(await queue.run('job_ack_and_claim', [2, 'w', 'n', LARGE, 0, 0, 0, 0, 0]))
+    expect(reply[4]).toEqual(['p', 'd'])
     const [p, d] = [await queue.token('p'), await queue.token('d')]
-    const ackResults = await queue.turn({
+    const ackResults = await queue.ackAndClaim({
       kept: [LARGE, LARGE, 1, 'd', d, LARGE, '=j1'],
       others: [other('retry', 'p', p, { extra: LARGE })],
     })
@@ -146,7 +149,7 @@ describe('batches', () => {
     expect(await queue.run('job_read', [1])).toEqual([])
     expect(await queue.run('lease_renew', [1000])).toBe('')
     expect(list(await queue.run('lease_reap', [0, 0]))[0]).toBe('')
-    expect(list(await queue.turn({}, -1))[0]).toBe('')
+    expect(list(await queue.ackAndClaim({}, -1))[0]).toBe('')
     expect(await queue.run('queue_expire_deadlines', [0, '', '{}'])).toEqual([])
     expect(await queue.digest()).toBe(before)
   })
@@ -162,8 +165,8 @@ describe('batches', () => {
     expect(list(list(await queue.run('lease_find', [':w:nonce.', 0, size]))[2])).toHaveLength(size)
     const half = size / 2
     const kept = ids.slice(half).flatMap((id) => [id, tokens.get(id) ?? '', 1, '=j1'])
-    const settled = await queue.turn({ forgotten: pairs.slice(0, size), kept: [0, '', half, ...kept] })
-    expect(list(settled)[0]).toBe('a'.repeat(size))
+    const acked = await queue.ackAndClaim({ unretained: pairs.slice(0, size), kept: [0, '', half, ...kept] })
+    expect(list(acked)[0]).toBe('a'.repeat(size))
     expect(list(await queue.run('queue_maintain', [size]))[0]).toBe(half)
     expect(await queue.redis.keys('hf:{lua:default}:*')).toEqual([queue.key('meta')])
   })
@@ -171,7 +174,7 @@ describe('batches', () => {
 
 test.each(SCRIPT_NAMES)('%s gives the same reply after SCRIPT FLUSH', async (name) => {
   let tokens = await queue.fill()
-  const shape = (answer: Answer): string => JSON.stringify(answer).replace(/\d{5,}/g, 'N')
+  const shape = (reply: ScriptReply): string => JSON.stringify(reply).replace(/\d{5,}/g, 'N')
   const before = shape(await queue.run(name, callOf(name, tokens)))
   tokens = await queue.fill()
   await queue.redis.script('FLUSH', 'SYNC')

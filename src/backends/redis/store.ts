@@ -6,17 +6,17 @@ import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
 import { makeLinks, tellChildren } from './dependencies/dependencies.ts'
 import { dependenciesDue } from './dependencies/due-dependencies.ts'
 import { getJobs } from './dependencies/read-dependencies.ts'
-import { type ClaimListener, Turn } from './jobs/ack-and-claim.ts'
+import { AckAndClaimCall, type ClaimListener } from './jobs/ack-and-claim.ts'
 import { cancel, health, maintain, promote } from './jobs/control.ts'
 import { enqueue } from './jobs/enqueue.ts'
 import { reap, renew } from './jobs/lease.ts'
 import { listJobs } from './jobs/list.ts'
 import { MixedQueues } from './jobs/mixed-queues.ts'
-import { ahead } from './jobs/position.ts'
+import { readPositions } from './jobs/position.ts'
 import { readJobs } from './jobs/read.ts'
 import { purge, remove } from './jobs/remove.ts'
 import { readStats } from './jobs/stats.ts'
-import { logs, note, states } from './jobs/update.ts'
+import { applyUpdates, logs, states } from './jobs/update.ts'
 import { policy } from './limits/policy.ts'
 import { readSeries } from './maintenance/series.ts'
 import { beat, listWorkers } from './maintenance/workers.ts'
@@ -46,7 +46,7 @@ export class RedisStore {
   private readonly queues: QueueListener
   private readonly clock: Clock
   private readonly enqueuing: ScheduleContext
-  private readonly turns: ClaimListener
+  private readonly claimListener: ClaimListener
 
   constructor(session: RedisSession, { clock, timers, queues, onEnded }: RedisStoreOptions) {
     this.session = session
@@ -55,11 +55,11 @@ export class RedisStore {
     this.queues = queues
     this.clock = clock
     this.enqueuing = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
-    this.turns = {
+    this.claimListener = {
       left: (queue, isClaimed) => queues.left(queue, isClaimed),
-      freed: (queue) => queues.ready(queue),
+      headReady: (queue) => queues.ready(queue),
       ended: onEnded,
-      strange: (queue) => queues.strange(queue),
+      parked: (queue) => queues.strange(queue),
       mixed: new MixedQueues(clock),
     }
   }
@@ -67,7 +67,7 @@ export class RedisStore {
   private readonly onReady = (queue: string): void => this.queues.ready(queue)
 
   private readonly onRemoved = (queue: string): void => {
-    this.turns.ended(queue)
+    this.claimListener.ended(queue)
     // The next job in the partition can start now.
     if (this.session.isTopic(queue)) this.queues.ready(queue)
   }
@@ -81,13 +81,13 @@ export class RedisStore {
       // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming
       if (request.claims.length > 0) await this.session.servers.settled()
-      const reply = await new Turn(this.session, request, this.turns).take()
+      const reply = await new AckAndClaimCall(this.session, request, this.claimListener).run()
       for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)
       return reply
     },
     'lease.renew': (request) => renew(this.session, request),
     'lease.reap': (request) => reap(this.context, request),
-    'job.update': (request) => note(this.session, request),
+    'job.update': (request) => applyUpdates(this.session, request),
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
     'job.signal': (request) => signal(this.session, request, this.onReady),
@@ -96,7 +96,7 @@ export class RedisStore {
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
     'job.get': (request) => getJobs(this.session, request),
-    'job.position': (request) => ahead(this.session, request),
+    'job.position': (request) => readPositions(this.session, request),
     'job.list': async (request) => {
       const queues = request.queue === null ? await this.registry.list() : [request.queue]
       return listJobs({ session: this.session, clock: this.clock }, request, queues)
@@ -117,7 +117,7 @@ export class RedisStore {
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
     'dependency.create': (request) => makeLinks(this.context, request),
     'dependency.notify': (request) =>
-      tellChildren({ ...this.context, queues: this.queues, onEnded: this.turns.ended }, request),
+      tellChildren({ ...this.context, queues: this.queues, onEnded: this.claimListener.ended }, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await beat(this.session, request)

@@ -4,7 +4,6 @@
  * nonce, in case only the reply was lost.
  */
 import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
-import type { JobId } from '../../../core/job.ts'
 import type {
   AckResult,
   Claim,
@@ -17,14 +16,25 @@ import type {
 } from '../../protocol/index.ts'
 import { keepDeadIn } from '../../shared/retention.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { listOf, meaningOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
+import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
-import { ACK_RESULTS, AckSections, ackBytes, ackAndClaimArguments, type ClaimArguments, claimArguments, expireDeadlines, NO_CLAIM, type LocalAck, sendOtherAcks } from './ack.ts'
-import { type ClaimReply, readClaimReply, readHeld } from './claim.ts'
+import {
+  ACK_RESULTS,
+  AckSections,
+  ackAndClaimArguments,
+  ackBytes,
+  type ClaimArguments,
+  claimArguments,
+  expireDeadlines,
+  type LocalAck,
+  NO_CLAIM,
+  sendOtherAcks,
+} from './ack.ts'
+import { type ClaimReply, readClaimReply, readLeasedJob } from './claim.ts'
 import { ClaimState, type QueueView } from './claim-state.ts'
 import { probe } from './lease.ts'
-import { giveBack, type MixedQueues, strangeIn } from './mixed-queues.ts'
-import { occupied, WAITING } from './non-empty-queues.ts'
+import { type MixedQueues, releaseJobs, unhandledIn } from './mixed-queues.ts'
+import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'
 
 /** A claim on one queue. `ordinal` numbers the token of its first job. */
 interface QueueClaim {
@@ -39,15 +49,15 @@ export interface ClaimListener {
   /** The queue still has runnable jobs that another worker could take. */
   left(queue: string, isClaimed: boolean): void
   /** An attempt finished in a topic, and the next job is for another worker. */
-  freed(queue: string): void
+  headReady(queue: string): void
   /** Jobs finished while a client waits for results from this queue. */
   ended(queue: string): void
   /** The first job of a type that this worker does not handle was parked. */
-  strange(queue: string): void
+  parked(queue: string): void
   readonly mixed: MixedQueues
 }
 
-export class Turn {
+export class AckAndClaimCall {
   private readonly session: RedisSession
   private readonly listener: ClaimListener
   private readonly request: Request<'job.ackAndClaim'>
@@ -60,25 +70,25 @@ export class Turn {
     this.ackResults = request.acks.map(() => 'gone')
   }
 
-  async take(): Promise<Reply<'job.ackAndClaim'>> {
+  async run(): Promise<Reply<'job.ackAndClaim'>> {
     const { claims, resend } = this.request
     const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
     for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.learnTopic(queue)
     const [first] = claims
     const isOnly = first !== undefined && claims.length === 1 && !resend
     const only = isOnly && !this.listener.mixed.isMixed(first, first.queues[0] ?? '') ? first : null
-    const joined = await this.settle(only)
+    const joined = await this.applyAcks(only)
     const claimResults: ClaimResult[] = []
     try {
       for (const claim of claims) claimResults.push(await this.claim(claim, joined))
     } catch (error) {
-      throw this.afterSomething(error)
+      throw this.withUnknownOutcome(error)
     }
     return { ackResults: this.ackResults, claimResults, ...this.session.links.news() }
   }
 
   /** If earlier scripts of the request may have run, a `notDone` outcome becomes `unknown`. */
-  private afterSomething(error: unknown): unknown {
+  private withUnknownOutcome(error: unknown): unknown {
     const { acks, claims } = this.request
     if (!isHoldfastError(error) || error.details.outcome !== 'notDone') return error
     if (acks.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1) return error
@@ -89,25 +99,25 @@ export class Turn {
   }
 
   /** Applies all acks. If the request has a single claim, the last call on that claim's first queue also claims. */
-  private async settle(only: Claim | null): Promise<QueueView | null> {
+  private async applyAcks(only: Claim | null): Promise<QueueView | null> {
     const queue = only?.queues[0]
     const groups = groupByQueue(this.request.acks, ({ id }) => id)
     const ofClaim = groups.find((group) => group.queue === queue)
     await Promise.all(
-      groups.filter((group) => group !== ofClaim).map(({ queue, items }) => this.settleQueue(queue, items)),
+      groups.filter((group) => group !== ofClaim).map(({ queue, items }) => this.ackQueue(queue, items)),
     )
     if (ofClaim === undefined) return null
-    const last = await this.settleQueue(ofClaim.queue, ofClaim.items, only)
+    const last = await this.ackQueue(ofClaim.queue, ofClaim.items, only)
     return last
   }
 
-  private async settleQueue(
+  private async ackQueue(
     queue: string,
     items: readonly LocalAck[],
     claim: Claim | null = null,
   ): Promise<QueueView | null> {
     const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.acks, ackBytes))
-    const hadLinks = this.session.links.has(queue)
+    const hadDependencies = this.session.links.has(queue)
     let view: QueueView | null = null
     for (const [index, round] of rounds.entries()) {
       const isLast = claim !== null && index === rounds.length - 1
@@ -118,7 +128,7 @@ export class Turn {
       // calls instead of two.
       const mayFree =
         view.isLimited ||
-        hadLinks ||
+        hadDependencies ||
         this.session.links.has(queue) ||
         round.some(({ item }) => item.kind !== 'complete')
       this.listener.left(queue, claim !== null || !mayFree)
@@ -132,12 +142,12 @@ export class Turn {
     const { ordinal, limit: count } = claim ?? NO_CLAIM
     const isTopic = this.session.isTopic(queue)
     const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(queue)) : count
-    const asked: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
+    const claimArgs: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
     const types = claim === null ? [] : this.listener.mixed.typesFor(claim.claim, queue)
     const reply = listOf(
       items.length === 0 && !isTopic
-        ? await this.session.run('job_claim', queue, [...claimArguments(asked), ...types])
-        : await this.settleAnd(queue, items, asked),
+        ? await this.session.run('job_claim', queue, [...claimArguments(claimArgs), ...types])
+        : await this.runAckAndClaim(queue, items, claimArgs),
     )
     return this.view(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
   }
@@ -148,16 +158,16 @@ export class Turn {
     return claim === undefined ? null : { claim, queue, limit: 0, ordinal: 0 }
   }
 
-  private async settleAnd(
+  private async runAckAndClaim(
     queue: string,
     items: readonly LocalAck[],
-    asked: ClaimArguments,
+    claimArgs: ClaimArguments,
   ): Promise<RedisReply> {
     let sections = new AckSections(items, this.session.links.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
       if (sections.hasDependencies !== this.session.links.has(queue))
         sections = new AckSections(items, !sections.hasDependencies)
-      return ackAndClaimArguments(asked, sections)
+      return ackAndClaimArguments(claimArgs, sections)
     }
     const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
     const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
@@ -171,34 +181,34 @@ export class Turn {
   private async view(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueView> {
     const { jobs, damaged, flags, nextDueAt, nowMs } = reply
     if (flags.includes('w')) this.listener.ended(queue)
-    if (damaged.length > 0) await this.bury(queue, damaged)
+    if (damaged.length > 0) await this.deadLetterCorrupt(queue, damaged)
     if (flags.includes('t')) this.listener.mixed.met(queue)
-    if (flags.includes('a')) this.listener.strange(queue)
-    if (flags.includes('o')) this.listener.freed(queue)
-    const strange = claim === null ? [] : strangeIn(jobs, claim)
-    if (strange.length > 0) await this.refuse(queue, strange)
+    if (flags.includes('a')) this.listener.parked(queue)
+    if (flags.includes('o')) this.listener.headReady(queue)
+    const unhandled = claim === null ? [] : unhandledIn(jobs, claim)
+    if (unhandled.length > 0) await this.releaseUnhandled(queue, unhandled)
     return {
-      more: flags.includes('m') || strange.length > 0,
+      more: flags.includes('m') || unhandled.length > 0,
       isDeadlined: flags.includes('d'),
       dueInMs: nextDueAt === null ? null : Math.max(0, nextDueAt - nowMs),
       isLimited: flags.includes('l'),
       throttle: throttleOf(queue, reply.throttle),
-      grant: strange.length === 0 ? jobs : jobs.filter((job) => !strange.includes(job)),
+      jobs: unhandled.length === 0 ? jobs : jobs.filter((job) => !unhandled.includes(job)),
     }
   }
 
   /** Releases jobs that this worker has no handler for. The next claim parks them. */
-  private async refuse(queue: string, strange: readonly ClaimedJob[]): Promise<void> {
+  private async releaseUnhandled(queue: string, unhandled: readonly ClaimedJob[]): Promise<void> {
     this.listener.mixed.met(queue)
-    await giveBack(this.session, queue, strange)
+    await releaseJobs(this.session, queue, unhandled)
   }
 
   /** Dead-letters jobs whose records are corrupt, so that they do not block their queue. */
-  private async bury(
+  private async deadLetterCorrupt(
     queue: string,
     damaged: readonly { readonly local: string; readonly token: string }[],
   ): Promise<void> {
-    const failure = { code: 'STORE_CORRUPT', message: 'the record of the job is damaged' }
+    const failure = { code: 'STORE_CORRUPT', message: 'The stored record of the job is corrupt' }
     const dead = { kind: 'dead', durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 } as const
     const acks = damaged.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
     await sendOtherAcks(this.session, queue, acks)
@@ -206,20 +216,20 @@ export class Turn {
 
   private async claim(claim: Claim, joined: QueueView | null): Promise<ClaimResult> {
     // @guard redis-resent-claim-finds-its-jobs
-    const held = this.request.resend ? await this.heldBy(claim) : []
-    const state = new ClaimState(claim, held)
+    const leased = this.request.resend ? await this.findLeased(claim) : []
+    const state = new ClaimState(claim, leased)
     const [first, ...others] = claim.queues
     // An idle worker probes all of its queues in one call. After an ack, the first queue has already been claimed.
     const isFirstSeen = joined !== null || others.length === 0 || state.isFull
     if (first !== undefined && isFirstSeen) await this.claimQueue(first, state, joined)
     if (others.length > 0) await this.claimQueues(isFirstSeen ? others : claim.queues, state)
-    return state.grant()
+    return state.result()
   }
 
   /** Visits the queues in growing groups, so later queues cost nothing if the first ones fill the claim. */
   private async claimQueues(queues: readonly string[], state: ClaimState): Promise<void> {
     for (let from = 0, size = FIRST_QUEUES; from < queues.length; from += size, size *= 4) {
-      for (const queue of await this.worthwhile(queues.slice(from, from + size), state)) {
+      for (const queue of await this.withRunnableJobs(queues.slice(from, from + size), state)) {
         if (state.isFull) return state.unvisited()
         await this.claimQueue(queue, state, null)
       }
@@ -227,15 +237,15 @@ export class Turn {
   }
 
   /** Probes several queues on one server in one call, and returns those that have runnable jobs. */
-  private async worthwhile(all: readonly string[], state: ClaimState): Promise<readonly string[]> {
+  private async withRunnableJobs(all: readonly string[], state: ClaimState): Promise<readonly string[]> {
     if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
-    const queues = await occupied(this.session, all, WAITING)
+    const queues = await nonEmptyQueues(this.session, all, WAITING)
     if (queues.length === 0) return queues
-    const { looks } = await probe(this.session, queues)
+    const { probes } = await probe(this.session, queues)
     return queues.filter((_queue, index) => {
-      const look = looks[index]
-      if (look === undefined || look.isReady) return true
-      state.look(false, look.dueInMs)
+      const probed = probes[index]
+      if (probed === undefined || probed.isReady) return true
+      state.addOutlook(false, probed.dueInMs)
       return false
     })
   }
@@ -245,7 +255,7 @@ export class Turn {
     for (let round = 0; ; round += 1) {
       const limit = Math.min(state.left, BATCH.claimJobs)
       view ??= await this.call(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
-      state.add(view.grant)
+      state.add(view.jobs)
       state.limits(queue, view)
       const { isDeadlined, more, dueInMs } = view
       view = null
@@ -254,14 +264,14 @@ export class Turn {
         if (round < ROUNDS_MAX) continue
       }
       if (more && state.left > 0 && round < ROUNDS_MAX) continue
-      state.look(more, dueInMs)
+      state.addOutlook(more, dueInMs)
       if (more && !this.session.isTopic(queue)) this.listener.left(queue, true)
       return
     }
   }
 
   /** Returns the jobs that this claim leased when it was first sent, in their original order. */
-  private async heldBy(claim: Claim): Promise<readonly ClaimedJob[]> {
+  private async findLeased(claim: Claim): Promise<readonly ClaimedJob[]> {
     const { queues, workerId, nonce } = claim
     const owner = `:${workerId}:${nonce}.`
     const found: ClaimedJob[] = []
@@ -272,7 +282,7 @@ export class Turn {
         const [ids = [], definitions, runs, terms, stepped] = reply.slice(2).map(listOf)
         ids.forEach((id, index) => {
           found.push(
-            readHeld([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
+            readLeasedJob([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
               queue,
               nowMs,
               isResumed: stepped?.[index] !== null,
@@ -283,13 +293,13 @@ export class Turn {
         if (numberOf(reply[1]) < BATCH.leases) break
       }
     }
-    const strange = strangeIn(found, claim)
-    for (const queue of new Set(strange.map((job) => job.queue)))
-      await this.refuse(
+    const unhandled = unhandledIn(found, claim)
+    for (const queue of new Set(unhandled.map((job) => job.queue)))
+      await this.releaseUnhandled(
         queue,
-        strange.filter((job) => job.queue === queue),
+        unhandled.filter((job) => job.queue === queue),
       )
-    return found.filter((job) => !strange.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
+    return found.filter((job) => !unhandled.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   }
 }
 

@@ -48,12 +48,12 @@ const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
 
 /** Estimates how much an ack adds to the size of a call. */
 export function ackBytes({ item }: LocalAck): number {
-  const noted = item.note === undefined ? 0 : updateBytes(item.note)
-  if (item.kind !== 'complete') return OTHER_BYTES + noted
-  return (item.output === null ? 0 : item.output.length) + noted
+  const update = item.note === undefined ? 0 : updateBytes(item.note)
+  if (item.kind !== 'complete') return OTHER_BYTES + update
+  return (item.output === null ? 0 : item.output.length) + update
 }
 
-interface KeptGroup {
+interface RetainedGroup {
   readonly keepMs: number | null
   readonly keepOutputMs: number | null
   readonly items: { readonly ack: Completion; readonly local: string }[]
@@ -63,11 +63,11 @@ interface KeptGroup {
 export class AckSections {
   readonly hasDependencies: boolean
   readonly order: number[] = []
-  private readonly notes: RedisArgument[] = []
-  private noted = 0
-  private readonly forgotten: RedisArgument[] = []
-  private readonly kept = new Map<string, KeptGroup>()
-  private readonly keptOrder = new Map<string, number[]>()
+  private readonly updates: RedisArgument[] = []
+  private updateCount = 0
+  private readonly unretained: RedisArgument[] = []
+  private readonly retained = new Map<string, RetainedGroup>()
+  private readonly retainedOrder = new Map<string, number[]>()
   private readonly others: RedisArgument[] = []
   private readonly othersOrder: number[] = []
 
@@ -75,48 +75,48 @@ export class AckSections {
   constructor(acks: readonly LocalAck[], hasDependencies: boolean) {
     this.hasDependencies = hasDependencies
     for (const { item, local, index } of acks) {
-      if (item.note !== undefined) this.addNote(item, item.note, local)
+      if (item.note !== undefined) this.addUpdate(item, item.note, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)
       else if (item.keepMs === 0 && !hasDependencies) {
-        this.forgotten.push(local, item.token)
+        this.unretained.push(local, item.token)
         this.order.push(index)
-      } else this.addKept(item, local, index)
+      } else this.addRetained(item, local, index)
     }
-    for (const indexes of this.keptOrder.values()) this.order.push(...indexes)
+    for (const indexes of this.retainedOrder.values()) this.order.push(...indexes)
     this.order.push(...this.othersOrder)
   }
 
-  private addNote({ token }: Ack, note: JobUpdate, local: string): void {
-    this.notes.push(...updateArguments(note, { local, token }))
-    this.noted += 1
+  private addUpdate({ token }: Ack, note: JobUpdate, local: string): void {
+    this.updates.push(...updateArguments(note, { local, token }))
+    this.updateCount += 1
   }
 
-  private addKept(ack: Completion, local: string, index: number): void {
+  private addRetained(ack: Completion, local: string, index: number): void {
     const { keepMs, keepOutputMs } = ack
     const key = `${keepMs} ${keepOutputMs}`
-    let group = this.kept.get(key)
+    let group = this.retained.get(key)
     if (group === undefined) {
       group = { keepMs, keepOutputMs, items: [] }
-      this.kept.set(key, group)
-      this.keptOrder.set(key, [])
+      this.retained.set(key, group)
+      this.retainedOrder.set(key, [])
     }
     group.items.push({ ack, local })
-    this.keptOrder.get(key)?.push(index)
+    this.retainedOrder.get(key)?.push(index)
   }
 
   private addOther(item: OtherAck, local: string, index: number): void {
-    this.others.push(...otherArguments(item, local))
+    this.others.push(...otherAckArguments(item, local))
     this.othersOrder.push(index)
   }
 
   /** The size of each section: updates, unretained completions, groups of retained completions, other acks. */
   get counts(): readonly [number, number, number, number] {
-    return [this.noted, this.forgotten.length / 2, this.kept.size, this.othersOrder.length]
+    return [this.updateCount, this.unretained.length / 2, this.retained.size, this.othersOrder.length]
   }
 
   get arguments(): readonly RedisArgument[] {
-    if (this.kept.size === 0 && this.others.length === 0 && this.noted === 0) return this.forgotten
-    const kept = [...this.kept.values()].flatMap(({ keepMs, keepOutputMs, items }) => [
+    if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
+    const retained = [...this.retained.values()].flatMap(({ keepMs, keepOutputMs, items }) => [
       text(keepMs),
       text(keepOutputMs),
       items.length,
@@ -127,7 +127,7 @@ export class AckSections {
         outputArgument(keepOutputMs === 0 && !this.hasDependencies ? null : output),
       ]),
     ])
-    return [...this.notes, ...this.forgotten, ...kept, ...this.others]
+    return [...this.updates, ...this.unretained, ...retained, ...this.others]
   }
 }
 
@@ -174,7 +174,7 @@ function termsOf(item: Ack): string {
 }
 
 /** Encodes an ack other than a completion as the ten arguments that `ack_other_arguments.lua` decodes. */
-export function otherArguments(item: OtherAck, local: string): readonly RedisArgument[] {
+export function otherAckArguments(item: OtherAck, local: string): readonly RedisArgument[] {
   const failure = item.kind === 'release' || item.kind === 'wait' ? CANCELLED_ON_REQUEST : JSON.stringify(item.failure)
   return [
     item.kind,

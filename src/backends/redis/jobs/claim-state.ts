@@ -10,7 +10,7 @@ export interface QueueView {
   readonly isDeadlined: boolean
   readonly isLimited: boolean
   readonly throttle: Throttle | null
-  readonly grant: readonly ClaimedJob[]
+  readonly jobs: readonly ClaimedJob[]
 }
 
 export class ClaimState {
@@ -24,11 +24,11 @@ export class ClaimState {
   private readonly throttled: Throttle[] = []
   private readonly limited = new Set<string>()
 
-  constructor(claim: Claim, held: readonly ClaimedJob[]) {
+  constructor(claim: Claim, leased: readonly ClaimedJob[]) {
     this.claim = claim
-    this.jobs = [...held]
+    this.jobs = [...leased]
     this.load = new Load(claim.bytes)
-    this.limit = held.length > 0 ? held.length : claim.limit
+    this.limit = leased.length > 0 ? leased.length : claim.limit
   }
 
   get count(): number {
@@ -53,7 +53,7 @@ export class ClaimState {
     if (throttle !== null) this.throttled.push(throttle)
   }
 
-  look(more: boolean, dueInMs: number | null): void {
+  addOutlook(more: boolean, dueInMs: number | null): void {
     this.more ||= more
     if (dueInMs !== null) this.dueInMs = Math.min(this.dueInMs ?? dueInMs, dueInMs)
   }
@@ -63,7 +63,7 @@ export class ClaimState {
     this.more = true
   }
 
-  grant(): ClaimResult {
+  result(): ClaimResult {
     return {
       jobs: this.jobs,
       more: this.more,

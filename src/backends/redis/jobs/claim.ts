@@ -10,7 +10,7 @@ import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
 import { parseRun, parseTerms, type Run, type Terms } from './record.ts'
 
 /** The parts of a lease token. `nowUs` is the server's time. */
-export interface Grantee {
+export interface Claimant {
   readonly queue: string
   readonly workerId: string
   readonly nonce: string
@@ -19,7 +19,7 @@ export interface Grantee {
   readonly nowUs: number
 }
 
-interface Granted {
+interface Leased {
   readonly id: string
   readonly queue: string
   readonly token: string
@@ -34,30 +34,30 @@ interface Granted {
   readonly isResumed: boolean
 }
 
-function claimedJob(definition: ClaimedDefinition, granted: Granted): ClaimedJob {
+function claimedJob(definition: ClaimedDefinition, leased: Leased): ClaimedJob {
   const { options, deadlineAt } = definition
-  const { terms } = granted
+  const { terms } = leased
   const job: ClaimedJob = {
-    id: granted.id,
+    id: leased.id,
     type: definition.type,
-    queue: granted.queue,
+    queue: leased.queue,
     payload: definition.payload,
-    token: granted.token,
-    attempt: granted.attempt,
+    token: leased.token,
+    attempt: leased.attempt,
     maxAttempts: terms?.maxAttempts ?? definition.maxAttempts,
     maxAttemptsFixed: options.maxAttemptsFixed ?? false,
-    crashes: granted.crashes,
+    crashes: leased.crashes,
     maxCrashes: definition.maxCrashes,
     retry: terms?.retry ?? options.retry ?? null,
     timeoutMs: options.timeoutMs ?? null,
     deadlineAt,
-    deadlineInMs: deadlineAt === null ? null : deadlineAt - granted.nowMs,
+    deadlineInMs: deadlineAt === null ? null : deadlineAt - leased.nowMs,
     metadata: options.metadata ?? null,
     traceId: options.traceId ?? null,
     keepResultMs: options.keepResultMs ?? null,
-    waitedMs: Math.max(0, granted.startedAt - (granted.runAt ?? definition.runAt)),
+    waitedMs: Math.max(0, leased.startedAt - (leased.runAt ?? definition.runAt)),
   }
-  return granted.isResumed || options.resumed === true ? { ...job, resumed: true } : job
+  return leased.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 
 /** The jobs of a claim. For a corrupt job, only its id and token are known. */
@@ -75,12 +75,18 @@ export interface ClaimReply extends ParsedClaimResult {
   readonly throttle: string | null
 }
 
-export function readClaimReply(reply: readonly RedisReply[], claimant: Omit<Grantee, 'nowUs'>): ClaimReply {
+export function readClaimReply(reply: readonly RedisReply[], claimant: Omit<Claimant, 'nowUs'>): ClaimReply {
   const [, time, flags, nextDue, ids, definitions, previousRuns, terms, throttle] = reply
   const { queue, workerId, nonce, ordinal } = claimant
   const nowUs = numberOf(time)
   const dueAt = optionalNumber(nextDue)
-  const { jobs, damaged } = readClaimResult([ids, definitions, previousRuns, terms], { queue, workerId, nonce, ordinal, nowUs })
+  const { jobs, damaged } = readClaimResult([ids, definitions, previousRuns, terms], {
+    queue,
+    workerId,
+    nonce,
+    ordinal,
+    nowUs,
+  })
   return {
     jobs,
     damaged,
@@ -92,8 +98,8 @@ export function readClaimReply(reply: readonly RedisReply[], claimant: Omit<Gran
 }
 
 /** Decodes `ids, definitions, previous runs, terms`. The last two are empty if no job has run before. */
-export function readClaimResult(reply: readonly (RedisReply | undefined)[], grantee: Grantee): ParsedClaimResult {
-  const { queue, workerId, nonce, ordinal, nowUs } = grantee
+export function readClaimResult(reply: readonly (RedisReply | undefined)[], claimant: Claimant): ParsedClaimResult {
+  const { queue, workerId, nonce, ordinal, nowUs } = claimant
   const [ids = [], definitions, before, terms] = reply.map(listOf)
   const nowMs = Math.floor(nowUs / 1000)
   const jobs: ClaimedJob[] = []
@@ -131,7 +137,7 @@ function termsOf(reply: RedisReply | undefined): Terms | null {
 }
 
 /** Decodes a job that an earlier claim already leased. */
-export function readHeld(
+export function readLeasedJob(
   parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
   at: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },
 ): ClaimedJob {

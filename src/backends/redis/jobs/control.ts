@@ -35,9 +35,11 @@ const PROMOTED: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
 }
 const BY_FORCE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
 
-export function sound<T extends string>(outcome: T | 'damaged', id: JobId): T {
+export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobId): T {
   if (outcome !== 'damaged') return outcome as T
-  throw new HoldfastError('STORE_CORRUPT', `The stored record of job ${id} is corrupt`, { details: { outcome: 'refused', id } })
+  throw new HoldfastError('STORE_CORRUPT', `The stored record of job ${id} is corrupt`, {
+    details: { outcome: 'refused', id },
+  })
 }
 
 const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
@@ -60,7 +62,7 @@ export async function cancel(
       const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
       if ((force || session.isTopic(queue)) && letters.includes('c')) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
-        outcomes[index] = sound(meaningOf(CANCELLED, letters[place]), item)
+        outcomes[index] = unlessCorrupt(meaningOf(CANCELLED, letters[place]), item)
       })
     }
   }
@@ -86,7 +88,7 @@ export async function promote(
       )
       if (letters.includes('p')) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
-        outcomes[index] = sound(meaningOf(PROMOTED, letters[place]), item)
+        outcomes[index] = unlessCorrupt(meaningOf(PROMOTED, letters[place]), item)
       })
     }
   }
@@ -117,7 +119,7 @@ export async function maintain(
     }
     const dead = overdue.length + unknownDead.length
     const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
-    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasAside = 0] = reply.map(numberOf)
+    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasParked = 0] = reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
     total.promoted += promoted
@@ -128,19 +130,19 @@ export async function maintain(
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= room
     if (hasDeadlines === 1) {
-      const buried = await expireDeadlines(session, queue, keepDeadIn(request, queue))
-      total.deadlined += buried.length
-      overdue.push(...buried)
-      total.more ||= buried.length >= BATCH.buried
+      const expired = await expireDeadlines(session, queue, keepDeadIn(request, queue))
+      total.deadlined += expired.length
+      overdue.push(...expired)
+      total.more ||= expired.length >= BATCH.buried
     }
-    if (hasAside === 1) {
+    if (hasParked === 1) {
       const unknown = await keepTypes(session, queue, request, limit - unknownDead.length)
       aside.push(...unknown.types)
       unknownDead.push(...unknown.dead)
       total.more ||= unknown.dead.length >= BATCH.buried
     }
     const hasFreed = overdue.length + unknownDead.length > dead
-    if (session.isTopic(queue) && ((await mend(session, queue)) || hasFreed)) onReady(queue)
+    if (session.isTopic(queue) && ((await repairTopic(session, queue)) || hasFreed)) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
   return {
@@ -152,7 +154,7 @@ export async function maintain(
 }
 
 /** Returns true if a partition had lost its head and can now continue. */
-const mend = async (session: RedisSession, topic: string): Promise<boolean> =>
+const repairTopic = async (session: RedisSession, topic: string): Promise<boolean> =>
   numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
 interface Trim {

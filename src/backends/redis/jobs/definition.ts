@@ -80,7 +80,7 @@ const NO_OPTIONS: Options = Object.freeze({})
 const NEWLINE = 10
 
 function damaged(cause?: unknown): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', 'the Redis store holds a damaged definition of a job', {
+  return new HoldfastError('STORE_CORRUPT', 'The definition of a job in Redis is corrupt', {
     details: { outcome: 'refused' },
     cause,
   })

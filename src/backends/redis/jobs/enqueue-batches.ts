@@ -18,10 +18,10 @@ export interface Packed {
 }
 
 /** The cost of one parent or child id, expressed in bytes of payload. */
-const LINK_BYTES = 100
+const DEPENDENCY_BYTES = 100
 
 export const bytesOf = ({ body, links }: Packed): number =>
-  (typeof body === 'number' ? 8 : body.length) + links * LINK_BYTES
+  (typeof body === 'number' ? 8 : body.length) + links * DEPENDENCY_BYTES
 
 type Items = QueueGroup<JobDefinition>['items']
 

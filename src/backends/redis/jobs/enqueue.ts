@@ -33,13 +33,13 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   if (job.keyHash !== undefined || hasDependencies(job) || context.session.isTopic(queue))
     return enqueueMany(context, { jobs: [job] })
   if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
-  const noted = context.registry.note(queue)
-  if (noted !== null) await noted
+  const registering = context.registry.note(queue)
+  if (registering !== null) await registering
   const list = context.queues.listFor(queue)
-  const answer = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
-  if (!answer.startsWith('q')) return enqueueMany(context, { jobs: [job] })
-  if (list === null && answer.includes('w')) context.queues.ready(queue)
-  if (answer.includes('n')) await context.registry.isFirst(queue)
+  const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
+  if (!reply.startsWith('q')) return enqueueMany(context, { jobs: [job] })
+  if (list === null && reply.includes('w')) context.queues.ready(queue)
+  if (reply.includes('n')) await context.registry.isFirst(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
@@ -60,7 +60,7 @@ async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enque
     return storing
   })
   await together(calls)
-  return { results: results.every(isAnswer) ? results : await answered(context, results, jobs) }
+  return { results: results.every(isFinal) ? results : await withExistingJobs(context, results, jobs) }
 }
 
 interface Storing {
@@ -76,17 +76,17 @@ async function send(
   {
     jobs,
     args,
-    further,
+    wakeKey,
   }: {
     readonly jobs: readonly JobDefinition[]
     readonly args: readonly RedisArgument[]
-    readonly further: string | null
+    readonly wakeKey: string | null
   },
 ): Promise<RedisReply> {
   const links = jobs.some(hasDependencies) ? linkArguments(jobs) : null
-  if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, further)
-  const noted = registry.noteLinks(queue)
-  if (noted !== null) await noted
+  if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
+  const registering = registry.noteLinks(queue)
+  if (registering !== null) await registering
   return session.enqueueLinked(queue, [...args, ...links])
 }
 
@@ -104,14 +104,14 @@ function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
 async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
   const { session, registry, queues } = context
   if (session.isTopic(queue)) return misplace(context, storing, true)
-  const noted = registry.note(queue)
-  if (noted !== null) await noted
+  const registering = registry.note(queue)
+  if (registering !== null) await registering
   const args = argumentsOf(storing.chunk)
   const stored = jobsOf(storing)
   const list = stored.some(hasDependencies) ? null : queues.listFor(queue)
   let reply: readonly RedisReply[]
   try {
-    reply = listOf(await send(context, queue, { jobs: stored, args, further: list }))
+    reply = listOf(await send(context, queue, { jobs: stored, args, wakeKey: list }))
   } catch (error) {
     if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
     session.metTopic(queue)
@@ -136,7 +136,7 @@ async function storeInOrder(context: EnqueueContext, queue: string, all: Storing
     })
     const args = argumentsOf(chunk)
     const stored = jobsOf({ ...all, chunk })
-    const reply = listOf(await send(context, queue, { jobs: stored, args: [...args, ...orders], further: null }))
+    const reply = listOf(await send(context, queue, { jobs: stored, args: [...args, ...orders], wakeKey: null }))
     readStored(reply, queue, { chunk, jobs, results })
     if (textOf(reply[2]).includes('w')) queues.ready(queue)
   }
@@ -175,24 +175,24 @@ function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, 
   })
 }
 
-const isAnswer = (result: EnqueueResult | null): result is EnqueueResult =>
+const isFinal = (result: EnqueueResult | null): result is EnqueueResult =>
   result !== null && result.outcome !== 'deduplicated'
 
 /** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
-async function answered(
+async function withExistingJobs(
   { statesOf }: EnqueueContext,
   results: readonly (EnqueueResult | null)[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
-  const asked = results.map((result, index) => {
+  const existing = results.map((result, index) => {
     if (result === null) return { outcome: 'created' as const, id: jobs[index]?.id ?? '' }
     return result.outcome === 'deduplicated' ? { outcome: result.outcome, id: result.id } : null
   })
-  const wanted = asked.flatMap((each) => each?.id ?? [])
+  const wanted = existing.flatMap((each) => each?.id ?? [])
   const states = await statesOf(wanted)
   let next = 0
   return results.flatMap((result, index) => {
-    const each = asked[index]
+    const each = existing[index]
     if (each === null || each === undefined) return result ?? []
     next += 1
     return { ...each, state: states[next - 1] ?? 'completed' }

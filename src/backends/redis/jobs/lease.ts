@@ -6,10 +6,10 @@ import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
-import { ACK_RESULTS, otherArguments } from './ack.ts'
+import { ACK_RESULTS, otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
 import { unpackClaimed } from './definition.ts'
-import { occupied } from './non-empty-queues.ts'
+import { nonEmptyQueues } from './non-empty-queues.ts'
 import { parseRun, parseTerms } from './record.ts'
 
 const RENEWED: Readonly<Record<string, RenewOutcome>> = {
@@ -41,7 +41,7 @@ type Decision = { readonly item: Request<'lease.reap'>['decisions'][number]; rea
 
 /** Encodes the arguments of `lease_reap.lua`: how many expired leases to return, and the decisions to apply first. */
 function reapArguments(limit: number, decisions: readonly Decision[]): readonly RedisArgument[] {
-  return [limit, decisions.length, ...decisions.flatMap(({ item, local }) => otherArguments(item, local))]
+  return [limit, decisions.length, ...decisions.flatMap(({ item, local }) => otherAckArguments(item, local))]
 }
 
 /** Applies the reaper's decisions, then looks for expired leases in all queues of the namespace. */
@@ -76,68 +76,68 @@ export async function reap(
 /** On a single server, one probe finds the queues with expired leases, and detects newly registered queues. */
 async function expiredQueues(session: RedisSession, registry: QueueRegistry): Promise<readonly string[]> {
   if (session.servers.facts().isCluster) return registry.list()
-  const { queues, looks } = await lookAtAll(session, registry)
+  const { queues, probes } = await probeAll(session, registry)
   return queues.filter((_queue, index) => {
-    const expiresInMs = looks[index]?.expiresInMs ?? null
+    const expiresInMs = probes[index]?.expiresInMs ?? null
     return expiresInMs !== null && expiresInMs <= 0
   })
 }
 
 interface AllQueues {
   readonly queues: readonly string[]
-  readonly looks: readonly QueueLook[]
+  readonly probes: readonly QueueProbe[]
 }
 
 /** The registry version is read before the queue list, so a list that misses a queue has an outdated version. */
-async function lookAtAll(session: RedisSession, registry: QueueRegistry): Promise<AllQueues> {
+async function probeAll(session: RedisSession, registry: QueueRegistry): Promise<AllQueues> {
   const { remembered } = registry
-  const first = await lookAtLeased(session, remembered?.queues ?? [])
+  const first = await probeLeased(session, remembered?.queues ?? [])
   if (remembered !== null && remembered.mark === first.mark) return first
   const queues = await registry.list()
   registry.remembered = { queues, mark: first.mark }
-  return lookAtLeased(session, queues)
+  return probeLeased(session, queues)
 }
 
-async function lookAtLeased(session: RedisSession, all: readonly string[]): Promise<AllQueues & Probed> {
-  const queues = await occupied(session, all, ['leases'])
+async function probeLeased(session: RedisSession, all: readonly string[]): Promise<AllQueues & Probed> {
+  const queues = await nonEmptyQueues(session, all, ['leases'])
   return { queues, ...(await probe(session, queues)) }
 }
 
-export interface QueueLook {
+export interface QueueProbe {
   readonly isReady: boolean
   readonly dueInMs: number | null
   readonly expiresInMs: number | null
 }
 
-const LOOKED_AT = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'] as const
-const QUEUES_A_PROBE = 200
+const KEY_ROLES = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'] as const
+const QUEUES_PER_PROBE = 200
 
 /** For a topic, the runnable jobs are in `heads`. */
-const keysToLookAt = (keys: QueueKeys): readonly string[] =>
-  LOOKED_AT.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
+const keysToProbe = (keys: QueueKeys): readonly string[] =>
+  KEY_ROLES.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
 
 export interface Probed {
-  readonly looks: readonly QueueLook[]
+  readonly probes: readonly QueueProbe[]
   /** The registry version. It changes when a queue is added. */
   readonly mark: string
 }
 
 /** Probes queues for work, 200 per call. It cannot be used on a cluster, because the keys span hash slots. */
 export async function probe(session: RedisSession, queues: readonly string[]): Promise<Probed> {
-  const looks: QueueLook[] = []
+  const probes: QueueProbe[] = []
   let mark = ''
-  const parts = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_A_PROBE, () => 0)
+  const parts = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_PER_PROBE, () => 0)
   for (const part of parts) {
-    const keys = part.flatMap((queue) => keysToLookAt(session.keys(queue)))
+    const keys = part.flatMap((queue) => keysToProbe(session.keys(queue)))
     const all = [registryKey(session.namespace), ...keys]
     const reply = listOf(await session.servers.run(session.scripts.queue_probe, all, []))
     part.forEach((_queue, index) => {
       const [ready, due, expires] = reply.slice(index * 3, index * 3 + 3)
-      looks.push({ isReady: numberOf(ready) === 1, dueInMs: spanOf(due), expiresInMs: spanOf(expires) })
+      probes.push({ isReady: numberOf(ready) === 1, dueInMs: spanOf(due), expiresInMs: spanOf(expires) })
     })
     mark = textOf(reply.at(-1))
   }
-  return { looks, mark }
+  return { probes, mark }
 }
 
 function spanOf(reply: RedisReply | undefined): number | null {

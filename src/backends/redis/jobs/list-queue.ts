@@ -27,7 +27,7 @@ const ASIDE: Readonly<Partial<Record<JobState, string>>> = {
   retry_wait: 'w',
 }
 
-export interface Sieve {
+export interface Filter {
   readonly sources: string
   /** Empty means every state. */
   readonly aside: string
@@ -36,9 +36,9 @@ export interface Sieve {
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
-export const isSieve = ({ aside, type }: Sieve): boolean => aside !== '' || type !== ''
+export const isFiltering = ({ aside, type }: Filter): boolean => aside !== '' || type !== ''
 
-export function sieveOf({ states, type }: Request<'job.list'>): Sieve {
+export function filterOf({ states, type }: Request<'job.list'>): Filter {
   const wanted = states ?? (Object.keys(SOURCES) as JobState[])
   const aside = wanted.flatMap((state) => ASIDE[state] ?? [])
   return {
@@ -51,62 +51,62 @@ export function sieveOf({ states, type }: Request<'job.list'>): Sieve {
 export interface Candidate {
   readonly id: string
   readonly sequence: number
-  readonly madeAt: number
+  readonly createdAt: number
   /** The size of the definition, including the payload. */
   readonly bytes: number
 }
 
-export interface Front {
+export interface QueueScan {
   readonly queue: string
   /** Matching jobs that are not on a page yet, newest first. */
   found: readonly Candidate[]
   /** Unscanned jobs have sequences below this. 0 means that none is left. */
   before: number
   /** An upper bound on the creation time of the unscanned jobs. */
-  madeBy: number
+  createdBy: number
 }
 
 /** Up to this many queues are scanned without first checking which of them can contribute to the page. */
 const FEW_QUEUES = 25
-const QUEUES_A_LOOK = 50
+const QUEUES_PER_CALL = 50
 
 /** Starts a scan of each queue at the cursor's position, or at the newest job if `place` is null. */
-export async function openFronts(
+export async function openScans(
   session: RedisSession,
   queues: readonly string[],
   { place, sources }: { readonly place: ListPlace | null; readonly sources: string },
-): Promise<readonly Front[]> {
-  const whole = (queue: string, before: number): Front => ({
+): Promise<readonly QueueScan[]> {
+  const whole = (queue: string, before: number): QueueScan => ({
     queue,
     found: [],
     before,
-    madeBy: Number.POSITIVE_INFINITY,
+    createdBy: Number.POSITIVE_INFINITY,
   })
   if (place === null && queues.length <= FEW_QUEUES) return queues.map((queue) => whole(queue, Number.MAX_SAFE_INTEGER))
   if (place !== null && 'queues' in place) return queues.map((queue) => whole(queue, place.queues.get(queue) ?? 0))
-  const most = session.servers.facts().isCluster ? 1 : QUEUES_A_LOOK
+  const most = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const parts = chunksOf(queues, most, () => 0).map(async (part) => {
-    const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
+    const keys = part.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
     const times = part.map((queue) => beforeIn(queue, place))
     const found = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, ...times])).map(
       numberOf,
     )
-    return part.map((queue, index): Front => {
-      if (queue === place?.queue) return { queue, found: [], before: place.before, madeBy: place.madeBy }
-      const [sequence = 0, madeBy = 0] = found.slice(index * 2, index * 2 + 2)
-      return { queue, found: [], before: sequence === 0 ? 0 : sequence + 1, madeBy }
+    return part.map((queue, index): QueueScan => {
+      if (queue === place?.queue) return { queue, found: [], before: place.before, createdBy: place.createdBy }
+      const [sequence = 0, createdBy = 0] = found.slice(index * 2, index * 2 + 2)
+      return { queue, found: [], before: sequence === 0 ? 0 : sequence + 1, createdBy }
     })
   })
   return (await Promise.all(parts)).flat()
 }
 
-const LOOKED_AT = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
+const KEY_ROLES = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
 
 /** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
 const beforeIn = (queue: string, place: Exclude<ListPlace, { queues: unknown }> | null): number =>
-  place === null ? Number.MAX_SAFE_INTEGER : place.madeBy + (queue > place.queue ? 1 : 0)
+  place === null ? Number.MAX_SAFE_INTEGER : place.createdBy + (queue > place.queue ? 1 : 0)
 
-export interface Look extends Sieve {
+export interface ScanRequest extends Filter {
   /** The number of matching jobs to return. */
   readonly count: number
   /** Stop at jobs created before this time. */
@@ -116,27 +116,27 @@ export interface Look extends Sieve {
 }
 
 /** The most jobs that one call scans. This takes the server about two milliseconds. */
-const LOOKS_MAX = 1_000
+const SCAN_MAX = 1_000
 
 /** Continues the scan of one queue. Returns how many jobs were scanned. */
-export async function readOn(session: RedisSession, front: Front, look: Look): Promise<number> {
-  const { queue, before } = front
-  const { count, since, sources, aside, type } = look
-  const looks = look.isRare ? LOOKS_MAX : Math.min(count, LOOKS_MAX)
-  const args = [before, since, count, looks, sources, aside, type]
+export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
+  const { queue, before } = scan
+  const { count, since, sources, aside, type } = request
+  const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
+  const args = [before, since, count, scanMax, sources, aside, type]
   const isNothing = (reply: unknown): boolean =>
     numberOf(listOf(reply as never)[4]) === 0 && numberOf(listOf(reply as never)[6]) === 0
   const reply = listOf(await session.runNamed('job_list', queue, args, isNothing))
   const [ids = [], sequences = [], times = [], sizes = []] = reply.slice(0, 4).map(listOf)
-  const [next = 0, madeBy = 0, looked = 0] = reply.slice(4).map(numberOf)
-  front.found = ids.map((id, index) => ({
+  const [next = 0, createdBy = 0, looked = 0] = reply.slice(4).map(numberOf)
+  scan.found = ids.map((id, index) => ({
     id: `${queue}/${textOf(id)}`,
     sequence: numberOf(sequences[index]),
-    madeAt: numberOf(times[index]),
+    createdAt: numberOf(times[index]),
     bytes: numberOf(sizes[index]),
   }))
-  front.before = next
+  scan.before = next
   // The time is 0 if none of the scanned jobs had a definition.
-  if (madeBy > 0) front.madeBy = madeBy
+  if (createdBy > 0) scan.createdBy = createdBy
   return looked
 }

@@ -6,7 +6,15 @@ import type { Clock } from '../../../core/clock.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
 import { readCursor, writeCursor } from './list-cursor.ts'
-import { type Candidate, type Front, isSieve, openFronts, readOn, type Sieve, sieveOf } from './list-queue.ts'
+import {
+  type Candidate,
+  continueScan,
+  type Filter,
+  filterOf,
+  isFiltering,
+  openScans,
+  type QueueScan,
+} from './list-queue.ts'
 import { readJobs } from './read.ts'
 
 export interface ListContext {
@@ -20,9 +28,9 @@ export async function listJobs(
   queues: readonly string[],
 ): Promise<Reply<'job.list'>> {
   const endsAt = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
-  const sieve = sieveOf(query)
+  const filter = filterOf(query)
   const place = query.cursor === null ? null : readCursor(query.cursor)
-  const merge = new Merge(session, sieve, await openFronts(session, queues, { place, sources: sieve.sources }))
+  const merge = new Merge(session, filter, await openScans(session, queues, { place, sources: filter.sources }))
   const jobs: StoredJob[] = []
   let isOver = false
   do {
@@ -37,7 +45,7 @@ export async function listJobs(
     // Some jobs may have been removed or changed state since the scan.
   } while (jobs.length < query.limit && merge.next !== null && !isOver)
   // Without a filter every scanned job matches, so the count is not reported.
-  return { jobs, cursor: merge.cursor, ...(isSieve(sieve) && { looked: merge.looked }) }
+  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { looked: merge.looked }) }
 }
 
 async function readPicked(
@@ -55,75 +63,75 @@ async function readPicked(
 /**
  * After a round that scanned few jobs the next one reaches further back in time, and after many it reaches less far.
  */
-const FEW_LOOKS = 2_000
-const MANY_LOOKS = 10_000
+const FEW_SCANNED = 2_000
+const MANY_SCANNED = 10_000
 const SHARE_MIN = 10
 
 /** Merges the scans of all queues. */
 class Merge {
   looked = 0
   private readonly session: RedisSession
-  private readonly sieve: Sieve
-  private readonly fronts: readonly Front[]
+  private readonly filter: Filter
+  private readonly scans: readonly QueueScan[]
   /** A factor that widens the time range of a round when few jobs match. */
   private reach = 1
 
-  constructor(session: RedisSession, sieve: Sieve, fronts: readonly Front[]) {
+  constructor(session: RedisSession, filter: Filter, scans: readonly QueueScan[]) {
     this.session = session
-    this.sieve = sieve
-    this.fronts = fronts.filter(({ before }) => before > 0)
+    this.filter = filter
+    this.scans = scans.filter(({ before }) => before > 0)
   }
 
   /** The queue with the newest next job, or the first by name on a tie. null when all queues are exhausted. */
-  get next(): Front | null {
-    let best: Front | null = null
-    for (const front of this.fronts) if (!isRead(front) && (best === null || ageOf(front) > ageOf(best))) best = front
+  get next(): QueueScan | null {
+    let best: QueueScan | null = null
+    for (const scan of this.scans) if (!isExhausted(scan) && (best === null || ageOf(scan) > ageOf(best))) best = scan
     return best
   }
 
   /** Picks jobs in order until there are `limit`. Returns false if more must be read first. */
   pick(picked: Candidate[], limit: number): boolean {
-    for (let front = this.next; front !== null; front = this.next) {
-      const [first, ...others] = front.found
+    for (let scan = this.next; scan !== null; scan = this.next) {
+      const [first, ...others] = scan.found
       if (first === undefined) return false
       if (picked.length >= limit) return true
       picked.push(first)
-      front.found = others
+      scan.found = others
     }
     return true
   }
 
   /** Continues the scan of every queue that may hold one of the next `count` jobs. */
   async readMore(count: number): Promise<void> {
-    const ages = this.fronts.filter((front) => !isRead(front)).map(ageOf)
+    const ages = this.scans.filter((scan) => !isExhausted(scan)).map(ageOf)
     ages.sort((a, b) => b - a)
     const [newest = 0, last = 0] = [ages[0], ages[count - 1]]
     const since = newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - last + 1) * this.reach)
-    const open = this.fronts.filter((front) => !isRead(front) && front.found.length === 0 && front.madeBy >= since)
+    const open = this.scans.filter((scan) => !isExhausted(scan) && scan.found.length === 0 && scan.createdBy >= since)
     // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
-    const { type, sources } = this.sieve
-    const isRare = isSieve(this.sieve) && (type !== '' || !sources.includes('f') || this.looked > 0)
+    const { type, sources } = this.filter
+    const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes('f') || this.looked > 0)
     // Read twice the average share from each queue. A queue that contributes more is read again in the next round.
     const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
-    const look = { ...this.sieve, count: isRare ? count : share, since, isRare }
-    const looks = await Promise.all(open.map((front) => readOn(this.session, front, look)))
-    const looked = looks.reduce((sum, each) => sum + each, 0)
+    const request = { ...this.filter, count: isRare ? count : share, since, isRare }
+    const scanCounts = await Promise.all(open.map((scan) => continueScan(this.session, scan, request)))
+    const looked = scanCounts.reduce((sum, each) => sum + each, 0)
     this.looked += looked
-    if (looked < FEW_LOOKS) this.reach *= 4
-    else if (looked > MANY_LOOKS) this.reach = Math.max(1, this.reach / 4)
+    if (looked < FEW_SCANNED) this.reach *= 4
+    else if (looked > MANY_SCANNED) this.reach = Math.max(1, this.reach / 4)
   }
 
   get cursor(): string | null {
     const { next } = this
     if (next === null) return null
-    const open = this.fronts.filter((front) => !isRead(front))
+    const open = this.scans.filter((scan) => !isExhausted(scan))
     return writeCursor(
-      open.map((front) => [front.queue, placeOf(front)]),
-      { madeBy: ageOf(next), queue: next.queue, before: placeOf(next) },
+      open.map((scan) => [scan.queue, placeOf(scan)]),
+      { createdBy: ageOf(next), queue: next.queue, before: placeOf(next) },
     )
   }
 }
 
-const isRead = ({ found, before }: Front): boolean => found.length === 0 && before === 0
-const ageOf = ({ found, madeBy }: Front): number => found[0]?.madeAt ?? madeBy
-const placeOf = ({ found, before }: Front): number => (found[0] === undefined ? before : found[0].sequence + 1)
+const isExhausted = ({ found, before }: QueueScan): boolean => found.length === 0 && before === 0
+const ageOf = ({ found, createdBy }: QueueScan): number => found[0]?.createdAt ?? createdBy
+const placeOf = ({ found, before }: QueueScan): number => (found[0] === undefined ? before : found[0].sequence + 1)

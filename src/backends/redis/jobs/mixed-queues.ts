@@ -43,7 +43,7 @@ export class MixedQueues {
 const setsOf = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 /** Returns the claimed jobs whose types the claim does not cover. */
-export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readonly ClaimedJob[] {
+export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): readonly ClaimedJob[] {
   if (types === undefined || jobs.length === 0) return []
   let known = setsOf.get(types)
   if (known === undefined) {
@@ -55,7 +55,7 @@ export function strangeIn(jobs: readonly ClaimedJob[], { types }: Claim): readon
 }
 
 /** Releases jobs to their previous position, without using an attempt. */
-export async function giveBack(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
+export async function releaseJobs(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   for (const part of chunksOf(jobs, BATCH.otherAcks, () => 0)) {
     await sendOtherAcks(
       session,

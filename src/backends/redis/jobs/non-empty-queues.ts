@@ -2,7 +2,7 @@
 import { numberOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 
-const QUEUES_A_GROUP = 32
+const QUEUES_PER_GROUP = 32
 
 /** Every waiting job of an ordinary queue is in one of these keys. */
 export const WAITING = ['fifo', 'aside'] as const
@@ -11,13 +11,13 @@ export const WAITING = ['fifo', 'aside'] as const
  * Drops the groups of queues that have none of these keys, and keeps the order. Topics are never dropped. It cannot be
  * used on a cluster, because the keys span hash slots.
  */
-export async function occupied(
+export async function nonEmptyQueues(
   session: RedisSession,
   queues: readonly string[],
   roles: readonly string[],
 ): Promise<readonly string[]> {
-  if (queues.length <= QUEUES_A_GROUP) return queues
-  const groups = chunksOf(queues, QUEUES_A_GROUP, () => 0).map(async (group) => {
+  if (queues.length <= QUEUES_PER_GROUP) return queues
+  const groups = chunksOf(queues, QUEUES_PER_GROUP, () => 0).map(async (group) => {
     const keys: string[] = []
     for (const queue of group) for (const role of roles) keys.push(session.keys(queue).key(role))
     const found = numberOf(await session.servers.command('EXISTS', keys[0] ?? '', keys))

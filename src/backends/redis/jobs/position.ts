@@ -16,7 +16,7 @@ interface Waiting {
   readonly entry: string
 }
 
-export async function ahead(
+export async function readPositions(
   session: RedisSession,
   { ids, limit }: Request<'job.position'>,
 ): Promise<Reply<'job.position'>> {
@@ -25,10 +25,10 @@ export async function ahead(
     views[index]?.job.state === 'queued' &&
     views[index].job.concurrencyKey === null &&
     views[index].job.partition === null
-  return { ahead: await Promise.all(ids.map((id, index) => (isReady(index) ? aheadOf(session, id, limit) : null))) }
+  return { ahead: await Promise.all(ids.map((id, index) => (isReady(index) ? positionOf(session, id, limit) : null))) }
 }
 
-async function aheadOf(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
+async function positionOf(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
   const name = localId(id)
   if (name === null) return null
   const head = await headOf(session, name.queue, limit)

@@ -48,7 +48,7 @@ interface Named {
   readonly place: string | null
 }
 
-function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisReply[]): JobView {
+function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisReply[]): JobView {
   const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, linked] = reply
   const runText = optionalText(run)
   const parsed = runText === null ? null : parseRun(runText)
@@ -62,7 +62,7 @@ function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisRepl
   const failureText = optionalText(failure)
   const termsText = optionalText(terms)
   const stored = unpackDefinition(bufferOf(definition))
-  const settled = termsText === null ? null : parseTerms(termsText)
+  const retryTerms = termsText === null ? null : parseTerms(termsText)
   const { options } = stored
   const runAt = parsed?.runAt ?? columns.placedAt ?? stored.runAt
   const job: StoredJob = {
@@ -77,17 +77,17 @@ function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisRepl
     deadlineAt: stored.deadlineAt,
     timeoutMs: options.timeoutMs ?? null,
     attempts: parsed?.attempts ?? 0,
-    maxAttempts: settled?.maxAttempts ?? stored.maxAttempts,
+    maxAttempts: retryTerms?.maxAttempts ?? stored.maxAttempts,
     maxAttemptsFixed: options.maxAttemptsFixed ?? false,
     crashes: parsed?.crashes ?? 0,
     maxCrashes: stored.maxCrashes,
-    retry: settled?.retry ?? options.retry ?? null,
+    retry: retryTerms?.retry ?? options.retry ?? null,
     idempotencyKey: options.idempotencyKey ?? null,
     concurrencyKey: options.concurrencyKey ?? null,
     metadata: options.metadata ?? null,
     traceId: options.traceId ?? null,
     replayOf: options.replayOf ?? null,
-    partition: partitionOf(standing),
+    partition: partitionOf(topicPlace),
     ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
     workerId: parsed?.workerId ?? null,
     leaseEpoch: parsed?.leaseEpoch ?? null,
@@ -113,8 +113,8 @@ function viewOf({ id, queue, place: standing }: Named, reply: readonly RedisRepl
 /** `behind` counts the attempts after the first ones. An older release stores its attempts among the first, so sort. */
 function pastOf(history: string, behind: number): readonly AttemptRecord[] {
   if (history === '') return []
-  const kept = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
-  return abridged(kept, Math.max(0, behind - NEWEST_ATTEMPTS))
+  const attempts = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
+  return abridged(attempts, Math.max(0, behind - NEWEST_ATTEMPTS))
 }
 
 /** Returns the attempts in order. The running or successful attempt is derived from the run record. */

@@ -34,7 +34,7 @@ export interface Ending {
 }
 
 function damaged(what: string): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', `the Redis store holds a damaged ${what} of a job`, {
+  return new HoldfastError('STORE_CORRUPT', `A job in Redis has a corrupt ${what} record`, {
     details: { outcome: 'refused' },
   })
 }

@@ -25,13 +25,13 @@ async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueS
 }
 
 const COUNTED = 'meta fifo ready scheduled retrying leases completed cancelled dlq parked waits'.split(' ')
-const QUEUES_A_CALL = 100
+const QUEUES_PER_CALL = 100
 const NUMBERS = 14
 
 async function statsOf(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
   const { servers, scripts } = session
   const found = new Map<string, QueueStats>()
-  const most = servers.facts().isCluster ? 1 : QUEUES_A_CALL
+  const most = servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const ordinary = queues.filter((queue) => !session.isTopic(queue))
   await Promise.all([
     ...chunksOf(ordinary, most, () => 0).map(async (part) => {

@@ -10,7 +10,7 @@ import { STATES } from '../dependencies/dependencies.ts'
 import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 
-const NOTED: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
+const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
 /**
  * Estimates how much an update adds to the cost of a call. Appending rewrites the stored log, so the estimate includes
@@ -22,11 +22,11 @@ export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdat
   if (last === undefined) return reported
   const own = lines.reduce((sum, { text }) => sum + text.length, 0)
   const stored = Math.min(keepLines, last.number) * Math.max(LINE_BYTES_MIN, own / lines.length)
-  return reported + own + stored + keepLines * EARLIER_BYTES_A_LINE
+  return reported + own + stored + keepLines * EARLIER_BYTES_PER_LINE
 }
 
 const LINE_BYTES_MIN = 150
-const EARLIER_BYTES_A_LINE = 40
+const EARLIER_BYTES_PER_LINE = 40
 
 /** Encodes one update as the arguments that `apply_updates.lua` decodes. */
 export function updateArguments(
@@ -61,7 +61,10 @@ export function valueArgument(value: string | Uint8Array): string | Uint8Array {
   return Buffer.concat([Buffer.from('b'), value])
 }
 
-export async function note(session: RedisSession, { updates }: Request<'job.update'>): Promise<Reply<'job.update'>> {
+export async function applyUpdates(
+  session: RedisSession,
+  { updates }: Request<'job.update'>,
+): Promise<Reply<'job.update'>> {
   const ackResults: AckResult[] = updates.map(() => 'gone')
   const calls = groupByQueue(updates, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
@@ -70,7 +73,7 @@ export async function note(session: RedisSession, { updates }: Request<'job.upda
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
       const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
       chunk.forEach(({ index }, place) => {
-        ackResults[index] = meaningOf(NOTED, letters[place])
+        ackResults[index] = meaningOf(UPDATE_RESULTS, letters[place])
       })
     }),
   )
@@ -110,7 +113,7 @@ function linesOf(text: string | null, { id, after, limit }: LogQuery): readonly 
 function lineOf(line: string, id: string): StoredLine {
   const match = LINE.exec(line)
   if (match === null)
-    throw new HoldfastError('STORE_CORRUPT', 'the Redis store holds a damaged log of a job', {
+    throw new HoldfastError('STORE_CORRUPT', 'The log of a job in Redis is corrupt', {
       details: { outcome: 'refused', id },
     })
   const [, epoch, number, text = ''] = match

@@ -14,7 +14,7 @@ import {
   STEPS_PAGE,
 } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { sound } from '../jobs/control.ts'
+import { unlessCorrupt } from '../jobs/control.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
 import { stepArguments, stepBytes, valueArgument } from '../jobs/update.ts'
@@ -102,7 +102,7 @@ export async function signal(
       const letters = textOf(await session.runNamed('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
       if (letters.includes('d')) onReady(queue)
       for (const [place, { item, local, index }] of chunk.entries()) {
-        const outcome = sound(meaningOf(SIGNALLED, letters[place]), item.id)
+        const outcome = unlessCorrupt(meaningOf(SIGNALLED, letters[place]), item.id)
         outcomes[index] =
           outcome === 'already_terminal' ? await signalFinished(session, queue, local, item.key) : outcome
       }

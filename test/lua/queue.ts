@@ -8,13 +8,13 @@ import { RedisServer } from '../support/redis-server.ts'
 
 export type Argument = string | number | Buffer
 /** A reply whose strings are decoded as latin1, so that arbitrary bytes can be compared. */
-export type Answer = string | number | null | readonly Answer[]
+export type ScriptReply = string | number | null | readonly ScriptReply[]
 
 export const NAMESPACE = 'lua'
 export const QUEUE = 'default'
 const WORKER = 'w'
 
-function decoded(reply: unknown): Answer {
+function decoded(reply: unknown): ScriptReply {
   if (Buffer.isBuffer(reply)) return reply.toString('latin1')
   if (Array.isArray(reply)) return reply.map(decoded)
   return typeof reply === 'number' ? reply : null
@@ -73,11 +73,15 @@ export class Queue {
     return (name.startsWith('topic_') ? this.topic : this.keys).of(this.scripts[name])
   }
 
-  run(name: ScriptName, args: readonly Argument[], keys = this.keysOf(name)): Promise<Answer> {
+  run(name: ScriptName, args: readonly Argument[], keys = this.keysOf(name)): Promise<ScriptReply> {
     return this.call(this.scripts[name], args, keys)
   }
 
-  private async call({ source, sha1 }: LuaScript, args: readonly Argument[], keys: readonly string[]): Promise<Answer> {
+  private async call(
+    { source, sha1 }: LuaScript,
+    args: readonly Argument[],
+    keys: readonly string[],
+  ): Promise<ScriptReply> {
     const rest = [String(keys.length), ...keys, ...args]
     try {
       return decoded(await this.redis.callBuffer('EVALSHA', sha1, ...rest))
@@ -92,7 +96,7 @@ export class Queue {
     return String(await this.redis.call('DEBUG', 'DIGEST'))
   }
 
-  enqueue(...jobs: readonly (readonly [id: string, spec: string])[]): Promise<Answer> {
+  enqueue(...jobs: readonly (readonly [id: string, spec: string])[]): Promise<ScriptReply> {
     return this.run(
       'job_enqueue',
       jobs.flatMap(([id, spec]) => [id, spec, `type\n\nj{"n":1}`]),
@@ -101,8 +105,8 @@ export class Queue {
 
   /** Claims jobs, and returns their tokens by id. */
   async claim(limit: number): Promise<ReadonlyMap<string, string>> {
-    const answer = (await this.run('job_claim', [limit, WORKER, 'nonce', 60_000, 0])) as readonly Answer[]
-    const ids = answer[4] as readonly string[]
+    const reply = (await this.run('job_claim', [limit, WORKER, 'nonce', 60_000, 0])) as readonly ScriptReply[]
+    const ids = reply[4] as readonly string[]
     return new Map(await Promise.all(ids.map(async (id) => [id, await this.token(id)] as const)))
   }
 
@@ -111,13 +115,16 @@ export class Queue {
     return record?.slice(1).split('|')[0] ?? ''
   }
 
-  turn(acks: { forgotten?: Argument[]; kept?: Argument[]; others?: Argument[][] }, limit = -1): Promise<Answer> {
-    const { forgotten = [], kept = [], others = [] } = acks
-    const counts = [0, forgotten.length / 2, kept.length > 0 ? 1 : 0, others.length]
+  ackAndClaim(
+    acks: { unretained?: Argument[]; kept?: Argument[]; others?: Argument[][] },
+    limit = -1,
+  ): Promise<ScriptReply> {
+    const { unretained = [], kept = [], others = [] } = acks
+    const counts = [0, unretained.length / 2, kept.length > 0 ? 1 : 0, others.length]
     return this.run('job_ack_and_claim', [
       ...[limit, WORKER, 'n2', 60_000, 0],
       ...counts,
-      ...forgotten,
+      ...unretained,
       ...kept,
       ...others.flat(),
     ])
@@ -131,7 +138,7 @@ export class Queue {
     const tokens = await this.claim(9)
     const of = (id: string): string => tokens.get(id) ?? ''
     await this.run('job_cancel', [0, '', '{}', 'x1'])
-    await this.turn({
+    await this.ackAndClaim({
       kept: ['3600000', '60000', 1, 'c1', of('c1'), 3, '=j"out"'],
       others: [
         other('cancel', 'k1', of('k1')),
