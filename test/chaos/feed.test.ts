@@ -18,7 +18,7 @@ const AWAY_MS = Number(process.env.HOLDFAST_CHAOS_AWAY_MS ?? 0)
 const task = defineJob<string>('task')
 const endOf = (index: number): string => ['dlq', 'cancelled'][index % 20] ?? 'completed'
 const handler = handle(task, (end) => {
-  if (end === 'dlq') throw new PermanentError('as it was told')
+  if (end === 'dlq') throw new PermanentError('intentional failure')
 })
 
 async function listen(url: string, heard: string[]) {

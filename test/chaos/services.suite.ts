@@ -86,7 +86,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
   const mailers = await Promise.all([1, 2].map(() => service({ types: ['mail.send'] })))
   const resizer = await service({ threadTypes: ['image.resize'] })
   const first = produce('p1', JOBS / 2, ['mail.send', 'image.resize'])
-  await lookFor('work goes on', async () => ((await completed()) > JOBS / 20 ? true : undefined))
+  await lookFor('work resumes', async () => ((await completed()) > JOBS / 20 ? true : undefined))
   await outage()
 
   // Jobs of the new type arrive before any process has a handler for them.

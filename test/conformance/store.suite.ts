@@ -99,7 +99,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const completed = await hf.enqueue(task, 'x', { queue: 'run' })
       const failed = await hf.enqueue(task, 'fail', { queue: 'run', maxAttempts: 1 })
       const handler = handle(task, (input) => {
-        if (input === 'fail') throw new Error('as told')
+        if (input === 'fail') throw new Error('intentional failure')
       })
       await hf.runUntilEmpty({ handlers: [handler], queues: ['run'] })
       const gone = await hf.enqueue(task, 'gone')
@@ -187,7 +187,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       await run('brief late', 'brief', { deadline: harness().now() - 1 })
       await run('idle late', 'idle', { deadline: harness().now() - 1 })
       const handler = handle(task, (input) => {
-        if (String(input).includes('dead')) throw new Error('as told')
+        if (String(input).includes('dead')) throw new Error('intentional failure')
       })
       await hf.runUntilEmpty({ handlers: [handler], queues: ['default', 'brief', 'none'] })
       const cancelled = await hf.enqueue(task, 'cancelled', { queue: 'brief' })
@@ -220,7 +220,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       } as const
       const hf = await harness().connect({ retention })
       const handler = handle(task, (input) => {
-        if (input === 'fail') throw new Error('as told')
+        if (input === 'fail') throw new Error('intentional failure')
         return input
       })
       const queues = ['default', 'many', 'all']

@@ -24,7 +24,9 @@ const deaf = (backend: Backend): Backend =>
   over(backend, {
     call: (type, request) =>
       type === 'worker.heartbeat'
-        ? Promise.reject(new HoldfastError('STORE_DENIED', 'no beats here', { details: { outcome: 'refused' } }))
+        ? Promise.reject(
+            new HoldfastError('STORE_DENIED', 'heartbeats are denied', { details: { outcome: 'refused' } }),
+          )
         : backend.call(type, request),
   })
 

@@ -16,7 +16,7 @@ function flaky(where: 'before' | 'after') {
   let isCut = false
   const counts = { lost: 0, answered: 0, granted: 0 }
   const outcome = where === 'before' ? 'notDone' : 'unknown'
-  const away = () => new HoldfastError('STORE_UNAVAILABLE', 'the store is away', { details: { outcome } })
+  const away = () => new HoldfastError('STORE_UNAVAILABLE', 'the store is unavailable', { details: { outcome } })
   const wrap = (backend: Backend): Backend =>
     over(backend, {
       call: async (type, request) => {

@@ -44,7 +44,7 @@ async function refusals(node: RedisServer, word: string): Promise<number> {
 /** Resolves once the node has sent another error reply with this prefix. */
 async function isTold(node: RedisServer, word: string): Promise<void> {
   const before = await refusals(node, word)
-  await lookFor(`${word} is said`, async () => ((await refusals(node, word)) > before ? true : undefined))
+  await lookFor(`a ${word} reply`, async () => ((await refusals(node, word)) > before ? true : undefined))
 }
 
 /** Restarts the nodes and waits until every primary has a replica that has caught up. */
@@ -77,7 +77,7 @@ afterAll(() => {
 /** Asserts that work resumes in each queue within `RESUME_MS`. */
 async function isContinuation(at: ClusterScene, queues: readonly string[], what: string): Promise<void> {
   const times = await Promise.all(queues.map((queue) => at.resumes(queue)))
-  figures[`${what}: until work goes on`] = Math.max(...times)
+  figures[`${what}: until work resumes`] = Math.max(...times)
   expect(Math.max(...times)).toBeLessThan(RESUME_MS)
   await at.works()
 }
@@ -144,7 +144,7 @@ play(
         await migration.finish()
         const { completed } = (await hf.stats()).counts
         const isContinuation = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
-        await lookFor('work goes on', isContinuation)
+        await lookFor('work resumes', isContinuation)
       }
       making.tell('stop')
       await making.line('done')

@@ -63,7 +63,7 @@ it('runs all operations on five queues without a CROSSSLOT error', async () => {
 
   const handlers = tasks.map((task) =>
     handle(task, ({ fails }) => {
-      if (fails === true) throw new Error('as it was told')
+      if (fails === true) throw new Error('intentional failure')
     }),
   )
   const worker = await hf.worker({ handlers, reap: 50 })

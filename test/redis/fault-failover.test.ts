@@ -175,7 +175,7 @@ it('resumes without losing jobs or results after the server was briefly a read-o
   await server.command('REPLICAOF', '127.0.0.1', '1')
   const enqueued = hf.enqueue(task, 'meanwhile')
   release()
-  await lookFor('health() says so', async () => ((await hf.health()).ok ? undefined : true))
+  await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
   await server.command('REPLICAOF', 'NO', 'ONE')
   const since = performance.now()
   const other = await enqueued

@@ -131,7 +131,7 @@ describe('with a full disk', () => {
       ),
     )
     expect(refused).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true, details: { reply: 'MISCONF' } })
-    await lookFor('health() says so', async () => ((await hf.health()).ok ? undefined : true))
+    await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
     await disk.free()
     await lookFor('an enqueue is taken', () => hf.enqueue(task, 3).then(() => true as const))
     await lookFor('all is done', async () => {

@@ -182,7 +182,7 @@ describe('a server that rejects writes', () => {
         retryable: true,
         details: { outcome: 'notDone' },
       })
-      await lookFor('health() says so', async () => ((await hf.health()).ok ? undefined : true))
+      await lookFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
       for (const command of end) await server.command(...command)
       const ids = [underWay, ...(await enqueue(hf, 5))]
       await allDone(hf)

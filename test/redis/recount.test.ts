@@ -224,7 +224,7 @@ test('detects workers without a heartbeat and heartbeats without a worker', () =
       },
     ],
   ])
-  expect(recount(extra, 'ns')).toEqual(['worker a has no beat', 'the beat of c has no worker'])
+  expect(recount(extra, 'ns')).toEqual(['worker a has no heartbeat', 'the heartbeat of c has no worker'])
 })
 
 test('detects unknown keys and unregistered queues', () => {

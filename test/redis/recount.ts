@@ -124,8 +124,8 @@ function workerFaults(dump: Dump, namespace: string): readonly string[] {
   const recorded = workers?.type === 'hash' ? [...workers.fields.keys()] : []
   const timed = beats?.type === 'zset' ? [...beats.scores.keys()] : []
   return [
-    ...recorded.filter((id) => !timed.includes(id)).map((id) => `worker ${id} has no beat`),
-    ...timed.filter((id) => !recorded.includes(id)).map((id) => `the beat of ${id} has no worker`),
+    ...recorded.filter((id) => !timed.includes(id)).map((id) => `worker ${id} has no heartbeat`),
+    ...timed.filter((id) => !recorded.includes(id)).map((id) => `the heartbeat of ${id} has no worker`),
   ]
 }
 
