@@ -75,7 +75,7 @@ afterAll(() => {
 })
 
 /** Asserts that work resumes in each queue within `RESUME_MS`. */
-async function isContinuation(at: ClusterScene, queues: readonly string[], what: string): Promise<void> {
+async function workResumes(at: ClusterScene, queues: readonly string[], what: string): Promise<void> {
   const times = await Promise.all(queues.map((queue) => at.resumes(queue)))
   figures[`${what}: until work resumes`] = Math.max(...times)
   expect(Math.max(...times)).toBeLessThan(RESUME_MS)
@@ -104,15 +104,15 @@ play('keeps working while a busy queue migrates back and forth', { timeout: TEST
     await migration.moveKeys()
     await isTold(from, 'ASK')
     await migration.finish()
-    await isContinuation(at, [queue], `move ${round}`)
+    await workResumes(at, [queue], `move ${round}`)
   }
   // This slot holds the wake-up lists and the queue registry.
   const own = slotOf(registryKey(at.stage.namespace))
   const registry = await cluster.migrate(own, await cluster.otherMaster(await cluster.masterOf(own)))
   await registry.moveKeys(1)
-  await isContinuation(at, at.queues, 'half of a registry')
+  await workResumes(at, at.queues, 'half of a registry')
   await registry.finish()
-  await isContinuation(at, at.queues, 'after the moves')
+  await workResumes(at, at.queues, 'after the moves')
   await endsWell(at, 'moves')
 })
 
@@ -143,8 +143,8 @@ play(
         await isTold(from, 'ASK')
         await migration.finish()
         const { completed } = (await hf.stats()).counts
-        const isContinuation = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
-        await lookFor('work resumes', isContinuation)
+        const workResumes = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
+        await lookFor('work resumes', workResumes)
       }
       making.tell('stop')
       await making.line('done')
@@ -169,7 +169,7 @@ play('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }
     expect(promoted).not.toBe(killed)
     // Until the node is back, writes have no replica to confirm them.
     await bringBack(killed)
-    await isContinuation(at, at.queues, `failover ${round}`)
+    await workResumes(at, at.queues, `failover ${round}`)
   }
   await endsWell(at, 'failovers')
 })
@@ -190,7 +190,7 @@ play('keeps serving the queues of other primaries while one primary is down', { 
   expect(isOver).toBe(false)
   figures['thirty jobs in queues of other primaries'] = Math.max(...times)
   await bringBack(await failover)
-  await isContinuation(at, at.queues, 'split crew')
+  await workResumes(at, at.queues, 'split crew')
   await endsWell(at, 'split crew')
 })
 
@@ -208,7 +208,7 @@ play(
     await Promise.all(killed.map((node) => node.kill()))
     await isTold(survivor, 'CLUSTERDOWN')
     await bringBack(...killed)
-    await isContinuation(at, at.queues, 'cluster down')
+    await workResumes(at, at.queues, 'cluster down')
     await endsWell(at, 'cluster down')
   },
 )
