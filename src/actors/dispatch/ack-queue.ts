@@ -88,3 +88,42 @@ export class AckQueue {
 /** Returns true if the call acknowledges a job that will run again. */
 export const requeuesJob = ({ pendingAcks }: SentCall): boolean =>
   pendingAcks.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')
+
+/**
+ * Tracks the ack-and-claim calls that a dispatcher has in flight. There are at most two: one that claims, and one that
+ * only acknowledges.
+ */
+export class CallsInFlight {
+  private count = 0
+  /** The claim in flight, or null if there is none. */
+  claim: Claim | null = null
+
+  get isEmpty(): boolean {
+    return this.count === 0
+  }
+
+  /** True while a claim is in flight. The dispatcher sends no other claim until the reply arrives. */
+  get isClaiming(): boolean {
+    return this.claim !== null
+  }
+
+  /** True if the only call in flight is a claim, with or without acks. */
+  get isOnlyClaim(): boolean {
+    return this.claim !== null && this.count === 1
+  }
+
+  sent({ claim }: SentCall): void {
+    this.count += 1
+    this.claim ??= claim
+  }
+
+  finished({ claim }: SentCall): void {
+    this.count = Math.max(0, this.count - 1)
+    if (claim !== null) this.claim = null
+  }
+
+  forget(): void {
+    this.count = 0
+    this.claim = null
+  }
+}

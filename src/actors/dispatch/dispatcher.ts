@@ -14,17 +14,16 @@
 
 import type { Ack, AckResult, Claim, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
+import { ackRelease } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
-import { AckQueue, releaseOf, requeuesJob, type SentCall } from './ack-queue.ts'
-import { CallsInFlight } from './calls-in-flight.ts'
+import { AckQueue, CallsInFlight, releaseOf, requeuesJob, type SentCall } from './ack-queue.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
-import { releaseClaimed } from './late-claims.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { isSuspect, Quarantine } from './quarantine.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
@@ -102,10 +101,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.wait.end()
     if (this.inFlight.claim !== null) this.options.backend.withdraw(this.inFlight.claim)
     this.prefetch.unwatch(this.options.env.timers)
-    this.releaseUnstarted([
-      ...this.prefetch.takeBufferedUntil(Number.POSITIVE_INFINITY),
-      ...this.quarantine.takeWaiting(),
-    ])
+    this.releaseUnstarted([...this.prefetch.takeMatching(() => true), ...this.quarantine.takeWaiting()])
     this.schedule()
   }
 
@@ -115,7 +111,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (!queues.includes(queue)) return
     const isRecalled = ({ job }: JobActor): boolean => job.queue === queue
     const claim = this.inFlight.claim ?? this.ackQueue.unansweredClaim
-    // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release does not refund.
+    // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release
+    // does not refund.
     if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.add(queue)
     env.inContext(() => {
       this.releaseUnstarted([...this.prefetch.takeMatching(isRecalled), ...this.quarantine.takeWaiting(isRecalled)])
@@ -221,11 +218,20 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       })
       .then(
         (reply) => {
-          if (this.tell({ type: 'replied', call, reply }) === 'stopped')
-            releaseClaimed(reply.claimResults, this.options)
+          if (this.tell({ type: 'replied', call, reply }) === 'stopped') this.releaseLate(reply.claimResults)
         },
         (error: HoldfastError) => this.tell({ type: 'failed', call, error }),
       )
+  }
+
+  /**
+   * Releases jobs whose claim reply arrived after the worker stopped, without using an attempt. Errors are ignored: if
+   * the release fails, the reaper recovers the jobs when their leases expire.
+   */
+  private releaseLate(results: readonly ClaimResult[]): void {
+    const { backend, env } = this.options
+    const acks = results.flatMap(({ jobs }) => jobs).map((job) => ackRelease(env, job, null))
+    if (acks.length > 0) backend.ask('job.ackAndClaim', { acks, claims: [], resend: false }).catch(() => undefined)
   }
 
   private get mayClaim(): boolean {

@@ -1,8 +1,9 @@
 /**
- * Lets a client recall jobs that workers in this process have claimed but not started, after it paused or limited their queue.
+ * Lets a client recall jobs that workers in this process have claimed but not started, after it paused or limited their
+ * queue.
  *
- * Workers are matched by queue name only, because two URLs or pools can lead to the same store. A worker on another store or
- * namespace releases its jobs needlessly and claims them again, which uses no attempt.
+ * Workers are matched by queue name only, because two URLs or pools can lead to the same store. A worker on another
+ * store or namespace releases its jobs needlessly and claims them again, which uses no attempt.
  */
 import type { Clock } from '../../core/clock.ts'
 

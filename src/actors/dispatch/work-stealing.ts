@@ -12,7 +12,10 @@ import type { TopicPartitions } from '../topics/partition-assignment.ts'
 /** What the last claim for the worker's own partitions found: nothing, some jobs, or more jobs than it had room for. */
 type OwnLoad = 'idle' | 'busy' | 'saturated'
 
-/** Time for owners to claim a ready head first. A saturated worker has no spare slots and steals only to prevent starvation. */
+/**
+ * Time for owners to claim their ready jobs first. A saturated worker has no spare slots and steals only to prevent
+ * starvation.
+ */
 const HEAD_START_MS: Readonly<Record<OwnLoad, number>> = { idle: 50, busy: 50, saturated: 1_000 }
 /** Stealing stops after this long even if it keeps finding jobs, so that owners get their partitions back. */
 const STEAL_MAX_MS = 1_000
@@ -52,8 +55,8 @@ export class WorkStealing {
   }
 
   /**
-   * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every head from
-   * starving, and more would make busy workers compete for the same rows.
+   * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every
+   * partition from starving, and more would make busy workers compete for the same rows.
    */
   answered({ jobs, more }: ClaimResult): void {
     const { phase } = this

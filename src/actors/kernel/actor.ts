@@ -11,7 +11,6 @@
 import type { Timers } from '../../core/clock.ts'
 import { queueMicrotask, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import { Mailbox } from './mailbox.ts'
 
 export type TellOutcome = 'accepted' | 'full' | 'stopped'
 export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
@@ -20,6 +19,30 @@ export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
 export type FailureListener = (actor: Actor<never>, error: unknown) => void
 
 const MAILBOX_CAPACITY = 100_000
+
+/** A bounded queue of messages. A full mailbox rejects new messages instead of growing or dropping them silently. */
+class Mailbox<M> {
+  private items: M[] = []
+  private readonly capacity: number
+
+  constructor(capacity: number) {
+    this.capacity = capacity
+  }
+
+  /** Adds a message. Returns false if the mailbox is full. */
+  put(message: M): boolean {
+    if (this.items.length >= this.capacity) return false
+    this.items.push(message)
+    return true
+  }
+
+  /** Removes and returns all messages, in order. */
+  takeAll(): readonly M[] {
+    const taken = this.items
+    this.items = []
+    return taken
+  }
+}
 
 export abstract class Actor<M extends { readonly type: string }> {
   readonly name: string

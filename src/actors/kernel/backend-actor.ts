@@ -16,7 +16,6 @@ import { Deadlines } from '../../core/time/deadlines.ts'
 import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import type { OutageTracker } from './outage-tracker.ts'
-import { type Publish, type Published, publishMerger } from './publish-merger.ts'
 import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
 
 /**
@@ -56,6 +55,8 @@ export interface BackendActorOptions {
 
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
+type Publish = Request<'stream.publish'>
+type Published = Reply<'stream.publish'>
 type AckAndClaim = Request<'job.ackAndClaim'>
 type AckAndClaimReply = Reply<'job.ackAndClaim'>
 
@@ -127,10 +128,14 @@ export class BackendActor {
   private publishesTo(stream: string): Merger<Publish, Published> {
     const known = this.publishes.get(stream)
     if (known !== undefined) return known
-    const merger = publishMerger({
+    const merger = new Merger<Publish, Published>({
+      // A single call in flight keeps the events in the order in which they were published.
+      inFlightMax: 1,
       sizeMax: this.backend.limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
-      weigh,
+      size: ({ events }) => weigh(events),
+      join: (requests) => ({ ...(requests[0] as Publish), events: requests.flatMap(({ events }) => events) }),
+      split: splitPublished,
       call: (request, until) =>
         this.caller.call('stream.publish', request, this.remainingMs(until), (same, mayBeDone) =>
           mayBeDone ? { ...same, resend: true } : same,
@@ -280,5 +285,13 @@ function splitAckAndClaim(reply: AckAndClaimReply, requests: readonly AckAndClai
       ackResults: reply.ackResults.slice(ackEnd - acks.length, ackEnd),
       claimResults: reply.claimResults.slice(claimEnd - claims.length, claimEnd),
     }
+  })
+}
+
+function splitPublished({ offsets }: Published, requests: readonly Publish[]): readonly Published[] {
+  let from = 0
+  return requests.map(({ events }) => {
+    from += events.length
+    return { offsets: offsets?.slice(from - events.length, from) ?? null }
   })
 }

@@ -1,6 +1,7 @@
 /**
- * Applies a schedule's `overlap` option to replays of its jobs. Before a replay starts, the worker appends it to the schedule's list of
- * unfinished jobs. Later ticks then see the replay, and the replay waits for the jobs that are ahead of it in the list.
+ * Applies a schedule's `overlap` option to replays of its jobs. Before a replay starts, the worker appends it to the
+ * schedule's list of unfinished jobs. Later ticks then see the replay, and the replay waits for the earlier jobs in the
+ * list.
  */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
@@ -18,7 +19,10 @@ const DELAY_MS = { min: 1_000, max: 30_000 }
 /** Ticks and other replays change the schedule at the same time. */
 const TRIES_MAX = 3
 
-/** Returns null, without a call to the store, for all other jobs. Otherwise resolves to 0 if the replay may start. Never rejects. */
+/**
+ * Resolves to the delay in milliseconds before a replay may start, or 0 if it may start now. Never rejects. For a job
+ * that is not a replay of a schedule's job, returns null without calling the store.
+ */
 export function replayDelay(
   backend: BackendActor,
   { random, warn }: Omit<FiringContext, 'backend'>,

@@ -52,8 +52,8 @@ const SEARCHES: readonly { readonly states: readonly JobState[]; readonly pages:
 const PAGE = { limit: 100, budgetMs: 200 }
 
 /**
- * Searches the schedule's queue for its unfinished jobs. A schedule only tracks its jobs while overlap is forbidden, so this search
- * provides the first list. It is bounded, because it delays `hf.schedule()`.
+ * Searches the schedule's queue for its unfinished jobs. A schedule only tracks its jobs while overlap is forbidden, so
+ * this search provides the first list. It is bounded, because it delays `hf.schedule()`.
  */
 export async function searchUnfinished(
   backend: BackendActor,

@@ -38,7 +38,7 @@ export interface PartitionEnvironment extends BatchEnvironment {
   readonly deadLetter: (event: StoredEvent, failure: BatchFailure) => Promise<void>
   readonly onStopped: (failure: BatchFailure) => void
   readonly onMissed: (partition: number, events: number) => void
-  /** The previous consumer of the partition crashed or lost its lease, with the events after `offset` unacknowledged. */
+  /** Called when the previous consumer crashed or lost its lease, with the events after `offset` unacknowledged. */
   readonly onCrashed: (partition: number, offset: number) => void
   readonly onLost: (partition: number) => void
   /** Called when the group was deleted. The consumer must not recreate it. */
@@ -124,7 +124,7 @@ export class PartitionRun {
     else if (!this.isOver(lease)) await this.pause.take(pollMs, true)
   }
 
-  /** Runs once for each lease, before the first event: counts a crash of the previous holder, and records the new one. */
+  /** Runs once per lease, before the first event. Counts a crash of the previous holder, and records the new holder. */
   private async countCrash(lease: Lease): Promise<void> {
     const { inherited, partition } = this
     if (inherited === null) return
