@@ -51,7 +51,7 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
   for (const name of Object.keys(want)) {
     if (!Object.hasOwn(have, name)) {
       const known = Object.keys(have).sort().join(', ')
-      throw new HoldfastError('CAPABILITY_MISSING', `${name}: no such capability; known are ${known}`, {
+      throw new HoldfastError('CAPABILITY_MISSING', `${name}: unknown capability; valid values: ${known}`, {
         details: { missing: [name] },
       })
     }
@@ -66,7 +66,7 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
   const names = missing.map(([name]) => name)
   throw new HoldfastError(
     'CAPABILITY_MISSING',
-    `this store does not offer ${missing.map(([name, value]) => `${name}: ${String(value)}`).join(', ')}`,
+    `this store lacks the required capabilities: ${missing.map(([name, value]) => `${name}: ${String(value)}`).join(', ')}`,
     {
       details: { missing: names },
     },
@@ -77,10 +77,10 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
 export function requireFeature(
   name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue',
   store: Store,
-  offer: string,
+  feature: string,
 ): void {
   if (store.capabilities[name]) return
-  throw unsupported(name, `the store ${store.name} has no ${offer}`)
+  throw unsupported(name, `the store ${store.name} does not support ${feature}`)
 }
 
 interface Store {

@@ -66,7 +66,7 @@ function decode(bytes: Uint8Array): unknown {
   if (isMarked && bytes[1] !== FORM) {
     throw new HoldfastError(
       'STORE_CORRUPT',
-      `a stored value has the form ${bytes[1]}, which this version of Holdfast does not read`,
+      `a stored value has format version ${bytes[1]}, which this version of Holdfast cannot read; upgrade Holdfast`,
     )
   }
   return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).whole()

@@ -26,7 +26,7 @@ const SCHEMES =
   'memory:, sqlite:PATH, sqlite::memory:, postgres://HOST/DATABASE, redis://HOST:PORT, rediss:, redis+cluster://, redis+sentinel://'
 
 function refuse(problem: string): HoldfastError {
-  return refuseUrl(`${problem}; known are ${SCHEMES}`)
+  return refuseUrl(`${problem}; valid values: ${SCHEMES}`)
 }
 
 /** Parses a store URL, or throws INVALID_URL. The message never repeats the URL, because it may contain a password. */
@@ -37,7 +37,7 @@ export function parseStoreUrl(given: unknown): StoreLocation {
   if (isRedisUrl(url)) return { kind: 'redis', location: parseRedisUrl(url) }
   if (isPostgresUrl(url)) return { kind: 'postgres', location: parsePostgresUrl(url) }
   const scheme = /^([a-z][a-z\d+-]*):/i.exec(url)?.[1]?.toLowerCase()
-  if (scheme === undefined) throw refuse('no scheme')
+  if (scheme === undefined) throw refuse('missing scheme')
   const rest = url.slice(scheme.length + 1)
   if (scheme === 'memory') return { kind: 'memory', name: rest.replace(/^\/\//, '') }
   if (scheme === 'sqlite') return parseSqlite(rest)
@@ -58,7 +58,7 @@ function parseSqlite(rest: string): StoreLocation {
   const parameters = new URLSearchParams(query)
   const mode = parameters.get('mode') ?? 'rwc'
   for (const name of parameters.keys())
-    if (name !== 'mode') throw refuseUrl(`unknown parameter '${name}'; sqlite: knows only mode`)
+    if (name !== 'mode') throw refuseUrl(`unknown parameter '${name}'; valid options: mode`)
   if (mode !== 'rwc' && mode !== 'rw' && mode !== 'ro') throw refuseUrl("mode must be one of 'rwc', 'rw', 'ro'")
   if (path === '') throw refuseUrl('sqlite: needs a path, or sqlite::memory:')
   if (path.includes('\0')) throw refuseUrl('the path has a NUL character')
@@ -79,8 +79,8 @@ export interface Beside {
 /** Opens a store from a URL, an ioredis client or a pg pool. Holdfast never closes the caller's client or pool. */
 export async function openBackend(url: unknown, options: BackendOptions, beside: Beside = {}): Promise<Backend> {
   if (typeof url === 'object' && !(url instanceof URL)) return openClient(url, options, beside)
-  refuseBeside(beside, 'pool', 'is for a pool of pg; a URL has these options as parameters')
-  refuseBeside(beside, 'client', 'is for a client of ioredis; a URL has these options as parameters')
+  refuseBeside(beside, 'pool', 'applies only to a pg pool; with a URL, use query parameters')
+  refuseBeside(beside, 'client', 'applies only to an ioredis client; with a URL, use query parameters')
   const location = parseStoreUrl(url)
   switch (location.kind) {
     case 'memory':
@@ -133,11 +133,11 @@ async function openPostgres(location: PostgresLocation, options: BackendOptions)
 async function openClient(client: unknown, options: BackendOptions, beside: Beside): Promise<Backend> {
   const { isPostgresPool, locationOfPool } = await import('./postgres/connection/caller-pool.ts')
   if (isPostgresPool(client)) {
-    refuseBeside(beside, 'client', 'is for a client of ioredis; a pool of pg takes pool')
+    refuseBeside(beside, 'client', 'applies only to an ioredis client; with a pg pool, use the pool option')
     return openPostgres(locationOfPool(client, beside.pool), options)
   }
   const { isRedisClient, locationOfClient } = await import('./redis/connection/client-location.ts')
-  if (!isRedisClient(client)) throw refuse('expected the URL of a store, a client of ioredis, or a pool of pg')
-  refuseBeside(beside, 'pool', 'is for a pool of pg; a client of ioredis takes client')
+  if (!isRedisClient(client)) throw refuse('expected a store URL, an ioredis client or a pg pool')
+  refuseBeside(beside, 'pool', 'applies only to a pg pool; with an ioredis client, use the client option')
   return openRedis(locationOfClient(client, beside.client), options)
 }

@@ -75,7 +75,7 @@ export function decideExpiry(budget: AttemptCounts, cancelRequested: boolean, ha
 
 /** The failure recorded for an attempt whose lease expired. */
 export function expiryFailure(workerId: string): Failure {
-  return { code: 'LEASE_EXPIRED', message: `the lease of ${workerId} ran out before the attempt ended` }
+  return { code: 'LEASE_EXPIRED', message: `the lease of ${workerId} expired before the attempt finished` }
 }
 
 /** The failure recorded for a job that could not start before its deadline. */

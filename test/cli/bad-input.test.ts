@@ -122,9 +122,9 @@ describe('bad values', () => {
 describe('bad stores', () => {
   it.each<[string, RegExp]>([
     ['mysql://root:s3cret@host/db', /unknown scheme 'mysql:'/],
-    ['jobs.db', /url: no scheme/],
+    ['jobs.db', /url: missing scheme/],
     ['sqlite3:x.db', /unknown scheme 'sqlite3:'/],
-    ['sqlite:x.db?bogus=1', /'bogus'; sqlite: knows only mode(?!;)/],
+    ['sqlite:x.db?bogus=1', /'bogus'; valid options: mode(?!;)/],
     ['sqlite:', /needs a path/],
     ['sqlite:x.db?mode=append', /mode must be one of/],
   ])('%s', (url, message) => expectRejection(['jobs', '--url', url], message))

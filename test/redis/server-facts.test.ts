@@ -143,7 +143,7 @@ describe('settings', () => {
 
   test("are rejected if the topology differs from the URL's", () => {
     expect(() => check({ cluster_enabled: '1' })).toThrow(/redis\+cluster/)
-    expect(() => check({}, 'redis+cluster://h')).toThrow(/no Cluster/)
+    expect(() => check({}, 'redis+cluster://h')).toThrow(/not a Cluster/)
     expect(check({ cluster_enabled: '1' }, 'redis+cluster://h')).toEqual([])
   })
 })

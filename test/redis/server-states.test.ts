@@ -313,5 +313,5 @@ test('reports a server that has reached maxclients', async () => {
   await eventually(() => store.isWaiting, 'the wait')
   const failure = await failureOf(open(server.url, { openDeadlineMs: 300 }))
   expect(failure).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
-  expect(failure.message).toMatch(/^no connection within 300 ms: Redis at [^:]+:\d+ .*no connection left/)
+  expect(failure.message).toMatch(/^no connection within 300 ms: Redis at [^:]+:\d+ .*reached its connection limit/)
 })

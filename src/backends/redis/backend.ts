@@ -61,7 +61,7 @@ export interface RedisBackendOptions extends BackendOptions {
 }
 
 function notMigrated(namespace: string): HoldfastError {
-  const message = `another process is bringing namespace '${namespace}' to this release's keyspace; try again`
+  const message = `another process is migrating the keyspace of namespace '${namespace}'; try again`
   return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone' } })
 }
 

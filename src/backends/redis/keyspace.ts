@@ -72,7 +72,7 @@ async function migrateOnce(servers: RedisServers, migration: Migration): Promise
 function tooNew(found: number, known: number): HoldfastError {
   return new HoldfastError(
     'STORE_SCHEMA_TOO_NEW',
-    `the namespace has keyspace version ${found}; this release knows ${known}: upgrade it, or use another namespace`,
+    `the namespace has keyspace version ${found}, but this release supports up to ${known}; upgrade Holdfast or use another namespace`,
     { details: { outcome: 'refused', found, known } },
   )
 }

@@ -7,7 +7,7 @@ import type { RedisReply } from './connection/servers.ts'
 
 function unexpected(what: string, reply: RedisReply | undefined): HoldfastError {
   const got = reply === undefined ? 'nothing' : Array.isArray(reply) ? 'a list' : typeof reply
-  return new HoldfastError('INTERNAL', `a script answered ${got} where ${what} belongs`, {
+  return new HoldfastError('INTERNAL', `a Redis script returned ${got} instead of ${what}`, {
     details: { outcome: 'unknown' },
   })
 }
@@ -19,7 +19,7 @@ export function listOf(reply: RedisReply | undefined): readonly RedisReply[] {
 
 export function bufferOf(reply: RedisReply | undefined): Buffer {
   if (Buffer.isBuffer(reply)) return reply
-  throw unexpected('a text', reply)
+  throw unexpected('a string', reply)
 }
 
 export function textOf(reply: RedisReply | undefined): string {
@@ -58,7 +58,7 @@ export function optionalNumber(reply: RedisReply | undefined): number | null {
 export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: string | undefined): T {
   const meaning = letter === undefined ? undefined : meanings[letter]
   if (meaning === undefined)
-    throw new HoldfastError('INTERNAL', `a script answered the unknown letter '${String(letter)}'`)
+    throw new HoldfastError('INTERNAL', `a Redis script returned the unknown code '${String(letter)}'`)
   return meaning
 }
 

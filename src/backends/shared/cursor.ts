@@ -8,7 +8,7 @@ import { invalidArgument } from '../../core/errors.ts'
 export function sequenceBefore(cursor: string | null): number {
   if (cursor === null) return Number.MAX_SAFE_INTEGER
   if (/^\d{1,16}$/.test(cursor)) return Number(cursor)
-  throw invalidArgument('cursor', 'expected the cursor of the page before', { outcome: 'refused' })
+  throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
 }
 
 /** The position of a purge, which scans several indexes (for example, one per state) in sequence. */
@@ -23,7 +23,7 @@ export const cursorAt = ({ order, after }: Place): string => `${order}.${after}`
 export function placeAt(cursor: string | null): Place {
   const [, order, after] = /^(\d)\.(\d{1,16})$/.exec(cursor ?? '0.0') ?? []
   if (order === undefined)
-    throw invalidArgument('cursor', 'expected the cursor of the step before', { outcome: 'refused' })
+    throw invalidArgument('cursor', 'expected the cursor of the previous batch', { outcome: 'refused' })
   return { order: Number(order), after: Number(after) }
 }
 

@@ -5,8 +5,7 @@
  */
 import type { JobId } from '../../core/job.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-
-const queueOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
+import { queueOf } from './retention.ts'
 
 const NONE: ReadonlySet<string> = new Set()
 

@@ -16,13 +16,13 @@ export type ReadLogin = () => Login | Promise<Login>
 export async function passwordIn(given: unknown): Promise<string | undefined> {
   const password: unknown = typeof given === 'function' ? await given() : given
   if (password === undefined || password === null) return undefined
-  if (typeof password !== 'string') throw new TypeError(`the password is a ${typeof password}`)
+  if (typeof password !== 'string') throw new TypeError(`the password must be a string, got ${typeof password}`)
   return password
 }
 
 /** Reads the credentials, or rejects after `timeoutMs`. */
 export async function readInTime(read: ReadLogin, timeoutMs: number, timers: Timers): Promise<Login> {
-  const late = (): Error => new Error(`not told within ${timeoutMs} ms`)
+  const late = (): Error => new Error(`timed out after ${timeoutMs} ms`)
   try {
     return await withDeadline(Promise.resolve(read()), timeoutMs, timers, late)
   } catch (cause) {

@@ -35,6 +35,6 @@ export function decodeUrlPart(text: string, part: string): string {
   try {
     return decodeURIComponent(text)
   } catch {
-    throw refuseUrl(`${part} has a '%' that is no escape; write it %25`)
+    throw refuseUrl(`${part} contains a '%' that is not a valid escape; write it as %25`)
   }
 }

@@ -118,7 +118,7 @@ export class JobRow implements Member {
   move(event: JobEventType, now: number): void {
     const next = nextState(this.state, event)
     if (next === null) {
-      throw new HoldfastError('INTERNAL', `illegal move ${event} from ${this.state}`, {
+      throw new HoldfastError('INTERNAL', `illegal transition ${event} from state ${this.state}`, {
         details: { id: this.definition.id },
       })
     }

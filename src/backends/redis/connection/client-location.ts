@@ -109,5 +109,5 @@ function startupNode(node: unknown): Endpoint {
 }
 
 function refusePrefix(prefix: string | undefined): void {
-  if (prefix) throw invalidArgument('store', 'a client with keyPrefix is not taken; keys are divided by namespace')
+  if (prefix) throw invalidArgument('store', 'a client with keyPrefix is not supported; use the namespace option')
 }

@@ -134,7 +134,7 @@ export class Cluster implements RedisServers {
     if (address === undefined) throw noOwner(this.nodes.name)
     const link = this.nodes.linkTo(address)
     if (!link.isReady) {
-      const late = () => notConnected(link.server, new Error('not within the deadline'))
+      const late = () => notConnected(link.server, new Error('connecting timed out'))
       await withDeadline(link.reach(), this.leftMs(untilMs), this.wiring.timers, late)
     }
     return work(link, { isAsking, timeoutMs: this.leftMs(untilMs) })

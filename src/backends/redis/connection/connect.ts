@@ -91,7 +91,7 @@ async function withCertificates(location: RedisLocation): Promise<RedisLocation>
     const tls = typeof driver.tls === 'object' ? driver.tls : {}
     return { ...location, driver: { ...driver, tls: { ...tls, ca }, ...sentinel } }
   } catch (cause) {
-    throw new HoldfastError('INVALID_URL', 'url: the file of parameter ca cannot be read', {
+    throw new HoldfastError('INVALID_URL', 'url: cannot read the file given in the ca parameter', {
       details: { field: 'url' },
       cause,
     })

@@ -20,36 +20,36 @@ const away = (advice: string): ReplyRule => rule('STORE_UNAVAILABLE', 'notDone',
 
 /** Rules by error prefix. The server or a Holdfast script returns each of these errors before it changes anything. */
 const REPLIES: Readonly<Record<string, ReplyRule>> = {
-  READONLY: away('is a replica, not a primary; the connection was dropped to look for the primary again'),
+  READONLY: away('is a replica, not a primary; reconnecting to find the primary'),
   MASTERDOWN: away('is a replica that lost its primary; wait for the failover'),
-  LOADING: away('is loading its data; it answers when that is done'),
-  NOREPLICAS: away('has fewer good replicas than min-replicas-to-write; check the replicas'),
-  CLUSTERDOWN: away('says that the Cluster is down; check its nodes and slots'),
-  TRYAGAIN: away('is moving these keys to another node; try again'),
-  BUSY: away('is running a long script; wait, or end it with SCRIPT KILL'),
+  LOADING: away('is loading its dataset; try again when it has finished'),
+  NOREPLICAS: away('has fewer healthy replicas than min-replicas-to-write; check the replicas'),
+  CLUSTERDOWN: away('reports that the Cluster is down; check its nodes and slots'),
+  TRYAGAIN: away('is migrating these keys to another node; try again'),
+  BUSY: away('is running a long script; wait, or stop it with SCRIPT KILL'),
   MISCONF: away('cannot save to disk and refuses writes; check its disk and its log'),
-  UNBLOCKED: away('ended the wait because its role changed'),
-  MOVED: away('gave the key to another node of its Cluster; use a redis+cluster:// URL'),
-  ASK: away('is giving the key to another node of its Cluster; use a redis+cluster:// URL'),
-  NOSCRIPT: away('does not know the script'),
+  UNBLOCKED: away('interrupted a blocking command because its role changed'),
+  MOVED: away('redirected the key to another Cluster node; use a redis+cluster:// URL'),
+  ASK: away('is migrating the key to another Cluster node; use a redis+cluster:// URL'),
+  NOSCRIPT: away('does not have the script in its cache'),
   OOM: rule('STORE_FULL', 'notDone', 'is at maxmemory; raise maxmemory or remove data'),
-  NOAUTH: rule('STORE_DENIED', 'refused', 'wants credentials; give user and password in the URL'),
+  NOAUTH: rule('STORE_DENIED', 'refused', 'requires authentication; add the user and password to the URL'),
   DENIED: rule('STORE_DENIED', 'refused', 'is in protected mode; set a password or bind it to this network'),
-  WRONGPASS: rule('STORE_DENIED', 'refused', 'refused the user or password; check the URL'),
-  NOPERM: rule('STORE_DENIED', 'refused', 'does not permit the command or key to this user; check ACL GETUSER'),
+  WRONGPASS: rule('STORE_DENIED', 'refused', 'rejected the user or password; check the URL'),
+  NOPERM: rule('STORE_DENIED', 'refused', 'denies this user access to the command or key; check ACL GETUSER'),
   WRONGTYPE: rule(
     'STORE_CORRUPT',
     'refused',
-    'holds a key of another type than Holdfast writes; check who else writes it',
+    'has a Holdfast key of the wrong type; check for other programs that write to it',
   ),
-  HOLDFAST_DAMAGED: rule('STORE_CORRUPT', 'refused', 'holds a key that Holdfast cannot read; check who else writes it'),
-  HOLDFAST_TOPIC: rule('INVALID_ARGUMENT', 'refused', 'has a topic of that name'),
-  HOLDFAST_LINKED: away('has jobs there that others wait for; try again'),
-  HOLDFAST_ARGUMENTS: rule('INTERNAL', 'refused', 'was given arguments that the script does not take'),
-  CROSSSLOT: rule('INTERNAL', 'refused', 'was given keys of several slots'),
+  HOLDFAST_DAMAGED: rule('STORE_CORRUPT', 'refused', 'has a corrupt Holdfast key; check for other writers'),
+  HOLDFAST_TOPIC: rule('INVALID_ARGUMENT', 'refused', 'has a topic with this queue name'),
+  HOLDFAST_LINKED: away('has jobs with dependencies in this queue; try again'),
+  HOLDFAST_ARGUMENTS: rule('INTERNAL', 'refused', 'received invalid script arguments'),
+  CROSSSLOT: rule('INTERNAL', 'refused', 'received keys from different Cluster slots'),
 }
 
-const TOO_MANY_CLIENTS = away('has no connection left; raise maxclients or close clients')
+const TOO_MANY_CLIENTS = away('has reached its connection limit; raise maxclients or close clients')
 /**
  * A stream's counter is missing, or another program wrote to the stream. The call's first event fails, so nothing is
  * stored.
@@ -57,14 +57,14 @@ const TOO_MANY_CLIENTS = away('has no connection left; raise maxclients or close
 const ID_TAKEN = rule(
   'STORE_CORRUPT',
   'refused',
-  'has events behind the last one that Holdfast knows of; see docs/keyspace.md',
+  'has stream events beyond the last offset that Holdfast recorded; see docs/keyspace.md',
 )
 const FAILED = rule('INTERNAL', 'unknown', 'could not run the command')
 /** Unlike NOPERM, this error can occur in the middle of a script. */
 const DENIED_IN_SCRIPT = rule(
   'STORE_DENIED',
   'unknown',
-  'does not permit this user a command that a script needs; see the list in docs/keyspace.md',
+  'denies this user a command that a script needs; see the list in docs/keyspace.md',
 )
 
 /** Returns the prefix of an error reply, or `ERR` if it has none. */
@@ -102,7 +102,7 @@ export function commandError(error: unknown, server: string): HoldfastError {
   if (known.message.includes("isn't writeable")) return notConnected(server, known)
   return new HoldfastError(
     'STORE_UNAVAILABLE',
-    `Redis at ${server}: the connection was lost while a command was under way (${known.message})`,
+    `Redis at ${server}: the connection was lost while a command was in flight (${known.message})`,
     { details: { outcome: 'unknown', server }, cause: bare(known) },
   )
 }
@@ -116,19 +116,19 @@ export function notConnected(server: string, cause?: unknown): HoldfastError {
 }
 
 /** The server's error reply is often lost when it rejects a connection and closes it. */
-export const REJECTED_HINT = '; it may have no connection left (maxclients), or expect TLS (rediss://)'
+export const REJECTED_HINT = '; it may have reached its connection limit (maxclients), or expect TLS (rediss://)'
 /**
  * A server without TLS either waits for the rest of the "command", or replies in plain text that the TLS client
  * rejects.
  */
-export const NO_TLS_HINT = '; if it has no TLS, use redis:// in place of rediss://'
+export const NO_TLS_HINT = '; if it does not use TLS, use redis:// instead of rediss://'
 const NO_TLS = 'EPROTO'
 
 const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
-  name: 'its certificate is for another name: say that by servername=NAME',
-  date: 'its certificate is out of date: renew it, or check the clock of this machine',
+  name: 'the certificate is for another host name; pass that name with servername=NAME',
+  date: 'the certificate is expired or not yet valid; renew it, or check the clock of this machine',
   authority:
-    'who signed its certificate is not known here: name a file with the certificate of that authority by ca=FILE (tls.ca of a client)',
+    'the certificate authority is not trusted; pass its certificate with ca=FILE (or tls.ca on an ioredis client)',
 }
 
 const REJECTIONS: ReadonlySet<string> = new Set(['EPIPE', 'ECONNRESET'])
@@ -151,7 +151,7 @@ export function cannotConnect(server: string, cause: unknown): HoldfastError {
 }
 
 function untrusted(server: string, error: Error, advice: string): HoldfastError {
-  return new HoldfastError('STORE_DENIED', `Redis at ${server} is not believed to be it: ${error.message}; ${advice}`, {
+  const message = `could not verify the TLS certificate of Redis at ${server} (${error.message}): ${advice}`; return new HoldfastError('STORE_DENIED', message, {
     details: { outcome: 'refused', server },
     cause: bare(error),
   })

@@ -49,23 +49,23 @@ export function checkSettings(reports: readonly ServerReport[], location: RedisL
   const server = location.endpoints.map(addressOf).join(', ')
   checkTopology(reports, location, server)
   for (const { code, fields, message, isRefused } of problemsOf(reports, location, server)) {
-    if (isRefused) throw unsupported(code, `${message}, or open it with allowEviction=true and lose jobs`, server)
+    if (isRefused) throw unsupported(code, `${message}, or pass allowEviction=true to accept losing jobs`, server)
     warn(fields, message)
   }
 }
 
 const UNLOGGED =
-  "does not log its writes: a restart loses jobs; set 'appendonly yes' and 'appendfsync always' (or 'everysec'), or where the host keeps them in its own way say so with durability=always"
+  "has AOF persistence disabled, so a restart loses jobs; set 'appendonly yes' and 'appendfsync always' (or 'everysec'), or pass durability=always if the host persists writes by other means"
 const ELASTICACHE =
-  'is ElastiCache, where a failure loses jobs unless the cluster has durability: then say so with durability=replicated (sync) or everysec (async); else use MemoryDB'
+  'is ElastiCache, which loses jobs on a failure unless the cluster has durability enabled; if it does, pass durability=replicated (sync) or everysec (async), otherwise use MemoryDB'
 
 /** Throws if a Cluster is opened with a non-Cluster URL, or the reverse. */
 export function checkTopology(reports: readonly ServerReport[], { topology }: RedisLocation, server: string): void {
   const isCluster = reports.some(({ facts }) => facts.isCluster)
   if (isCluster === (topology === 'cluster')) return
   const message = isCluster
-    ? `Redis at ${server} is a node of a Cluster; use a redis+cluster:// URL`
-    : `Redis at ${server} is no Cluster; use a redis:// URL`
+    ? `Redis at ${server} is a Cluster node; use a redis+cluster:// URL`
+    : `Redis at ${server} is not a Cluster; use a redis:// URL`
   throw unsupported('TOPOLOGY', message, server)
 }
 

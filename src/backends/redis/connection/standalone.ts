@@ -62,7 +62,7 @@ export class Standalone implements RedisServers {
     const { server } = this.link
     return new HoldfastError(
       'STORE_UNAVAILABLE',
-      `Redis at ${server} is sharded: its queues are asked one by one from now on`,
+      `Redis at ${server} is sharded; each queue now gets its own calls, so try again`,
       {
         details: { outcome: 'notDone', server },
         cause,

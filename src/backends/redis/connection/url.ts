@@ -78,7 +78,7 @@ function readHost(text: string, defaultPort: number): Endpoint {
 function readPath(topology: Topology, path: string): { readonly name: string | undefined; readonly database: number } {
   if (topology !== 'sentinel') return { name: undefined, database: readDatabase(path, topology) }
   const [name = '', database = '', ...more] = path.split('/')
-  if (name === '' || more.length > 0) throw refuseUrl('a Sentinel URL ends in /MASTERNAME or /MASTERNAME/DATABASE')
+  if (name === '' || more.length > 0) throw refuseUrl('a Sentinel URL must end in /MASTERNAME or /MASTERNAME/DATABASE')
   return { name: decodeUrlPart(name, 'the name of the primary'), database: readDatabase(database, topology) }
 }
 
@@ -101,8 +101,8 @@ function readQuery(query: string, isTls: boolean): Parameters {
   for (const name of parameters.keys()) {
     // Text that does not look like a parameter may be part of a password, so the error must not quote it.
     if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
-      throw refuseUrl("after '?' come parameters; in user or password write %3F for '?'")
-    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; known are ${known.join(', ')}`)
+      throw refuseUrl("invalid query parameters; write a '?' in the user or password as %3F")
+    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; valid options: ${known.join(', ')}`)
     if (parameters.getAll(name).length > 1) throw refuseUrl(`parameter '${name}' is given twice`)
   }
   const replicas = parameters.get('waitReplicas') ?? '0'
@@ -119,7 +119,7 @@ function readQuery(query: string, isTls: boolean): Parameters {
     waitReplicas: Number(replicas),
     allowEviction: eviction === 'true',
     ...(durability === null ? {} : { durability }),
-    servername: wordIn(parameters, 'servername', 'the name that the certificate is for'),
+    servername: wordIn(parameters, 'servername', 'the host name in the certificate'),
     family: family === null ? undefined : Number(family),
   }
 }

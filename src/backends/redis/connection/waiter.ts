@@ -41,7 +41,7 @@ export class Waiter {
   }
 
   async pop(lists: readonly string[], timeoutMs: number): Promise<Popped | null> {
-    if (this.isBusy) throw new HoldfastError('INTERNAL', 'two blocking waits at once')
+    if (this.isBusy) throw new HoldfastError('INTERNAL', 'a blocking pop is already in flight')
     this.isBusy = true
     try {
       return await this.block(lists, timeoutMs)

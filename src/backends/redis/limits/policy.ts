@@ -58,7 +58,7 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, 'paused', 'limits', 'gate']))
   const [paused, limits, gate] = fields.map(optionalText)
   const policy: QueuePolicy = {
-    ...{ queue, paused: paused !== null },
+    queue, paused: paused !== null,
     ...limitsOf(limits ?? null),
     enqueueRate: gateOf(gate ?? null),
     ...pauseOf(paused ?? null),

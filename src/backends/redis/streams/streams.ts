@@ -77,7 +77,7 @@ export class Streams {
       positions: views.map((view) => positionOf(member, view, view.places.slice(2 * index, 2 * index + 2))),
     }))
     return {
-      ...{ stream, keep },
+      stream, keep,
       partitions: views.map(({ first, end }) => ({ first, end })),
       groups: groups.sort((a, b) => (a.group < b.group ? -1 : 1)),
     }
