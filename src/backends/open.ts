@@ -71,16 +71,16 @@ function splitOnce(text: string, separator: string): readonly string[] {
 }
 
 /** Options for a caller's own pool or client. With a URL, the same options are query parameters. */
-export interface Beside {
+export interface CallerOptions {
   readonly pool?: PoolOptions | undefined
   readonly client?: ClientOptions | undefined
 }
 
 /** Opens a store from a URL, an ioredis client or a pg pool. Holdfast never closes the caller's client or pool. */
-export async function openBackend(url: unknown, options: BackendOptions, beside: Beside = {}): Promise<Backend> {
-  if (typeof url === 'object' && !(url instanceof URL)) return openClient(url, options, beside)
-  refuseBeside(beside, 'pool', 'applies only to a pg pool; with a URL, use query parameters')
-  refuseBeside(beside, 'client', 'applies only to an ioredis client; with a URL, use query parameters')
+export async function openBackend(url: unknown, options: BackendOptions, caller: CallerOptions = {}): Promise<Backend> {
+  if (typeof url === 'object' && !(url instanceof URL)) return openClient(url, options, caller)
+  rejectOption(caller, 'pool', 'applies only to a pg pool; with a URL, use query parameters')
+  rejectOption(caller, 'client', 'applies only to an ioredis client; with a URL, use query parameters')
   const location = parseStoreUrl(url)
   switch (location.kind) {
     case 'memory':
@@ -96,8 +96,8 @@ export async function openBackend(url: unknown, options: BackendOptions, beside:
   }
 }
 
-function refuseBeside(beside: Beside, name: keyof Beside, problem: string): void {
-  if (beside[name] !== undefined) throw invalidArgument(name, problem)
+function rejectOption(caller: CallerOptions, name: keyof CallerOptions, problem: string): void {
+  if (caller[name] !== undefined) throw invalidArgument(name, problem)
 }
 
 async function openSqlite(
@@ -130,14 +130,14 @@ async function openPostgres(location: PostgresLocation, options: BackendOptions)
   return PostgresBackend.open({ ...options, location })
 }
 
-async function openClient(client: unknown, options: BackendOptions, beside: Beside): Promise<Backend> {
+async function openClient(client: unknown, options: BackendOptions, caller: CallerOptions): Promise<Backend> {
   const { isPostgresPool, locationOfPool } = await import('./postgres/connection/caller-pool.ts')
   if (isPostgresPool(client)) {
-    refuseBeside(beside, 'client', 'applies only to an ioredis client; with a pg pool, use the pool option')
-    return openPostgres(locationOfPool(client, beside.pool), options)
+    rejectOption(caller, 'client', 'applies only to an ioredis client; with a pg pool, use the pool option')
+    return openPostgres(locationOfPool(client, caller.pool), options)
   }
   const { isRedisClient, locationOfClient } = await import('./redis/connection/client-location.ts')
   if (!isRedisClient(client)) throw refuse('expected a store URL, an ioredis client or a pg pool')
-  refuseBeside(beside, 'pool', 'applies only to a pg pool; with an ioredis client, use the client option')
-  return openRedis(locationOfClient(client, beside.client), options)
+  rejectOption(caller, 'pool', 'applies only to a pg pool; with an ioredis client, use the client option')
+  return openRedis(locationOfClient(client, caller.client), options)
 }

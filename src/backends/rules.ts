@@ -39,18 +39,18 @@ export function retryDelayMs(policy: RetryPolicy, failures: number, random: Rand
 /** Decides whether a failed attempt retries, dead-letters or cancels the job. */
 export function decideFailure(
   failure: Failure,
-  budget: AttemptCounts,
+  counts: AttemptCounts,
   policy: RetryPolicy,
   random: Random,
 ): FailureDecision {
   const kind = failure.permanent === true ? 'permanent' : failureClass(failure.code)
   if (kind === 'cancelled') return { next: 'cancel', crashes: 0 }
   if (kind === 'permanent' || kind === 'deadline') return { next: 'dead', code: failure.code.toUpperCase(), crashes: 0 }
-  const crashes = kind === 'panic' ? budget.crashes + 1 : 0
-  if (crashes > 0 && crashes >= budget.maxCrashes) return { next: 'dead', code: 'PANIC', crashes }
+  const crashes = kind === 'panic' ? counts.crashes + 1 : 0
+  if (crashes > 0 && crashes >= counts.maxCrashes) return { next: 'dead', code: 'PANIC', crashes }
   // @guard retry-checks-max-attempts
-  if (budget.attempt >= budget.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
-  return { next: 'retry', delayMs: failure.retryAfterMs ?? retryDelayMs(policy, budget.attempt, random), crashes }
+  if (counts.attempt >= counts.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
+  return { next: 'retry', delayMs: failure.retryAfterMs ?? retryDelayMs(policy, counts.attempt, random), crashes }
 }
 
 export type ExpiryDecision =
@@ -63,13 +63,13 @@ export type ExpiryDecision =
  * Decides what happens after a lease expires. If the worker died, the attempt is used and counts as a crash. If the
  * worker only failed to renew the lease, the job is not at fault and is released without using an attempt.
  */
-export function decideExpiry(budget: AttemptCounts, cancelRequested: boolean, hasDied = true): ExpiryDecision {
-  const crashes = budget.crashes + 1
+export function decideExpiry(counts: AttemptCounts, cancelRequested: boolean, hasDied = true): ExpiryDecision {
+  const crashes = counts.crashes + 1
   if (cancelRequested) return { next: 'cancel', crashes }
   if (!hasDied) return { next: 'release' }
   // @guard lease-expiry-checks-max-attempts
-  if (budget.attempt >= budget.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
-  if (crashes >= budget.maxCrashes) return { next: 'dead', code: 'CRASH_LOOP', crashes }
+  if (counts.attempt >= counts.maxAttempts) return { next: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes }
+  if (crashes >= counts.maxCrashes) return { next: 'dead', code: 'CRASH_LOOP', crashes }
   return { next: 'requeue', crashes }
 }
 

@@ -29,7 +29,7 @@ export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
 })
 
 /** The messages that may make jobs ready. */
-const FILLING: ReadonlySet<MessageType> = new Set<MessageType>([
+const MAKES_JOBS_READY: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.enqueue',
   'job.promote',
   'job.signal',
@@ -81,7 +81,7 @@ export class MemoryBackend implements Backend {
       const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
       const reply = handler(request)
       if (this.shared.ends.isAwaited) this.shared.ends.tell(queuesEnded(type, request))
-      if (FILLING.has(type)) this.hint(null)
+      if (MAKES_JOBS_READY.has(type)) this.hint(null)
       else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
         const isTaken = type !== 'job.ackAndClaim'

@@ -19,15 +19,15 @@ import type {
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { Load } from '../shared/claim-bytes.ts'
 import { keepDeadIn } from '../shared/retention.ts'
-import { Links } from './dependencies/dependencies.ts'
-import { bury, note, settle } from './jobs/ack.ts'
+import { Dependencies } from './dependencies/dependencies.ts'
+import { deadLetter, updateJobs, applyAck } from './jobs/ack.ts'
 import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
 import { type ReadyRows, upTo } from './jobs/deferred-types.ts'
 import { purge } from './jobs/purge.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
 import { statsOf } from './jobs/stats.ts'
-import { aheadOf, attemptsOf, claimedOf, expiredOf, linesOf, listOf, statesOf, stepsOf } from './jobs/view.ts'
+import { queuePositionOf, attemptsOf, claimedOf, expiredOf, linesOf, listOf, statesOf, stepsOf } from './jobs/view.ts'
 import type { Limiter, Taken } from './limits/limiter.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
 import { maintain } from './maintenance/maintenance.ts'
@@ -35,7 +35,7 @@ import { Series } from './maintenance/series.ts'
 import { Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
 import { Streams } from './streams/streams.ts'
-import { lookAtTopics } from './topics/topics.ts'
+import { describeTopics } from './topics/topics.ts'
 
 export class MemoryStore {
   private readonly clock: Clock
@@ -49,17 +49,17 @@ export class MemoryStore {
   private readonly schedules = new Schedules()
   private readonly series = new Series()
   private readonly streams = new Streams()
-  private readonly links = new Links(this.jobs, (row) => {
+  private readonly dependencies = new Dependencies(this.jobs, (row) => {
     this.queue(row.definition.queue).dropped()
-    this.movedOn(row)
+    this.afterTransition(row)
   })
   private sequence = 0
   /** False until the first policy is set. Until then no queue can have limits. */
   hasHadPolicies = false
 
-  private readonly kept = {
+  private readonly context = {
     jobs: this.jobs,
-    links: this.links,
+    dependencies: this.dependencies,
     streams: this.streams,
     expiring: this.expiring,
     running: this.running,
@@ -77,24 +77,24 @@ export class MemoryStore {
 
   readonly handlers = {
     'job.enqueue': (request) => this.enqueue(request),
-    'job.ackAndClaim': (request) => this.turn(request),
+    'job.ackAndClaim': (request) => this.ackAndClaim(request),
     'lease.renew': (request) => this.renew(request),
     'lease.reap': (request) => this.reap(request),
-    'job.update': (request) => note(this.jobs, request, this.clock.now()),
+    'job.update': (request) => updateJobs(this.jobs, request, this.clock.now()),
     'job.logs': ({ queries }) => ({ logs: queries.map((query) => linesOf(this.jobs.get(query.id), query)) }),
-    'job.cancel': (request) => this.links.withNews(cancel(this.kept, request, this.clock.now())),
+    'job.cancel': (request) => this.dependencies.withFinishedParents(cancel(this.context, request, this.clock.now())),
     'job.remove': ({ ids }) => ({
-      outcomes: ids.map((id) => remove(this.kept, this.jobs.get(id), this.clock.now())),
+      outcomes: ids.map((id) => remove(this.context, this.jobs.get(id), this.clock.now())),
     }),
-    'job.promote': (request) => promote(this.kept, request, this.clock.now()),
+    'job.promote': (request) => promote(this.context, request, this.clock.now()),
     'job.steps': (request) => stepsOf(this.jobs, request, this.clock.now()),
-    'job.signal': (request) => signal(this.kept, request, this.clock.now()),
+    'job.signal': (request) => signal(this.context, request, this.clock.now()),
     'job.states': (request) => statesOf(this.jobs, request),
     'job.get': ({ ids, childrenAfter }) => ({
-      jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.links.view(row, childrenAfter)) ?? null),
+      jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.dependencies.view(row, childrenAfter)) ?? null),
     }),
     'job.position': ({ ids, limit }) => ({
-      ahead: ids.map((id) => aheadOf(this.jobs.get(id), this.queues, limit)),
+      ahead: ids.map((id) => queuePositionOf(this.jobs.get(id), this.queues, limit)),
     }),
     'job.list': (request) => listOf(this.queues, request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
@@ -102,22 +102,22 @@ export class MemoryStore {
     'queue.policy': (request) => this.policy(request),
     'queue.purge': (request) => {
       const now = this.clock.now()
-      return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.kept, row, now) })
+      return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })
     },
-    'store.maintain': (request) => maintain(this.kept, request, this.clock.now()),
-    'topic.describe': (request) => lookAtTopics(this.kept, request, this.clock.now()),
-    'schedule.change': (request) => this.schedules.change(request, this.kept, this.clock.now()),
+    'store.maintain': (request) => maintain(this.context, request, this.clock.now()),
+    'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
+    'schedule.change': (request) => this.schedules.change(request, this.context, this.clock.now()),
     'schedule.list': (request) => this.schedules.list(request, this.clock.now()),
-    'dependency.create': (request) => this.links.make(request),
-    'dependency.notify': (request) => this.links.tell(request, this.clock.now()),
-    'dependency.due': (request) => this.links.due(request, this.clock.now()),
+    'dependency.create': (request) => this.dependencies.create(request),
+    'dependency.notify': (request) => this.dependencies.notify(request, this.clock.now()),
+    'dependency.due': (request) => this.dependencies.due(request, this.clock.now()),
     'worker.heartbeat': (request) => {
       if (request.series !== undefined) this.series.add(request.series, this.clock.now())
-      return this.workers.beat(request, this.clock.now(), this.schedules)
+      return this.workers.heartbeat(request, this.clock.now(), this.schedules)
     },
     'worker.list': (request) => this.workers.list(request, this.clock.now()),
     'store.series': (request) => this.series.read(request, this.clock.now()),
-    'stream.describe': (request) => this.streams.look(request, this.clock.now()),
+    'stream.describe': (request) => this.streams.describe(request, this.clock.now()),
     'stream.publish': (request) => this.streams.publish(request, this.clock.now()),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request, this.clock.now()),
@@ -159,58 +159,58 @@ export class MemoryStore {
           ? new JobRow(definition, this.sequence, now)
           : queue.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
       this.jobs.set(definition.id, row)
-      queue.ledger.add(row)
-      if (definition.steps !== undefined) continueSource(this.kept, row, now)
+      queue.index.add(row)
+      if (definition.steps !== undefined) continueSource(this.context, row, now)
       if (key !== null) this.keys.set(key, row)
       queue.add(row)
-      this.links.stored(row, now)
+      this.dependencies.stored(row, now)
       return { outcome: 'created' as const, id: definition.id, state: row.state }
     })
     return { results }
   }
 
-  private turn({ acks, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
+  private ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'>): Reply<'job.ackAndClaim'> {
     const now = this.clock.now()
-    const ackResults = acks.map((ack) => this.settle(ack, now))
+    const ackResults = acks.map((ack) => this.applyAck(ack, now))
     const claimResults = claims.map((claim) => this.claim(claim, now, resend))
-    return this.links.withNews({ ackResults, claimResults })
+    return this.dependencies.withFinishedParents({ ackResults, claimResults })
   }
 
-  private settle(ack: Ack, now: number): AckResult {
+  private applyAck(ack: Ack, now: number): AckResult {
     const row = this.jobs.get(ack.id)
     if (row === undefined) return 'gone'
-    const ackResult = settle(row, ack, now)
+    const ackResult = applyAck(row, ack, now)
     if (ackResult !== 'applied' && ackResult !== 'cancelled') return ackResult
     this.running.delete(row)
-    this.movedOn(row)
+    this.afterTransition(row)
     return ackResult
   }
 
-  private movedOn(row: JobRow): void {
+  private afterTransition(row: JobRow): void {
     if (isTerminal(row.state)) this.ended(row)
     else this.queue(row.definition.queue).add(row)
   }
 
   private ended(row: JobRow): void {
     this.streams.ended(row)
-    this.links.ended(row)
+    this.dependencies.ended(row)
     const isOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
-    if (isOver && !this.links.keeps(row, row.updatedAt)) this.forget(row)
+    if (isOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)
   }
 
   private forget(row: JobRow): void {
     const { id, queue, idempotencyKey } = row.definition
     this.jobs.delete(id)
-    this.queue(queue).ledger.remove(row)
+    this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
-    this.links.removed(id)
+    this.dependencies.removed(id)
     row.forget()
     if (idempotencyKey !== null) this.keys.delete(keyOf(queue, idempotencyKey))
   }
 
   private claim(claim: Claim, now: number, resend: boolean): ClaimResult {
-    const rows = resend ? this.grantedBefore(claim) : []
+    const rows = resend ? this.claimedBefore(claim) : []
     const limit = rows.length > 0 ? rows.length : claim.limit
     const load = new Load(claim.bytes)
     const deadlined: JobId[] = []
@@ -226,10 +226,10 @@ export class MemoryStore {
       deadlined.push(...this.deadLetterExpired(queue, now, keepDeadIn(claim, queue.name)))
       const wanted = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
-      const limiter = queue.limiter?.holdsClaims === true ? queue.limiter : null
+      const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
       const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, wanted, now, load })
       for (const row of taken?.rows ?? upTo(wanted, ready, load)) {
-        this.grant(row, claim, now, rows.length)
+        this.startLease(row, claim, now, rows.length)
         queue.topic?.start(row)
         rows.push(row)
       }
@@ -260,7 +260,7 @@ export class MemoryStore {
   }
 
   /** Returns the jobs that this claim received when it was first sent, in the same order. */
-  private grantedBefore({ workerId, nonce }: Claim): JobRow[] {
+  private claimedBefore({ workerId, nonce }: Claim): JobRow[] {
     const ordinalOf = ({ run }: JobRow): number => Number(run.token?.slice(run.token.lastIndexOf('.') + 1))
     return this.running
       .list()
@@ -268,7 +268,7 @@ export class MemoryStore {
       .sort((a, b) => ordinalOf(a) - ordinalOf(b))
   }
 
-  private grant(row: JobRow, claim: Claim, now: number, ordinal: number): void {
+  private startLease(row: JobRow, claim: Claim, now: number, ordinal: number): void {
     row.move('claim', now)
     // @guard memory-claim-counts-attempt
     row.run.attempts += 1
@@ -283,7 +283,7 @@ export class MemoryStore {
 
   private deadLetterExpired(queue: Queue, now: number, keepMs: number | null): JobId[] {
     return Array.from(queue.takeDeadlined(now), (row) => {
-      bury(row, DEADLINE_FAILURE, { now, keepMs })
+      deadLetter(row, DEADLINE_FAILURE, { now, keepMs })
       queue.dropped()
       this.ended(row)
       return row.definition.id
@@ -309,7 +309,7 @@ export class MemoryStore {
       if (row === undefined) return 'gone' as const
       // @guard memory-reap-checks-lease
       if (!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
-      const ackResult = this.settle(decision, now)
+      const ackResult = this.applyAck(decision, now)
       // @guard memory-reap-clears-token
       row.run.token = null
       return ackResult
@@ -319,8 +319,8 @@ export class MemoryStore {
       .filter(({ run }) => run.leaseExpiresAt <= now)
       .sort((a, b) => a.run.leaseExpiresAt - b.run.leaseExpiresAt || a.sequence - b.sequence)
       .slice(0, limit)
-    const reply = this.links.withNews({ ackResults, expired: expired.map((row) => expiredOf(row, now)) })
-    return this.links.isDue(now) ? { ...reply, dependenciesDue: true } : reply
+    const reply = this.dependencies.withFinishedParents({ ackResults, expired: expired.map((row) => expiredOf(row, now)) })
+    return this.dependencies.isDue(now) ? { ...reply, dependenciesDue: true } : reply
   }
 
   private policy({ changes, usage = [] }: Request<'queue.policy'>): Reply<'queue.policy'> {
@@ -340,7 +340,7 @@ export class MemoryStore {
 
   /** Returns whether a limit may make jobs in the queue wait for a running attempt to finish. */
   isLimited(queue: string): boolean {
-    return this.queues.get(queue)?.limiter?.holdsClaims === true
+    return this.queues.get(queue)?.limiter?.affectsClaims === true
   }
 }
 

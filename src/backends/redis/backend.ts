@@ -44,12 +44,12 @@ export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
 function capabilitiesOf(facts: ServerFacts, declared: RedisLocation['durability']): Capabilities {
   const { maxmemoryPolicy, waitReplicas } = facts
   const isEvicting = maxmemoryPolicy !== 'noeviction' && !maxmemoryPolicy.startsWith('volatile-')
-  const kept = declared ?? keptBy(facts)
-  const durability = isEvicting || kept === 'none' ? 'none' : waitReplicas > 0 ? 'replicated' : kept
+  const persisted = declared ?? durabilityOf(facts)
+  const durability = isEvicting || persisted === 'none' ? 'none' : waitReplicas > 0 ? 'replicated' : persisted
   return Object.freeze({ ...REDIS_CAPABILITIES, durableJobs: durability !== 'none', durability })
 }
 
-function keptBy({ host, isAofEnabled, appendFsync }: ServerFacts): Capabilities['durability'] {
+function durabilityOf({ host, isAofEnabled, appendFsync }: ServerFacts): Capabilities['durability'] {
   // MemoryDB writes to a multi-zone log before it replies, but does not report an append-only file.
   if (host === 'MemoryDB') return 'replicated'
   if (!isAofEnabled || appendFsync === 'no') return 'none'

@@ -18,7 +18,7 @@ const STEPS: readonly KeyspaceStep[] = []
 /** The keyspace version of this release. */
 export const KEYSPACE_VERSION = STEPS.length + 1
 const LOCK_MS = 30_000
-const LOOK_AGAIN_MS = 100
+const LOCK_POLL_MS = 100
 
 export interface KeyspaceOptions {
   readonly namespace: string
@@ -55,7 +55,7 @@ async function migrateOnce(servers: RedisServers, migration: Migration): Promise
   const lock = `${key}:lock`
   const token = nonce(random)
   const isMine = (await servers.command('SET', lock, [lock, token, 'NX', 'PX', LOCK_MS])) !== null
-  if (!isMine) return delay(LOOK_AGAIN_MS, timers)
+  if (!isMine) return delay(LOCK_POLL_MS, timers)
   let next: number | '' = ''
   try {
     const found = Number(optionalText(await servers.command('GET', key, [key])))

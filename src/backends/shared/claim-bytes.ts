@@ -27,9 +27,9 @@ export class Load {
   /** Estimates how many of the `wanted` jobs still fit, from the average payload size so far. */
   next(wanted: number): number {
     if (this.left === Number.POSITIVE_INFINITY) return wanted
-    const likely = this.count === 0 ? FIRST_LOOK : Math.floor(this.left / (this.bytes / this.count + 1))
+    const likely = this.count === 0 ? FIRST_BATCH : Math.floor(this.left / (this.bytes / this.count + 1))
     return Math.max(1, Math.min(wanted, likely))
   }
 }
 
-const FIRST_LOOK = 4
+const FIRST_BATCH = 4

@@ -28,7 +28,7 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
   return batches
 }
 
-const lookAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POSITIVE_INFINITY
+const checkAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POSITIVE_INFINITY
 
 /** Filters, sorts and limits the schedules as the query specifies. */
 export function amongNamed(
@@ -37,7 +37,7 @@ export function amongNamed(
   nowMs: number,
 ): readonly StoredSchedule[] {
   const wanted = due
-    ? found.filter((one) => lookAtOf(one) <= nowMs).sort((a, b) => lookAtOf(a) - lookAtOf(b))
+    ? found.filter((one) => checkAtOf(one) <= nowMs).sort((a, b) => checkAtOf(a) - checkAtOf(b))
     : found.filter(({ id }) => after === null || id > after).sort((a, b) => (a.id < b.id ? -1 : 1))
   return wanted.slice(0, limit)
 }

@@ -2,18 +2,18 @@
 import type { JobId } from '../../../core/job.ts'
 import { POLL_BACKOFF } from '../../protocol/index.ts'
 
-interface Look {
+interface Check {
   readonly at: number
   /** The delay from this check to the next. */
   readonly waitMs: number
 }
 
-export class Intervals {
-  private readonly looks = new Map<JobId, Look>()
+export class BackoffSchedule {
+  private readonly checks = new Map<JobId, Check>()
 
   /** Schedules the first check at `at`. A job that is already scheduled is unchanged. */
   add(id: JobId, at: number, waitMs: number = POLL_BACKOFF.firstMs): void {
-    if (!this.looks.has(id)) this.looks.set(id, { at, waitMs })
+    if (!this.checks.has(id)) this.checks.set(id, { at, waitMs })
   }
 
   /** Schedules the first check after the initial delay. */
@@ -22,19 +22,19 @@ export class Intervals {
   }
 
   delete(id: JobId): void {
-    this.looks.delete(id)
+    this.checks.delete(id)
   }
 
   isDue(now: number): boolean {
-    for (const { at } of this.looks.values()) if (at <= now) return true
+    for (const { at } of this.checks.values()) if (at <= now) return true
     return false
   }
 
   /** Returns up to `limit` due jobs, earliest first, and postpones their next check. */
   take(now: number, limit: number): readonly JobId[] {
-    const due = [...this.looks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
+    const due = [...this.checks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
     return due.slice(0, limit).map(([id, { waitMs }]) => {
-      this.looks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, POLL_BACKOFF.longestMs) })
+      this.checks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, POLL_BACKOFF.longestMs) })
       return id
     })
   }

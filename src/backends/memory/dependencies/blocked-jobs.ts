@@ -1,20 +1,20 @@
 /** Tracks the `waiting` jobs of the memory store and the parents that still block them. */
 import type { Failure, JobId } from '../../../core/job.ts'
 import type { NotificationOutcome, ParentNotification, Reply, Request } from '../../protocol/index.ts'
-import { bury } from '../jobs/ack.ts'
+import { deadLetter } from '../jobs/ack.ts'
 import type { JobRow } from '../jobs/row.ts'
-import { Intervals } from './backoff-schedule.ts'
+import { BackoffSchedule } from './backoff-schedule.ts'
 
-interface Held {
+interface BlockedJob {
   readonly row: JobRow
   readonly open: Set<JobId>
   /** When a parent was first reported missing, or null if none was. */
   unknownSince: number | null
 }
 
-export class HeldRows {
-  private readonly held = new Map<JobId, Held>()
-  private readonly polls = new Intervals()
+export class BlockedJobs {
+  private readonly blocked = new Map<JobId, BlockedJob>()
+  private readonly polls = new BackoffSchedule()
   private readonly onMoved: (row: JobRow) => void
 
   constructor(onMoved: (row: JobRow) => void) {
@@ -23,34 +23,34 @@ export class HeldRows {
 
   add(row: JobRow, now: number): void {
     const { id, after } = row.definition
-    this.held.set(id, { row, open: new Set(after?.parents), unknownSince: null })
+    this.blocked.set(id, { row, open: new Set(after?.parents), unknownSince: null })
     this.polls.addLater(id, now)
   }
 
   /** Called when a job stops waiting. */
   delete(id: JobId): void {
-    this.held.delete(id)
+    this.blocked.delete(id)
     this.polls.delete(id)
   }
 
   openParentsOf(id: JobId): readonly JobId[] {
-    return [...(this.held.get(id)?.open ?? [])]
+    return [...(this.blocked.get(id)?.open ?? [])]
   }
 
-  tell({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
-    return notifications.map((each) => this.hear(each, lostAfterMs, now))
+  notify({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
+    return notifications.map((each) => this.notifyChild(each, lostAfterMs, now))
   }
 
-  private hear(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
-    const held = this.held.get(notification.child)
-    if (held === undefined) return 'gone'
-    const { row, open } = held
+  private notifyChild(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
+    const blocked = this.blocked.get(notification.child)
+    if (blocked === undefined) return 'gone'
+    const { row, open } = blocked
     const policy = row.definition.after?.onFailure
     if (!open.has(notification.parent)) return 'waits'
     if (notification.ended === 'unknown') {
-      held.unknownSince ??= now
-      if (now - held.unknownSince < lostAfterMs) return 'waits'
-      bury(row, notification.failure, { now, keepMs: notification.keepDeadMs })
+      blocked.unknownSince ??= now
+      if (now - blocked.unknownSince < lostAfterMs) return 'waits'
+      deadLetter(row, notification.failure, { now, keepMs: notification.keepDeadMs })
       this.onMoved(row)
       return 'dead'
     }

@@ -5,15 +5,15 @@ import { STATES_AFTER } from '../../rules.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import { type JobRow, record } from './row.ts'
 
-function keepSteps({ run }: JobRow, steps: readonly Checkpoint[], now: number): void {
+function storeCheckpoints({ run }: JobRow, steps: readonly Checkpoint[], now: number): void {
   run.steps ??= new CheckpointStore()
   run.steps.store(steps, now)
 }
 
 /** Stores an update from the lease holder. Line numbers identify the log lines that were already stored. */
-function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
+function applyUpdate(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
   const { run } = row
-  if (steps !== undefined) keepSteps(row, steps, now)
+  if (steps !== undefined) storeCheckpoints(row, steps, now)
   if (progress !== null) run.progress = progress
   if (lines.length === 0) return
   const { leaseEpoch } = run
@@ -23,7 +23,7 @@ function takeNote(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate,
   run.log = keepLines === 0 ? null : [...(run.log ?? []), ...fresh].slice(-keepLines)
 }
 
-export function note(
+export function updateJobs(
   jobs: ReadonlyMap<JobId, JobRow>,
   { updates }: Request<'job.update'>,
   now: number,
@@ -32,18 +32,18 @@ export function note(
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const
     if (!row.isHeldBy(token)) return 'leaseLost' as const
-    takeNote(row, each, now)
+    applyUpdate(row, each, now)
     return 'applied' as const
   })
   return { ackResults }
 }
 
-export function settle(row: JobRow, ack: Ack, now: number): AckResult {
+export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
   if (!row.isHeldBy(ack.token)) {
     return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state) ? 'alreadyApplied' : 'leaseLost'
   }
   const { kind } = ack
-  if (ack.note !== undefined) takeNote(row, ack.note, now)
+  if (ack.note !== undefined) applyUpdate(row, ack.note, now)
   // This includes a requeue that a reaper decided on before the cancellation was requested.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
@@ -51,9 +51,9 @@ export function settle(row: JobRow, ack: Ack, now: number): AckResult {
     return 'cancelled'
   }
   if (ack.kind === 'release') release(row, ack, now)
-  else if (ack.kind === 'retry') putBack(row, ack, now)
+  else if (ack.kind === 'retry') scheduleRetry(row, ack, now)
   else if (ack.kind === 'requeue') requeue(row, ack, now)
-  else if (ack.kind === 'wait') putAway(row, ack, now)
+  else if (ack.kind === 'wait') suspend(row, ack, now)
   else end(row, ack, now)
   return 'applied'
 }
@@ -67,7 +67,7 @@ function release(row: JobRow, ack: Kind<'release'>, now: number): void {
   row.run.attempts -= 1
 }
 
-function putBack(row: JobRow, ack: Kind<'retry'>, now: number): void {
+function scheduleRetry(row: JobRow, ack: Kind<'retry'>, now: number): void {
   record(row, now, {
     outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
     durationMs: ack.durationMs,
@@ -88,7 +88,7 @@ function requeue(row: JobRow, ack: Kind<'requeue'>, now: number): void {
   row.run.crashes = ack.crashes
 }
 
-function putAway(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
+function suspend(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
   const { run } = row
   run.steps ??= new CheckpointStore()
   run.steps.awaits = awaits
@@ -130,7 +130,7 @@ function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number
 }
 
 /** Dead-letters a job without an ack. If the job failed before, that failure remains its `lastFailure`. */
-export function bury(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
+export function deadLetter(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
   row.move('die', now)
   row.run.dlqCode = failure.code
   row.run.lastFailure ??= failure

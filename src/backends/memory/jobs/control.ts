@@ -7,7 +7,7 @@ import type { InFlightSet } from '../../../core/in-flight-set.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '../../protocol/index.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
-import { bury } from './ack.ts'
+import { deadLetter } from './ack.ts'
 import type { Queue } from './queue.ts'
 import { type JobRow, record } from './row.ts'
 
@@ -61,7 +61,7 @@ function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): 
     row.run.keepUntil = keepMs === null ? null : now + keepMs
   } else {
     if (wasRunning) record(row, now, { outcome: 'failed', durationMs: null, failure: dead })
-    bury(row, dead, { now, keepMs })
+    deadLetter(row, dead, { now, keepMs })
     row.run.lastFailure = dead
   }
   // @guard memory-force-cancel-clears-token

@@ -16,17 +16,17 @@ export interface ReadyRows {
   /** Returns whether the claim accepts the job's type. */
   isFor(row: JobRow): boolean
   /** Defers a job that the claim does not accept. */
-  setAside(row: JobRow): void
+  defer(row: JobRow): void
   /** True if a job that is taken but not started keeps its position, so the caller need not park it. */
   readonly keepsPlaces?: boolean
 }
 
 interface Unknown {
   readonly since: number
-  readonly saidAt: number
+  readonly reportedAt: number
 }
 
-export class TypesAside {
+export class DeferredTypes {
   private readonly queues = new Map<string, RowQueue>()
   private readonly unknown = new Map<string, Unknown>()
 
@@ -60,7 +60,7 @@ export class TypesAside {
 
   /** Called when a waiting job changes state other than through `take`. */
   dropped(): void {
-    for (const queue of this.queues.values()) queue.noteStale()
+    for (const queue of this.queues.values()) queue.markStale()
   }
 
   get size(): number {
@@ -79,8 +79,8 @@ export class TypesAside {
   /** Records that no live worker handles the type, and returns the jobs that have waited too long for one. */
   stillUnknown(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): readonly JobRow[] {
     const before = this.unknown.get(type)
-    const since = before === undefined || now - before.saidAt > gapMs ? now : before.since
-    this.unknown.set(type, { since, saidAt: now })
+    const since = before === undefined || now - before.reportedAt > gapMs ? now : before.since
+    this.unknown.set(type, { since, reportedAt: now })
     if (now - since < deadAfterMs) return []
     const rows = this.queues.get(type)?.rows() ?? []
     return rows.filter(({ updatedAt }) => now - updatedAt >= deadAfterMs)
@@ -88,7 +88,7 @@ export class TypesAside {
 }
 
 /** Returns the queue's ready jobs of the given types, or of all types if `types` is null. */
-export function readyFor(ready: RowQueue, aside: TypesAside, types: ReadonlySet<string> | null): ReadyRows {
+export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: ReadonlySet<string> | null): ReadyRows {
   // Most jobs have the same type as the previous one, and a comparison is cheaper than a set lookup.
   let last: string | null = null
   const isFor = ({ definition: { type } }: JobRow): boolean => {
@@ -101,24 +101,24 @@ export function readyFor(ready: RowQueue, aside: TypesAside, types: ReadonlySet<
     let first = ready.peek()
     for (; first !== undefined && !isFor(first); first = ready.peek()) {
       ready.pop()
-      aside.add(first)
+      deferred.add(first)
     }
-    const own = aside.isEmpty ? undefined : aside.first(types)
+    const own = deferred.isEmpty ? undefined : deferred.first(types)
     return own !== undefined && (first === undefined || isBefore(own, first)) ? own : first
   }
   const takeReady = (): JobRow | undefined => {
-    if (aside.isEmpty) {
+    if (deferred.isEmpty) {
       const next = ready.pop()
       if (next === undefined || isFor(next)) return next
-      aside.add(next)
+      deferred.add(next)
     }
     const first = firstReady()
     if (first === undefined) return undefined
-    if (first.parkedTicket === first.ticket) aside.take(first)
+    if (first.parkedTicket === first.ticket) deferred.take(first)
     else ready.pop()
     return first
   }
-  return { isFor, firstReady, takeReady, setAside: (row) => aside.add(row) }
+  return { isFor, firstReady, takeReady, defer: (row) => deferred.add(row) }
 }
 
 /** Takes up to `wanted` jobs, stopping early at the byte limit. */

@@ -11,7 +11,7 @@ export interface Listed {
   readonly state: JobState
   readonly runAt: number
   /** The page that contains the row, or null if the row is not stored. */
-  sheet: Sheet<this> | null
+  page: Page<this> | null
 }
 
 export interface Wanted {
@@ -22,7 +22,7 @@ export interface Wanted {
   readonly before: number
 }
 
-const SHEET_ROWS = 512
+const PAGE_ROWS = 512
 
 export const noJobs = (): Record<JobState, number> => ({
   waiting: 0,
@@ -35,7 +35,7 @@ export const noJobs = (): Record<JobState, number> => ({
   dlq: 0,
 })
 
-export class Sheet<Row extends Listed> {
+export class Page<Row extends Listed> {
   /** Up to half of these may be removed rows that have not been compacted yet. */
   rows: Row[] = []
   size = 0
@@ -63,25 +63,25 @@ export class Sheet<Row extends Listed> {
   }
 }
 
-const isKept = (row: Listed): boolean => row.sheet !== null
-const isQueued = (row: Listed): boolean => row.state === 'queued' && isKept(row)
+const isStored = (row: Listed): boolean => row.page !== null
+const isQueued = (row: Listed): boolean => row.state === 'queued' && isStored(row)
 
 const fits = (row: Listed, { states, type, before }: Wanted): boolean =>
   (states === null || states.includes(row.state)) &&
   row.sequence < before &&
-  isKept(row) &&
+  isStored(row) &&
   (type === null || row.definition.type === type)
 
-export class Ledger<Row extends Listed> {
-  private last = new Sheet<Row>()
-  private readonly sheets = [this.last]
+export class JobIndex<Row extends Listed> {
+  private last = new Page<Row>()
+  private readonly pages = [this.last]
   /** A type that the last page is known to have. Most jobs have the same type as the previous one. */
   private lastType: string | null = null
 
   add(row: Row): void {
-    if (this.last.rows.length >= SHEET_ROWS) {
-      this.last = new Sheet()
-      this.sheets.push(this.last)
+    if (this.last.rows.length >= PAGE_ROWS) {
+      this.last = new Page()
+      this.pages.push(this.last)
       this.lastType = null
     }
     const { last } = this
@@ -89,50 +89,50 @@ export class Ledger<Row extends Listed> {
       this.lastType = row.definition.type
       last.types.add(this.lastType)
     }
-    row.sheet = last
+    row.page = last
     last.rows.push(row)
     last.size += 1
     last.count(row, 1)
   }
 
   remove(row: Row): void {
-    const { sheet } = row
-    if (sheet === null) return
-    row.sheet = null
-    sheet.count(row, -1)
-    sheet.size -= 1
-    if (sheet.size * 2 < sheet.rows.length) sheet.rows = sheet.rows.filter(isKept)
-    if (sheet.size === 0 && sheet !== this.last) this.sheets.splice(this.sheets.indexOf(sheet), 1)
+    const { page } = row
+    if (page === null) return
+    row.page = null
+    page.count(row, -1)
+    page.size -= 1
+    if (page.size * 2 < page.rows.length) page.rows = page.rows.filter(isStored)
+    if (page.size === 0 && page !== this.last) this.pages.splice(this.pages.indexOf(page), 1)
   }
 
   counts(): Record<JobState, number> {
     const sums = noJobs()
-    for (const state of JOB_STATES) sums[state] = this.sheets.reduce((sum, { counts }) => sum + counts[state], 0)
+    for (const state of JOB_STATES) sums[state] = this.pages.reduce((sum, { counts }) => sum + counts[state], 0)
     return sums
   }
 
   /** Returns the earliest `runAt` of the queued rows, or Infinity if there are none. */
   readyFrom(): number {
     let earliest = Number.POSITIVE_INFINITY
-    for (const sheet of this.sheets) {
-      if (sheet.counts.queued === 0 || sheet.readyFrom >= earliest) continue
-      sheet.readyFrom = Math.min(...sheet.rows.filter(isQueued).map(({ runAt }) => runAt))
-      earliest = Math.min(earliest, sheet.readyFrom)
+    for (const page of this.pages) {
+      if (page.counts.queued === 0 || page.readyFrom >= earliest) continue
+      page.readyFrom = Math.min(...page.rows.filter(isQueued).map(({ runAt }) => runAt))
+      earliest = Math.min(earliest, page.readyFrom)
     }
     return earliest
   }
 
   /** Yields the queued rows, oldest first. */
   *queued(): Generator<Row, undefined> {
-    for (const { counts, rows } of this.sheets) if (counts.queued > 0) yield* rows.filter(isQueued)
+    for (const { counts, rows } of this.pages) if (counts.queued > 0) yield* rows.filter(isQueued)
   }
 
   *newest(wanted: Wanted): Generator<Row, undefined> {
-    for (let at = this.sheets.length - 1; at >= 0; at -= 1) {
-      const sheet = this.sheets[at] as Sheet<Row>
-      if (!sheet.mayHave(wanted)) continue
-      for (let index = sheet.rows.length - 1; index >= 0; index -= 1) {
-        const row = sheet.rows[index] as Row
+    for (let at = this.pages.length - 1; at >= 0; at -= 1) {
+      const page = this.pages[at] as Page<Row>
+      if (!page.mayHave(wanted)) continue
+      for (let index = page.rows.length - 1; index >= 0; index -= 1) {
+        const row = page.rows[index] as Row
         if (fits(row, wanted)) yield row
       }
     }

@@ -7,9 +7,9 @@ import type { PauseInfo, QueueLimits } from '../../protocol/index.ts'
 import { bucketUnder, isLimited } from '../../shared/limits.ts'
 import { Limiter } from '../limits/limiter.ts'
 import type { Streams } from '../streams/streams.ts'
-import type { TopicLines } from '../topics/topic.ts'
-import { type ReadyRows, readyFor, TypesAside } from './deferred-types.ts'
-import { Ledger } from './job-index.ts'
+import type { TopicPartitions } from '../topics/topic.ts'
+import { type ReadyRows, readyFor, DeferredTypes } from './deferred-types.ts'
+import { JobIndex } from './job-index.ts'
 import type { JobRow } from './row.ts'
 import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-heap.ts'
 
@@ -21,10 +21,10 @@ export class Queue {
   pause = null as Pause | null
   /** Null if the queue has no limits. The limiter outlives the last limit for as long as it has parked jobs. */
   limiter: Limiter | null = null
-  readonly ledger = new Ledger<JobRow>()
-  readonly aside = new TypesAside()
+  readonly index = new JobIndex<JobRow>()
+  readonly deferred = new DeferredTypes()
   /** Null unless the queue is a topic. */
-  topic: TopicLines | null = null
+  topic: TopicPartitions | null = null
   private readonly ready = new RowQueue(byReadiness, isCurrent)
   private readonly due = new RowQueue(byRunAt, isCurrent)
   private readonly deadlines = new RowQueue(
@@ -51,18 +51,18 @@ export class Queue {
 
   /** Called when a waiting job changes state other than through a claim. */
   dropped(): void {
-    this.ready.noteStale()
-    this.due.noteStale()
-    this.deadlines.noteStale()
-    this.aside.dropped()
+    this.ready.markStale()
+    this.due.markStale()
+    this.deadlines.markStale()
+    this.deferred.dropped()
     this.limiter?.dropped()
     this.topic?.dropped()
   }
 
   /** Returns the ready jobs of the given types (null means all). For a topic, only `partitions` are considered. */
   readyFor(types: ReadonlySet<string> | null, partitions: readonly number[] = []): ReadyRows {
-    if (this.topic !== null) return this.topic.readyFor(partitions, types, this.aside)
-    return readyFor(this.ready, this.aside, types)
+    if (this.topic !== null) return this.topic.readyFor(partitions, types, this.deferred)
+    return readyFor(this.ready, this.deferred, types)
   }
 
   /** Promotes due jobs to `queued` and returns their number. */

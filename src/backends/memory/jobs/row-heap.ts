@@ -111,7 +111,7 @@ export class RowQueue {
   }
 
   /** Called when a row leaves other than through `pop`. */
-  noteStale(): void {
+  markStale(): void {
     this.staleHint += 1
     if (this.staleHint <= 1_000 || this.staleHint * 2 <= this.heap.length + this.run.length - this.head) return
     this.run = this.run.slice(this.head).filter((entry) => entry !== undefined && this.isLive(entry))

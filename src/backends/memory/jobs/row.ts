@@ -19,7 +19,7 @@ import type { JobEventType } from '../../../core/machine-shape.ts'
 import type { StoredLine } from '../../protocol/index.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/history.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
-import type { Sheet } from './job-index.ts'
+import type { Page } from './job-index.ts'
 
 /**
  * The fields that a job needs only once it has been claimed or has finished. They are allocated lazily, so that a
@@ -81,7 +81,7 @@ export class JobRow implements Member {
   /** The row's ticket when a claim last parked or deferred it. */
   parkedTicket = -1
   place = -1
-  sheet: Sheet<this> | null = null
+  page: Page<this> | null = null
   private ran: Run | null = null
 
   constructor(definition: JobDefinition, sequence: number, now: number) {
@@ -122,9 +122,9 @@ export class JobRow implements Member {
         details: { id: this.definition.id },
       })
     }
-    this.sheet?.count(this, -1)
+    this.page?.count(this, -1)
     this.state = next
-    this.sheet?.count(this, 1)
+    this.page?.count(this, 1)
     this.updatedAt = now
     this.ticket += 1
   }

@@ -15,7 +15,7 @@ export function statsOf(
   return [...new Set(wanted ?? queues.keys())].sort().map((name) => {
     const queue = queues.get(name)
     if (queue === undefined) return { queue: name, paused: false, counts: noJobs(), oldestReadyMs: null }
-    let readyFrom = (queue.topic ?? queue.ledger).readyFrom()
+    let readyFrom = (queue.topic ?? queue.index).readyFrom()
     const due = { scheduled: 0, retry_wait: 0 }
     for (const row of queue.dueRows(now)) {
       due[row.state === 'retry_wait' ? 'retry_wait' : 'scheduled'] += 1
@@ -25,7 +25,7 @@ export function statsOf(
     return {
       queue: name,
       paused: queue.pause !== null,
-      counts: queue.ledger.counts(),
+      counts: queue.index.counts(),
       ...dueField(due),
       oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,
     }

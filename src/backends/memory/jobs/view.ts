@@ -125,9 +125,9 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
 export function linesOf(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
   const log = row?.view.log ?? []
   if (after === null) return log.slice(0, limit)
-  const isBehind = ({ leaseEpoch, number }: StoredLine): boolean =>
+  const isAfter = ({ leaseEpoch, number }: StoredLine): boolean =>
     leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
-  return log.filter(isBehind).slice(0, limit)
+  return log.filter(isAfter).slice(0, limit)
 }
 
 const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalled: 0 }
@@ -161,11 +161,11 @@ export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLeas
 }
 
 /** Counts the ready jobs ahead of this one, up to `limit`. Returns null if it is not ready, or is ordered by a key. */
-export function aheadOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
+export function queuePositionOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
   if (row instanceof TopicRow) return null
   let count = 0
-  for (const other of queues.get(row.definition.queue)?.ledger.queued() ?? []) {
+  for (const other of queues.get(row.definition.queue)?.index.queued() ?? []) {
     if (count >= limit) break
     if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
   }
@@ -181,7 +181,7 @@ function isBefore(a: JobRow, b: JobRow): boolean {
 export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
   const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
   const meant = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
-  const lists = meant.flatMap((queue) => queue?.ledger.newest(sought) ?? [])
+  const lists = meant.flatMap((queue) => queue?.index.newest(sought) ?? [])
   // One extra row shows whether there is a next page.
   const wanted = newestOf(lists, query.limit + 1)
   const page = wanted.slice(0, query.limit)

@@ -69,7 +69,7 @@ export class Limiter {
   }
 
   /** True if claims must go through the limiter. */
-  get holdsClaims(): boolean {
+  get affectsClaims(): boolean {
     return limitsClaims(this.limits) || this.hasParked
   }
 
@@ -97,11 +97,11 @@ export class Limiter {
   ): Taken {
     const { inFlight, keys } = tally(running)
     const allowance = allowanceOf(this.limits, this.starts, inFlight, now)
-    const { rows, isKept } = this.pick(ready, Math.min(wanted, allowance.slots, allowance.tokens), { keys, load })
+    const { rows, isKeyBlocked } = this.pick(ready, Math.min(wanted, allowance.slots, allowance.tokens), { keys, load })
     const { rate } = this.limits
     if (rate !== null && rows.length > 0) this.starts = taken(rate, this.starts, now, rows.length)
     const hasReady = ready.firstReady() !== undefined || (load.isFull && this.hasParked)
-    const outcome = { wanted, granted: rows.length, hasReady, hasParked: isKept || this.hasParked }
+    const outcome = { wanted, granted: rows.length, hasReady, hasParked: isKeyBlocked || this.hasParked }
     const reason = throttleOf(allowance, outcome)
     if (reason !== null) this.count(reason, now)
     const inMs = reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null
@@ -113,29 +113,29 @@ export class Limiter {
     ready: ReadyRows,
     allowed: number,
     { keys, load }: { keys: Map<string, number>; load: Load },
-  ): { readonly rows: JobRow[]; readonly isKept: boolean } {
+  ): { readonly rows: JobRow[]; readonly isKeyBlocked: boolean } {
     const max = this.limits.maxPerKey ?? Number.POSITIVE_INFINITY
     const rows: JobRow[] = []
-    let isKept = false
+    let isKeyBlocked = false
     while (rows.length < allowed && !load.isFull) {
       const first = ready.firstReady()
-      const aside = this.firstAside(keys, max, ready)
-      const row = aside !== undefined && (first === undefined || isBefore(aside, first)) ? aside : first
+      const parked = this.firstParked(keys, max, ready)
+      const row = parked !== undefined && (first === undefined || isBefore(parked, first)) ? parked : first
       if (row === undefined) break
       const key = keyOf(row)
-      const held = key === null ? 0 : (keys.get(key) ?? 0)
-      if (row === aside) this.parked.get(key ?? '')?.pop()
+      const keyCount = key === null ? 0 : (keys.get(key) ?? 0)
+      if (row === parked) this.parked.get(key ?? '')?.pop()
       else ready.takeReady()
-      if (key !== null && held >= max) {
-        if (ready.keepsPlaces === true) isKept = true
+      if (key !== null && keyCount >= max) {
+        if (ready.keepsPlaces === true) isKeyBlocked = true
         else this.park(key, row)
       } else {
         rows.push(row)
         load.add(row.definition.payload.length)
-        if (key !== null) keys.set(key, held + 1)
+        if (key !== null) keys.set(key, keyCount + 1)
       }
     }
-    return { rows, isKept }
+    return { rows, isKeyBlocked }
   }
 
   private park(key: string, row: JobRow): void {
@@ -145,14 +145,14 @@ export class Limiter {
     this.parked.set(key, queue)
   }
 
-  private firstAside(keys: ReadonlyMap<string, number>, max: number, ready: ReadyRows): JobRow | undefined {
+  private firstParked(keys: ReadonlyMap<string, number>, max: number, ready: ReadyRows): JobRow | undefined {
     let best: JobRow | undefined
     for (const [key, queue] of this.parked) {
       if ((keys.get(key) ?? 0) >= max) continue
       let row = queue.peek()
       for (; row !== undefined && !ready.isFor(row); row = queue.peek()) {
         queue.pop()
-        ready.setAside(row)
+        ready.defer(row)
       }
       if (row === undefined) this.parked.delete(key)
       else if (best === undefined || isBefore(row, best)) best = row
@@ -170,7 +170,7 @@ export class Limiter {
 
   /** Called when a waiting job changes state other than through `take`. */
   dropped(): void {
-    for (const queue of this.parked.values()) queue.noteStale()
+    for (const queue of this.parked.values()) queue.markStale()
   }
 
   private count(reason: ThrottleReason, now: number): void {
@@ -181,7 +181,7 @@ export class Limiter {
   usage(queue: string, running: Iterable<JobRow>, now: number): QueueUsage {
     const { rate, enqueueRate, maxPerKey } = this.limits
     const { inFlight, keys } = tally(running)
-    const full = [...keys].filter(([, held]) => maxPerKey !== null && held >= maxPerKey).map(([key]) => key)
+    const full = [...keys].filter(([, keyCount]) => maxPerKey !== null && keyCount >= maxPerKey).map(([key]) => key)
     return {
       queue,
       inFlight,

@@ -6,10 +6,10 @@ import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Limiter } from './limiter.ts'
 
-const NO_UPDATE: PauseInfo = { by: null, reason: null }
+const NO_PAUSE_INFO: PauseInfo = { by: null, reason: null }
 
 /** Omitted fields are unchanged. */
-export function changePolicy(queue: Queue, { paused, pause = NO_UPDATE, ...limits }: PolicyChange, now: number): void {
+export function changePolicy(queue: Queue, { paused, pause = NO_PAUSE_INFO, ...limits }: PolicyChange, now: number): void {
   if (paused !== undefined) queue.pause = paused ? { ...pause, since: queue.pause?.since ?? now } : null
   queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, limits))
 }
@@ -28,5 +28,5 @@ export function usageOf(
 ): QueueUsage {
   const running = content.running.filter(({ definition }) => definition.queue === name)
   const usage = (queue?.limiter ?? new Limiter(NO_LIMITS)).usage(name, running, content.now)
-  return { ...usage, parked: usage.parked + (queue?.aside.size ?? 0) }
+  return { ...usage, parked: usage.parked + (queue?.deferred.size ?? 0) }
 }

@@ -54,8 +54,8 @@ export class CheckpointStore {
   }
 
   read(after: number): JobSteps {
-    const behind = this.steps.filter(({ number }) => number > after)
-    const steps = behind.slice(0, STEPS_PAGE)
-    return { steps, more: behind.length > steps.length, signals: [...this.signals], signalled: this.signalled }
+    const remaining = this.steps.filter(({ number }) => number > after)
+    const steps = remaining.slice(0, STEPS_PAGE)
+    return { steps, more: remaining.length > steps.length, signals: [...this.signals], signalled: this.signalled }
   }
 }

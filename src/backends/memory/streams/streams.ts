@@ -38,7 +38,7 @@ interface Log {
   readonly sent: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
 }
 
-const FOR_EVER: StreamKeep = { ageMs: null, events: null }
+const KEEP_FOREVER: StreamKeep = { ageMs: null, events: null }
 const firstOf = ({ events, pruned, end }: Partition): number => events[pruned]?.offset ?? end + 1
 const boundsOf = (part: Partition): StreamPartition => ({ first: firstOf(part), end: part.end })
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
@@ -46,10 +46,10 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 export class Streams {
   private readonly logs = new Map<string, Log>()
   /** The job event feed, or null if it is disabled. */
-  private fed: Log | null = null
+  private feed: Log | null = null
   private hasMoves = false
 
-  look({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
+  describe({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
     for (const change of changes) this.change(change)
     const wanted = names ?? [...this.logs.keys()].sort(compare)
     return {
@@ -67,21 +67,21 @@ export class Streams {
     else
       this.logs.set(stream, {
         partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], pruned: 0, end: 0 })),
-        keep: keep ?? FOR_EVER, groups: new Map(), sent: new Map(),
+        keep: keep ?? KEEP_FOREVER, groups: new Map(), sent: new Map(),
       })
     if (isFed === undefined) return
-    this.fed = isFed ? (this.logs.get(stream) ?? null) : null
+    this.feed = isFed ? (this.logs.get(stream) ?? null) : null
     this.hasMoves = isFed && (hasMoves ?? this.hasMoves)
   }
 
   /** Called for every new job and every non-terminal state change. */
   moved(row: JobRow): void {
-    if (this.hasMoves && this.fed !== null) tell(this.fed, row)
+    if (this.hasMoves && this.feed !== null) appendJobEvent(this.feed, row)
   }
 
   /** Called for every job that finishes. */
   ended(row: JobRow): void {
-    if (this.fed !== null) tell(this.fed, row)
+    if (this.feed !== null) appendJobEvent(this.feed, row)
   }
 
   /** Applies retention to the feed. Returns true if more events remain to be removed. */
@@ -172,7 +172,7 @@ function viewOf(stream: string, { partitions, keep, groups }: Log, now: number):
   }
 }
 
-function tell(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
+function appendJobEvent(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
   const { id, queue, type } = definition
   const code = view.dlqCode === null ? {} : { code: view.dlqCode }
   const job: Omit<JobChange, 'lane'> = { id, queue, type, state, attempt: view.attempts, ...code, at }

@@ -6,23 +6,23 @@ import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
 import type { PartitionBacklog, Topic } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
-import { isBefore, type ReadyRows, type TypesAside } from '../jobs/deferred-types.ts'
+import { isBefore, type ReadyRows, type DeferredTypes } from '../jobs/deferred-types.ts'
 import { JobRow } from '../jobs/row.ts'
 import { type Order, RowQueue } from '../jobs/row-heap.ts'
 
-interface Standing {
+interface Placement {
   readonly sequence: number
   readonly now: number
-  readonly line: Line
+  readonly line: PartitionQueue
   readonly at: number
 }
 
 /** A job in a topic, with its partition and its position there. */
 export class TopicRow extends JobRow {
-  readonly line: Line
+  readonly line: PartitionQueue
   readonly at: number
 
-  constructor(definition: JobDefinition, { sequence, now, line, at }: Standing) {
+  constructor(definition: JobDefinition, { sequence, now, line, at }: Placement) {
     super(definition, sequence, now)
     this.line = line
     this.at = at
@@ -33,7 +33,7 @@ const placeOf = (row: JobRow): number => (row instanceof TopicRow ? row.at : row
 const byPlace: Order = (a, b) => placeOf(a.row) - placeOf(b.row) || a.row.sequence - b.row.sequence
 
 /** The unfinished jobs of one partition, in order. */
-class Line {
+class PartitionQueue {
   readonly partition: number
   private readonly rows = new RowQueue(byPlace, ({ row }) => !isTerminal(row.state))
   /** A job that has been claimed remains the head until it finishes, even if a replay is inserted before it. */
@@ -58,7 +58,7 @@ class Line {
   }
 
   dropped(): void {
-    this.rows.noteStale()
+    this.rows.markStale()
   }
 
   get depth(): number {
@@ -72,13 +72,13 @@ interface Arrival {
   readonly jobs: ReadonlyMap<JobId, JobRow>
 }
 
-export class TopicLines {
+export class TopicPartitions {
   private readonly topic: string
-  private lines: readonly Line[]
+  private lines: readonly PartitionQueue[]
   /**
    * The partitions from before a repartition. A new partition opens once the old ones that can have its keys are empty.
    */
-  private oldLines: readonly Line[] = []
+  private oldLines: readonly PartitionQueue[] = []
 
   constructor(topic: string, partitions: number) {
     this.topic = topic
@@ -104,11 +104,11 @@ export class TopicLines {
   enter(definition: JobDefinition, { sequence, now, jobs }: Arrival): TopicRow {
     const { keyHash = 0, replayOf } = definition
     const source = replayOf === null ? undefined : jobs.get(replayOf)
-    const stood = source instanceof TopicRow ? source : null
-    const old = this.oldLines.find((each) => each === stood?.line && each.head !== undefined)
-    const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as Line)
+    const original = source instanceof TopicRow ? source : null
+    const old = this.oldLines.find((each) => each === original?.line && each.head !== undefined)
+    const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as PartitionQueue)
     // The original may have been removed by retention. It preceded all waiting jobs, so the replay then goes first.
-    const at = replayOf !== null && queueOf(replayOf) === this.topic ? (stood?.at ?? 0) : sequence
+    const at = replayOf !== null && queueOf(replayOf) === this.topic ? (original?.at ?? 0) : sequence
     const row = new TopicRow(definition, { sequence, now, line, at })
     line.push(row)
     return row
@@ -130,13 +130,13 @@ export class TopicLines {
   }
 
   /** Returns the heads that can start, in the order in which they became ready. */
-  readyFor(partitions: readonly number[], types: ReadonlySet<string> | null, aside: TypesAside): ReadyRows {
+  readyFor(partitions: readonly number[], types: ReadonlySet<string> | null, deferred: DeferredTypes): ReadyRows {
     const isFor = ({ definition }: JobRow): boolean => types === null || types.has(definition.type)
     const heads: JobRow[] = []
     for (const { head } of this.open(new Set(partitions))) {
       if (head?.state !== 'queued') continue
       if (isFor(head)) heads.push(head)
-      else if (head.parkedTicket !== head.ticket) aside.add(head)
+      else if (head.parkedTicket !== head.ticket) deferred.add(head)
     }
     heads.sort((a, b) => (isBefore(a, b) ? -1 : 1))
     let next = 0
@@ -147,21 +147,21 @@ export class TopicLines {
         next += 1
         return heads[next - 1]
       },
-      setAside: () => undefined,
+      defer: () => undefined,
       keepsPlaces: true,
     }
   }
 
-  private open(wanted: ReadonlySet<number>): readonly Line[] {
-    const isWanted = ({ partition }: Line): boolean => wanted.has(partition)
+  private open(wanted: ReadonlySet<number>): readonly PartitionQueue[] {
+    const isWanted = ({ partition }: PartitionQueue): boolean => wanted.has(partition)
     if (!this.isDraining) return this.lines.filter(isWanted)
     const counts = { before: this.oldLines.length, count: this.lines.length }
-    const isOpen = ({ partition }: Line): boolean =>
+    const isOpen = ({ partition }: PartitionQueue): boolean =>
       partitionsBefore(partition, counts).every((old) => this.oldLines[old]?.head === undefined)
     return [...this.oldLines.filter(isWanted), ...this.lines.filter(isWanted).filter(isOpen)]
   }
 
-  look(now: number, isWanted: boolean): Topic {
+  describe(now: number, isWanted: boolean): Topic {
     const { topic, isDraining } = this
     const counts = { partitions: this.lines.length, partitionsBefore: isDraining ? this.oldLines.length : null }
     if (!isWanted) return { topic, ...counts }
@@ -170,10 +170,10 @@ export class TopicLines {
   }
 }
 
-const linesOf = (partitions: number): readonly Line[] =>
-  Array.from({ length: partitions }, (_, partition) => new Line(partition))
+const linesOf = (partitions: number): readonly PartitionQueue[] =>
+  Array.from({ length: partitions }, (_, partition) => new PartitionQueue(partition))
 
-function lineOf(line: Line, isOld: boolean, now: number): readonly PartitionBacklog[] {
+function lineOf(line: PartitionQueue, isOld: boolean, now: number): readonly PartitionBacklog[] {
   const { partition, head } = line
   if (head === undefined) return []
   const { workerId, leaseEpoch } = head.view

@@ -3,7 +3,7 @@ import { isTerminal } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
-import { TopicLines } from './topic.ts'
+import { TopicPartitions } from './topic.ts'
 
 /** The parts of the store that topics use. */
 interface Content {
@@ -12,7 +12,7 @@ interface Content {
   queue(name: string): Queue
 }
 
-export function lookAtTopics(
+export function describeTopics(
   content: Content,
   { changes, lines }: Request<'topic.describe'>,
   now: number,
@@ -20,11 +20,11 @@ export function lookAtTopics(
   for (const { topic, partitions, kind } of changes) {
     const queue = content.queue(topic)
     if (kind === 'repartition') queue.topic?.repartition(partitions)
-    else if (queue.topic === null && !hasUnfinished(content, topic)) queue.topic = new TopicLines(topic, partitions)
+    else if (queue.topic === null && !hasUnfinished(content, topic)) queue.topic = new TopicPartitions(topic, partitions)
   }
   const all = [...content.queues.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  const look = ({ name, topic }: Queue) => topic?.look(now, lines === null || lines.includes(name)) ?? []
-  return { topics: all.flatMap(look) }
+  const describe = ({ name, topic }: Queue) => topic?.describe(now, lines === null || lines.includes(name)) ?? []
+  return { topics: all.flatMap(describe) }
 }
 
 const hasUnfinished = ({ jobs }: Content, queue: string): boolean =>

@@ -22,7 +22,7 @@ export class ClusterNodes {
   private readonly location: RedisLocation
   private readonly wiring: Wiring
   private readonly changes: Changes
-  private readonly links = new Map<string, ReconnectingConnection>()
+  private readonly connections = new Map<string, ReconnectingConnection>()
   private map = new SlotMap()
   private refreshing: Promise<void> | undefined
   private probe: Connection | undefined
@@ -47,7 +47,7 @@ export class ClusterNodes {
   reports(): readonly ServerReport[] {
     // A server that answers CLUSTER SLOTS counts as a Cluster node, although services that emulate a Cluster deny it in
     // INFO.
-    return [...this.links.values()].flatMap(({ report }) =>
+    return [...this.connections.values()].flatMap(({ report }) =>
       report === undefined ? [] : [{ ...report, facts: { ...report.facts, isCluster: true } }],
     )
   }
@@ -56,19 +56,19 @@ export class ClusterNodes {
     return targetOf(this.location, this.translated(address))
   }
 
-  linkTo(address: string): ReconnectingConnection {
-    const known = this.links.get(address)
+  connectionTo(address: string): ReconnectingConnection {
+    const known = this.connections.get(address)
     if (known !== undefined) return known
-    const link = new ReconnectingConnection(this.targetOf(address), this.wiring, {
-      onReady: (report, isOther) => {
+    const connection = new ReconnectingConnection(this.targetOf(address), this.wiring, {
+      onReady: (report, hasServerChanged) => {
         this.wiring.settings.again(address, report)
-        if (isOther) this.changes.announce()
+        if (hasServerChanged) this.changes.announce()
       },
       onLost: () => this.refreshSoon(),
     })
-    if (this.isClosed) void link.close()
-    else this.links.set(address, link)
-    return link
+    if (this.isClosed) void connection.close()
+    else this.connections.set(address, connection)
+    return connection
   }
 
   /** Handles a MOVED reply: `address` now owns the slot. */
@@ -97,7 +97,7 @@ export class ClusterNodes {
   async connect(): Promise<readonly ServerReport[]> {
     await this.refresh()
     const tries = await Promise.allSettled(
-      [...this.map.addresses()].map((address) => this.linkTo(address).nextAttempt()),
+      [...this.map.addresses()].map((address) => this.connectionTo(address).nextAttempt()),
     )
     const failures = tries.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
     const worst = failures.find(isFinal) ?? (failures.length === tries.length ? failures[0] : undefined)
@@ -109,7 +109,7 @@ export class ClusterNodes {
   async close(): Promise<void> {
     this.isClosed = true
     this.probe?.drop()
-    await Promise.all([...this.links.values()].map((link) => link.close()))
+    await Promise.all([...this.connections.values()].map((connection) => connection.close()))
   }
 
   private endRefresh(refreshing: Promise<void>): void {
@@ -121,11 +121,11 @@ export class ClusterNodes {
 
   /** Loads the slot map from the first node that answers, trying connected nodes first. */
   private async load(): Promise<void> {
-    const ready = [...this.links].filter(([, link]) => link.isReady)
+    const ready = [...this.connections].filter(([, connection]) => connection.isReady)
     let failure: unknown
-    for (const [address, link] of this.shuffled(ready)) {
+    for (const [address, connection] of this.shuffled(ready)) {
       try {
-        this.take(SlotMap.read(await link.send('CLUSTER', ['SLOTS']), this.translated(address)))
+        this.take(SlotMap.read(await connection.send('CLUSTER', ['SLOTS']), this.translated(address)))
         return
       } catch (error) {
         failure = error
@@ -164,14 +164,14 @@ export class ClusterNodes {
     const addresses = next.addresses()
     // A node that has not learned any slots yet must not erase the current map.
     if (addresses.size === 0) return
-    const isOther = this.map.differsFrom(next)
+    const hasServerChanged = this.map.differsFrom(next)
     this.map = next
-    for (const [address, link] of this.links) {
+    for (const [address, connection] of this.connections) {
       if (addresses.has(address)) continue
-      this.links.delete(address)
-      void link.close()
+      this.connections.delete(address)
+      void connection.close()
     }
-    if (isOther) this.changes.announce()
+    if (hasServerChanged) this.changes.announce()
   }
 
   /** Translates the address that a node announces through `natMap`. */

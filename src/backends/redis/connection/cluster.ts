@@ -32,7 +32,7 @@ interface Sending {
   readonly timeoutMs: number
 }
 
-type Work = (link: ReconnectingConnection, sending: Sending) => Promise<RedisReply>
+type Work = (connection: ReconnectingConnection, sending: Sending) => Promise<RedisReply>
 
 /** The destination of a call's next try. */
 interface Step {
@@ -76,15 +76,15 @@ export class Cluster implements RedisServers {
 
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
     const { waitReplicas } = this
-    return this.route(slotOf(keys[0] ?? ''), (link, sending) =>
-      runScript(link, { script, keys, args, waitReplicas, ...sending }),
+    return this.route(slotOf(keys[0] ?? ''), (connection, sending) =>
+      runScript(connection, { script, keys, args, waitReplicas, ...sending }),
     )
   }
 
   command(name: string, key: string, args: readonly RedisArgument[]): Promise<RedisReply> {
-    return this.route(slotOf(key), (link, { isAsking, timeoutMs }) => {
-      if (isAsking) link.send('ASKING', [], timeoutMs).catch(() => {})
-      return link.send(name, args, timeoutMs)
+    return this.route(slotOf(key), (connection, { isAsking, timeoutMs }) => {
+      if (isAsking) connection.send('ASKING', [], timeoutMs).catch(() => {})
+      return connection.send(name, args, timeoutMs)
     })
   }
 
@@ -132,12 +132,12 @@ export class Cluster implements RedisServers {
 
   private async take({ address, isAsking }: Step, work: Work, untilMs: number): Promise<RedisReply> {
     if (address === undefined) throw noOwner(this.nodes.name)
-    const link = this.nodes.linkTo(address)
-    if (!link.isReady) {
-      const late = () => notConnected(link.server, new Error('connecting timed out'))
-      await withDeadline(link.reach(), this.leftMs(untilMs), this.wiring.timers, late)
+    const connection = this.nodes.connectionTo(address)
+    if (!connection.isReady) {
+      const late = () => notConnected(connection.server, new Error('connecting timed out'))
+      await withDeadline(connection.reach(), this.leftMs(untilMs), this.wiring.timers, late)
     }
-    return work(link, { isAsking, timeoutMs: this.leftMs(untilMs) })
+    return work(connection, { isAsking, timeoutMs: this.leftMs(untilMs) })
   }
 
   /** Returns the next destination after an error. Rethrows the error if the call must not be retried. */

@@ -99,9 +99,9 @@ export class Connection {
     } catch (error) {
       this.drop()
       // The driver reports only that the connection closed. The first error that it emitted is the cause.
-      const isTold = isFinal(error) || replyWordOf(error) !== undefined
+      const isServerError = isFinal(error) || replyWordOf(error) !== undefined
       const cause = this.firstError ?? new Error(`the server closed the connection${REJECTED_HINT}`)
-      throw cannotConnect(this.target.server, isTold ? error : cause)
+      throw cannotConnect(this.target.server, isServerError ? error : cause)
     } finally {
       timers.clear(timer)
     }

@@ -16,22 +16,22 @@ interface ReplyRule {
 
 const rule = (code: ErrorCode, outcome: FailedCallOutcome, advice: string): ReplyRule => ({ code, outcome, advice })
 
-const away = (advice: string): ReplyRule => rule('STORE_UNAVAILABLE', 'notDone', advice)
+const unavailable = (advice: string): ReplyRule => rule('STORE_UNAVAILABLE', 'notDone', advice)
 
 /** Rules by error prefix. The server or a Holdfast script returns each of these errors before it changes anything. */
 const REPLIES: Readonly<Record<string, ReplyRule>> = {
-  READONLY: away('is a replica, not a primary; reconnecting to find the primary'),
-  MASTERDOWN: away('is a replica that lost its primary; wait for the failover'),
-  LOADING: away('is loading its dataset; try again when it has finished'),
-  NOREPLICAS: away('has fewer healthy replicas than min-replicas-to-write; check the replicas'),
-  CLUSTERDOWN: away('reports that the Cluster is down; check its nodes and slots'),
-  TRYAGAIN: away('is migrating these keys to another node; try again'),
-  BUSY: away('is running a long script; wait, or stop it with SCRIPT KILL'),
-  MISCONF: away('cannot save to disk and refuses writes; check its disk and its log'),
-  UNBLOCKED: away('interrupted a blocking command because its role changed'),
-  MOVED: away('redirected the key to another Cluster node; use a redis+cluster:// URL'),
-  ASK: away('is migrating the key to another Cluster node; use a redis+cluster:// URL'),
-  NOSCRIPT: away('does not have the script in its cache'),
+  READONLY: unavailable('is a replica, not a primary; reconnecting to find the primary'),
+  MASTERDOWN: unavailable('is a replica that lost its primary; wait for the failover'),
+  LOADING: unavailable('is loading its dataset; try again when it has finished'),
+  NOREPLICAS: unavailable('has fewer healthy replicas than min-replicas-to-write; check the replicas'),
+  CLUSTERDOWN: unavailable('reports that the Cluster is down; check its nodes and slots'),
+  TRYAGAIN: unavailable('is migrating these keys to another node; try again'),
+  BUSY: unavailable('is running a long script; wait, or stop it with SCRIPT KILL'),
+  MISCONF: unavailable('cannot save to disk and refuses writes; check its disk and its log'),
+  UNBLOCKED: unavailable('interrupted a blocking command because its role changed'),
+  MOVED: unavailable('redirected the key to another Cluster node; use a redis+cluster:// URL'),
+  ASK: unavailable('is migrating the key to another Cluster node; use a redis+cluster:// URL'),
+  NOSCRIPT: unavailable('does not have the script in its cache'),
   OOM: rule('STORE_FULL', 'notDone', 'is at maxmemory; raise maxmemory or remove data'),
   NOAUTH: rule('STORE_DENIED', 'refused', 'requires authentication; add the user and password to the URL'),
   DENIED: rule('STORE_DENIED', 'refused', 'is in protected mode; set a password or bind it to this network'),
@@ -44,12 +44,12 @@ const REPLIES: Readonly<Record<string, ReplyRule>> = {
   ),
   HOLDFAST_DAMAGED: rule('STORE_CORRUPT', 'refused', 'has a corrupt Holdfast key; check for other writers'),
   HOLDFAST_TOPIC: rule('INVALID_ARGUMENT', 'refused', 'has a topic with this queue name'),
-  HOLDFAST_LINKED: away('has jobs with dependencies in this queue; try again'),
+  HOLDFAST_LINKED: unavailable('has jobs with dependencies in this queue; try again'),
   HOLDFAST_ARGUMENTS: rule('INTERNAL', 'refused', 'received invalid script arguments'),
   CROSSSLOT: rule('INTERNAL', 'refused', 'received keys from different Cluster slots'),
 }
 
-const TOO_MANY_CLIENTS = away('has reached its connection limit; raise maxclients or close clients')
+const TOO_MANY_CLIENTS = unavailable('has reached its connection limit; raise maxclients or close clients')
 /**
  * A stream's counter is missing, or another program wrote to the stream. The call's first event fails, so nothing is
  * stored.
@@ -80,7 +80,7 @@ function ruleOf(message: string): ReplyRule {
 }
 
 /** Copies a driver error without its command arguments, which must not reach a log. */
-function bare(error: Error): Error {
+function withoutArguments(error: Error): Error {
   const cause = new Error(error.message)
   cause.name = error.name
   return cause
@@ -91,7 +91,7 @@ export function replyError(error: Error, server: string): HoldfastError {
   const { code, outcome, advice } = ruleOf(error.message)
   return new HoldfastError(code, `Redis at ${server} ${advice} (${error.message})`, {
     details: { outcome, server, reply: wordOf(error.message), said: error.message },
-    cause: bare(error),
+    cause: withoutArguments(error),
   })
 }
 
@@ -103,7 +103,7 @@ export function commandError(error: unknown, server: string): HoldfastError {
   return new HoldfastError(
     'STORE_UNAVAILABLE',
     `Redis at ${server}: the connection was lost while a command was in flight (${known.message})`,
-    { details: { outcome: 'unknown', server }, cause: bare(known) },
+    { details: { outcome: 'unknown', server }, cause: withoutArguments(known) },
   )
 }
 
@@ -146,14 +146,14 @@ export function cannotConnect(server: string, cause: unknown): HoldfastError {
   const message = error instanceof HoldfastError ? why : `Redis at ${server} cannot be reached: ${why}`
   return new HoldfastError('STORE_UNAVAILABLE', message, {
     details: { ...(error instanceof HoldfastError ? error.details : {}), outcome: 'notDone', server },
-    cause: bare(error),
+    cause: withoutArguments(error),
   })
 }
 
 function untrusted(server: string, error: Error, advice: string): HoldfastError {
   const message = `could not verify the TLS certificate of Redis at ${server} (${error.message}): ${advice}`; return new HoldfastError('STORE_DENIED', message, {
     details: { outcome: 'refused', server },
-    cause: bare(error),
+    cause: withoutArguments(error),
   })
 }
 

@@ -36,10 +36,10 @@ function newAttempt(): Attempt {
 
 export interface ConnectionEvents {
   /**
-   * Called after each handshake, before any command is sent. `isOther` is true if the server changed since the last
+   * Called after each handshake, before any command is sent. `hasServerChanged` is true if the server changed since the last
    * one.
    */
-  onReady?(report: ServerReport, isOther: boolean): void
+  onReady?(report: ServerReport, hasServerChanged: boolean): void
   onLost?(): void
   /** Receives the messages of a subscribed channel. */
   onMessage?(message: string): void
@@ -149,11 +149,11 @@ export class ReconnectingConnection {
   }
 
   private becomeReady(report: ServerReport): void {
-    const isOther = this.lastReport !== undefined && !isSameServer(this.lastReport, report)
+    const hasServerChanged = this.lastReport !== undefined && !isSameServer(this.lastReport, report)
     this.lastReport = report
     this.lastError = undefined
     this.state = 'ready'
-    this.events.onReady?.(report, isOther)
+    this.events.onReady?.(report, hasServerChanged)
     const { attempt } = this
     this.attempt = newAttempt()
     attempt.succeed()

@@ -19,30 +19,30 @@ export interface ScriptCall {
   readonly isAsking?: boolean
 }
 
-export function runScript(link: ReconnectingConnection, call: ScriptCall): Promise<RedisReply> {
+export function runScript(connection: ReconnectingConnection, call: ScriptCall): Promise<RedisReply> {
   const { script, keys, args } = call
   const head: RedisArgument[] = [script.sha1, keys.length]
   const line = head.concat(keys, args)
-  return execute(link, 'EVALSHA', line, call).catch((error: unknown) => {
+  return execute(connection, 'EVALSHA', line, call).catch((error: unknown) => {
     if (replyWordOf(error) !== 'NOSCRIPT') throw error
     line[0] = script.source
-    return execute(link, 'EVAL', line, call)
+    return execute(connection, 'EVAL', line, call)
   })
 }
 
 /** Sends all commands synchronously, so that no other call's command can come between them. */
 function execute(
-  link: ReconnectingConnection,
+  connection: ReconnectingConnection,
   name: string,
   args: readonly RedisArgument[],
   { script, isAsking, timeoutMs, waitReplicas }: ScriptCall,
 ): Promise<RedisReply> {
-  if (isAsking) link.send('ASKING', [], timeoutMs).catch(() => {})
-  const reply = link.send(name, args, timeoutMs)
+  if (isAsking) connection.send('ASKING', [], timeoutMs).catch(() => {})
+  const reply = connection.send(name, args, timeoutMs)
   if (waitReplicas === 0 || !script.isWriting) return reply
-  return Promise.all([reply, link.confirm(waitReplicas)]).then(([result, count]) => {
+  return Promise.all([reply, connection.confirm(waitReplicas)]).then(([result, count]) => {
     // @guard redis-write-waits-for-replicas
-    if (count < waitReplicas) throw tooFewReplicas(link.server, count, waitReplicas)
+    if (count < waitReplicas) throw tooFewReplicas(connection.server, count, waitReplicas)
     return result
   })
 }

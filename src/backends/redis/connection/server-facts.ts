@@ -70,7 +70,7 @@ const FSYNC_STRENGTH: readonly ServerFacts['appendFsync'][] = ['unknown', 'no', 
 /** Merges the facts of all nodes, taking the weakest guarantee for each. */
 export function weakest(reports: readonly ServerReport[], waitReplicas: number): ServerFacts {
   const [first, ...others] = reports.map(({ facts }) => facts)
-  if (first === undefined) return { ...NOTHING_KNOWN, waitReplicas }
+  if (first === undefined) return { ...DEFAULT_FACTS, waitReplicas }
   const joined = others.reduce(
     (all, one) => ({
       version: compareVersions(one.version, all.version) < 0 ? one.version : all.version,
@@ -88,7 +88,7 @@ export function weakest(reports: readonly ServerReport[], waitReplicas: number):
   return { ...joined, waitReplicas }
 }
 
-const NOTHING_KNOWN: Omit<ServerFacts, 'waitReplicas'> = {
+const DEFAULT_FACTS: Omit<ServerFacts, 'waitReplicas'> = {
   version: '',
   isCluster: false,
   maxmemoryPolicy: 'noeviction',

@@ -54,7 +54,7 @@ export function checkSettings(reports: readonly ServerReport[], location: RedisL
   }
 }
 
-const UNLOGGED =
+const AOF_DISABLED =
   "has AOF persistence disabled, so a restart loses jobs; set 'appendonly yes' and 'appendfsync always' (or 'everysec'), or pass durability=always if the host persists writes by other means"
 const ELASTICACHE =
   'is ElastiCache, which loses jobs on a failure unless the cluster has durability enabled; if it does, pass durability=replicated (sync) or everysec (async), otherwise use MemoryDB'
@@ -83,13 +83,13 @@ function problemsOf(reports: readonly ServerReport[], location: RedisLocation, s
       isRefused: policy.startsWith('allkeys-') && !location.allowEviction,
     })
   }
-  const unlogged = reports.find(({ facts }) => !facts.isAofEnabled && facts.host !== 'MemoryDB')
-  if (unlogged !== undefined && location.durability === undefined) {
+  const withoutAof = reports.find(({ facts }) => !facts.isAofEnabled && facts.host !== 'MemoryDB')
+  if (withoutAof !== undefined && location.durability === undefined) {
     const code = 'NO_PERSISTENCE'
     problems.push({
       code,
       fields: { code, server },
-      message: `Redis at ${server} ${unlogged.facts.host === 'ElastiCache' ? ELASTICACHE : UNLOGGED}`,
+      message: `Redis at ${server} ${withoutAof.facts.host === 'ElastiCache' ? ELASTICACHE : AOF_DISABLED}`,
       isRefused: false,
     })
   }

@@ -16,7 +16,7 @@ import { type Popped, Waiter } from './waiter.ts'
 import { targetOf, type Wiring } from './wiring.ts'
 
 export class Standalone implements RedisServers {
-  private readonly link: ReconnectingConnection
+  private readonly connection: ReconnectingConnection
   private readonly waiter: Waiter
   private readonly subscriber: Subscriber
   private readonly changes: Changes
@@ -30,10 +30,10 @@ export class Standalone implements RedisServers {
   constructor(location: RedisLocation, wiring: Wiring) {
     const target = targetOf(location)
     this.changes = new Changes(wiring.timers)
-    this.link = new ReconnectingConnection(target, wiring, {
-      onReady: (report, isOther) => {
+    this.connection = new ReconnectingConnection(target, wiring, {
+      onReady: (report, hasServerChanged) => {
         wiring.settings.again(target.server, report)
-        if (isOther) this.changes.announce()
+        if (hasServerChanged) this.changes.announce()
       },
     })
     this.waiter = new Waiter(() => target, wiring)
@@ -44,22 +44,22 @@ export class Standalone implements RedisServers {
 
   /** Resolves or rejects with the next connection attempt. */
   async connect(): Promise<readonly ServerReport[]> {
-    await this.link.nextAttempt()
-    return this.link.report === undefined ? [] : [this.link.report]
+    await this.connection.nextAttempt()
+    return this.connection.report === undefined ? [] : [this.connection.report]
   }
 
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
     const { waitReplicas, timeoutMs } = this
-    return runScript(this.link, { script, keys, args, waitReplicas, timeoutMs }).catch((error: unknown) => {
-      throw replyWordOf(error) === 'CROSSSLOT' && !this.isSharded ? this.becomeSharded(error) : error
+    return runScript(this.connection, { script, keys, args, waitReplicas, timeoutMs }).catch((error: unknown) => {
+      throw replyWordOf(error) === 'CROSSSLOT' && !this.isSharded ? this.switchToSharded(error) : error
     })
   }
 
   /** The script did not run. From now on, keys are grouped as for a Cluster, so retrying the call will succeed. */
-  private becomeSharded(cause: unknown): HoldfastError {
+  private switchToSharded(cause: unknown): HoldfastError {
     this.isSharded = true
     this.known = undefined
-    const { server } = this.link
+    const { server } = this.connection
     return new HoldfastError(
       'STORE_UNAVAILABLE',
       `Redis at ${server} is sharded; each queue now gets its own calls, so try again`,
@@ -71,7 +71,7 @@ export class Standalone implements RedisServers {
   }
 
   command(name: string, _key: string, args: readonly RedisArgument[]): Promise<RedisReply> {
-    return this.link.send(name, args)
+    return this.connection.send(name, args)
   }
 
   pop(lists: readonly string[], timeoutMs: number): Promise<Popped | null> {
@@ -95,7 +95,7 @@ export class Standalone implements RedisServers {
   }
 
   facts(): ServerFacts {
-    const { report } = this.link
+    const { report } = this.connection
     if (this.known === undefined || this.known.report !== report) {
       const facts = weakest(report === undefined ? [] : [report], this.waitReplicas)
       this.known = { report, facts: this.isSharded ? { ...facts, isCluster: true } : facts }
@@ -104,6 +104,6 @@ export class Standalone implements RedisServers {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.link.close(), this.waiter.close(), this.subscriber.close()])
+    await Promise.all([this.connection.close(), this.waiter.close(), this.subscriber.close()])
   }
 }

@@ -9,7 +9,7 @@ import { replyWordOf } from './errors.ts'
 import { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { Target, Wiring } from './wiring.ts'
 
-const AGAIN_MS = 1_000
+const RECONNECT_MS = 1_000
 
 /** Receives a message, or null if messages may have been missed. */
 export type OnMessage = (message: string | null) => void
@@ -17,7 +17,7 @@ export type OnMessage = (message: string | null) => void
 export class Subscriber {
   private readonly targetFor: (channel: string) => Target
   private readonly wiring: Wiring
-  private link: ReconnectingConnection | null = null
+  private connection: ReconnectingConnection | null = null
   private onMessage: OnMessage | null = null
   private timer: TimerHandle = null
   private isClosed = false
@@ -37,40 +37,40 @@ export class Subscriber {
   async close(): Promise<void> {
     this.isClosed = true
     this.wiring.timers.clear(this.timer)
-    await this.link?.close()
+    await this.connection?.close()
   }
 
   /** Creates a new connection each time, because another node may own the channel by now. */
   private open(channel: string): void {
     try {
-      const link: ReconnectingConnection = new ReconnectingConnection(this.targetFor(channel), this.wiring, {
-        onReady: () => this.subscribe(link, channel),
-        onLost: () => this.again(channel),
+      const connection: ReconnectingConnection = new ReconnectingConnection(this.targetFor(channel), this.wiring, {
+        onReady: () => this.subscribe(connection, channel),
+        onLost: () => this.reconnectLater(channel),
         onMessage: (message) => this.onMessage?.(message),
       })
-      this.link = link
-      link.nextAttempt().catch(() => this.again(channel))
+      this.connection = connection
+      connection.nextAttempt().catch(() => this.reconnectLater(channel))
     } catch {
-      this.again(channel)
+      this.reconnectLater(channel)
     }
   }
 
-  private subscribe(link: ReconnectingConnection, channel: string): void {
+  private subscribe(connection: ReconnectingConnection, channel: string): void {
     // ioredis recognizes the reply only if the command name is lowercase.
-    link.send('subscribe', [channel]).then(
+    connection.send('subscribe', [channel]).then(
       () => this.onMessage?.(null),
       // Other failures also close the connection, and `onLost` handles them.
       (error: unknown) => {
-        if (replyWordOf(error) === 'NOPERM') void link.close()
+        if (replyWordOf(error) === 'NOPERM') void connection.close()
       },
     )
   }
 
-  private again(channel: string): void {
-    void this.link?.close()
-    this.link = null
+  private reconnectLater(channel: string): void {
+    void this.connection?.close()
+    this.connection = null
     if (this.isClosed) return
     this.wiring.timers.clear(this.timer)
-    this.timer = this.wiring.timers.set(() => this.open(channel), AGAIN_MS, true)
+    this.timer = this.wiring.timers.set(() => this.open(channel), RECONNECT_MS, true)
   }
 }

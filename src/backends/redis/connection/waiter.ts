@@ -20,7 +20,7 @@ export class Waiter {
   private readonly targetFor: (list: string) => Target
   private readonly wiring: Wiring
   private readonly onFailure: (list: string, error: unknown) => void
-  private link: ReconnectingConnection | undefined
+  private connection: ReconnectingConnection | undefined
   private isBusy = false
   private isBlocked = false
   private isClosed = false
@@ -37,7 +37,7 @@ export class Waiter {
   }
 
   get isWaiting(): boolean {
-    return this.isBlocked && this.link?.isReady === true
+    return this.isBlocked && this.connection?.isReady === true
   }
 
   async pop(lists: readonly string[], timeoutMs: number): Promise<Popped | null> {
@@ -58,25 +58,25 @@ export class Waiter {
 
   async close(): Promise<void> {
     this.isClosed = true
-    await this.link?.close()
+    await this.connection?.close()
   }
 
   private async block(lists: readonly string[], timeoutMs: number): Promise<Popped | null> {
-    const link = this.linkFor(lists[0] ?? '')
-    await link.reach()
+    const connection = this.connectionFor(lists[0] ?? '')
+    await connection.reach()
     this.isBlocked = true
     // A timeout of zero would block forever.
-    return readPop(await link.send('BLPOP', [...lists, Math.max(timeoutMs, 1) / 1000], timeoutMs + GRACE_MS))
+    return readPop(await connection.send('BLPOP', [...lists, Math.max(timeoutMs, 1) / 1000], timeoutMs + GRACE_MS))
   }
 
-  private linkFor(list: string): ReconnectingConnection {
+  private connectionFor(list: string): ReconnectingConnection {
     if (this.isClosed) throw closed('the store')
     const target = this.targetFor(list)
-    if (this.link?.server !== target.server) {
-      void this.link?.close()
-      this.link = new ReconnectingConnection(target, this.wiring)
+    if (this.connection?.server !== target.server) {
+      void this.connection?.close()
+      this.connection = new ReconnectingConnection(target, this.wiring)
     }
-    return this.link
+    return this.connection
   }
 }
 

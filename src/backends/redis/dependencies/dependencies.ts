@@ -15,7 +15,7 @@ import type { RedisArgument } from '../connection/servers.ts'
 import type { QueueListener } from '../notify/queue-listener.ts'
 import { hasGone, listOf, meaningOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
-import type { LinkContext } from './due-dependencies.ts'
+import type { DependencyContext } from './due-dependencies.ts'
 
 /** Job states by the letters that the Lua scripts return. */
 export const STATES: Readonly<Record<string, JobState | null>> = {
@@ -31,7 +31,7 @@ export const STATES: Readonly<Record<string, JobState | null>> = {
 }
 
 export async function makeLinks(
-  { session, registry }: LinkContext,
+  { session, registry }: DependencyContext,
   { links }: Request<'dependency.create'>,
 ): Promise<Reply<'dependency.create'>> {
   const parents: (ParentStatus | null)[] = links.map(() => null)
@@ -66,7 +66,7 @@ const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
 }
 const ENDED = { well: 'w', badly: 'b', unknown: 'u' } as const
 
-function newsArguments(notification: ParentNotification): readonly RedisArgument[] {
+function notificationArguments(notification: ParentNotification): readonly RedisArgument[] {
   const letter = ENDED[notification.ended]
   if (notification.ended === 'well') return [notification.parent, letter, '', '', '', '']
   const { parent, keepCancelledMs, keepDeadMs, failure } = notification
@@ -76,23 +76,23 @@ function newsArguments(notification: ParentNotification): readonly RedisArgument
 const bytesOf = (notification: ParentNotification): number =>
   200 + (notification.ended === 'well' ? 0 : notification.failure.message.length)
 
-export interface TellContext extends LinkContext {
+export interface NotifyContext extends DependencyContext {
   readonly queues: QueueListener
   readonly onEnded: (queue: string) => void
 }
 
 /** Applies the notifications in order, because one child may be notified about several parents. */
 export async function tellChildren(
-  { session, queues, onEnded }: TellContext,
+  { session, queues, onEnded }: NotifyContext,
   { notifications, lostAfterMs }: Request<'dependency.notify'>,
 ): Promise<Reply<'dependency.notify'>> {
   const outcomes: NotificationOutcome[] = notifications.map(() => 'gone')
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
-      const args = chunk.flatMap(({ item, local }) => [local, ...newsArguments(item)])
-      const telling = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
+      const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
+      const notifying = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
       queues.soon(queue)
-      const letters = textOf(await telling)
+      const letters = textOf(await notifying)
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(OUTCOMES, letters[place])
       })

@@ -7,7 +7,7 @@ import { listOf, meaningOf, textOf } from '../reply.ts'
 export const ENDED: Readonly<Record<string, TerminalState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
 
 /** The size of the buffer. `dependency.due` finds any further finished parents. */
-const KEPT_MAX = 1000
+const BUFFERED_MAX = 1000
 
 /** Each entry has the parent's id, its state letter (followed by `g` if a replay resolved it), and its children. */
 export function readEnded(queue: string, reply: RedisReply | undefined): readonly EndedParent[] {
@@ -42,7 +42,7 @@ export class DependencyQueues {
    */
   hear(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
     if (isFed === 1) this.onFed(queue)
-    if (this.ended.length < KEPT_MAX) this.ended.push(...readEnded(queue, ended))
+    if (this.ended.length < BUFFERED_MAX) this.ended.push(...readEnded(queue, ended))
     if (isOver === 1) this.queues.delete(queue)
   }
 

@@ -10,19 +10,19 @@ import { listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import { readEnded } from './dependency-queues.ts'
 
-export interface LinkContext {
+export interface DependencyContext {
   readonly session: RedisSession
   readonly registry: QueueRegistry
 }
 
-const LOOKED_AT = ['untold', 'leaving', 'questions'] as const
-const QUEUES_A_PROBE = 200
+const PROBED_KEYS = ['untold', 'leaving', 'questions'] as const
+const QUEUES_PER_PROBE = 200
 
 /** Returns the queues that have due work. In a Cluster each queue has its own slot, so each needs its own call. */
 async function dueQueues(session: RedisSession, queues: readonly string[]): Promise<readonly string[]> {
-  const most = session.servers.facts().isCluster ? 1 : QUEUES_A_PROBE
+  const most = session.servers.facts().isCluster ? 1 : QUEUES_PER_PROBE
   const parts = chunksOf(queues, most, () => 0).map(async (part) => {
-    const keys = part.flatMap((queue) => LOOKED_AT.map((role) => session.keys(queue).key(role)))
+    const keys = part.flatMap((queue) => PROBED_KEYS.map((role) => session.keys(queue).key(role)))
     const found = listOf(await session.servers.run(session.scripts.dependency_probe, keys, []))
     return part.filter((_queue, index) => numberOf(found[index]) === 1)
   })
@@ -35,11 +35,11 @@ export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: 
 
 /** Records the caller's progress, then collects due work queue by queue, up to `limit` entries of each kind. */
 export async function dependenciesDue(
-  { session, registry }: LinkContext,
+  { session, registry }: DependencyContext,
   { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
-  await noteTold(session, notified)
-  await forgetNotes(session, forget, finishedChildren)
+  await markNotified(session, notified)
+  await unregisterChildren(session, forget, finishedChildren)
   if (limit === 0) return { ended: [], polls: [], expiring: [] }
   await registry.list()
   const ended: Reply<'dependency.due'>['ended'][number][] = []
@@ -51,18 +51,18 @@ export async function dependenciesDue(
     const wanted = queues.indexOf(queue) < index ? [polls] : [ended, polls, expiring]
     const left = [ended, polls, expiring].map((each) => (wanted.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
-    const [over, asking, going, now, mayAsk] = listOf(await session.run('dependency_due', queue, left))
-    if (numberOf(mayAsk) === 1) queues.push(queue)
+    const [over, duePolls, dueExpiring, now, hasMorePolls] = listOf(await session.run('dependency_due', queue, left))
+    if (numberOf(hasMorePolls) === 1) queues.push(queue)
     const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
     ended.push(...readEnded(queue, over))
-    for (const entry of listOf(asking)) {
+    for (const entry of listOf(duePolls)) {
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
       if (parents.length === 0)
         await session.run('dependency_notify', queue, [queue, 0, textOf(child), '', 'w', '', '', '', ''])
       else polls.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
-    for (const entry of listOf(going)) {
+    for (const entry of listOf(dueExpiring)) {
       const [parent, endedAt, ...children] = listOf(entry)
       const endedAgoMs = numberOf(now) - numberOf(endedAt)
       expiring.push({ parent: nameOf(parent), endedAgoMs, children: children.map(textOf) })
@@ -71,7 +71,7 @@ export async function dependenciesDue(
   return { ended, polls, expiring }
 }
 
-async function noteTold(session: RedisSession, notified: Request<'dependency.due'>['notified']): Promise<void> {
+async function markNotified(session: RedisSession, notified: Request<'dependency.due'>['notified']): Promise<void> {
   const pairs = notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
   const calls = groupByQueue(pairs, ({ parent }) => parent).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.claimJobs, () => 0).map((chunk) =>
@@ -86,9 +86,9 @@ async function noteTold(session: RedisSession, notified: Request<'dependency.due
 }
 
 /** Must match the limit in `dependency_forget.lua`. */
-const NOTES_MAX = 1000
+const FORGET_MAX = 1000
 
-async function forgetNotes(
+async function unregisterChildren(
   session: RedisSession,
   parents: readonly JobId[],
   counts: readonly number[] = [],
@@ -97,7 +97,7 @@ async function forgetNotes(
   for (const { queue, items } of groupByQueue(entries, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.leases, () => 0)) {
       const args = chunk.flatMap(({ local, item }) => [local, item.most])
-      while (numberOf(await session.run('dependency_forget', queue, args)) >= NOTES_MAX);
+      while (numberOf(await session.run('dependency_forget', queue, args)) >= FORGET_MAX);
     }
   }
 }

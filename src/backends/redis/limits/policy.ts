@@ -60,7 +60,7 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
   const policy: QueuePolicy = {
     queue, paused: paused !== null,
     ...limitsOf(limits ?? null),
-    enqueueRate: gateOf(gate ?? null),
+    enqueueRate: enqueueRateOf(gate ?? null),
     ...pauseOf(paused ?? null),
   }
   const isAny = policy.paused || [policy.maxInFlight, policy.rate, policy.maxPerKey, policy.enqueueRate].some(Boolean)
@@ -88,7 +88,7 @@ function limitsOf(text: string | null): QueueLimits {
 
 const numberOrNull = (text: string): number | null => (text === '' ? null : Number(text))
 
-function gateOf(text: string | null): RateLimit | null {
+function enqueueRateOf(text: string | null): RateLimit | null {
   if (text === null) return null
   const [limit = 0, perMs = 0] = text.split(' ').map(Number)
   return { limit, perMs, burst: limit }

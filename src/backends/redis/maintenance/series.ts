@@ -20,7 +20,7 @@ export async function addSeries(session: RedisSession, points: readonly SeriesPo
 }
 
 /** The number of hashes that one call reads. Each has up to 1,000 fields. */
-const BUCKETS_A_CALL = 20
+const BUCKETS_PER_CALL = 20
 
 export async function readSeries(
   session: RedisSession,
@@ -34,7 +34,7 @@ export async function readSeries(
     { length: Math.max(0, Math.floor((nowMs - first) / everyMs) + 1) },
     (_, at) => first + at * everyMs,
   )
-  const parts = chunksOf(times, BUCKETS_A_CALL, () => 0).map(async (part) => {
+  const parts = chunksOf(times, BUCKETS_PER_CALL, () => 0).map(async (part) => {
     const keys = [seriesNamesKey(namespace), ...part.map((at) => seriesKey(namespace, everyMs, at))]
     const [names, ...sums] = listOf(await servers.run(scripts.series_read, keys, [first]))
     const named = listOf(names).map((name) => textOf(name).split('\n'))

@@ -5,7 +5,7 @@ import { listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 import { addSeries } from './series.ts'
 
-const BEATS_A_CALL = 50
+const HEARTBEATS_PER_CALL = 50
 
 /** Sends the heartbeats of a process's workers in batches. */
 export async function beat(
@@ -14,7 +14,7 @@ export async function beat(
 ): Promise<Reply<'worker.heartbeat'>> {
   if (gone.length > 0) await session.runShared('worker_gone', gone)
   let scheduleInMs: number | null = null
-  for (const part of chunksOf(workers, BEATS_A_CALL, () => 0)) {
+  for (const part of chunksOf(workers, HEARTBEATS_PER_CALL, () => 0)) {
     const records = part.flatMap((worker) => [worker.id, writeWorker(worker)])
     scheduleInMs = optionalNumber(listOf(await session.runShared('worker_heartbeat', [forgetAfterMs, ...records]))[1])
   }

@@ -11,10 +11,10 @@ import { EndListeners } from '../../shared/finish-listeners.ts'
 import { endsChannel } from '../key.ts'
 import type { RedisSession } from '../session.ts'
 
-const SAY_AGAIN_MS = 10_000
-const REMEMBERED_MS = 30_000
+const MARKER_REFRESH_MS = 10_000
+const MARKER_TTL_MS = 30_000
 /** The minimum interval between two hints from this process about one queue. */
-const TELL_MS = 20
+const PUBLISH_INTERVAL_MS = 20
 
 export interface EndsOptions {
   readonly session: RedisSession
@@ -31,10 +31,10 @@ export class Ends {
   private readonly listeners = new EndListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly wait: LuaScript
-  private readonly told = new Set<string>()
+  private readonly pending = new Set<string>()
   private timer: TimerHandle = null
   private isArmed = false
-  private isTelling = false
+  private isPublishing = false
   private isClosed = false
 
   constructor(options: EndsOptions) {
@@ -45,20 +45,20 @@ export class Ends {
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
     const { session } = this.options
-    session.servers.listen(endsChannel(session.namespace), (heard) => {
-      this.listeners.tell(heard === null ? null : [heard])
+    session.servers.listen(endsChannel(session.namespace), (message) => {
+      this.listeners.tell(message === null ? null : [message])
     })
-    this.say(queue)
+    this.mark(queue)
     this.arm()
     return this.listeners.add(queue, listener)
   }
 
   /** Called when this process has finished jobs in a queue with waiters. Hints in quick succession are coalesced. */
   ended(queue: string): void {
-    this.told.add(queue)
-    if (this.isTelling) return
-    this.isTelling = true
-    this.tell()
+    this.pending.add(queue)
+    if (this.isPublishing) return
+    this.isPublishing = true
+    this.publish()
   }
 
   close(): void {
@@ -66,33 +66,33 @@ export class Ends {
     this.options.timers.clear(this.timer)
   }
 
-  private tell(): void {
+  private publish(): void {
     const { session, timers } = this.options
-    if (this.isClosed || this.told.size === 0) {
-      this.isTelling = false
+    if (this.isClosed || this.pending.size === 0) {
+      this.isPublishing = false
       return
     }
     const channel = endsChannel(session.namespace)
-    for (const queue of this.told) {
+    for (const queue of this.pending) {
       // If the hint is denied or lost, waiters find the result by polling.
       session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})
     }
-    this.told.clear()
-    timers.set(() => this.tell(), TELL_MS, true)
+    this.pending.clear()
+    timers.set(() => this.publish(), PUBLISH_INTERVAL_MS, true)
   }
 
-  private say(queue: string): void {
-    if (queue.startsWith(STREAM)) this.sayInStream(queue.slice(STREAM.length)).catch(() => {})
-    else this.sayIn(queue)
+  private mark(queue: string): void {
+    if (queue.startsWith(STREAM)) this.markStream(queue.slice(STREAM.length)).catch(() => {})
+    else this.markQueue(queue)
   }
 
-  private async sayInStream(stream: string): Promise<void> {
-    for (const place of await this.options.placesOf(stream)) this.sayIn(place)
+  private async markStream(stream: string): Promise<void> {
+    for (const place of await this.options.placesOf(stream)) this.markQueue(place)
   }
 
-  private sayIn(queue: string): void {
+  private markQueue(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.wait, session.keys(queue).of(session.scripts.queue_wait), [REMEMBERED_MS]).catch(() => {})
+    session.servers.run(this.wait, session.keys(queue).of(session.scripts.queue_wait), [MARKER_TTL_MS]).catch(() => {})
   }
 
   private arm(): void {
@@ -102,10 +102,10 @@ export class Ends {
       () => {
         this.isArmed = false
         if (!this.listeners.isAwaited) return
-        for (const queue of this.listeners.awaited) this.say(queue)
+        for (const queue of this.listeners.awaited) this.mark(queue)
         this.arm()
       },
-      SAY_AGAIN_MS,
+      MARKER_REFRESH_MS,
       true,
     )
   }

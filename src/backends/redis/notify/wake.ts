@@ -25,9 +25,9 @@ const BACKOFF_BASE_MS = 50
 /** The maximum number of tokens in a list. One is enough, because each worker wakes the next while there is work. */
 const TOKENS_MAX = 1
 /** The number of processes to wake for a job that only some workers can run: a new job type, or a job in a topic. */
-const STRANGE_WAKES = 16
+const BROADCAST_WAKES = 16
 /** A list reaches this many tokens only if no process is blocked on it. */
-const UNTAKEN = 2
+const NO_WAITER_TOKENS = 2
 /** The minimum interval at which a busy worker signals that more work remains. */
 const PASS_ON_MS = 20
 /** A worker with more queues than this clears all their tokens at once after popping this many individually. */
@@ -54,7 +54,7 @@ export class Wake implements QueueListener {
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
   /** The topics for which a broadcast is in progress. True means that another must follow. */
-  private readonly telling = new Map<string, boolean>()
+  private readonly broadcasts = new Map<string, boolean>()
   /** The subscribers that the current pop serves, or null if no pop is in flight. */
   private popping: readonly Subscriber[] | null = null
   private isNudged = false
@@ -80,8 +80,8 @@ export class Wake implements QueueListener {
 
   /** Only one specific worker can claim a job in a topic, and it is unknown here, so all are woken. */
   ready(queue: string): void {
-    const isWoken = this.wakeOwn(queue)
-    if (this.options.session.isTopic(queue)) void this.tellAll(queue)
+    const isWoken = this.wakeLocal(queue)
+    if (this.options.session.isTopic(queue)) void this.broadcast(queue)
     else if (!isWoken) this.push(queue)
   }
 
@@ -89,25 +89,25 @@ export class Wake implements QueueListener {
    * Deferred, because a worker that has just acknowledged a job becomes idle only at the end of this event loop tick.
    */
   soon(queue: string): void {
-    this.options.timers.defer(() => this.wakeOwn(queue))
+    this.options.timers.defer(() => this.wakeLocal(queue))
   }
 
-  private async tellAll(queue: string): Promise<void> {
-    const isTelling = this.telling.has(queue)
-    this.telling.set(queue, isTelling)
-    if (isTelling) return
+  private async broadcast(queue: string): Promise<void> {
+    const isBroadcasting = this.broadcasts.has(queue)
+    this.broadcasts.set(queue, isBroadcasting)
+    if (isBroadcasting) return
     const { namespace, servers } = this.options.session
     try {
-      for (let woken = 0; woken < STRANGE_WAKES; woken += 1) {
-        const tokens = numberOf(await servers.run(this.hint, [wakeKey(namespace, queue)], [UNTAKEN]))
-        if (tokens >= UNTAKEN) break
+      for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) {
+        const tokens = numberOf(await servers.run(this.hint, [wakeKey(namespace, queue)], [NO_WAITER_TOKENS]))
+        if (tokens >= NO_WAITER_TOKENS) break
       }
     } catch {
       // Polling finds the work if the tokens are lost.
     }
-    const isAgain = this.telling.get(queue) === true
-    this.telling.delete(queue)
-    if (isAgain && !this.isClosed) await this.tellAll(queue)
+    const isAgain = this.broadcasts.get(queue) === true
+    this.broadcasts.delete(queue)
+    if (isAgain && !this.isClosed) await this.broadcast(queue)
   }
 
   left(queue: string, isClaimed: boolean): void {
@@ -121,7 +121,7 @@ export class Wake implements QueueListener {
   strange(queue: string): void {
     for (const { isWanted, queues, listener } of [...this.subscribers])
       if (isWanted && queues.has(queue)) listener(queue)
-    for (let woken = 0; woken < STRANGE_WAKES; woken += 1) this.push(queue)
+    for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) this.push(queue)
   }
 
   private hasIdle(queue: string): boolean {
@@ -129,7 +129,7 @@ export class Wake implements QueueListener {
   }
 
   /** Wakes an idle worker in this process, which needs no token. */
-  private wakeOwn(queue: string): boolean {
+  private wakeLocal(queue: string): boolean {
     const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.has(queue))
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
     for (const { listener } of woken) listener(queue)
@@ -199,7 +199,7 @@ export class Wake implements QueueListener {
     this.failures = 0
     if (queue !== null) this.takeAllTokens(queue)
     // The worker that wanted the token is busy now, so pass it on to a process that may be idle.
-    if (queue !== null && !this.wakeOwn(queue)) this.push(queue)
+    if (queue !== null && !this.wakeLocal(queue)) this.push(queue)
     // Let the woken worker claim first. It will probably be busy afterwards and no longer want hints.
     if (queue === null) this.wait()
     else this.timer = this.options.timers.set(() => this.waitAgain(), REARM_MS, true)
@@ -217,8 +217,8 @@ export class Wake implements QueueListener {
     if (taker.tokens % TOKENS_ONE_BY_ONE !== 0) return
     const { session } = this.options
     const lists = taker.lists.filter((list) => !session.isTopic(queueOfWakeKey(list)))
-    const look = (): void => taker.listener(null)
-    if (lists.length > 0) session.servers.command('DEL', this.nudge, lists).then(look, look)
+    const checkAll = (): void => taker.listener(null)
+    if (lists.length > 0) session.servers.command('DEL', this.nudge, lists).then(checkAll, checkAll)
   }
 
   private failed(): void {

@@ -27,13 +27,13 @@ export interface ScheduleContext extends EnqueueContext {
   readonly clock: Clock
 }
 
-const AGAIN_MS = 10_000
+const RETRY_MS = 10_000
 /** A process that stalled this long must not enqueue the pending jobs: others may have run and removed them already. */
 const STALE_MS = 60_000
-const CHANGES_A_CALL = 100
+const CHANGES_PER_CALL = 100
 
 /** The jobs of one change that are stored with the schedules until they are enqueued. */
-interface Left {
+interface PendingJobs {
   readonly name: string
   readonly jobs: readonly JobDefinition[]
 }
@@ -42,12 +42,12 @@ export async function changeSchedules(
   context: ScheduleContext,
   { changes }: Request<'schedule.change'>,
 ): Promise<Reply<'schedule.change'>> {
-  const closed = await closedQueues(context, changes)
+  const closed = await misplacedQueues(context, changes)
   const isRefused = ({ jobs = [] }: ScheduleChange): boolean => jobs.some((job) => closed.has(placeOf(job)))
   const outcomes = new Map<ScheduleChange, ScheduleOutcome>()
   for (const batch of batchesOf(changes.filter((one) => !isRefused(one)))) {
     const packed = batch.map((change) => ({ change, args: pack(change) }))
-    for (const chunk of chunksOf(packed, CHANGES_A_CALL, bytesOf)) await applyTogether(context, chunk, outcomes)
+    for (const chunk of chunksOf(packed, CHANGES_PER_CALL, bytesOf)) await applyTogether(context, chunk, outcomes)
   }
   return { outcomes: changes.map((change) => outcomes.get(change) ?? 'refused') }
 }
@@ -67,10 +67,10 @@ async function applyTogether(
 ): Promise<void> {
   const startedAt = context.clock.monotonic()
   const args = packed.flatMap((each) => each.args)
-  const letters = textOf(await context.session.runShared('schedule_change', [AGAIN_MS, ...args]))
+  const letters = textOf(await context.session.runShared('schedule_change', [RETRY_MS, ...args]))
   for (const [index, { change }] of packed.entries()) outcomes.set(change, meaningOf(OUTCOMES, letters[index]))
-  const left = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [leftBy(change)] : []))
-  if (context.clock.monotonic() - startedAt < STALE_MS) await enqueueLeft(context, left)
+  const left = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [pendingJobsOf(change)] : []))
+  if (context.clock.monotonic() - startedAt < STALE_MS) await enqueuePending(context, left)
 }
 
 const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: 'applied', c: 'conflict', r: 'refused' }
@@ -80,21 +80,21 @@ const placeOf = ({ queue, keyHash }: JobDefinition): string => `${keyHash === un
 /**
  * Finds the queues that would reject jobs as misplaced. This is checked first, because a change cannot be rolled back.
  */
-async function closedQueues(
+async function misplacedQueues(
   { session }: ScheduleContext,
   changes: readonly ScheduleChange[],
 ): Promise<ReadonlySet<string>> {
   const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [placeOf(job), job]))
   const closed = new Set<string>()
-  const look = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
+  const check = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
     if ((await session.learnTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
   }
-  await Promise.all([...jobs].map(look))
+  await Promise.all([...jobs].map(check))
   return closed
 }
 
 /** The name is unique for each change of a schedule, because revisions are never reused. */
-const leftBy = ({ id, from, to, jobs = [] }: ScheduleChange): Left => ({
+const pendingJobsOf = ({ id, from, to, jobs = [] }: ScheduleChange): PendingJobs => ({
   name: `${to === null ? `!${wordOf(from)}` : wordOf(to.revision)} ${id}`,
   jobs,
 })
@@ -103,7 +103,7 @@ const wordOf = (revision: string | null): string => Buffer.from(revision ?? '').
 
 function pack(change: ScheduleChange): readonly RedisArgument[] {
   const { id, from, to } = change
-  const { name, jobs } = leftBy(change)
+  const { name, jobs } = pendingJobsOf(change)
   const checkAt = to?.checkAt ?? ''
   const record = to === null ? '' : packRecord(to)
   return [id, wordOf(from), wordOf(to?.revision ?? null), checkAt, record, name, packJobs(jobs)]
@@ -158,7 +158,7 @@ function readJobs(text: string): readonly JobDefinition[] | null {
 }
 
 /** Enqueues pending jobs and clears those that their queues accepted. Other processes retry the rest. */
-async function enqueueLeft(context: ScheduleContext, all: readonly Left[]): Promise<void> {
+async function enqueuePending(context: ScheduleContext, all: readonly PendingJobs[]): Promise<void> {
   if (all.length === 0) return
   try {
     const { results } = await enqueue(context, { jobs: all.flatMap(({ jobs }) => jobs), resend: true })
@@ -186,7 +186,7 @@ export async function listSchedules(
   const [now, next, left, ...found] = listOf(await context.session.runShared('schedule_list', args))
   const names = new Set(listOf(left).map(textOf))
   // @guard redis-tick-enqueues-pending-jobs
-  if (names.size > 0) await takeUp(context, [...names])
+  if (names.size > 0) await resumePending(context, [...names])
   const nowMs = numberOf(now)
   const nextAt = optionalNumber(next)
   const schedules: StoredSchedule[] = []
@@ -198,12 +198,12 @@ export async function listSchedules(
   }
 }
 
-async function takeUp(context: ScheduleContext, names: readonly string[]): Promise<void> {
-  const found = listOf(await context.session.runShared('schedule_left', [AGAIN_MS, ...names]))
-  const all: Left[] = []
+async function resumePending(context: ScheduleContext, names: readonly string[]): Promise<void> {
+  const found = listOf(await context.session.runShared('schedule_left', [RETRY_MS, ...names]))
+  const all: PendingJobs[] = []
   for (let at = 0; at + 1 < found.length; at += 2) {
     const jobs = readJobs(textOf(found[at + 1]))
     if (jobs !== null) all.push({ name: textOf(found[at]), jobs })
   }
-  await enqueueLeft(context, all)
+  await enqueuePending(context, all)
 }

@@ -39,20 +39,20 @@ const STATES: Readonly<Record<string, JobState>> = {
 /** The number of outbox entries to relay at once. Each entry contains the jobs that one call finished. */
 const ENTRIES = 20
 /** How long this process waits to batch its own events before relaying them. */
-const SOON_MS = 20
+const RELAY_DELAY_MS = 20
 /** How often a polling reader checks for events that other processes have not relayed. */
-const LOOK_MS = 1_000
+const RELAY_ALL_MS = 1_000
 
 export class Feed {
   private readonly options: FeedOptions
   /** The queues in which this process has written events since their last relay. */
   private readonly dirty = new Set<string>()
   /** The latest requested relay of each queue, and whether it has started. */
-  private readonly carrying = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
+  private readonly relays = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
   private isArmed = false
   private running: Promise<void> | null = null
   private next: Promise<void> | null = null
-  private lookedAt = Number.NEGATIVE_INFINITY
+  private relayedAllAt = Number.NEGATIVE_INFINITY
 
   constructor(options: FeedOptions) {
     this.options = options
@@ -63,17 +63,17 @@ export class Feed {
    * Enables or disables the feed, and resolves when the setting applies to every queue. `hasMoves` controls
    * non-terminal state changes, and is left unchanged if undefined.
    */
-  async turn(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
+  async setEnabled(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
     await registry.feed(isOn, hasMoves)
     const moves = hasMoves === undefined ? '-' : Number(hasMoves)
     const queues = await registry.list()
     await Promise.all(queues.map((queue) => session.run('queue_feed', queue, [isOn ? 1 : 0, moves])))
-    if (!isOn) await this.carry()
+    if (!isOn) await this.relay()
   }
 
   /** Resolves when all events written before this call are in the stream. */
-  carry(): Promise<void> {
+  relay(): Promise<void> {
     // A relay that is in progress may already have passed a queue, so another one must follow.
     if (this.running !== null) {
       this.next ??= this.running.catch(() => {}).then(() => this.start())
@@ -84,8 +84,8 @@ export class Feed {
 
   private start(): Promise<void> {
     this.next = null
-    this.lookedAt = this.options.clock.monotonic()
-    const running = this.carryAll().finally(() => {
+    this.relayedAllAt = this.options.clock.monotonic()
+    const running = this.relayAll().finally(() => {
       if (this.running === running) this.running = null
     })
     this.running = running
@@ -95,21 +95,21 @@ export class Feed {
   /**
    * A cheaper relay for frequent readers: it covers this process's events on every call, and all queues periodically.
    */
-  async carryNow(): Promise<void> {
-    if (this.options.clock.monotonic() - this.lookedAt >= LOOK_MS) await this.carry()
-    else await this.carryDirty()
+  async relayRecent(): Promise<void> {
+    if (this.options.clock.monotonic() - this.relayedAllAt >= RELAY_ALL_MS) await this.relay()
+    else await this.relayDirty()
   }
 
-  private async carryAll(): Promise<void> {
+  private async relayAll(): Promise<void> {
     this.dirty.clear()
     const queues = await this.options.registry.list()
-    await Promise.all(queues.map((queue) => this.carryQueue(queue)))
+    await Promise.all(queues.map((queue) => this.relayQueue(queue)))
   }
 
-  private async carryDirty(): Promise<void> {
+  private async relayDirty(): Promise<void> {
     const queues = [...this.dirty]
     this.dirty.clear()
-    await Promise.all(queues.map((queue) => this.carryQueue(queue)))
+    await Promise.all(queues.map((queue) => this.relayQueue(queue)))
   }
 
   private isFed(queue: string): void {
@@ -120,9 +120,9 @@ export class Feed {
       () => {
         this.isArmed = false
         // After a failure the events remain in the outbox for the next relay.
-        this.carryDirty().catch(() => {})
+        this.relayDirty().catch(() => {})
       },
-      SOON_MS,
+      RELAY_DELAY_MS,
       true,
     )
   }
@@ -131,17 +131,17 @@ export class Feed {
    * Serializes the relays of one queue. Concurrent relays would both send the entries that neither has trimmed yet, and
    * the duplicate work would grow with the server's load.
    */
-  private carryQueue(queue: string): Promise<void> {
-    const before = this.carrying.get(queue)
+  private relayQueue(queue: string): Promise<void> {
+    const before = this.relays.get(queue)
     if (before?.hasBegun === false) return before.done
     const begin = (): Promise<void> => {
       own.hasBegun = true
       return this.drain(queue).finally(() => {
-        if (this.carrying.get(queue) === own) this.carrying.delete(queue)
+        if (this.relays.get(queue) === own) this.relays.delete(queue)
       })
     }
     const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasBegun: false }
-    this.carrying.set(queue, own)
+    this.relays.set(queue, own)
     return own.done
   }
 

@@ -5,24 +5,24 @@
  */
 export class HeldEpochs {
   private held = new Map<string, number>()
-  private readonly doubted = new Map<string, number>()
+  private readonly stale = new Map<string, number>()
 
   /** Returns the stale epoch that must be released before the partition is leased again. */
-  doubtedIn(place: string): number | undefined {
-    return this.doubted.get(place)
+  staleIn(place: string): number | undefined {
+    return this.stale.get(place)
   }
 
-  isDoubted(place: string, epoch: number): boolean {
-    return this.doubted.get(place) === epoch
+  isStale(place: string, epoch: number): boolean {
+    return this.stale.get(place) === epoch
   }
 
   given(place: string, epoch: number): void {
     this.held.set(place, epoch)
-    this.doubted.delete(place)
+    this.stale.delete(place)
   }
 
-  doubtAll(): void {
-    for (const [place, epoch] of this.held) this.doubted.set(place, epoch)
+  markAllStale(): void {
+    for (const [place, epoch] of this.held) this.stale.set(place, epoch)
     this.held = new Map()
   }
 }

@@ -23,7 +23,7 @@ export interface GroupContext {
 }
 
 /** How long to wait for a Cluster partition that no change in the call affects. */
-const PATIENCE_MS = 250
+const PARTITION_WAIT_MS = 250
 
 const OUTCOMES: Readonly<Record<string, GroupOutcome>> = { d: 'done', h: 'held', l: 'lost', b: 'beyond' }
 
@@ -140,7 +140,7 @@ export class GroupCall {
     const begun = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
     const last = this.context.seen.get(`${this.nameIn(partition)} ${member?.join}`) ?? begun
     if (last === undefined) return position
-    const late = delay(PATIENCE_MS, this.context.timers, true).then(() => last)
+    const late = delay(PARTITION_WAIT_MS, this.context.timers, true).then(() => last)
     return Promise.race([position.catch(() => last), late])
   }
 
@@ -153,13 +153,13 @@ export class GroupCall {
     const { session, epochs, seen } = this.context
     const name = this.nameIn(partition)
     const sent = own.filter(({ change, index }) => {
-      const isDoubted = change.kind !== 'seek' && change.epoch !== null && epochs.isDoubted(name, change.epoch)
-      if (isDoubted && change.kind !== 'free') this.outcomes[index] = 'lost'
-      return !isDoubted || change.kind === 'free'
+      const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(name, change.epoch)
+      if (isStale && change.kind !== 'free') this.outcomes[index] = 'lost'
+      return !isStale || change.kind === 'free'
     })
-    const doubted = epochs.doubtedIn(name)
-    const isAnew = doubted !== undefined && sent.some(({ change }) => change.kind === 'hold')
-    const args = [...(isAnew ? ['free', doubted, '', ''] : []), ...sent.flatMap(({ change }) => argumentsOf(change))]
+    const stale = epochs.staleIn(name)
+    const mustReacquire = stale !== undefined && sent.some(({ change }) => change.kind === 'hold')
+    const args = [...(mustReacquire ? ['free', stale, '', ''] : []), ...sent.flatMap(({ change }) => argumentsOf(change))]
     for (let later = ''; ; ) {
       const { record, member } = this
       if (member === undefined) {
@@ -176,7 +176,7 @@ export class GroupCall {
       }
       const view: PartitionView = readView(reply)
       const position = positionOf(member, view, view.places)
-      const letters = textOf(reply[4]).slice(isAnew ? 1 : 0)
+      const letters = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
       for (const [at, { change, index }] of sent.entries()) {
         const outcome = meaningOf(OUTCOMES, letters[at])
         this.outcomes[index] = outcome

@@ -43,8 +43,8 @@ const NEWLINE = 10
 
 function readEvent(entry: RedisReply, partition: number): StoredEvent {
   const [id, fields] = listOf(entry)
-  const [said, value, , trace] = listOf(fields)
-  const about = bufferOf(said)
+  const [header, value, , trace] = listOf(fields)
+  const about = bufferOf(header)
   const line = about.indexOf(NEWLINE)
   const event = {
     partition,
@@ -134,8 +134,8 @@ async function eventsWithin(session: RedisSession, read: EventRead): Promise<rea
 }
 
 export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
-  const looking = describePartition(session, placeOf(read.stream, read.partition), [])
-  const [{ first, end }, events] = await Promise.all([looking, eventsWithin(session, read)])
+  const describing = describePartition(session, placeOf(read.stream, read.partition), [])
+  const [{ first, end }, events] = await Promise.all([describing, eventsWithin(session, read)])
   // Events may have been published or pruned between the two reads, or deleted manually.
   const [next] = events
   const last = Math.max(end, events.at(-1)?.offset ?? 0)

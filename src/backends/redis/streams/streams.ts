@@ -55,10 +55,10 @@ export class Streams {
   async look({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
     for (const change of changes) {
       await this.records.make(change)
-      if (change.isFed !== undefined) await this.feed.turn(change.isFed, change.isFed && change.hasMoves)
+      if (change.isFed !== undefined) await this.feed.setEnabled(change.isFed, change.isFed && change.hasMoves)
     }
     const found = await (names === null ? this.records.all() : this.records.named(names))
-    if (found.has(FEED)) await this.feed.carry()
+    if (found.has(FEED)) await this.feed.relay()
     const [nowMs, ...streams] = await Promise.all([
       serverTimeMs(this.session),
       ...[...found].map(([stream, record]) => this.viewOf(stream, record)),
@@ -115,7 +115,7 @@ export class Streams {
   }
 
   async read({ reads }: Request<'stream.read'>): Promise<Reply<'stream.read'>> {
-    if (reads.some(({ stream }) => stream === FEED)) await this.feed.carryNow()
+    if (reads.some(({ stream }) => stream === FEED)) await this.feed.relayRecent()
     const parts = reads.map(async (read) => {
       const { partitions } = (await this.records.find(read.stream)) ?? { partitions: 0 }
       return read.partition >= 0 && read.partition < partitions ? readPartition(this.session, read) : null
@@ -125,7 +125,7 @@ export class Streams {
 
   async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {
     // A manual read starts by asking for the group's position, so the feed must be up to date by then.
-    if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.carry()
+    if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.relay()
     const { session, records, epochs, seen, timers } = this
     return new GroupCall({ session, records, epochs, seen, timers }, request).take()
   }
@@ -134,7 +134,7 @@ export class Streams {
   async pruneFeed(): Promise<boolean> {
     const record = await this.records.read(FEED)
     if (record === null) return false
-    await this.feed.carry()
+    await this.feed.relay()
     return (await this.prune(feedPruning(record.keep))).more
   }
 
@@ -151,6 +151,6 @@ export class Streams {
   /** Discards the cached state after a server change. */
   doubt(): void {
     this.records.forget()
-    this.epochs.doubtAll()
+    this.epochs.markAllStale()
   }
 }
