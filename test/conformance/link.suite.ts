@@ -475,10 +475,10 @@ export function linkSuite({ capabilities, harness }: SuiteContext): void {
         const addChildren = async (): Promise<void> => {
           for (const some of inParts(parents, random)) {
             const jobs = some.map(({ id }) => definition({ after: { parents: [id], onFailure: 'cancel' } }))
-            const links = jobs.map((job, index) => ({ parent: some[index]?.id ?? '', child: job.id }))
-            if (!isLost()) await client.call('dependency.create', { links })
+            const dependencies = jobs.map((job, index) => ({ parent: some[index]?.id ?? '', child: job.id }))
+            if (!isLost()) await client.call('dependency.create', { dependencies })
             await client.call('job.enqueue', { jobs })
-            if (!isLost()) await answer(client, links)
+            if (!isLost()) await answer(client, dependencies)
           }
         }
         await Promise.all([endParents(), addChildren()])
@@ -510,9 +510,9 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
 }
 
 /** Checks the state of the parents, and notifies the children of completed parents. */
-async function answer(raw: Backend, links: readonly Dependency[]): Promise<void> {
-  const { parents } = await raw.call('dependency.create', { links })
-  const news = links.flatMap(({ parent, child }, index) =>
+async function answer(raw: Backend, dependencies: readonly Dependency[]): Promise<void> {
+  const { parents } = await raw.call('dependency.create', { dependencies })
+  const news = dependencies.flatMap(({ parent, child }, index) =>
     parents[index]?.state === 'completed' ? [newsOf(parent, child, 'well')] : [],
   )
   await tellAll(raw, news)

@@ -27,7 +27,7 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
     const fired = await Promise.all(raws.map((each, who) => fireAll(each, jobOf, who === 1)))
     expect(fired.reduce((sum, count) => sum + count, 0)).toBe(1_000)
     expect(await countOf(raw)).toBe(1_000)
-    expect((await announce(raw, [beatOf('w')])) as object).toEqual({ noted: 1 })
+    expect((await announce(raw, [beatOf('w')])) as object).toEqual({ recorded: 1 })
   })
 
   it("enqueues a tick's jobs to several queues and a topic, deduplicating by id and key", async () => {

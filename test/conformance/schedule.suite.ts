@@ -174,17 +174,17 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
     it('returns the time until the next schedule in the heartbeat reply, if there is one', async () => {
       const raw = await harness().raw()
       const beat = () => announce(raw, [beatOf('worker-a')])
-      expect(await beat()).toEqual({ noted: 1 })
+      expect(await beat()).toEqual({ recorded: 1 })
       await change(raw, { id: 'never', from: null, to: recordOf('r1', null) })
-      expect(await beat()).toEqual({ noted: 1 })
+      expect(await beat()).toEqual({ recorded: 1 })
       await change(raw, { id: 'a', from: null, to: recordOf('r1', harness().now() + HOUR) })
       const { scheduleInMs } = (await beat()) as { readonly scheduleInMs?: number }
       expect(scheduleInMs).toBeGreaterThan(HOUR - 10_000)
       expect(scheduleInMs).toBeLessThanOrEqual(HOUR)
       await harness().advance(2 * HOUR)
-      expect(await beat()).toEqual({ noted: 1, scheduleInMs: 0 })
+      expect(await beat()).toEqual({ recorded: 1, scheduleInMs: 0 })
       await change(raw, { id: 'a', from: 'r1', to: null })
-      expect(await beat()).toEqual({ noted: 1 })
+      expect(await beat()).toEqual({ recorded: 1 })
     })
 
     it('lists schedules by id in pages, or by given ids', async () => {

@@ -79,8 +79,8 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       const { raw, job } = await claimed()
       const before = harness().now()
       expect(await write(raw, job, entry(1), entry(2, { value: new Uint8Array([1, 2, 255]) }))).toBe('applied')
-      const note = { ...NOTE, steps: [entry(3, { value: '' })] }
-      expect(await settle(raw, { ...retryIn(job, 0), note })).toBe('applied')
+      const update = { ...NOTE, steps: [entry(3, { value: '' })] }
+      expect(await settle(raw, { ...retryIn(job, 0), update })).toBe('applied')
       const next = await claimOne(raw)
       expect(next.resumed).toBe(true)
       const { steps, ...rest } = await read(raw, job.id)
@@ -114,7 +114,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(await write(raw, job, entry(2))).toBe('leaseLost')
       const next = await claimOne(raw)
       expect(await write(raw, job, entry(2))).toBe('leaseLost')
-      expect(await settle(raw, { ...complete(job), note: { ...NOTE, steps: [entry(2)] } })).toBe('leaseLost')
+      expect(await settle(raw, { ...complete(job), update: { ...NOTE, steps: [entry(2)] } })).toBe('leaseLost')
       expect(await settle(raw, wait(job))).toBe('leaseLost')
       expect(numbersOf(await read(raw, job.id))).toEqual([1])
       expect(await write(raw, next, entry(2, { value: '"mine"' }))).toBe('applied')
@@ -157,7 +157,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
 
     it('stores a suspended job as scheduled without a lease, and makes it claimable when due', async () => {
       const { raw, job } = await claimed()
-      expect(await settle(raw, { ...wait(job), note: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
+      expect(await settle(raw, { ...wait(job), update: { ...NOTE, steps: [entry(1)] } })).toBe('applied')
       expect(await settle(raw, wait(job))).toBe('alreadyApplied')
       const asleep = await stored(raw, job.id)
       expect(asleep).toMatchObject({ state: 'scheduled', leaseExpiresAt: null, finishedAt: null })

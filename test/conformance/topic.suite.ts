@@ -229,7 +229,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await harness().advance(HOUR)
       expect(await heads(raw, types)).toEqual([])
       const maintain = () => raw.call('store.maintain', { limit: 10, keepDeadMs: null, types: roll })
-      expect((await maintain()).aside).toEqual([one])
+      expect((await maintain()).deferred).toEqual([one])
       await harness().advance(HOUR)
       expect((await maintain()).unknownDead).toEqual([head.id])
       expect((await heads(raw, types)).map(inputOf)).toEqual([{ customer: a, n: 1 }])

@@ -156,7 +156,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
       { queue, type: 'b' },
       { queue, type: 'c' },
     ]
-    expect((await maintain(['b', 'c'])).aside).toEqual(types)
+    expect((await maintain(['b', 'c'])).deferred).toEqual(types)
     await harness().advance(50_000)
     expect((await maintain(['b'])).unknownDead ?? []).toEqual([])
     // No check ran for longer than `gapMs`, so a worker may have handled the type meanwhile. The timer restarts.
@@ -171,6 +171,6 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect(await stored(raw, job.id)).toMatchObject({ state: 'dlq', dlqCode: 'UNKNOWN_JOB_TYPE', attempts: 0 })
     for (const { id } of [known, fresh]) expect(await stored(raw, id)).toMatchObject({ state: 'queued' })
     expect((await claim(raw, { types: ['b', 'c'], limit: 5 })).map(({ id }) => id)).toEqual([known.id, fresh.id])
-    expect((await maintain([])).aside ?? []).toEqual([])
+    expect((await maintain([])).deferred ?? []).toEqual([])
   })
 }

@@ -131,8 +131,8 @@ const ack = fc
   .map((wish) => (pair: Pair): Ack | null => {
     const lease = wish.isRecent ? pair.leases.at(-1 - (wish.target % 4)) : pick(pair.leases, wish.target)
     if (lease === undefined) return null
-    const note = wish.last === null ? {} : { note: noteOf(pair, lease.token, wish.last) }
-    const base = { ...lease, ...note, durationMs: wish.durationMs, keepMs: pair.keep(wish.keepMs) }
+    const update = wish.last === null ? {} : { update: noteOf(pair, lease.token, wish.last) }
+    const base = { ...lease, ...update, durationMs: wish.durationMs, keepMs: pair.keep(wish.keepMs) }
     const { crashes, code } = wish
     switch (wish.kind) {
       case 'complete':
@@ -197,7 +197,7 @@ const renew = fc.record({ targets, leaseMs: fc.constantFrom(20, 1_000) }).map(
     },
 )
 
-const note = fc.record({ targets, updates: fc.array(said, { minLength: 3, maxLength: 3 }) }).map(
+const update = fc.record({ targets, updates: fc.array(said, { minLength: 3, maxLength: 3 }) }).map(
   ({ targets, updates }): Command =>
     async (pair) => {
       await pair.send('job.update', {
@@ -216,7 +216,7 @@ const reap = fc.record({ acks: fc.array(ack, { maxLength: 3 }), isHonest: fc.boo
         const made = make(pair)
         if (made === null || made.kind === 'complete' || made.kind === 'wait') return []
         // Whoever reaps has nothing to say for the handler.
-        const { note: _, ...decision } = made
+        const { update: _, ...decision } = made
         return decision
       })
       const { expired } = await pair.send('lease.reap', { decisions, limit: 1_000 })
@@ -372,7 +372,7 @@ const command = fc.oneof(
   { weight: 1, arbitrary: burst },
   { weight: 9, arbitrary: turn },
   { weight: 1, arbitrary: renew },
-  { weight: 2, arbitrary: note },
+  { weight: 2, arbitrary: update },
   { weight: 2, arbitrary: reap },
   { weight: 2, arbitrary: cancel },
   { weight: 1, arbitrary: remove },

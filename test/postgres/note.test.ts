@@ -35,13 +35,13 @@ it.each([true, false])(
     const { id } = await put(backend)
     const [job] = await claim(backend)
     if (job === undefined) throw new Error('no job')
-    const note = { progress: '99', lines: [], keepLines: 10 }
+    const update = { progress: '99', lines: [], keepLines: 10 }
     await other.query('BEGIN')
     await other.query('SELECT 1 FROM holdfast.job WHERE id = $1 FOR UPDATE', [id])
-    const acks = [{ ...complete(job), note }]
+    const acks = [{ ...complete(job), update }]
     const ended = backend.call('job.ackAndClaim', { acks, claims: isClaiming ? [claimOf()] : [], resend: false })
     await waiting(1)
-    const late = elsewhere.call('job.update', { updates: [{ id, token: job.token, ...note, progress: '1' }] })
+    const late = elsewhere.call('job.update', { updates: [{ id, token: job.token, ...update, progress: '1' }] })
     await waiting(2)
     await other.query('COMMIT')
     expect((await ended).ackResults).toEqual(['applied'])

@@ -69,10 +69,10 @@ it('registering, finishing, notifying and confirming in different orders never d
     )
     const dependenciesOf = (): readonly Dependency[] =>
       shuffled(parents.flatMap(({ id }) => children.map((child) => ({ parent: id, child: child.id }))))
-    const make = (raw: PostgresBackend) => raw.call('dependency.create', { links: dependenciesOf() })
+    const make = (raw: PostgresBackend) => raw.call('dependency.create', { dependencies: dependenciesOf() })
     const [, , { endedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])
     await second.call('job.enqueue', { jobs: children })
-    const { parents: standings } = await second.call('dependency.create', { links: dependenciesOf() })
+    const { parents: standings } = await second.call('dependency.create', { dependencies: dependenciesOf() })
     expect({ seed, open: standings.filter((each) => each?.state !== 'completed') }).toEqual({ seed, open: [] })
     const news = dependenciesOf().map(({ parent, child }) => ({
       parent,
@@ -101,8 +101,8 @@ it("registering children under several parents holds no parent's lock while wait
     admin.query(`SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE ${how}`, [parents[index].id])
   await admin.query('BEGIN')
   await lock(1)
-  const links = parents.map(({ id }) => ({ parent: id, child: definition().id }))
-  const made = raw.call('dependency.create', { links })
+  const dependencies = parents.map(({ id }) => ({ parent: id, child: definition().id }))
+  const made = raw.call('dependency.create', { dependencies })
   await eventually(async () => {
     const [row] = await server.query("SELECT count(*)::int AS n FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
     return row?.n === 1

@@ -34,7 +34,7 @@ afterAll(async () => {
   await clock.remove()
 })
 
-const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, strange: () => {}, soon: () => {} }
+const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, wakeOthers: () => {}, soon: () => {} }
 const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onEnded: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
@@ -59,7 +59,7 @@ async function faulty(namespace: string): Promise<{ readonly servers: ScriptedSe
 test('probes only the groups of queues that have jobs among 2,000 queues, and misses none', async () => {
   const { servers, store } = await faulty(fresh())
   const queues = Array.from({ length: 2_000 }, (_, index) => `l${index}`)
-  await Promise.all(queues.map((queue) => store.registry.note(queue)))
+  await Promise.all(queues.map((queue) => store.registry.register(queue)))
   const at = (queue: string, more = {}) => job('1', { id: `${queue}/1`, queue, ...more })
   await store.handlers['job.enqueue']({
     jobs: [at('l1999'), at('l700', { priority: 3 }), at('l1200', { delayMs: 3_600_000 })],

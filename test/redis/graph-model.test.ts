@@ -53,9 +53,11 @@ class Side {
   /** Stores a graph as a client does: first registers the children with parents outside the batch. */
   async store(jobs: readonly JobDefinition[], parts: number): Promise<void> {
     const own = new Set(jobs.map(({ id }) => id))
-    const links = jobs.flatMap(({ id, after }) => (after?.parents ?? []).map((parent) => ({ parent, child: id })))
-    const foreign = links.filter(({ parent }) => !own.has(parent))
-    if (foreign.length > 0) await this.call('dependency.create', { links: foreign })
+    const dependencies = jobs.flatMap(({ id, after }) =>
+      (after?.parents ?? []).map((parent) => ({ parent, child: id })),
+    )
+    const foreign = dependencies.filter(({ parent }) => !own.has(parent))
+    if (foreign.length > 0) await this.call('dependency.create', { dependencies: foreign })
     const size = Math.ceil(jobs.length / parts)
     for (let from = 0; from < jobs.length; from += size)
       await this.call('job.enqueue', { jobs: jobs.slice(from, from + size), resend: false })
@@ -93,11 +95,11 @@ class Side {
     if (free.length > 0) await this.call('dependency.due', { notified: [], forget: free, limit: 0 })
   }
 
-  private async answer(links: readonly { readonly parent: JobId; readonly child: JobId }[]): Promise<void> {
-    if (links.length === 0) return
-    const { parents } = await this.call('dependency.create', { links })
+  private async answer(dependencies: readonly { readonly parent: JobId; readonly child: JobId }[]): Promise<void> {
+    if (dependencies.length === 0) return
+    const { parents } = await this.call('dependency.create', { dependencies })
     await this.send(
-      links.flatMap(({ parent, child }, index) => {
+      dependencies.flatMap(({ parent, child }, index) => {
         const standing = parents[index] ?? null
         if (standing !== null && !isTerminal(standing.state)) return []
         const ended = standing === null ? 'unknown' : standing.state === 'completed' ? 'well' : 'badly'

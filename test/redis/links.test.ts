@@ -179,8 +179,8 @@ it('rejects keys of the wrong type before writing, and strands no child behind a
 it('does not let retained parents block the retention count for other jobs', async () => {
   const backend = await open()
   const parents = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
-  const links = parents.map(({ id }) => ({ parent: id, child: 'far/child' }))
-  await backend.call('dependency.create', { links })
+  const dependencies = parents.map(({ id }) => ({ parent: id, child: 'far/child' }))
+  await backend.call('dependency.create', { dependencies })
   const others = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const leases = await claim(backend, { limit: 60 })
   await backend.call('job.ackAndClaim', { acks: leases.map((each) => complete(each)), claims: [], resend: false })
@@ -241,8 +241,8 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
   const cost = async (message: () => Promise<unknown>): Promise<unknown> => costs.push(await commandsAScript(message))
   for (let at = 0; at < jobs.length; at += 1_000) {
     const part = jobs.slice(at, at + 1_000)
-    const links = part.map(({ id }) => ({ parent: parent.id, child: id }))
-    await cost(() => backend.call('dependency.create', { links }))
+    const dependencies = part.map(({ id }) => ({ parent: parent.id, child: id }))
+    await cost(() => backend.call('dependency.create', { dependencies }))
     await cost(() => backend.call('job.enqueue', { jobs: part }))
   }
   const lease = await claimOne(backend)

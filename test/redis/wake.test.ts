@@ -65,7 +65,7 @@ test('pushes one token for other processes if no local worker is idle', () => {
 
 test('wakes all idle workers in all processes for a topic job, because only one can claim it', async () => {
   const own = start()
-  own.session.metTopic('a')
+  own.session.markTopic('a')
   const workers = [worker(own, ['a']), worker(own, ['a'], false), worker(own, ['a'])]
   // Other processes take the first tokens. Pushing stops when a token stays in the list.
   const waiting = [1, 1, 1, 2]
@@ -142,7 +142,7 @@ test('lets the enqueue script push the token, except in a Cluster or with an idl
 
 test('clears a backlog of tokens in one call, except for topics, and makes the worker poll all queues', async () => {
   const own = start()
-  own.session.metTopic('topic')
+  own.session.markTopic('topic')
   const queues = Array.from({ length: 100 }, (_, index) => `l${index}`)
   const { heard } = worker(own, [...queues, 'topic'])
   for (const [index, queue] of queues.slice(0, 32).entries()) {

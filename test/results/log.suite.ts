@@ -31,7 +31,7 @@ function counting(counts: Map<string, number>): (backend: Backend) => Backend {
     over(backend, {
       call: (type, request) => {
         count(type satisfies MessageType)
-        if ('acks' in request && request.acks.some(({ note }) => note !== undefined)) count('ack with update')
+        if ('acks' in request && request.acks.some(({ update }) => update !== undefined)) count('ack with update')
         return backend.call(type, request)
       },
     })

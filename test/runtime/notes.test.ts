@@ -11,7 +11,7 @@ const task = defineJob<string, unknown>('task')
 interface Written {
   readonly at: number
   readonly via: 'note' | 'turn'
-  readonly note: JobUpdate
+  readonly update: JobUpdate
 }
 
 /** Wraps a store to record job updates. An update fails while `fails` returns an error. */
@@ -21,13 +21,14 @@ function watched(fails: () => HoldfastError | null = () => null) {
     call: async (type, request) => {
       if (type === 'job.update') {
         const { updates } = request as Request<'job.update'>
-        written.push(...updates.map((note) => ({ at: virtual.world.time, via: 'note' as const, note })))
+        written.push(...updates.map((update) => ({ at: virtual.world.time, via: 'note' as const, update })))
         const error = fails()
         if (error !== null) throw error
       }
       if (type === 'job.ackAndClaim') {
         const { acks } = request as Request<'job.ackAndClaim'>
-        for (const { note } of acks) if (note !== undefined) written.push({ at: virtual.world.time, via: 'turn', note })
+        for (const { update } of acks)
+          if (update !== undefined) written.push({ at: virtual.world.time, via: 'turn', update })
       }
       return store.call(type, request)
     },
@@ -68,7 +69,7 @@ describe('job updates', () => {
       expect(at - (times[index] ?? 0)).toBeGreaterThanOrEqual(125)
     })
     expect(times.length).toBeLessThanOrEqual(9)
-    expect(virtual.written.at(-1)).toMatchObject({ via: 'turn', note: { progress: '99' } })
+    expect(virtual.written.at(-1)).toMatchObject({ via: 'turn', update: { progress: '99' } })
     expect((await virtual.client.logs(id, { limit: 500 })).map(({ msg }) => msg)).toEqual(
       Array.from({ length: 100 }, (_, step) => `step ${step}`),
     )
@@ -90,7 +91,7 @@ describe('job updates', () => {
     const { id } = await ran(virtual, (ctx) => {
       for (let line = 0; line < 50_000; line += 1) ctx.log.info(`line ${line}`)
     })
-    expect(virtual.written.map(({ note }) => note.lines.length)).toEqual([100])
+    expect(virtual.written.map(({ update }) => update.lines.length)).toEqual([100])
     expect((await virtual.client.logs(id)).at(-1)?.msg).toBe('line 49999')
   })
 
@@ -130,8 +131,8 @@ describe('job updates', () => {
       await virtual.wait(5)
       ctx.log.info('last')
     })
-    expect(virtual.written[0]).toMatchObject({ via: 'note', note: { progress: '"on its way"' } })
-    expect(virtual.written.at(-1)).toMatchObject({ via: 'turn', note: { progress: '"on its way"' } })
+    expect(virtual.written[0]).toMatchObject({ via: 'note', update: { progress: '"on its way"' } })
+    expect(virtual.written.at(-1)).toMatchObject({ via: 'turn', update: { progress: '"on its way"' } })
     expect((await virtual.client.logs(id)).map(({ msg }) => msg)).toEqual(['first', 'last'])
     expect((await virtual.client.get(id))?.progress).toBe('on its way')
   })

@@ -24,7 +24,7 @@ const after = { parents: ['mail/parent'], onFailure: 'cancel' } as const
 const due = (overrides: Partial<Request<'dependency.due'>> = {}): Reply<'dependency.due'> =>
   store.call('dependency.due', { notified: [], forget: [], limit: 100, ...overrides })
 const register = (child: string) =>
-  store.call('dependency.create', { links: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
+  store.call('dependency.create', { dependencies: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
 /** Finishes a job as release 0.1.0 did, without updating the dependency tables. */
 function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {

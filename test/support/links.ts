@@ -26,7 +26,7 @@ export const newsFrom = ({ parent, state, isResolvedByReplay, children }: EndedP
   children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'well' : 'badly'))
 
 export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStatus | null | undefined> {
-  return (await raw.call('dependency.create', { links: [{ parent, child }] })).parents[0]
+  return (await raw.call('dependency.create', { dependencies: [{ parent, child }] })).parents[0]
 }
 
 export const tellAll = (
@@ -55,6 +55,6 @@ export async function putAfter(
 ): Promise<JobDefinition> {
   const { onFailure = 'cancel', ...rest } = overrides
   const child = definition({ ...rest, after: { parents: parents.map(({ id }) => id), onFailure } })
-  await raw.call('dependency.create', { links: parents.map(({ id }) => ({ parent: id, child: child.id })) })
+  await raw.call('dependency.create', { dependencies: parents.map(({ id }) => ({ parent: id, child: child.id })) })
   return put(raw, child)
 }

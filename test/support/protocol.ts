@@ -184,4 +184,4 @@ export const announce = (
   backend: Backend,
   workers: readonly Heartbeat[],
   gone: readonly string[] = [],
-): Promise<{ readonly noted: number }> => backend.call('worker.heartbeat', { workers, gone, forgetAfterMs: 300_000 })
+): Promise<{ readonly recorded: number }> => backend.call('worker.heartbeat', { workers, gone, forgetAfterMs: 300_000 })

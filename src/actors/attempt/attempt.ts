@@ -176,9 +176,9 @@ export function ackSuspension(
 }
 
 /** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */
-export function withUpdate(ack: Ack | null, note: JobUpdate | null): Ack | null {
+export function withUpdate(ack: Ack | null, update: JobUpdate | null): Ack | null {
   const isRetained = ack?.keepMs !== 0 || isUnfinished(ack)
-  return ack === null || note === null || !isRetained ? ack : { ...ack, note }
+  return ack === null || update === null || !isRetained ? ack : { ...ack, update }
 }
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'

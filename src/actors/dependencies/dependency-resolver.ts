@@ -77,21 +77,21 @@ export class DependencyResolver {
   }
 
   /** Checks the parents of newly stored children, because a parent may have finished since the child was registered. */
-  checkParents(links: readonly Dependency[]): void {
-    if (links.length === 0) return
-    this.#toCheck.push(...links)
+  checkParents(dependencies: readonly Dependency[]): void {
+    if (dependencies.length === 0) return
+    this.#toCheck.push(...dependencies)
     void this.#start()
   }
 
   /** Registers children that were stored without being registered with their parents. */
-  register(links: readonly Dependency[]): void {
-    this.#unregistered.push(...links)
+  register(dependencies: readonly Dependency[]): void {
+    this.#unregistered.push(...dependencies)
     void this.#start()
   }
 
   /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
-  deliver(links: readonly Dependency[]): Promise<void> {
-    return this.#check(links)
+  deliver(dependencies: readonly Dependency[]): Promise<void> {
+    return this.#check(dependencies)
   }
 
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
@@ -203,23 +203,23 @@ export class DependencyResolver {
   }
 
   /** Reads only the parents' states first, because nearly all parents are still unfinished. */
-  async #check(links: readonly Dependency[]): Promise<void> {
+  async #check(dependencies: readonly Dependency[]): Promise<void> {
     const states = await readStates(
-      links.map(({ parent }) => parent),
+      dependencies.map(({ parent }) => parent),
       this.#options.backend,
     )
     const isFinished = ({ parent }: Dependency): boolean => {
       const state = states.get(parent) ?? null
       return state === null || isTerminal(state)
     }
-    const finished = links.filter(isFinished)
+    const finished = dependencies.filter(isFinished)
     if (finished.length > 0) await this.#registerAndNotify(finished)
   }
 
   /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
-  async #registerAndNotify(links: readonly Dependency[]): Promise<void> {
-    for (const some of chunksOf(links, () => 1, { size: BATCH_SIZE })) {
-      const { parents } = await this.#options.backend.ask('dependency.create', { links: some })
+  async #registerAndNotify(dependencies: readonly Dependency[]): Promise<void> {
+    for (const some of chunksOf(dependencies, () => 1, { size: BATCH_SIZE })) {
+      const { parents } = await this.#options.backend.ask('dependency.create', { dependencies: some })
       const notifications = some.flatMap(({ parent, child }, index) => {
         const status = parents[index] ?? null
         if (status !== null && !isTerminal(status.state)) return []

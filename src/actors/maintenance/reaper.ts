@@ -203,7 +203,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
       ...(isContinuation && { isContinuation }),
       ...(types && { types }),
     })
-    const { aside = [], unknownDead = [], overdue = [] } = reply
+    const { deferred = [], unknownDead = [], overdue = [] } = reply
     total = {
       pruned: total.pruned + reply.pruned,
       outputsDropped: total.outputsDropped + reply.outputsDropped,
@@ -214,9 +214,9 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
     if (unknownDead.length > 0) onUnknown(unknownDead)
     if (overdue.length > 0) onOverdue(overdue)
     if (reply.more) continue
-    if (types !== undefined || aside.length === 0 || unknownTypeMs === null) return total
+    if (types !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
-    types = classifyTypes(aside, workers, unknownTypeMs)
+    types = classifyTypes(deferred, workers, unknownTypeMs)
   }
 }

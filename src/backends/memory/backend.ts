@@ -5,7 +5,7 @@
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import type { Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { EndListeners, queuesEnded } from '../shared/finish-listeners.ts'
+import { FinishListeners, queuesEnded } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
 import { everyHint, keepsNoLeases, neverChanges } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
@@ -42,7 +42,7 @@ interface Shared {
   readonly store: MemoryStore
   readonly listeners: Set<HintListener>
   readonly cancelListeners: Set<CancelListener>
-  readonly ends: EndListeners
+  readonly ends: FinishListeners
 }
 
 /** The named stores of this process, by name and namespace. Like a database, they outlive their clients. */
@@ -53,7 +53,7 @@ function share(name: string, { namespace, clock }: BackendOptions): Shared {
     store: new MemoryStore(clock),
     listeners: new Set(),
     cancelListeners: new Set(),
-    ends: new EndListeners(),
+    ends: new FinishListeners(),
   })
   if (name === '') return fresh()
   const key = `${name}\n${namespace}`
@@ -80,7 +80,7 @@ export class MemoryBackend implements Backend {
     try {
       const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
       const reply = handler(request)
-      if (this.shared.ends.isAwaited) this.shared.ends.tell(queuesEnded(type, request))
+      if (this.shared.ends.isAwaited) this.shared.ends.notify(queuesEnded(type, request))
       if (MAKES_JOBS_READY.has(type)) this.hint(null)
       else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.

@@ -20,14 +20,14 @@ import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { Load } from '../shared/claim-bytes.ts'
 import { keepDeadIn } from '../shared/retention.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
-import { deadLetter, updateJobs, applyAck } from './jobs/ack.ts'
+import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
 import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
 import { type ReadyRows, upTo } from './jobs/deferred-types.ts'
 import { purge } from './jobs/purge.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
 import { statsOf } from './jobs/stats.ts'
-import { queuePositionOf, attemptsOf, claimedOf, expiredOf, linesOf, listOf, statesOf, stepsOf } from './jobs/view.ts'
+import { attemptsOf, claimedOf, expiredOf, linesOf, listOf, queuePositionOf, statesOf, stepsOf } from './jobs/view.ts'
 import type { Limiter, Taken } from './limits/limiter.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
 import { maintain } from './maintenance/maintenance.ts'
@@ -319,7 +319,10 @@ export class MemoryStore {
       .filter(({ run }) => run.leaseExpiresAt <= now)
       .sort((a, b) => a.run.leaseExpiresAt - b.run.leaseExpiresAt || a.sequence - b.sequence)
       .slice(0, limit)
-    const reply = this.dependencies.withFinishedParents({ ackResults, expired: expired.map((row) => expiredOf(row, now)) })
+    const reply = this.dependencies.withFinishedParents({
+      ackResults,
+      expired: expired.map((row) => expiredOf(row, now)),
+    })
     return this.dependencies.isDue(now) ? { ...reply, dependenciesDue: true } : reply
   }
 

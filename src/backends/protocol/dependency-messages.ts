@@ -87,7 +87,7 @@ export interface DependencyProtocol {
    * it.
    */
   'dependency.create': {
-    request: { readonly links: readonly Dependency[] }
+    request: { readonly dependencies: readonly Dependency[] }
     reply: { readonly parents: readonly (ParentStatus | null)[] }
   }
   /**

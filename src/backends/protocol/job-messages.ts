@@ -78,7 +78,7 @@ interface AckBase {
   readonly id: JobId
   readonly token: LeaseToken
   /** The attempt's unsent update. It is stored atomically with the ack, if the ack applies and the job is retained. */
-  readonly note?: JobUpdate
+  readonly update?: JobUpdate
   /** How long the handler ran. */
   readonly durationMs: number
   /** The retention period if this ack finishes the job. Null retains the job forever, and 0 deletes it immediately. */

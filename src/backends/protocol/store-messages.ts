@@ -190,7 +190,7 @@ export interface StoreProtocol {
       /**
        * The types of jobs that claims deferred because the worker had no handler for them. Absent if there are none.
        */
-      readonly aside?: readonly QueueType[]
+      readonly deferred?: readonly QueueType[]
       /** The jobs that were dead-lettered because of `types`. Absent if there are none. */
       readonly unknownDead?: readonly JobId[]
     }

@@ -87,7 +87,7 @@ export interface WorkerProtocol {
       readonly series?: readonly SeriesPoint[]
     }
     reply: {
-      readonly noted: number
+      readonly recorded: number
       /** The time until the next schedule check, or 0 if one is due. Absent if no check is pending. */
       readonly scheduleInMs?: number
     }

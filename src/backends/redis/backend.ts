@@ -13,7 +13,7 @@ import { openServers } from './connection/connect.ts'
 import type { RedisLocation } from './connection/location.ts'
 import type { RedisServers, ServerFacts } from './connection/servers.ts'
 import { openKeyspace } from './keyspace.ts'
-import { Ends } from './notify/finish-notifications.ts'
+import { FinishNotifications } from './notify/finish-notifications.ts'
 import { Wake } from './notify/wake.ts'
 import { BATCH, RedisSession } from './session.ts'
 import { RedisStore } from './store.ts'
@@ -69,7 +69,7 @@ interface Parts {
   readonly servers: RedisServers
   readonly store: RedisStore
   readonly wake: Wake
-  readonly ends: Ends
+  readonly ends: FinishNotifications
   readonly leases: LeaseThread | null
   readonly location: RedisLocation
 }
@@ -95,7 +95,7 @@ export class RedisBackend implements Backend {
     })
     parts.servers.onChange(() => {
       parts.store.registry.forget()
-      parts.store.streams.doubt()
+      parts.store.streams.invalidate()
       return Promise.resolve()
     })
   }
@@ -118,7 +118,7 @@ export class RedisBackend implements Backend {
     const session = new RedisSession(servers, namespace)
     const wake = new Wake({ session, clock, timers, random })
     const placesOf = (stream: string) => store.streams.placesOf(stream)
-    const ends = new Ends({ session, clock, timers, placesOf })
+    const ends = new FinishNotifications({ session, clock, timers, placesOf })
     const store = new RedisStore(session, { clock, timers, queues: wake, onEnded: (queue) => ends.ended(queue) })
     const { login, ...plain } = location
     const leases = openLeaseThread({ kind: 'redis', location: plain, namespace }, { ...options, timers, login })

@@ -11,7 +11,7 @@ import { feedKey, linkedKey, registryKey, topicsKey } from './key.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisSession } from './session.ts'
 
-const NOTED_MS = 3_600_000
+const REGISTER_INTERVAL_MS = 3_600_000
 /** A queue that was registered this recently cannot have been dropped. */
 const FRESH_MS = 60_000
 const DROPPED_AFTER_MS = 48 * 3_600_000
@@ -26,7 +26,7 @@ export class QueueRegistry {
   private readonly clock: Clock
   private readonly key: string
   /** When this process registered each queue, on the monotonic clock. */
-  private readonly noted = new Map<string, number>()
+  private readonly registeredAt = new Map<string, number>()
   /** The queue list from the last scan of all queues, with a marker that shows whether the list is still current. */
   remembered: { readonly queues: readonly string[]; readonly mark: string } | null = null
 
@@ -35,7 +35,7 @@ export class QueueRegistry {
   private names: readonly string[] = []
   private linked: readonly string[] = []
   /** When this process registered each queue that has job dependencies. */
-  private readonly notedLinks = new Map<string, number>()
+  private readonly dependenciesRegisteredAt = new Map<string, number>()
 
   constructor(session: RedisSession, clock: Clock) {
     this.session = session
@@ -44,21 +44,21 @@ export class QueueRegistry {
   }
 
   /** Resolves once the queue is registered. Returns null if it was registered within the last hour. */
-  note(queue: string): Promise<void> | null {
-    const at = this.noted.get(queue)
-    return at !== undefined && this.clock.monotonic() - at < NOTED_MS ? null : this.write(queue)
+  register(queue: string): Promise<void> | null {
+    const at = this.registeredAt.get(queue)
+    return at !== undefined && this.clock.monotonic() - at < REGISTER_INTERVAL_MS ? null : this.write(queue)
   }
 
   private async write(queue: string): Promise<void> {
     const at = this.clock.monotonic()
     // Enabling the feed sets the flag first and lists the queues afterwards. So either that process sees this queue, or
     // this call sees the flag.
-    const fed = numberOf(await this.register(this.key, queue))
+    const fed = numberOf(await this.addMember(this.key, queue))
     if (fed > 0) await this.session.run('queue_feed', queue, [1, fed === 2 ? 1 : '-'])
-    this.noted.set(queue, at)
+    this.registeredAt.set(queue, at)
   }
 
-  private register(key: string, name: string): Promise<RedisReply> {
+  private addMember(key: string, name: string): Promise<RedisReply> {
     const { servers, scripts, namespace } = this.session
     return servers.run(scripts.queue_register, [key, feedKey(namespace)], [name])
   }
@@ -69,23 +69,23 @@ export class QueueRegistry {
    * next enqueue retries it.
    */
   async isFirst(queue: string): Promise<void> {
-    const at = this.noted.get(queue)
+    const at = this.registeredAt.get(queue)
     if (at === undefined || this.clock.monotonic() - at < FRESH_MS) return
-    this.noted.delete(queue)
+    this.registeredAt.delete(queue)
     await this.write(queue).catch(() => {})
   }
 
   /** Clears the caches after a server change, because registrations may have been lost. */
   forget(): void {
-    this.noted.clear()
-    this.notedLinks.clear()
+    this.registeredAt.clear()
+    this.dependenciesRegisteredAt.clear()
     this.seen = ''
     this.remembered = null
   }
 
   /** Writes the topic list first, because other processes reread it only when the queue list changes. */
-  async noteTopic(topic: string): Promise<void> {
-    await this.register(topicsKey(this.session.namespace), topic)
+  async registerTopic(topic: string): Promise<void> {
+    await this.addMember(topicsKey(this.session.namespace), topic)
     await this.write(topic)
   }
 
@@ -100,7 +100,7 @@ export class QueueRegistry {
   private async markFeed(mark: string, isOn: boolean): Promise<void> {
     const { servers, scripts, namespace } = this.session
     const feed = feedKey(namespace)
-    if (isOn) await this.register(feed, mark)
+    if (isOn) await this.addMember(feed, mark)
     else await servers.run(scripts.queue_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
   }
 
@@ -108,15 +108,17 @@ export class QueueRegistry {
    * Registers a queue that has dependencies, so that every process finds its pending dependency work. The write order
    * is the same as for topics. Returns null if the queue is already registered.
    */
-  noteLinks(queue: string): Promise<void> | null {
+  registerDependencies(queue: string): Promise<void> | null {
     const at = this.clock.monotonic()
-    return at - (this.notedLinks.get(queue) ?? Number.NEGATIVE_INFINITY) < NOTED_MS ? null : this.writeLinks(queue, at)
+    return at - (this.dependenciesRegisteredAt.get(queue) ?? Number.NEGATIVE_INFINITY) < REGISTER_INTERVAL_MS
+      ? null
+      : this.writeDependencies(queue, at)
   }
 
-  private async writeLinks(queue: string, at: number): Promise<void> {
-    await this.register(linkedKey(this.session.namespace), queue)
+  private async writeDependencies(queue: string, at: number): Promise<void> {
+    await this.addMember(linkedKey(this.session.namespace), queue)
     await this.write(queue)
-    this.notedLinks.set(queue, at)
+    this.dependenciesRegisteredAt.set(queue, at)
   }
 
   /** The queues that recently had dependencies, as of the last call to `list`. */
@@ -130,7 +132,7 @@ export class QueueRegistry {
     const state = queues.join()
     if (state !== this.seen) {
       const names = (await this.read(topicsKey(this.session.namespace))).filter(isName)
-      for (const topic of names) this.session.metTopic(topic)
+      for (const topic of names) this.session.markTopic(topic)
       this.names = names.sort()
       this.linked = (await this.read(linkedKey(this.session.namespace))).filter(isName)
       this.seen = state

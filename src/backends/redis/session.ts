@@ -25,11 +25,11 @@ export const BATCH = {
   otherAcks: 50,
   claimJobs: 200,
   leases: 500,
-  notes: 100,
+  updates: 100,
   moves: 50,
-  buried: 50,
+  deadLetters: 50,
   /** Children that are notified of a finished parent, each of which may change state. */
-  news: 100,
+  notifications: 100,
   reads: 100,
   values: 20,
   bytes: 524_288,
@@ -39,7 +39,7 @@ export class RedisSession {
   readonly servers: RedisServers
   readonly namespace: string
   readonly scripts: LuaCatalog = loadCatalog()
-  readonly links = new DependencyQueues()
+  readonly dependencyQueues = new DependencyQueues()
   private readonly queues = new Map<string, QueueKeys>()
 
   constructor(servers: RedisServers, namespace: string) {
@@ -62,7 +62,7 @@ export class RedisSession {
   }
 
   /** Records that the queue is a topic. A topic never becomes a plain queue again. */
-  metTopic(queue: string): void {
+  markTopic(queue: string): void {
     if (!this.isTopic(queue)) this.queues.set(queue, new QueueKeys(this.namespace, queue, true))
   }
 
@@ -70,7 +70,7 @@ export class RedisSession {
   async learnTopic(queue: string): Promise<boolean> {
     if (this.isTopic(queue)) return true
     const meta = new QueueKeys(this.namespace, queue, true).key('meta')
-    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.metTopic(queue)
+    if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.markTopic(queue)
     return this.isTopic(queue)
   }
 
@@ -100,7 +100,7 @@ export class RedisSession {
       return await this.run(name, queue, argsOf())
     } catch (error) {
       if (replyWordOf(error) !== 'HOLDFAST_LINKED') throw error
-      this.links.met(queue)
+      this.dependencyQueues.add(queue)
       return this.run(name, queue, argsOf())
     }
   }
@@ -119,9 +119,9 @@ export class RedisSession {
     further: string | null = null,
   ): Promise<RedisReply> {
     const queues = this.keys(queue)
-    if (this.links.has(queue) || name === 'dependency_notify') {
-      const minding = loadDependencyCatalog(queues.isTopic).ending.get(name)
-      if (minding !== undefined) return this.runMinding(minding, queues, args)
+    if (this.dependencyQueues.has(queue) || name === 'dependency_notify') {
+      const variant = loadDependencyCatalog(queues.isTopic).ending.get(name)
+      if (variant !== undefined) return this.runWithDependencies(variant, queues, args)
     }
     const script = queues.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
     const keys = queues.of(script)
@@ -129,16 +129,20 @@ export class RedisSession {
   }
 
   /** Enqueues a batch in which some jobs have dependencies. The dependency arguments follow the job arguments. */
-  enqueueLinked(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
+  enqueueWithDependencies(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
     const keys = this.keys(queue)
     const script = loadDependencyCatalog(keys.isTopic).enqueue
-    this.links.met(queue)
+    this.dependencyQueues.add(queue)
     return this.servers.run(script, keys.of(script), args)
   }
 
-  private async runMinding(script: LuaScript, keys: QueueKeys, args: readonly RedisArgument[]): Promise<RedisReply> {
-    const [answer = null, ...heard] = listOf(await this.servers.run(script, keys.of(script), args))
-    this.links.hear(keys.queue, heard)
+  private async runWithDependencies(
+    script: LuaScript,
+    keys: QueueKeys,
+    args: readonly RedisArgument[],
+  ): Promise<RedisReply> {
+    const [answer = null, ...extra] = listOf(await this.servers.run(script, keys.of(script), args))
+    this.dependencyQueues.readReply(keys.queue, extra)
     return answer
   }
 }

@@ -3,7 +3,7 @@
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
-import { makeLinks, tellChildren } from './dependencies/dependencies.ts'
+import { createDependencies, notifyChildren } from './dependencies/dependencies.ts'
 import { dependenciesDue } from './dependencies/due-dependencies.ts'
 import { getJobs } from './dependencies/read-dependencies.ts'
 import { AckAndClaimCall, type ClaimListener } from './jobs/ack-and-claim.ts'
@@ -19,14 +19,14 @@ import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
 import { policy } from './limits/policy.ts'
 import { readSeries } from './maintenance/series.ts'
-import { beat, listWorkers } from './maintenance/workers.ts'
+import { heartbeat, listWorkers } from './maintenance/workers.ts'
 import type { QueueListener } from './notify/queue-listener.ts'
 import { QueueRegistry } from './queue-registry.ts'
 import { changeSchedules, listSchedules, type ScheduleContext } from './schedules/schedule.ts'
 import type { RedisSession } from './session.ts'
 import { enqueueWithSteps, inheritsSteps, signal, steps } from './steps/checkpoints.ts'
 import { Streams } from './streams/streams.ts'
-import { lookAtTopics } from './topics/topic.ts'
+import { describeTopics } from './topics/topic.ts'
 
 export interface RedisStoreOptions {
   readonly clock: Clock
@@ -59,7 +59,7 @@ export class RedisStore {
       left: (queue, isClaimed) => queues.left(queue, isClaimed),
       headReady: (queue) => queues.ready(queue),
       ended: onEnded,
-      parked: (queue) => queues.strange(queue),
+      parked: (queue) => queues.wakeOthers(queue),
       mixed: new MixedQueues(clock),
     }
   }
@@ -112,22 +112,22 @@ export class RedisStore {
       // The feed is pruned last, so that a problem with a stream cannot block job maintenance.
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
-    'topic.describe': (request) => lookAtTopics(this.context, request),
+    'topic.describe': (request) => describeTopics(this.context, request),
     'schedule.change': (request) => changeSchedules(this.enqueuing, request),
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
-    'dependency.create': (request) => makeLinks(this.context, request),
+    'dependency.create': (request) => createDependencies(this.context, request),
     'dependency.notify': (request) =>
-      tellChildren({ ...this.context, queues: this.queues, onEnded: this.claimListener.ended }, request),
+      notifyChildren({ ...this.context, queues: this.queues, onEnded: this.claimListener.ended }, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
-      const reply = await beat(this.session, request)
-      for (const queue of queuesLeftBy(request)) this.queues.strange(queue)
+      const reply = await heartbeat(this.session, request)
+      for (const queue of queuesLeftBy(request)) this.queues.wakeOthers(queue)
       return reply
     },
     'worker.list': (request) => listWorkers(this.session, request),
     'store.health': (request) => health(this.session, request),
     'store.series': (request) => readSeries(this.session, request),
-    'stream.describe': (request) => this.streams.look(request),
+    'stream.describe': (request) => this.streams.describe(request),
     'stream.publish': (request) => this.streams.publish(request),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request),

@@ -6,7 +6,7 @@
 import { FEED, type MessageType, type Request, streamHint } from '../protocol/index.ts'
 import { queueOf } from './retention.ts'
 
-export class EndListeners {
+export class FinishListeners {
   private readonly queues = new Map<string, Set<() => void>>()
 
   get isAwaited(): boolean {
@@ -28,7 +28,7 @@ export class EndListeners {
   }
 
   /** Calls the listeners of these queues, or of all queues if `queues` is null. */
-  tell(queues: Iterable<string> | null): void {
+  notify(queues: Iterable<string> | null): void {
     for (const queue of queues ?? [...this.queues.keys()])
       for (const listener of this.queues.get(queue) ?? []) listener()
   }

@@ -36,8 +36,8 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
 
 /** Returns the queues of topic workers that have stopped competing for partitions. */
 export function queuesLeftBy({ workers }: Request<'worker.heartbeat'>): ReadonlySet<string> {
-  const leaving = workers.filter(({ topics }) => topics?.length === 0)
-  return leaving.length === 0 ? NONE : new Set(leaving.flatMap(({ queues }) => queues))
+  const stopped = workers.filter(({ topics }) => topics?.length === 0)
+  return stopped.length === 0 ? NONE : new Set(stopped.flatMap(({ queues }) => queues))
 }
 
 /**
@@ -65,13 +65,13 @@ export class LimitedQueues {
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
     // Forced cancellations and reaped leases are rare and produce no other hint, so they always wake workers.
     if (type !== 'job.ackAndClaim') return [...freedQueues(type, request, reply)]
-    this.note(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
+    this.track(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     const topics = topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     if (this.queues.size === 0) return topics
     return [...topics, ...[...freedQueues(type, request, reply)].filter((queue) => this.queues.has(queue))]
   }
 
-  private note({ claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
+  private track({ claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
     claims.forEach(({ queues }, index) => {
       const limited = claimResults[index]?.limited
       if (limited === undefined && this.queues.size === 0) return

@@ -31,7 +31,7 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
 const checkAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POSITIVE_INFINITY
 
 /** Filters, sorts and limits the schedules as the query specifies. */
-export function amongNamed(
+export function filterSchedules(
   found: readonly StoredSchedule[],
   { due, after, limit }: ScheduleQuery,
   nowMs: number,

@@ -16,7 +16,7 @@ import type { Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { EndListeners, streamsWritten } from '../shared/finish-listeners.ts'
+import { FinishListeners, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { everyHint, neverChanges } from '../shared/local.ts'
 import { hintsOf } from '../sql/jobs/wake-hints.ts'
@@ -69,7 +69,7 @@ export class SqliteBackend implements Backend {
   private readonly limited = new LimitedQueues()
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
-  private readonly ends = new EndListeners()
+  private readonly ends = new FinishListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
   private readonly leaseTables = new LeaseTables({
@@ -101,7 +101,7 @@ export class SqliteBackend implements Backend {
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
     // The file watcher only reports commits of other connections, so notify the listeners in this process here.
-    if (this.ends.isAwaited) this.ends.tell(streamsWritten(type, request))
+    if (this.ends.isAwaited) this.ends.notify(streamsWritten(type, request))
     return reply
   }
 
@@ -130,7 +130,7 @@ export class SqliteBackend implements Backend {
       changed: () => {
         this.hint(null)
         for (const listener of this.cancelListeners) listener()
-        this.ends.tell(null)
+        this.ends.notify(null)
       },
       logPinned: (bytes) => this.warnOfLog(bytes),
       ended: () => {

@@ -49,23 +49,23 @@ export async function registerWithParents(
   { backend, namespace }: ParentsContext,
   isWanted: (parent: JobId) => boolean = () => true,
 ): Promise<readonly JobDefinition[]> {
-  const links = dependenciesOf(jobs).filter(({ parent }) => isWanted(parent))
-  if (links.length === 0) return jobs
-  const statuses = await createDependencies(links, backend)
-  const missing = links.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))
+  const dependencies = dependenciesOf(jobs).filter(({ parent }) => isWanted(parent))
+  if (dependencies.length === 0) return jobs
+  const statuses = await createDependencies(dependencies, backend)
+  const missing = dependencies.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))
   if (missing.length > 0) throw parentNotFound([...new Set(missing)], namespace)
-  const statusOf = new Map(links.map(({ parent }, index) => [parent, statuses[index] ?? null]))
+  const statusOf = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index] ?? null]))
   return jobs.map((job) => withOpenParents(job, statusOf))
 }
 
 /** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
 export async function createDependencies(
-  links: readonly Dependency[],
+  dependencies: readonly Dependency[],
   backend: BackendActor,
 ): Promise<readonly (ParentStatus | null)[]> {
   const statuses: (ParentStatus | null)[] = []
-  for (const some of chunksOf(links, () => 1, { size: DEPENDENCY_BATCH }))
-    statuses.push(...(await backend.ask('dependency.create', { links: some })).parents)
+  for (const some of chunksOf(dependencies, () => 1, { size: DEPENDENCY_BATCH }))
+    statuses.push(...(await backend.ask('dependency.create', { dependencies: some })).parents)
   return statuses
 }
 
@@ -84,9 +84,9 @@ const isOver = (status: ParentStatus | null | undefined, onFailure: ParentPolicy
   (status.state === 'completed' || status.isResolvedByReplay || onFailure === 'run')
 
 export function dependenciesOf(jobs: readonly JobDefinition[]): readonly Dependency[] {
-  const links: Dependency[] = []
-  for (const { id, after } of jobs) for (const parent of after?.parents ?? []) links.push({ parent, child: id })
-  return links
+  const dependencies: Dependency[] = []
+  for (const { id, after } of jobs) for (const parent of after?.parents ?? []) dependencies.push({ parent, child: id })
+  return dependencies
 }
 
 function parentNotFound(missing: readonly JobId[], namespace: string): HoldfastError {

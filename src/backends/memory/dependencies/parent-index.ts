@@ -38,7 +38,7 @@ export class ParentIndex {
     for (const child of children) this.register(id, child, null)
   }
 
-  create({ links: dependencies }: Request<'dependency.create'>): Reply<'dependency.create'> {
+  create({ dependencies }: Request<'dependency.create'>): Reply<'dependency.create'> {
     const parents = dependencies.map(({ parent, child }) => {
       const row = this.jobs.get(parent)
       if (row === undefined) return null

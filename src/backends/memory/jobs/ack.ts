@@ -43,7 +43,7 @@ export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
     return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state) ? 'alreadyApplied' : 'leaseLost'
   }
   const { kind } = ack
-  if (ack.note !== undefined) applyUpdate(row, ack.note, now)
+  if (ack.update !== undefined) applyUpdate(row, ack.update, now)
   // This includes a requeue that a reaper decided on before the cancellation was requested.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
@@ -130,7 +130,11 @@ function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number
 }
 
 /** Dead-letters a job without an ack. If the job failed before, that failure remains its `lastFailure`. */
-export function deadLetter(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
+export function deadLetter(
+  row: JobRow,
+  failure: Failure,
+  { now, keepMs }: { now: number; keepMs: number | null },
+): void {
   row.move('die', now)
   row.run.dlqCode = failure.code
   row.run.lastFailure ??= failure

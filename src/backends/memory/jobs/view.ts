@@ -161,7 +161,11 @@ export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLeas
 }
 
 /** Counts the ready jobs ahead of this one, up to `limit`. Returns null if it is not ready, or is ordered by a key. */
-export function queuePositionOf(row: JobRow | undefined, queues: ReadonlyMap<string, Queue>, limit: number): number | null {
+export function queuePositionOf(
+  row: JobRow | undefined,
+  queues: ReadonlyMap<string, Queue>,
+  limit: number,
+): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
   if (row instanceof TopicRow) return null
   let count = 0

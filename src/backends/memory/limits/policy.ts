@@ -9,7 +9,11 @@ import { Limiter } from './limiter.ts'
 const NO_PAUSE_INFO: PauseInfo = { by: null, reason: null }
 
 /** Omitted fields are unchanged. */
-export function changePolicy(queue: Queue, { paused, pause = NO_PAUSE_INFO, ...limits }: PolicyChange, now: number): void {
+export function changePolicy(
+  queue: Queue,
+  { paused, pause = NO_PAUSE_INFO, ...limits }: PolicyChange,
+  now: number,
+): void {
   if (paused !== undefined) queue.pause = paused ? { ...pause, since: queue.pause?.since ?? now } : null
   queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, limits))
 }

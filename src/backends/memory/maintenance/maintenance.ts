@@ -25,7 +25,11 @@ export interface MaintainedStore {
   deadLetterExpired(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
 }
 
-export function maintain(store: MaintainedStore, request: Request<'store.maintain'>, now: number): Reply<'store.maintain'> {
+export function maintain(
+  store: MaintainedStore,
+  request: Request<'store.maintain'>,
+  now: number,
+): Reply<'store.maintain'> {
   const { pruned, outputsDropped } = prune(store, request, now)
   let promoted = 0
   const overdue: JobId[] = []
@@ -34,20 +38,25 @@ export function maintain(store: MaintainedStore, request: Request<'store.maintai
     overdue.push(...store.deadLetterExpired(queue, now, keepDeadIn(request, queue.name)))
   }
   const unknownDead = deadLetterUnknown(store, request, now)
-  const aside = [...store.queues.values()].flatMap(deferredTypesIn).slice(0, DEFERRED_TYPES_MAX)
+  const deferred = [...store.queues.values()].flatMap(deferredTypesIn).slice(0, DEFERRED_TYPES_MAX)
   const hasMoreFeed = store.streams.pruneFeed(now)
   return {
     ...{ pruned, outputsDropped, promoted, deadlined: overdue.length },
     more: pruned + outputsDropped >= request.limit || unknownDead.length >= request.limit || hasMoreFeed,
     ...(overdue.length > 0 && { overdue: overdue.sort() }),
-    ...(aside.length > 0 && { aside }),
+    ...(deferred.length > 0 && { deferred }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
 }
 
-const deferredTypesIn = (queue: Queue): readonly QueueType[] => queue.deferred.types().map((type) => ({ queue: queue.name, type }))
+const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
+  queue.deferred.types().map((type) => ({ queue: queue.name, type }))
 
-function prune({ jobs, expiring, dependencies, forget }: MaintainedStore, { limit, keepCounts }: Request<'store.maintain'>, now: number) {
+function prune(
+  { jobs, expiring, dependencies, forget }: MaintainedStore,
+  { limit, keepCounts }: Request<'store.maintain'>,
+  now: number,
+) {
   let pruned = 0
   let outputsDropped = 0
   for (const row of expiring) {
@@ -75,7 +84,11 @@ function prune({ jobs, expiring, dependencies, forget }: MaintainedStore, { limi
 
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
-function deadLetterUnknown({ queues, ended }: MaintainedStore, request: Request<'store.maintain'>, now: number): readonly JobId[] {
+function deadLetterUnknown(
+  { queues, ended }: MaintainedStore,
+  request: Request<'store.maintain'>,
+  now: number,
+): readonly JobId[] {
   const { types, limit } = request
   if (types === undefined) return []
   for (const { queue, type } of types.known) queues.get(queue)?.deferred.known(type)

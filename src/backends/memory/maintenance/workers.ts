@@ -23,7 +23,7 @@ export class Workers {
       this.heartbeats.set(worker.id, { worker, at: now })
     }
     const scheduleInMs = schedules.nextInMs(now)
-    return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
+    return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
   }
 
   list({ forgetAfterMs, limit }: Request<'worker.list'>, now: number): Reply<'worker.list'> {

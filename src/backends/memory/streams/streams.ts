@@ -67,7 +67,9 @@ export class Streams {
     else
       this.logs.set(stream, {
         partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], pruned: 0, end: 0 })),
-        keep: keep ?? KEEP_FOREVER, groups: new Map(), sent: new Map(),
+        keep: keep ?? KEEP_FOREVER,
+        groups: new Map(),
+        sent: new Map(),
       })
     if (isFed === undefined) return
     this.feed = isFed ? (this.logs.get(stream) ?? null) : null
@@ -164,7 +166,8 @@ function firstYoungOf(part: Partition, olderThanMs: number | null, now: number):
 
 function viewOf(stream: string, { partitions, keep, groups }: Log, now: number): Stream {
   return {
-    stream, keep,
+    stream,
+    keep,
     partitions: partitions.map(boundsOf),
     groups: [...groups]
       .sort(([a], [b]) => compare(a, b))

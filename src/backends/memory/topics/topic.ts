@@ -6,7 +6,7 @@ import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
 import type { PartitionBacklog, Topic } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
-import { isBefore, type ReadyRows, type DeferredTypes } from '../jobs/deferred-types.ts'
+import { type DeferredTypes, isBefore, type ReadyRows } from '../jobs/deferred-types.ts'
 import { JobRow } from '../jobs/row.ts'
 import { type Order, RowQueue } from '../jobs/row-heap.ts'
 

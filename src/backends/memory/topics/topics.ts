@@ -20,7 +20,8 @@ export function describeTopics(
   for (const { topic, partitions, kind } of changes) {
     const queue = content.queue(topic)
     if (kind === 'repartition') queue.topic?.repartition(partitions)
-    else if (queue.topic === null && !hasUnfinished(content, topic)) queue.topic = new TopicPartitions(topic, partitions)
+    else if (queue.topic === null && !hasUnfinished(content, topic))
+      queue.topic = new TopicPartitions(topic, partitions)
   }
   const all = [...content.queues.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   const describe = ({ name, topic }: Queue) => topic?.describe(now, lines === null || lines.includes(name)) ?? []

@@ -4,7 +4,7 @@
  * therefore costs nothing extra when no client waits. A lost notification delays the result until the next poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
-import { EndListeners } from '../../shared/finish-listeners.ts'
+import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { ENDED, type Marks, markOf, WAITING } from './channel.ts'
 
 const ANNOUNCE_EVERY_MS = 10_000
@@ -27,7 +27,7 @@ export interface FinishNotificationsOptions {
 export class FinishNotifications {
   private readonly options: FinishNotificationsOptions
   /** Keyed by queue mark. */
-  private readonly listeners = new EndListeners()
+  private readonly listeners = new FinishListeners()
   private readonly waitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
   private isArmed = false
@@ -77,7 +77,7 @@ export class FinishNotifications {
     const isMany = waiting === null || this.waitedUntil.size + waiting.length > QUEUES_MAX
     if (isMany) this.waitedUntil.clear()
     for (const mark of isMany ? [ANY] : waiting) this.waitedUntil.set(mark, until)
-    if (this.listeners.isAwaited) this.listeners.tell(ended)
+    if (this.listeners.isAwaited) this.listeners.notify(ended)
   }
 
   close(): void {

@@ -30,7 +30,8 @@ export interface ClientSettings {
 /** Throws INVALID_ARGUMENT naming the option. */
 export function parseClientOptions(options: ClientOptions = {}): ClientSettings {
   for (const name of Object.keys(options))
-    if (!OPTIONS.has(name)) throw invalidArgument(name, `unknown option; valid options: ${[...OPTIONS].sort().join(', ')}`)
+    if (!OPTIONS.has(name))
+      throw invalidArgument(name, `unknown option; valid options: ${[...OPTIONS].sort().join(', ')}`)
   const { waitReplicas = 0, allowEviction = false, durability } = options
   if (!Number.isInteger(waitReplicas) || waitReplicas < 0 || waitReplicas > REPLICAS_MAX)
     throw invalidArgument('waitReplicas', `expected 0 to ${REPLICAS_MAX}`)

@@ -151,7 +151,8 @@ export function cannotConnect(server: string, cause: unknown): HoldfastError {
 }
 
 function untrusted(server: string, error: Error, advice: string): HoldfastError {
-  const message = `could not verify the TLS certificate of Redis at ${server} (${error.message}): ${advice}`; return new HoldfastError('STORE_DENIED', message, {
+  const message = `could not verify the TLS certificate of Redis at ${server} (${error.message}): ${advice}`
+  return new HoldfastError('STORE_DENIED', message, {
     details: { outcome: 'refused', server },
     cause: withoutArguments(error),
   })

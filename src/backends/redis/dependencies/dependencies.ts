@@ -30,12 +30,12 @@ export const STATES: Readonly<Record<string, JobState | null>> = {
   d: 'dlq',
 }
 
-export async function makeLinks(
+export async function createDependencies(
   { session, registry }: DependencyContext,
-  { links }: Request<'dependency.create'>,
+  { dependencies }: Request<'dependency.create'>,
 ): Promise<Reply<'dependency.create'>> {
-  const parents: (ParentStatus | null)[] = links.map(() => null)
-  const calls = groupByQueue(links, ({ parent }: Dependency) => parent).map(async ({ queue, items }) => {
+  const parents: (ParentStatus | null)[] = dependencies.map(() => null)
+  const calls = groupByQueue(dependencies, ({ parent }: Dependency) => parent).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
@@ -48,8 +48,8 @@ export async function makeLinks(
       })
       // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
       if (answers.some((answer) => answer !== 'n')) {
-        session.links.met(queue)
-        await registry.noteLinks(queue)
+        session.dependencyQueues.add(queue)
+        await registry.registerDependencies(queue)
       }
     }
   })
@@ -82,13 +82,13 @@ export interface NotifyContext extends DependencyContext {
 }
 
 /** Applies the notifications in order, because one child may be notified about several parents. */
-export async function tellChildren(
+export async function notifyChildren(
   { session, queues, onEnded }: NotifyContext,
   { notifications, lostAfterMs }: Request<'dependency.notify'>,
 ): Promise<Reply<'dependency.notify'>> {
   const outcomes: NotificationOutcome[] = notifications.map(() => 'gone')
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
-    for (const chunk of chunksOf(items, BATCH.news, ({ item }) => bytesOf(item))) {
+    for (const chunk of chunksOf(items, BATCH.notifications, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
       const notifying = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
       queues.soon(queue)
@@ -102,7 +102,7 @@ export async function tellChildren(
     }
   })
   await Promise.all(calls)
-  return { outcomes, ...session.links.news() }
+  return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
 const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r', wait: 'w' }
@@ -117,7 +117,7 @@ const withinQueue = (ids: readonly JobId[], queue: string): string =>
   ids.map((id) => (id.startsWith(queue) && id[queue.length] === '/' ? id.slice(queue.length + 1) : id)).join(' ')
 
 /** Returns the dependency arguments that follow the job arguments of an enqueue, or null if no job has dependencies. */
-export function linkArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
+export function dependencyArguments(jobs: readonly JobDefinition[]): readonly RedisArgument[] | null {
   const args: RedisArgument[] = []
   jobs.forEach((job, index) => {
     if (!hasDependencies(job)) return

@@ -32,7 +32,7 @@ export class DependencyQueues {
     return this.queues.has(queue)
   }
 
-  met(queue: string): void {
+  add(queue: string): void {
     this.queues.add(queue)
   }
 
@@ -40,14 +40,14 @@ export class DependencyQueues {
    * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, 1 if the queue
    * has no dependencies left, and 1 if it wrote feed events.
    */
-  hear(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
+  readReply(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
     if (isFed === 1) this.onFed(queue)
     if (this.ended.length < BUFFERED_MAX) this.ended.push(...readEnded(queue, ended))
     if (isOver === 1) this.queues.delete(queue)
   }
 
   /** Empties the buffer of finished parents into the reply of a message that may have finished them. */
-  news(): WithEndedParents {
+  takeFinished(): WithEndedParents {
     if (this.ended.length === 0) return {}
     const endedParents = this.ended
     this.ended = []

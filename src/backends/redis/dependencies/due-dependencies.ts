@@ -30,8 +30,10 @@ async function dueQueues(session: RedisSession, queues: readonly string[]): Prom
 }
 
 /** Checks the queues from the registry's last listing. */
-export const isAnyLinkDue = async (session: RedisSession, { dependencyQueues }: QueueRegistry): Promise<boolean> =>
-  dependencyQueues.length > 0 && (await dueQueues(session, dependencyQueues)).length > 0
+export const isAnyDependencyDue = async (
+  session: RedisSession,
+  { dependencyQueues }: QueueRegistry,
+): Promise<boolean> => dependencyQueues.length > 0 && (await dueQueues(session, dependencyQueues)).length > 0
 
 /** Records the caller's progress, then collects due work queue by queue, up to `limit` entries of each kind. */
 export async function dependenciesDue(

@@ -84,7 +84,7 @@ export class AckAndClaimCall {
     } catch (error) {
       throw this.withUnknownOutcome(error)
     }
-    return { ackResults: this.ackResults, claimResults, ...this.session.links.news() }
+    return { ackResults: this.ackResults, claimResults, ...this.session.dependencyQueues.takeFinished() }
   }
 
   /** If earlier scripts of the request may have run, a `notDone` outcome becomes `unknown`. */
@@ -117,7 +117,7 @@ export class AckAndClaimCall {
     claim: Claim | null = null,
   ): Promise<QueueView | null> {
     const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.acks, ackBytes))
-    const hadDependencies = this.session.links.has(queue)
+    const hadDependencies = this.session.dependencyQueues.has(queue)
     let view: QueueView | null = null
     for (const [index, round] of rounds.entries()) {
       const isLast = claim !== null && index === rounds.length - 1
@@ -129,7 +129,7 @@ export class AckAndClaimCall {
       const mayFree =
         view.isLimited ||
         hadDependencies ||
-        this.session.links.has(queue) ||
+        this.session.dependencyQueues.has(queue) ||
         round.some(({ item }) => item.kind !== 'complete')
       this.listener.left(queue, claim !== null || !mayFree)
     }
@@ -163,9 +163,9 @@ export class AckAndClaimCall {
     items: readonly LocalAck[],
     claimArgs: ClaimArguments,
   ): Promise<RedisReply> {
-    let sections = new AckSections(items, this.session.links.has(queue))
+    let sections = new AckSections(items, this.session.dependencyQueues.has(queue))
     const argsOf = (): readonly RedisArgument[] => {
-      if (sections.hasDependencies !== this.session.links.has(queue))
+      if (sections.hasDependencies !== this.session.dependencyQueues.has(queue))
         sections = new AckSections(items, !sections.hasDependencies)
       return ackAndClaimArguments(claimArgs, sections)
     }

@@ -48,7 +48,7 @@ const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
 
 /** Estimates how much an ack adds to the size of a call. */
 export function ackBytes({ item }: LocalAck): number {
-  const update = item.note === undefined ? 0 : updateBytes(item.note)
+  const update = item.update === undefined ? 0 : updateBytes(item.update)
   if (item.kind !== 'complete') return OTHER_BYTES + update
   return (item.output === null ? 0 : item.output.length) + update
 }
@@ -75,7 +75,7 @@ export class AckSections {
   constructor(acks: readonly LocalAck[], hasDependencies: boolean) {
     this.hasDependencies = hasDependencies
     for (const { item, local, index } of acks) {
-      if (item.note !== undefined) this.addUpdate(item, item.note, local)
+      if (item.update !== undefined) this.addUpdate(item, item.update, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)
       else if (item.keepMs === 0 && !hasDependencies) {
         this.unretained.push(local, item.token)
@@ -86,8 +86,8 @@ export class AckSections {
     this.order.push(...this.othersOrder)
   }
 
-  private addUpdate({ token }: Ack, note: JobUpdate, local: string): void {
-    this.updates.push(...updateArguments(note, { local, token }))
+  private addUpdate({ token }: Ack, update: JobUpdate, local: string): void {
+    this.updates.push(...updateArguments(update, { local, token }))
     this.updateCount += 1
   }
 
@@ -161,7 +161,11 @@ export async function sendOtherAcks(session: RedisSession, queue: string, acks: 
 
 /** Dead-letters one batch of jobs whose deadline has passed, and returns their ids. */
 export async function expireDeadlines(session: RedisSession, queue: string, keepMs: number | null): Promise<string[]> {
-  const ids = await session.end('queue_expire_deadlines', queue, () => [BATCH.buried, text(keepMs), DEADLINE_PASSED])
+  const ids = await session.end('queue_expire_deadlines', queue, () => [
+    BATCH.deadLetters,
+    text(keepMs),
+    DEADLINE_PASSED,
+  ])
   return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
 }
 

@@ -14,7 +14,7 @@ import { countsIn, keepDeadIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
-import { keepTypes } from '../maintenance/unknown-types.ts'
+import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { hasMissing, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
@@ -66,7 +66,7 @@ export async function cancel(
       })
     }
   }
-  return { outcomes, ...session.links.news() }
+  return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
 /** Calls `onReady` for each queue that now has a runnable job. */
@@ -108,7 +108,7 @@ export async function maintain(
 ): Promise<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
-  const aside: QueueType[] = []
+  const deferred: QueueType[] = []
   const unknownDead: JobId[] = []
   const overdue: JobId[] = []
   for (const queue of await registry.list()) {
@@ -133,13 +133,13 @@ export async function maintain(
       const expired = await expireDeadlines(session, queue, keepDeadIn(request, queue))
       total.deadlined += expired.length
       overdue.push(...expired)
-      total.more ||= expired.length >= BATCH.buried
+      total.more ||= expired.length >= BATCH.deadLetters
     }
     if (hasParked === 1) {
-      const unknown = await keepTypes(session, queue, request, limit - unknownDead.length)
-      aside.push(...unknown.types)
+      const unknown = await maintainTypes(session, queue, request, limit - unknownDead.length)
+      deferred.push(...unknown.types)
       unknownDead.push(...unknown.dead)
-      total.more ||= unknown.dead.length >= BATCH.buried
+      total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
     const hasFreed = overdue.length + unknownDead.length > dead
     if (session.isTopic(queue) && ((await repairTopic(session, queue)) || hasFreed)) onReady(queue)
@@ -148,7 +148,7 @@ export async function maintain(
   return {
     ...total,
     ...(overdue.length > 0 && { overdue: overdue.sort() }),
-    ...(aside.length > 0 && { aside: aside.slice(0, DEFERRED_TYPES_MAX) }),
+    ...(deferred.length > 0 && { deferred: deferred.slice(0, DEFERRED_TYPES_MAX) }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
 }

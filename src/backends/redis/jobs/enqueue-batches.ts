@@ -14,14 +14,14 @@ export interface Packed {
   readonly spec: string
   readonly body: RedisArgument
   /** The number of parent and child ids that are sent with the job. */
-  readonly links: number
+  readonly dependencies: number
 }
 
 /** The cost of one parent or child id, expressed in bytes of payload. */
 const DEPENDENCY_BYTES = 100
 
-export const bytesOf = ({ body, links }: Packed): number =>
-  (typeof body === 'number' ? 8 : body.length) + links * DEPENDENCY_BYTES
+export const bytesOf = ({ body, dependencies }: Packed): number =>
+  (typeof body === 'number' ? 8 : body.length) + dependencies * DEPENDENCY_BYTES
 
 type Items = QueueGroup<JobDefinition>['items']
 
@@ -30,7 +30,7 @@ export const packed = ({ item, local, index }: Items[number]): Packed => ({
   local,
   spec: packSpec(item),
   body: packDefinition(item),
-  links: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
+  dependencies: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
 })
 
 /** The jobs for one call, and their size. */

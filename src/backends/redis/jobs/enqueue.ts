@@ -5,7 +5,7 @@ import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { together } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { hasDependencies, isHeld, linkArguments } from '../dependencies/dependencies.ts'
+import { dependencyArguments, hasDependencies, isHeld } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/queue-listener.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
@@ -33,7 +33,7 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   if (job.keyHash !== undefined || hasDependencies(job) || context.session.isTopic(queue))
     return enqueueMany(context, { jobs: [job] })
   if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
-  const registering = context.registry.note(queue)
+  const registering = context.registry.register(queue)
   if (registering !== null) await registering
   const list = context.queues.listFor(queue)
   const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
@@ -83,11 +83,12 @@ async function send(
     readonly wakeKey: string | null
   },
 ): Promise<RedisReply> {
-  const links = jobs.some(hasDependencies) ? linkArguments(jobs) : null
-  if (links === null) return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
-  const registering = registry.noteLinks(queue)
+  const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
+  if (dependencies === null)
+    return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
+  const registering = registry.registerDependencies(queue)
   if (registering !== null) await registering
-  return session.enqueueLinked(queue, [...args, ...links])
+  return session.enqueueWithDependencies(queue, [...args, ...dependencies])
 }
 
 const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
@@ -104,7 +105,7 @@ function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
 async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
   const { session, registry, queues } = context
   if (session.isTopic(queue)) return misplace(context, storing, true)
-  const registering = registry.note(queue)
+  const registering = registry.register(queue)
   if (registering !== null) await registering
   const args = argumentsOf(storing.chunk)
   const stored = jobsOf(storing)
@@ -114,7 +115,7 @@ async function store(context: EnqueueContext, queue: string, storing: Storing): 
     reply = listOf(await send(context, queue, { jobs: stored, args, wakeKey: list }))
   } catch (error) {
     if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
-    session.metTopic(queue)
+    session.markTopic(queue)
     return misplace(context, storing, true)
   }
   readStored(reply, queue, storing)

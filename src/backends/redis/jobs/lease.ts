@@ -1,7 +1,7 @@
 /** Renews leases, reaps expired ones, and probes queues for work. */
 import type { AckResult, ExpiredLease, RenewOutcome, Reply, Request } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { isAnyLinkDue } from '../dependencies/due-dependencies.ts'
+import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
@@ -69,8 +69,13 @@ export async function reap(
     )
     expired.push(...readExpired(reply, queue))
   }
-  const dependenciesDue = await isAnyLinkDue(session, registry)
-  return { ackResults, expired, ...session.links.news(), ...(dependenciesDue && { dependenciesDue }) }
+  const dependenciesDue = await isAnyDependencyDue(session, registry)
+  return {
+    ackResults,
+    expired,
+    ...session.dependencyQueues.takeFinished(),
+    ...(dependenciesDue && { dependenciesDue }),
+  }
 }
 
 /** On a single server, one probe finds the queues with expired leases, and detects newly registered queues. */

@@ -67,7 +67,7 @@ export async function applyUpdates(
 ): Promise<Reply<'job.update'>> {
   const ackResults: AckResult[] = updates.map(() => 'gone')
   const calls = groupByQueue(updates, ({ id }) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.notes, ({ item }) => updateBytes(item)).map(async (chunk) => {
+    chunksOf(items, BATCH.updates, ({ item }) => updateBytes(item)).map(async (chunk) => {
       // Every step takes this path, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))

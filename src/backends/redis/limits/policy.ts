@@ -23,8 +23,8 @@ export async function policy(
   { changes, usage = [] }: Request<'queue.policy'>,
 ): Promise<Reply<'queue.policy'>> {
   for (const change of changes) {
-    const noted = registry.note(change.queue)
-    if (noted !== null) await noted
+    const registering = registry.register(change.queue)
+    if (registering !== null) await registering
     await session.learnTopic(change.queue)
     await session.run('queue_policy', change.queue, changeArguments(change))
     if (change.paused !== true) onReady(change.queue)
@@ -58,7 +58,8 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, 'paused', 'limits', 'gate']))
   const [paused, limits, gate] = fields.map(optionalText)
   const policy: QueuePolicy = {
-    queue, paused: paused !== null,
+    queue,
+    paused: paused !== null,
     ...limitsOf(limits ?? null),
     enqueueRate: enqueueRateOf(gate ?? null),
     ...pauseOf(paused ?? null),
@@ -69,10 +70,10 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
 
 /** Returns no details if an older release, which stores only a flag, paused the queue. */
 function pauseOf(text: string | null): Pick<QueuePolicy, 'pause'> {
-  const [, since, note = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
+  const [, since, details = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
   if (since === undefined) return {}
   try {
-    const [by = null, reason = null] = JSON.parse(note)
+    const [by = null, reason = null] = JSON.parse(details)
     return { pause: { by, reason, since: Number(since) } }
   } catch {
     return {}

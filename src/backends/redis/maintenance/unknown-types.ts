@@ -9,24 +9,24 @@ import { keepDeadIn } from '../../shared/retention.ts'
 import { listOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
 
-export interface TypesAside {
+export interface DeferredTypes {
   readonly types: readonly QueueType[]
   readonly dead: readonly JobId[]
 }
 
 /** Processes one queue. `left` is the number of jobs that this call may still dead-letter. */
-export async function keepTypes(
+export async function maintainTypes(
   session: RedisSession,
   queue: string,
   request: Request<'store.maintain'>,
   left: number,
-): Promise<TypesAside> {
+): Promise<DeferredTypes> {
   const { known = [], unknown = [], gapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
   const typesIn = (all: readonly QueueType[]): readonly string[] =>
     all.filter((each) => each.queue === queue).map(({ type }) => type)
   const knownHere = typesIn(known)
   const args = [
-    ...[Math.min(left, BATCH.buried), keepDeadIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs],
+    ...[Math.min(left, BATCH.deadLetters), keepDeadIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs],
     ...[knownHere.length, ...knownHere],
     ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
   ]

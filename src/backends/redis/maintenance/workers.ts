@@ -8,7 +8,7 @@ import { addSeries } from './series.ts'
 const HEARTBEATS_PER_CALL = 50
 
 /** Sends the heartbeats of a process's workers in batches. */
-export async function beat(
+export async function heartbeat(
   session: RedisSession,
   { workers, gone, forgetAfterMs, series }: Request<'worker.heartbeat'>,
 ): Promise<Reply<'worker.heartbeat'>> {
@@ -20,7 +20,7 @@ export async function beat(
   }
   // A gap in a chart is better than a failed heartbeat, so errors are ignored.
   if (series !== undefined && series.length > 0) await addSeries(session, series).catch(() => {})
-  return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
+  return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
 }
 
 export async function listWorkers(

@@ -7,7 +7,7 @@
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import { streamHint } from '../../protocol/index.ts'
-import { EndListeners } from '../../shared/finish-listeners.ts'
+import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { endsChannel } from '../key.ts'
 import type { RedisSession } from '../session.ts'
 
@@ -16,7 +16,7 @@ const MARKER_TTL_MS = 30_000
 /** The minimum interval between two hints from this process about one queue. */
 const PUBLISH_INTERVAL_MS = 20
 
-export interface EndsOptions {
+export interface FinishNotificationOptions {
   readonly session: RedisSession
   readonly clock: Clock
   readonly timers: Timers
@@ -26,9 +26,9 @@ export interface EndsOptions {
 
 const STREAM = streamHint('')
 
-export class Ends {
-  private readonly options: EndsOptions
-  private readonly listeners = new EndListeners()
+export class FinishNotifications {
+  private readonly options: FinishNotificationOptions
+  private readonly listeners = new FinishListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly wait: LuaScript
   private readonly pending = new Set<string>()
@@ -37,7 +37,7 @@ export class Ends {
   private isPublishing = false
   private isClosed = false
 
-  constructor(options: EndsOptions) {
+  constructor(options: FinishNotificationOptions) {
     this.options = options
     this.wait = { ...options.session.scripts.queue_wait, isWriting: false }
   }
@@ -46,7 +46,7 @@ export class Ends {
   add(queue: string, listener: () => void): () => void {
     const { session } = this.options
     session.servers.listen(endsChannel(session.namespace), (message) => {
-      this.listeners.tell(message === null ? null : [message])
+      this.listeners.notify(message === null ? null : [message])
     })
     this.mark(queue)
     this.arm()

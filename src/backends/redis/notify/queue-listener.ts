@@ -14,5 +14,5 @@ export interface QueueListener {
   /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
   left(queue: string, isClaimed: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
-  strange(queue: string): void
+  wakeOthers(queue: string): void
 }

@@ -118,7 +118,7 @@ export class Wake implements QueueListener {
   }
 
   /** Wakes several workers, because the next one may have no handler either. */
-  strange(queue: string): void {
+  wakeOthers(queue: string): void {
     for (const { isWanted, queues, listener } of [...this.subscribers])
       if (isWanted && queues.has(queue)) listener(queue)
     for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) this.push(queue)

@@ -16,7 +16,7 @@ import type {
   ScheduleRecord,
   StoredSchedule,
 } from '../../protocol/index.ts'
-import { amongNamed, batchesOf } from '../../shared/schedule-requests.ts'
+import { batchesOf, filterSchedules } from '../../shared/schedule-requests.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { valueArgument } from '../jobs/update.ts'
@@ -192,7 +192,7 @@ export async function listSchedules(
   const schedules: StoredSchedule[] = []
   for (let at = 0; at + 1 < found.length; at += 2) schedules.push(readRecord(textOf(found[at]), found[at + 1]))
   return {
-    schedules: ids === undefined ? schedules : amongNamed(schedules, query, nowMs),
+    schedules: ids === undefined ? schedules : filterSchedules(schedules, query, nowMs),
     nowMs,
     nextInMs: nextAt === null ? null : Math.max(0, nextAt - nowMs),
   }

@@ -56,7 +56,7 @@ export class Feed {
 
   constructor(options: FeedOptions) {
     this.options = options
-    options.session.links.onFed = (queue) => this.isFed(queue)
+    options.session.dependencyQueues.onFed = (queue) => this.isFed(queue)
   }
 
   /**

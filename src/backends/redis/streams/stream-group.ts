@@ -159,7 +159,10 @@ export class GroupCall {
     })
     const stale = epochs.staleIn(name)
     const mustReacquire = stale !== undefined && sent.some(({ change }) => change.kind === 'hold')
-    const args = [...(mustReacquire ? ['free', stale, '', ''] : []), ...sent.flatMap(({ change }) => argumentsOf(change))]
+    const args = [
+      ...(mustReacquire ? ['free', stale, '', ''] : []),
+      ...sent.flatMap(({ change }) => argumentsOf(change)),
+    ]
     for (let later = ''; ; ) {
       const { record, member } = this
       if (member === undefined) {

@@ -52,7 +52,7 @@ export class Streams {
     this.feed = new Feed({ session, registry, clock, timers, onPublished, records: this.records })
   }
 
-  async look({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
+  async describe({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
     for (const change of changes) {
       await this.records.make(change)
       if (change.isFed !== undefined) await this.feed.setEnabled(change.isFed, change.isFed && change.hasMoves)
@@ -77,7 +77,8 @@ export class Streams {
       positions: views.map((view) => positionOf(member, view, view.places.slice(2 * index, 2 * index + 2))),
     }))
     return {
-      stream, keep,
+      stream,
+      keep,
       partitions: views.map(({ first, end }) => ({ first, end })),
       groups: groups.sort((a, b) => (a.group < b.group ? -1 : 1)),
     }
@@ -149,7 +150,7 @@ export class Streams {
   }
 
   /** Discards the cached state after a server change. */
-  doubt(): void {
+  invalidate(): void {
     this.records.forget()
     this.epochs.markAllStale()
   }

@@ -12,7 +12,7 @@ export interface TopicContext {
   readonly registry: QueueRegistry
 }
 
-export async function lookAtTopics(
+export async function describeTopics(
   context: TopicContext,
   { changes, lines }: Request<'topic.describe'>,
 ): Promise<Reply<'topic.describe'>> {
@@ -41,7 +41,7 @@ async function register({ session, registry }: TopicContext, { topic, partitions
     await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
     if (!(await session.learnTopic(topic))) return
   }
-  await registry.noteTopic(topic)
+  await registry.registerTopic(topic)
 }
 
 async function repartition({ session }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {

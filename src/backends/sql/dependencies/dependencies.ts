@@ -23,11 +23,11 @@ const checkParents = (ids: readonly JobId[]): Plan<readonly ParentStatusRow[]> =
 
 const isLive = ({ state, id }: ParentStatusRow): boolean => !isTerminal(readState(state, id))
 
-export function* createDependencies({ links }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
-  const ids = [...new Set(links.map(({ parent }) => parent))].sort()
+export function* createDependencies({ dependencies }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
+  const ids = [...new Set(dependencies.map(({ parent }) => parent))].sort()
   for (let count = 0; count < CONFLICT_RETRIES_MAX; count += 1) {
-    const { rows, busy } = yield* atomically(() => register(links, ids))
-    if (busy.length === 0) return { parents: links.map(({ parent }) => statusOf(rows.get(parent))) }
+    const { rows, busy } = yield* atomically(() => register(dependencies, ids))
+    if (busy.length === 0) return { parents: dependencies.map(({ parent }) => statusOf(rows.get(parent))) }
     // Wait for each locked parent while holding no other lock, which rules out a deadlock.
     for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
   }

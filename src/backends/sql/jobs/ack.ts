@@ -48,7 +48,7 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
  * Otherwise an older progress value that is still in flight could land between the two writes, or another worker could
  * claim the job between them.
  */
-export const hasProgressOrSteps = ({ note: update }: Ack): boolean =>
+export const hasProgressOrSteps = ({ update }: Ack): boolean =>
   update !== undefined && (update.progress !== null || update.steps !== undefined)
 
 /** `hasProgressOrSteps` is either true for every ack in `group` or for none. */

@@ -32,8 +32,8 @@ export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
 /** Stores the unsent progress, log lines and checkpoints that the acks carry. */
 export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
-  if (!acks.some(({ note: last }) => last !== undefined)) return
-  yield* store(acks.flatMap(({ id, token, note: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
+  if (!acks.some(({ update: last }) => last !== undefined)) return
+  yield* store(acks.flatMap(({ id, token, update: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
 }
 
 /** Stores updates and returns, for each, whether its lease was still valid. */

@@ -53,7 +53,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
     deadlined,
     more,
     ...(overdue.length > 0 && { overdue: overdue.sort() }),
-    ...(deferred.length > 0 && { aside: deferred }),
+    ...(deferred.length > 0 && { deferred }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
 }

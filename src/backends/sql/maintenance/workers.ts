@@ -18,7 +18,7 @@ export function* heartbeat({
   )
   if (series.length > 0) yield* addSeries(series)
   const scheduleInMs = nextCheckIn(rows.at(-1))
-  return { noted: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
+  return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
 }
 
 interface WorkerRow {

@@ -12,7 +12,7 @@ import type {
   ScheduleQuery,
   ScheduleRecord,
 } from '../../protocol/index.ts'
-import { amongNamed, batchesOf } from '../../shared/schedule-requests.ts'
+import { batchesOf, filterSchedules } from '../../shared/schedule-requests.ts'
 import { enqueue } from '../jobs/enqueue.ts'
 import { readPayload } from '../jobs/row.ts'
 import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
@@ -96,7 +96,7 @@ export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'sch
   const found = rows.flatMap(({ id, revision, look_at: checkAt, body }) =>
     id === null ? [] : [{ id, revision, checkAt, body: readPayload(body, id, 'body') }],
   )
-  const schedules = query.ids === undefined ? found : amongNamed(found, query, nowMs)
+  const schedules = query.ids === undefined ? found : filterSchedules(found, query, nowMs)
   return { schedules, nowMs, nextInMs: nextCheckIn(rows[0]) }
 }
 
