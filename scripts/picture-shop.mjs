@@ -26,7 +26,7 @@ export async function openShop() {
   const realNow = Date.now
   let minute = 0
   let offsetMs = 0
-  Date.now = () => realNow() + offsetMs
+  Date.now = () => Math.round(realNow() + offsetMs)
   const moveTo = (time) => {
     offsetMs = time - realNow()
   }

@@ -68,7 +68,7 @@ async function toWebp(png) {
       const canvas = document.createElement('canvas')
       Object.assign(canvas, { width: image.width, height: image.height })
       canvas.getContext('2d').drawImage(image, 0, 0)
-      return canvas.toDataURL('image/webp', 0.88)
+      return canvas.toDataURL('image/webp', 0.84)
     },
     `data:image/png;base64,${png.toString('base64')}`,
   )

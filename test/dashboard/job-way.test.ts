@@ -10,7 +10,7 @@ import { isTerminal, type JobState } from '#dist/src/core/job.js'
 import { nextState, TRANSITIONS } from '#dist/src/core/job-machine.js'
 import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js'
 import type { Move } from '#dist/src/dashboard/job-api.js'
-import { wayOf } from '#dist/src/dashboard/server/jobs/job-path.js'
+import { transitionsOf } from '#dist/src/dashboard/server/jobs/job-path.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { putAfter, tell } from '../support/links.ts'
 import * as protocol from '../support/protocol.ts'
@@ -77,7 +77,7 @@ async function reconstruct(trail: Trail): Promise<readonly Move[]> {
   }
   const job = await protocol.stored(store, id)
   const relatives = await Promise.all(parents.map(async (parent) => await protocol.stored(store, parent.id)))
-  return wayOf(job, await protocol.history(store, id), relatives)
+  return transitionsOf(job, await protocol.history(store, id), relatives)
 }
 
 const dead = { code: 'HEAD_FAILED', message: 'by hand' }
@@ -95,10 +95,13 @@ test('reconstructs the transitions of a finished job on every path', async () =>
 test('counts attempts that are no longer retained', () => {
   const attempt = { workerId: 'w', leaseEpoch: 1, startedAt: 1, finishedAt: 2, durationMs: 1 }
   const failed = { ...attempt, outcome: 'failed', failure: { code: 'TIMEOUT', message: 'late' } } as const
-  const way = wayOf({ state: 'completed', createdAt: 0, runAt: 0, finishedAt: 9, lastFailure: failed.failure }, [
-    { ...failed, attempt: 1 },
-    { ...attempt, attempt: 12, finishedAt: 9, outcome: 'succeeded', failure: null, omittedBefore: 10 },
-  ])
+  const way = transitionsOf(
+    { state: 'completed', createdAt: 0, runAt: 0, finishedAt: 9, lastFailure: failed.failure },
+    [
+      { ...failed, attempt: 1 },
+      { ...attempt, attempt: 12, finishedAt: 9, outcome: 'succeeded', failure: null, omittedBefore: 10 },
+    ],
+  )
   expect(way).toContainEqual({ from: 'running', to: 'retry_wait', times: 11 })
   expect(way).toContainEqual({ from: 'running', to: 'completed', times: 1 })
 })

@@ -130,11 +130,11 @@ test('offers a working link or button for each blocker', async () => {
   await eventually(async () => (await hf.stats()).counts.running >= 5, 'the slots are in use')
   const at = async (queue: string, options: EnqueueOptions = {}) => hf.enqueue(hold, null, { queue, ...options })
   const blocked: readonly [JobHandle<unknown>, RegExp, string][] = [
-    [await at('nobody'), /no live worker serves/, 'View workers'],
-    [await hf.enqueue(send, { to: 1 }, { queue: 'free' }), /no live worker has a handler/, 'View workers'],
+    [await at('nobody'), /No live worker serves/, 'View workers'],
+    [await hf.enqueue(send, { to: 1 }, { queue: 'free' }), /No live worker has a handler/, 'View workers'],
     [await at('few'), /concurrency limit of 1/, 'View queue'],
     [await at('slow'), /rate limited to 1 per/, 'View queue'],
-    [await at('keys', { concurrencyKey: 'acme' }), /key acme .* concurrency limit of 1/, '…'],
+    [await at('keys', { concurrencyKey: 'acme' }), /Key acme .* concurrency limit of 1/, '…'],
     [await at('full'), /slots are in use/, 'View running jobs'],
     [await at('full'), /ahead of it/, 'View ready jobs'],
     [await at('free', { after: parent }), /waiting for/, `…${parent.id.slice(-6)}`],

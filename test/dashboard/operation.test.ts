@@ -61,7 +61,7 @@ async function replaysIn({ client }: Fixture): Promise<ReadonlyMap<string, numbe
 /** Returns the current time after waiting for the clock to move past it. */
 async function pastInstant({ source }: Fixture): Promise<number> {
   const now = source.now()
-  await eventually(() => source.now() > now, 'the clock goes on')
+  await eventually(() => source.now() > now, 'the clock advances')
   return now
 }
 

@@ -109,9 +109,9 @@ describe('the overview', () => {
     await hf.resume('mail')
     const page = await open()
     await page.goto(base)
-    const row = page.getByRole('listitem').filter({ hasText: 'the provider is away' })
+    const row = page.getByRole('listitem').filter({ hasText: 'the provider is unavailable' })
     await page.locator('main h1').waitFor()
-    await hf.pause('mail', { by: 'bob', reason: 'the provider is away' })
+    await hf.pause('mail', { by: 'bob', reason: 'the provider is unavailable' })
     const waiting = await hf.enqueue(send, { to: 'ada' })
     await row.waitFor({ timeout: 6_000 })
     expect(await row.innerText()).toMatch(/mail[\s\S]*bob/)
@@ -123,7 +123,7 @@ describe('the overview', () => {
       async () => (await hf.policies()).find(({ queue }) => queue === 'mail')?.pause,
       'the queue is paused again',
     )
-    expect(pause.reason).toBe('the provider is away')
+    expect(pause.reason).toBe('the provider is unavailable')
   })
 
   test('keeps showing the last data with its age when the server is unreachable', async () => {

@@ -1,5 +1,5 @@
 /** `holdfast machine` exports the job state machine, optionally with the path of one job highlighted. */
-import { wayOf } from '../../dashboard/server/jobs/job-path.ts'
+import { transitionsOf } from '../../dashboard/server/jobs/job-path.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
 import { MACHINE_FORMATS, type MachineFormat, type Move } from '../output/machine-text.ts'
@@ -30,5 +30,5 @@ export const machineCommand: Command = {
 const wayFrom = (context: CommandContext): Promise<readonly Move[]> =>
   withJob(context, async (store, id) => {
     const [job, attempts, explanation] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
-    return job === null ? [] : wayOf(job, attempts, job.parents, explanation?.steps?.suspended)
+    return job === null ? [] : transitionsOf(job, attempts, job.parents, explanation?.steps?.suspended)
   })

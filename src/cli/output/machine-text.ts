@@ -1,5 +1,12 @@
 /** Renders the job state machine as Mermaid, SVG or XState, with the path of one job highlighted. */
-import { type Line, linesFor, PICTURE, PLACES, type Place, placesOn } from '../../dashboard/ui/job/lifecycle-lines.ts'
+import {
+  type Line,
+  linesFor,
+  PICTURE,
+  PLACES,
+  type Place,
+  visitedStates,
+} from '../../dashboard/ui/job/lifecycle-lines.ts'
 import { JOB_STATES, type JobState, jobMachine } from '../../index.ts'
 
 /** A state transition that a job made. `from` is null for the enqueue. */
@@ -39,7 +46,7 @@ function toMermaid(way: readonly Move[]): string {
   const moves = stepsWith(way).map(
     ({ from, event, to, times: count }) => `  ${name(from)} --> ${to}: ${event}${times(count)}`,
   )
-  const been = [...placesOn(way)].filter((place) => place !== 'new')
+  const been = [...visitedStates(way)].filter((place) => place !== 'new')
   const marks =
     been.length === 0 ? [] : ['  classDef way stroke-width:3px,font-weight:bold', `  class ${been.join(',')} way`]
   return ['stateDiagram-v2', ...moves, ...marks].join('\n')
@@ -62,7 +69,7 @@ function toXState(way: readonly Move[]): string {
 const COLOURS = { way: '#026d93', rest: '#7b8696', text: '#14181f', box: '#ffffff' } as const
 
 function toSvg(way: readonly Move[]): string {
-  const been = placesOn(way)
+  const been = visitedStates(way)
   const { width, height, boxWidth, boxHeight } = PICTURE
   const pen = (isOn: boolean): string =>
     isOn ? `stroke="${COLOURS.way}" stroke-width="3"` : `stroke="${COLOURS.rest}" stroke-width="1"`

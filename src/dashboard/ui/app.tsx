@@ -59,7 +59,8 @@ function Frame() {
   )
 }
 
-const focusMain = (): void => document.querySelector('main')?.focus()
+/** Scrolling to the focused element would hide its heading behind the sticky header. */
+const focusMain = (): void => document.querySelector('main')?.focus({ preventScroll: true })
 
 const NotFound = () => (
   <Empty title="Page not found">

@@ -58,7 +58,11 @@ function normalState(queue: QueueRow, nowMs: number): QueueState {
   if (ready.count > 0 && policy.maxInFlight !== null && counts.running.count >= policy.maxInFlight)
     return state('good', 'at concurrency limit', `The queue is at its concurrency limit of ${policy.maxInFlight}.`)
   if (counts.running.count > 0 || (workers > 0 && (perSecond ?? 0) > 0))
-    return state('good', 'active', `Workers are processing jobs at ${rate(perSecond ?? 0)} jobs/s.`)
+    return state(
+      'good',
+      'active',
+      `${plural(counts.running.count, 'job')} running, ${rate(perSecond ?? 0)} finished per second.`,
+    )
   return state('quiet', ready.count > 0 ? 'waiting' : 'idle', 'No jobs are running.')
 }
 

@@ -9,7 +9,7 @@ export const OPERATIONS_QUEUE = 'holdfast.operations'
 /** `holdfast doctor` tests write access in this queue, and some stores keep listing it afterwards. */
 const DOCTOR_QUEUE = 'holdfast.doctor'
 
-export const isOwnQueue = (queue: string): boolean => queue === OPERATIONS_QUEUE || queue === DOCTOR_QUEUE
+export const isInternalQueue = (queue: string): boolean => queue === OPERATIONS_QUEUE || queue === DOCTOR_QUEUE
 
 export const canView = ({ queues }: Access, queue: string): boolean => queues === null || queues.includes(queue)
 

@@ -7,7 +7,7 @@ import type { Job, JobLogs, JobValues } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import { reply } from '../reply.ts'
 import { jobIdOf, jobNotFound } from './job-access.ts'
-import { wayOf } from './job-path.ts'
+import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactRecord } from './job-view.ts'
 
 /** Larger values are offered as a download instead of being displayed. */
@@ -34,7 +34,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     explanation: redactExplanation(explanation, { job, shown, redact }),
     parents,
     children: children ?? { count: 0, first: [] },
-    way: wayOf(job, attempts, parents, explanation.steps?.suspended),
+    way: transitionsOf(job, attempts, parents, explanation.steps?.suspended),
     cause: causeOfJob(job)?.id ?? null,
     hasOutput,
   }

@@ -15,7 +15,7 @@ const PARENT_FAILURE_CODES = new Set(['PARENT_FAILED', 'PARENT_LOST'])
 /** The states of a run that ends in a sleep or in a wait for a signal. */
 const SUSPENDED = ['queued', 'running', 'scheduled'] as const
 
-export function wayOf(
+export function transitionsOf(
   job: JobFields,
   attempts: readonly AttemptRecord[],
   parents: readonly JobRelative[] = [],

@@ -7,7 +7,7 @@ import type { QueueDetail, QueueRow, Queues, QueueUpdate, Workers } from '../../
 import type { DashboardCache } from '../cache.ts'
 import type { Access, RouteContext, Routes } from '../context.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
-import { canView, isOwnQueue, requireAbility } from '../jobs/job-access.ts'
+import { canView, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
 import { redactRecord, rowOf } from '../jobs/job-view.ts'
 import { findingsOf } from '../overview/findings.ts'
 import { byQueue, chartsOf, failedIn, finishedIn, rounded, stepsUntil, typesIn } from '../overview/series-sum.ts'
@@ -46,7 +46,7 @@ const workersFor = (workers: Snapshot['workers'], access: Access): Snapshot['wor
     .map((worker) => ({ ...worker, queues: worker.queues.filter((queue) => isShownTo(access, queue)) }))
     .filter(({ queues, moreQueues }) => queues.length > 0 || (access.queues === null && moreQueues > 0))
 
-export const isShownTo = (access: Access, queue: string): boolean => !isOwnQueue(queue) && canView(access, queue)
+export const isShownTo = (access: Access, queue: string): boolean => !isInternalQueue(queue) && canView(access, queue)
 
 const BODY_FIELDS = new Set(['requestId', 'paused', 'reason', 'limits'])
 

@@ -13,7 +13,7 @@ import { isAllowed } from '../requests.ts'
 import { jobPath, path, to } from '../routes.ts'
 import { zone } from '../settings.ts'
 import { retryNow } from './job-actions.tsx'
-import { summaryWithout } from './summary.ts'
+import { blockerText, summaryWithout } from './summary.ts'
 
 const LINKS_MAX = 5
 /** Matches the CLI hints in explanations. They are removed, because the page offers buttons instead. */
@@ -42,7 +42,7 @@ export function JobStatus({ job: { job, explanation, parents, cause } }: { job: 
             {blockers.map((blocker, index) => (
               <li key={`${blocker.kind} ${index}`}>
                 <span>
-                  <Text>{blocker.text}</Text>
+                  <Text>{blockerText(blocker)}</Text>
                 </span>
                 <span class="blocker-actions">{actionFor(blocker, job)}</span>
               </li>

@@ -21,7 +21,7 @@ const LINKS: Readonly<Partial<{ [Name in keyof Record]: (value: string) => strin
 const isTime = (name: string): boolean => name.endsWith('At') || name === 'scheduledFor'
 
 export function Fields({ job: { job } }: { job: Job }) {
-  const { metadata, ...fields } = job
+  const { metadata, lane: _deprecated, ...fields } = job
   const meta = Object.entries(metadata ?? {})
   return (
     <dl class="fields">

@@ -15,7 +15,7 @@ import { showError, showToast } from '../parts/toast.tsx'
 import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
 import { go, jobPath } from '../routes.ts'
 
-const apiOf = (id: JobId): string => jobPath(id).slice(1)
+const apiPathOf = (id: JobId): string => jobPath(id).slice(1)
 
 export async function replay(
   id: JobId,
@@ -23,16 +23,16 @@ export async function replay(
 ): Promise<void> {
   // The first replay of a dead letter uses `once`, so that a later bulk replay skips the job. Further replays are
   // deliberate.
-  const { state, replayedAs } = (await fetchOnce<Job>(apiOf(id))).explanation
+  const { state, replayedAs } = (await fetchOnce<Job>(apiPathOf(id))).explanation
   const once = state === 'dlq' && replayedAs === undefined
-  const { id: replayId } = await mutate<JobActionResult>(`${apiOf(id)}/replay`, { ...options, once })
+  const { id: replayId } = await mutate<JobActionResult>(`${apiPathOf(id)}/replay`, { ...options, once })
   if (replayId === null) return
   go(jobPath(replayId))
   showToast('Job replayed. This is the new job; the original is unchanged.')
 }
 
 export async function retryNow(id: JobId): Promise<void> {
-  await mutate(`${apiOf(id)}/retry`)
+  await mutate(`${apiPathOf(id)}/retry`)
   showToast('The job is ready and will run when a worker is free.')
 }
 
@@ -44,7 +44,9 @@ const CANCELLED: Readonly<Record<string, string>> = {
 function confirmCancel({ id, state, cancelRequested }: Job['job']): void {
   const isRunning = state === 'running'
   const cancel = async (): Promise<void> => {
-    const { outcome } = await mutate<JobActionResult>(`${apiOf(id)}/cancel`, { force: isRunning && cancelRequested })
+    const { outcome } = await mutate<JobActionResult>(`${apiPathOf(id)}/cancel`, {
+      force: isRunning && cancelRequested,
+    })
     showToast(CANCELLED[outcome] ?? 'Job cancelled.')
   }
   const running = cancelRequested
@@ -70,7 +72,7 @@ const confirmRemove = (id: JobId): void =>
     label: 'Remove job',
     isDestructive: true,
     run: async () => {
-      await mutate(`${apiOf(id)}/remove`)
+      await mutate(`${apiPathOf(id)}/remove`)
       history.back()
       showToast('Job removed.')
     },
@@ -78,7 +80,7 @@ const confirmRemove = (id: JobId): void =>
 
 /** Fetches the input first, because the page loads inputs only on demand. */
 async function editInput(id: JobId, text: Signal<string>): Promise<void> {
-  const { input, tooLong } = await fetchOnce<JobValues>(`${apiOf(id)}/values?part=input`)
+  const { input, tooLong } = await fetchOnce<JobValues>(`${apiPathOf(id)}/values?part=input`)
   if (tooLong.includes('input'))
     throw new Error('The input is too large to edit here. Use hf.replay() with a new input instead.')
   text.value = JSON.stringify(input, null, 2) ?? ''
@@ -155,7 +157,7 @@ export function promptSignal(id: JobId, awaited: string): void {
     label: 'Send',
     run: async () => {
       const value = parsed(text.value.trim() || 'null')
-      const { outcome } = await mutate<JobActionResult>(`${apiOf(id)}/signal`, { name: name.value, value })
+      const { outcome } = await mutate<JobActionResult>(`${apiPathOf(id)}/signal`, { name: name.value, value })
       if (outcome === 'already_terminal')
         throw new Error('The signal was not sent because the job has already finished.')
       showToast(

@@ -86,5 +86,5 @@ export function linesFor(way: readonly Move[]): readonly DrawnLine[] {
 }
 
 /** Returns the states that the job has visited. */
-export const placesOn = (way: readonly Move[]): ReadonlySet<Place> =>
+export const visitedStates = (way: readonly Move[]): ReadonlySet<Place> =>
   new Set(way.flatMap(({ from, to }) => [from ?? 'new', to]))

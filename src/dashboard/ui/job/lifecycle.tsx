@@ -3,7 +3,7 @@
  */
 import type { Move } from '../../job-api.ts'
 import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
-import { linesFor, PICTURE, PLACES, type Place, placesOn } from './lifecycle-lines.ts'
+import { linesFor, PICTURE, PLACES, type Place, visitedStates } from './lifecycle-lines.ts'
 
 const labelOf = (place: Place | null): string => (place === null || place === 'new' ? 'new' : STATE_LABELS[place])
 
@@ -24,7 +24,7 @@ export function Lifecycle({ way, state }: { way: readonly Move[]; state: Place }
 }
 
 function Picture({ way, state }: { way: readonly Move[]; state: Place }) {
-  const visited = placesOn(way)
+  const visited = visitedStates(way)
   return (
     <svg viewBox={`0 0 ${PICTURE.width} ${PICTURE.height}`} aria-hidden="true">
       <defs>

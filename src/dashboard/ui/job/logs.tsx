@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { isTerminal } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
+import { plural } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { Clock } from '../parts/time.tsx'
 import { type LogLine, useLogLines } from './log-lines.ts'
@@ -62,7 +63,7 @@ export function Logs({ job: { job } }: { job: Job }) {
           </select>
         )}
         <span class="muted">
-          {shown.length === lines.length ? `${lines.length} lines` : `${shown.length} of ${lines.length} lines`}
+          {shown.length === lines.length ? plural(lines.length, 'line') : `${shown.length} of ${lines.length} lines`}
         </span>
         {problem !== null && <span class="error-text">{problem}</span>}
       </div>

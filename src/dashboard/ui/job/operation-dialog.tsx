@@ -30,13 +30,15 @@ export const appliesTo = (action: Action, state: JobState): boolean =>
       : isTerminal(state)
 
 const DESCRIPTIONS: Readonly<Record<Action, string>> = {
-  replay:
-    'Each job is copied to a new job with the same input, and the original remains until you remove it. A dead letter is skipped if the dashboard or CLI already replayed it and that replay is still retained. Replays into another queue, or from code without “once”, do not count.',
+  replay: 'Each job is copied to a new job with the same input, and the original remains until you remove it.',
   retry: 'The jobs skip their remaining delay and run as soon as workers are free.',
   cancel:
     'Pending jobs will not run, and running jobs are signalled to stop. Work that is already done is not rolled back.',
   remove: 'This permanently deletes the jobs with their logs, inputs and outputs. They cannot be replayed afterwards.',
 }
+
+const REPLAY_NOTE =
+  'Dead letters that the dashboard or CLI already replayed are skipped while that replay is retained. Replays into another queue, or from code without “once”, do not count.'
 
 const SPREADS = {
   0: 'Immediately',
@@ -78,6 +80,7 @@ export function confirmOperation({ action, filter, ids, total, asOf, noun = 'job
           {ids === undefined && `This affects only ${noun} that matched when the list was loaded. `}
           {DESCRIPTIONS[action]}
         </p>
+        {action === 'replay' && <p class="muted">{REPLAY_NOTE}</p>}
         {action === 'replay' && <Spread />}
         {action === 'replay' && filter.states?.join() === 'dlq' && <Children />}
       </>

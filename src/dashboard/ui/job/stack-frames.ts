@@ -6,7 +6,7 @@ export interface Frame {
 }
 
 const FRAME = /^\s*at\s/
-const FOREIGN = /node_modules[\\/]|\bnode:|<anonymous>|\(native\)|\binternal\//
+const LIBRARY_FRAME = /node_modules[\\/]|\bnode:|<anonymous>|\(native\)|\binternal\//
 
 /** Skips the leading lines, which repeat the error message. */
 export function framesOf(stack: string | undefined): readonly Frame[] {
@@ -14,5 +14,5 @@ export function framesOf(stack: string | undefined): readonly Frame[] {
   return stack
     .split('\n')
     .filter((line) => FRAME.test(line))
-    .map((line) => ({ text: line.trim(), isOwn: !FOREIGN.test(line) }))
+    .map((line) => ({ text: line.trim(), isOwn: !LIBRARY_FRAME.test(line) }))
 }

@@ -48,18 +48,18 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
           </span>
         )}
       </button>
-      {isOpen.value && <Opened job={job} step={step} />}
+      {isOpen.value && <StepDetails job={job} step={step} />}
     </li>
   )
 }
 
-function Opened({ job: { job, explanation }, step }: { job: Job; step: StepRow }) {
+function StepDetails({ job: { job, explanation }, step }: { job: Job; step: StepRow }) {
   const { name, kind, outcome, at, failure } = step
   const value = useSignal<StepValue | null>(null)
   const api = `${jobPath(job.id).slice(1)}/steps/${step.number}`
   const wait = explanation.steps?.waits.find((each) => each.name === name)
   const signal = wait?.signal ?? null
-  const mayShow = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
+  const canShow = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
   const show = async (): Promise<void> => {
     value.value = await fetchOnce<StepValue>(api)
   }
@@ -81,7 +81,7 @@ function Opened({ job: { job, explanation }, step }: { job: Job; step: StepRow }
       {failure !== null && <FailureText failure={failure} />}
       {value.value !== null && <Result shown={value.value} file={`/api/${api}?as=file`} />}
       <div class="step-acts">
-        {mayShow && value.value === null && <ActionButton label="Show result" run={show} />}
+        {canShow && value.value === null && <ActionButton label="Show result" run={show} />}
         {isTerminal(job.state) && isAllowed('replay') && (
           <ActionButton label="Replay from here…" run={() => confirmReplayFrom(job.id, name)} />
         )}

@@ -60,12 +60,12 @@ function runMsOf({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs: nu
 
 function layOut(measured: readonly Measured[], isToScale: boolean): Waterfall {
   const longest = Math.max(1, ...measured.map(({ runMs }) => runMs ?? 0))
-  const shownOf = (waitMs: number): number => (isToScale ? waitMs : Math.min(waitMs, longest))
-  const all = measured.reduce((sum, { waitMs, runMs }) => sum + shownOf(waitMs) + (runMs ?? 0), 0)
+  const displayedMs = (waitMs: number): number => (isToScale ? waitMs : Math.min(waitMs, longest))
+  const all = measured.reduce((sum, { waitMs, runMs }) => sum + displayedMs(waitMs) + (runMs ?? 0), 0)
   const fraction = (ms: number): number => (all === 0 ? 0 : ms / all)
   let at = 0
   const rows = measured.map(({ attempt, waitMs, runMs }) => {
-    const shown = shownOf(waitMs)
+    const shown = displayedMs(waitMs)
     const wait = { from: fraction(at), width: fraction(shown), ms: waitMs, isShortened: shown < waitMs }
     at += shown
     if (runMs === null || attempt === null) return { attempt, wait, run: null }

@@ -52,7 +52,7 @@ function Row({ level, subject, text, acts }: Finding) {
       <Icon name="warn" />
       <p>
         <b>
-          <Text>{subject}</Text>
+          <Text>{subject}</Text>:
         </b>{' '}
         <Text>{text}</Text>
       </p>

@@ -11,9 +11,13 @@ export const count = ({ count: value, isMore }: Count): string => `${number(valu
 /** A compact number for tiles: `9,104`, or `1.2 M` from one million. */
 export const short = (value: number): string => (value < 1_000_000 ? number(value) : `${(value / 1e6).toFixed(1)} M`)
 
-/** A rate, with one decimal below 10: `0.4`, `118`. */
+/** A rate, with decimals below 10: `0.04`, `0.4`, `118`. */
 export const rate = (value: number): string =>
-  value === 0 || value >= 9.95 ? number(Math.round(value)) : value < 0.1 ? '< 0.1' : value.toFixed(1)
+  value === 0 || value >= 9.95
+    ? number(Math.round(value))
+    : value < 0.01
+      ? '< 0.01'
+      : value.toFixed(value < 0.1 ? 2 : 1)
 
 /** `1 job`, `2 jobs` */
 export const plural = (value: number, noun: string): string => `${number(value)} ${noun}${value === 1 ? '' : 's'}`

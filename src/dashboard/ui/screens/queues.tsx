@@ -16,6 +16,8 @@ const FILTER_FROM = 12
 /** Further queues can be found with the name filter. */
 const SHOWN_MAX = 200
 
+const SEVERITY = { bad: 2, warn: 1, good: 0, quiet: 0 } as const
+
 type Row = QueueRow & { readonly state: QueueState }
 
 export function QueuesScreen() {
@@ -25,6 +27,7 @@ export function QueuesScreen() {
     <Loaded resource={resource}>
       {({ queues, verdicts, nowMs }) => {
         const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
+        rows.sort((a, b) => SEVERITY[b.state.level] - SEVERITY[a.state.level])
         const found = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
         return (
           <>

@@ -139,7 +139,7 @@ const COLUMNS: readonly Column<Row>[] = [
 
 function Details({ schedule }: { schedule: Row }) {
   const { next, timeZone, cron, overlap, catchUp, type, queue, last } = schedule
-  const isOtherZone = timeZone !== null && timeZone !== zone.value
+  const isOtherZone = timeZone !== null && next.some((at) => dayTime(at, timeZone) !== dayTime(at, zone.value))
   return (
     <div class="columns is-two">
       <section>
