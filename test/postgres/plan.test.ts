@@ -126,7 +126,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['child_drop', waiting, undefined],
   ['child_ask', () => ({ limit: BATCH }), undefined],
   ['child_defer', (index) => ({ ...waiting(index), in_ms: 1 }), undefined],
-  ['dependency_add', (index) => ({ parent: 'c/1', child: `e/${index}`, notified: 0 }), undefined],
+  ['dependency_add', (index) => ({ parent: 'c/1', child: `e/${index}`, told: 0 }), undefined],
   ['dependency_count', over, undefined],
   ['dependency_list', (index) => ({ ...over(index), after: '', limit: 1 }), undefined],
   ['dependency_pending', (index) => ({ ...over(index), news: 1, limit: 1 }), undefined],
