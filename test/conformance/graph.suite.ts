@@ -132,7 +132,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       expect((await errorOf(grandchild.result())).message).toContain(`parent job ${child.id} was cancelled`)
       expect(await cancelled).toMatchObject({ jobId: child.id, state: 'cancelled', type: 'publish' })
       expect(await hf.explain(child.id)).toMatchObject({
-        summary: expect.stringContaining(`cancelled before it ran; PARENT_FAILED: ${page.id}`),
+        summary: expect.stringContaining(`cancelled before it ran; PARENT_FAILED: parent job ${page.id}`),
         suggestedAction: expect.stringContaining('--children'),
       })
       const late = await hf.enqueue(publish, 'd', { after: page.id })
