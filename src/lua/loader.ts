@@ -18,7 +18,7 @@ import { TEXTS } from './texts.js'
 
 const HEADER = /^--! (keys|args|flags|returns|topic_fast_path): *(.*)$/gm
 const INCLUDE = /^--@include (\S+)$/gm
-const CONDITIONAL = /^--@if (not )?(topic|dependencies)\n([\s\S]*?)(?:^--@else\n([\s\S]*?))?^--@end\n/gm
+const CONDITIONAL = /^--@if (not )?(topic|dependencies)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
 
 export const WRAPPERS = {
   topic: 'topics/topic_wrapper',

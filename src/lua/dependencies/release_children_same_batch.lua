@@ -33,7 +33,8 @@ local function read_inline_children(ids)
   return found
 end
 
--- Returns the child's pinned parents, or nil while any parent is pending. `finished` has the parents that just completed.
+-- Returns the child's pinned parents, or nil while any parent is pending.
+-- `finished` has the parents that just completed.
 local function pinned_parents(child, finished, texts, is_retained)
   local pinned = ''
   for parent in string.gmatch(child.inline, '%S+') do

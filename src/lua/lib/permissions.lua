@@ -12,7 +12,8 @@ local function check_permissions(key, commands, count)
   for index = 1, count or #commands do
     local command = commands[index]
     -- Redis 8.6 and later check the argument count, so every command passed here must accept three arguments.
-    -- The key is the padding because DEL treats each argument as a key. Sending a denied command raises the server's own error.
+    -- The key is the padding because DEL treats each argument as a key.
+    -- Sending a denied command raises the server's own error.
     -- @guard redis-checks-permissions-before-writing
     if not redis.acl_check_cmd(command, key, key, key) then redis.call(command, key, '0', '0') end
   end

@@ -36,20 +36,20 @@ end
 
 -- Counts running jobs by concurrency key. Jobs that this call completed still have their leases, and are not counted.
 local function count_running_by_key()
-  local done, held = {}, {}
+  local done, running_by_key = {}, {}
   for _, id in ipairs(completed_leases) do done[id] = true end
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for index, key in ipairs(read('HMGET', concurrency, ids)) do
-    if key and not done[ids[index]] then held[key] = (held[key] or 0) + 1 end
+    if key and not done[ids[index]] then running_by_key[key] = (running_by_key[key] or 0) + 1 end
   end
-  return held
+  return running_by_key
 end
 
 -- Picks up to `room` heads, in the form that `lease_jobs` takes. The result also has `unhandled` (heads of types that
 -- the claim does not cover), `is_keyed` (a key limit blocked a head) and `has_more`.
 local function pick_heads(members, times, room, per_key)
   local found = { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, unhandled = {} }
-  local held, at, is_truncated = per_key and count_running_by_key(), 1, false
+  local running_by_key, at, is_truncated = per_key and count_running_by_key(), 1, false
   while #found.ids < room and at <= #members and not is_truncated do
     local ids = {}
     for index = at, math.min(#members, at + room - #found.ids - 1) do ids[#ids + 1] = string.sub(members[index], 18) end
@@ -60,10 +60,10 @@ local function pick_heads(members, times, room, per_key)
       local entry = string.format('%013.0f', times[at]) .. string.sub(def or '', 15, 28) .. ids[index]
       if def and types and not types[type_in(def)] then
         add(found.unhandled, 0, parked_member(label_of(type_in(def) or ''), 0, entry))
-      elseif key and (held[key] or 0) >= per_key then
+      elseif key and (running_by_key[key] or 0) >= per_key then
         found.is_keyed = true
       else
-        if key then held[key] = (held[key] or 0) + 1 end
+        if key then running_by_key[key] = (running_by_key[key] or 0) + 1 end
         found.ids[n], found.entries[n], found.definitions[n], found.members[n] = ids[index], entry, def, members[at]
       end
       at = at + 1
@@ -106,12 +106,12 @@ local function claim_heads(limits)
     limits.debt = limits.debt + #ids * limits.rate.per
     redis.call('HSET', meta, 'starts', format_bucket(limits.debt))
   end
-  local held, is_full, is_left = '', #ids >= wanted, found.has_more or found.is_keyed
-  if is_full or not is_left then held = ''
-  elseif #ids < free then held = found.has_more and '' or 'K'
-  else held = slots <= tokens and 'I' or 'R' .. string.format('%.0f', ms_until_token(limits.rate, limits.debt)) end
-  if held ~= '' then count_throttled(string.sub(held, 1, 1), 1) end
-  return { ids, claimed_definitions, before, retry_terms }, #ids < free and (found.has_more or is_full and is_left or false), held, is_for_others
+  local throttle, is_full, is_left = '', #ids >= wanted, found.has_more or found.is_keyed
+  if is_full or not is_left then throttle = ''
+  elseif #ids < free then throttle = found.has_more and '' or 'K'
+  else throttle = slots <= tokens and 'I' or 'R' .. string.format('%.0f', ms_until_token(limits.rate, limits.debt)) end
+  if throttle ~= '' then count_throttled(string.sub(throttle, 1, 1), 1) end
+  return { ids, claimed_definitions, before, retry_terms }, #ids < free and (found.has_more or is_full and is_left or false), throttle, is_for_others
 end
 
 local function claim_and_reply(first, paused, _, limits_text)
@@ -121,7 +121,7 @@ local function claim_and_reply(first, paused, _, limits_text)
   end
   leave_partitions(retained)
   fill_heads()
-  local flags, claimed, more, held, is_for_others = '', { {}, {}, {}, {} }, false, '', false
+  local flags, claimed, more, throttle, is_for_others = '', { {}, {}, {}, {} }, false, '', false
   -- A call that only acks promotes no due jobs, so that each job stays where its ack put it.
   local due = most ~= '-1' and most ~= '0' and not paused and is_any_delayed() and next_due()
   if due and due <= now then
@@ -137,11 +137,11 @@ local function claim_and_reply(first, paused, _, limits_text)
   else
     -- `lease_jobs` uses this flag only to decide whether there are deadlines to remove.
     has_later = deadline
-    claimed, more, held, is_for_others = claim_heads(limits_text and read_limits(limits_text) or {})
+    claimed, more, throttle, is_for_others = claim_heads(limits_text and read_limits(limits_text) or {})
     flags = (more and 'm' or '') .. (is_for_others and 'o' or '') .. (limits_text and limits_text ~= BLANK_LIMITS and 'l' or '')
   end
   has_later = is_any_delayed()
   due = not paused and next_due()
   local next_text = due and string.format('%.0f', due) or ''
-  return { first, string.format('%.0f', now_us), flags, next_text, claimed[1], claimed[2], claimed[3], claimed[4], held ~= '' and held or nil }
+  return { first, string.format('%.0f', now_us), flags, next_text, claimed[1], claimed[2], claimed[3], claimed[4], throttle ~= '' and throttle or nil }
 end
