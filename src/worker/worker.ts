@@ -107,7 +107,6 @@ const OPTIONS = new Set([
   'id',
   'retry',
   'queues',
-  'lanes',
   'ordering',
   'poll',
   'reap',
@@ -127,7 +126,7 @@ export interface StopOptions {
 
 /** Throws INVALID_ARGUMENT or INVALID_DURATION. */
 export function parseStopDeadline(options: StopOptions): number {
-  refuseUnknown(withCurrentNames(options), STOP_OPTIONS, 'options')
+  refuseUnknown(options, STOP_OPTIONS, 'options')
   const { deadline } = options
   return deadline === undefined ? DEFAULTS.stopDeadlineMs : parseDuration(deadline, 'deadline')
 }
@@ -140,7 +139,7 @@ export function toSettings(
 ): WorkerSettings {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument('options', 'expected an object with handlers')
-  refuseUnknown(options, OPTIONS, 'options')
+  refuseUnknown(withCurrentNames(options), OPTIONS, 'options')
   const ordering: unknown = options.ordering
   if (ordering !== undefined && ordering !== 'fifo') {
     throw new HoldfastError('UNSUPPORTED', `ordering: only 'fifo' is supported`, {
