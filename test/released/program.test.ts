@@ -43,7 +43,7 @@ test('the program of c943da8 runs as it did', async () => {
     policy: [0, { limit: 10, perMs: 1000, burst: 2 }, [['later', true]]],
     cancelled: ['cancelled', 'already_terminal'],
     store: [true, true, true, 0],
-    maintenance: 0,
+    upkeep: 0,
     transaction: [2, ['done at 1', 'done at 1']],
     names: ['render', 'program', true, 'handler', false, 'string'],
     machine: ['job', 'due', true, true],

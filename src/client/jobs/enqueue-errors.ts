@@ -6,19 +6,22 @@
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { withLane } from '../../core/lane-aliases.ts'
 
 export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused' | 'misplaced' }>
 
 /** `isTopic` is true if an ordinary job targeted a topic, and false if a topic job targeted an ordinary queue. */
 export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
   isTopic
-    ? invalidArgument('queue', `${queue} is a topic. Set topic and key in the enqueue options or the job definition`, {
-        queue,
-      })
+    ? invalidArgument(
+        'queue',
+        `${queue} is a topic. Set topic and key in the enqueue options or the job definition`,
+        { ...withLane({ queue }) },
+      )
     : invalidArgument(
         'topic',
         `the topic ${queue} is not registered. Register it with connect(url, { topics: { '${queue}': { partitions: 8 } } })`,
-        { queue },
+        { ...withLane({ queue }) },
       )
 
 /** Returns the result, or throws if the job was rejected. */
@@ -42,7 +45,7 @@ export function requireAccepted(results: readonly EnqueueResult[]): void {
   const problem = `queue ${queue} exceeded its enqueueRate: ${waits.length} of ${results.length} jobs were rejected. Retry in ${retryAfterMs} ms`
   throw new HoldfastError('ENQUEUE_RATE_EXCEEDED', problem, {
     details: {
-      queue,
+      ...withLane({ queue }),
       retryAfterMs,
       refused: waits.length,
       stored: results.map((result) => (result.outcome === 'refused' ? null : result.id)),
