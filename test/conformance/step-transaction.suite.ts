@@ -56,7 +56,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
     if (!capabilities.transactionalEnqueue) {
       it('rejects ctx.transaction with UNSUPPORTED on a store without transactions', async () => {
         const { output } = await run((context) => refusalOf(context.transaction('book', () => 1)))
-        expect(output).toMatch(/^UNSUPPORTED .*has no ctx\.transaction/)
+        expect(output).toMatch(/^UNSUPPORTED .*does not support ctx\.transaction/)
       })
       return
     }
