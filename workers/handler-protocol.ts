@@ -122,7 +122,13 @@ export type ThreadMessage =
   /** The transaction `step` is about to write its checkpoint and needs a number for it. */
   | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
   /** The handler has failed while its steps are still running. `lost` names the steps that have lost a race. */
-  | { readonly type: 'drainSteps'; readonly task: number; readonly call: number; readonly lost: readonly string[] }
+  | {
+      readonly type: 'drainSteps'
+      readonly task: number
+      readonly call: number
+      readonly lost: readonly string[]
+      readonly failure: Failure
+    }
   /** The handler has finished without ever awaiting this step. */
   | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
   | { readonly type: 'ticked'; readonly task: number }

@@ -8,6 +8,7 @@
 import type { AbortReason } from '../src/actors/pool/run-message.ts'
 import { systemTimers } from '../src/core/clock.ts'
 import { HoldfastError, PermanentError } from '../src/core/errors.ts'
+import type { Failure } from '../src/core/job.ts'
 import type { ErrorMessage, MainMessage, ThreadMessage } from './handler-protocol.ts'
 import { type Line, LogWindow } from './log-window.ts'
 
@@ -28,7 +29,7 @@ export class TaskScope {
   /** Called on abort, before the listeners of the signal. */
   onAbort: () => void = () => undefined
   /** Waits for the steps that are still running. Null if the handler has used no steps. */
-  drainSteps: (() => Promise<unknown>) | null = null
+  drainSteps: ((failure: Failure) => Promise<unknown>) | null = null
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
 

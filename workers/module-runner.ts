@@ -150,13 +150,13 @@ export class ModuleRunner {
       this.#channel.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
+      const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
       // Running steps may finish so that their results are stored, unless the attempt was aborted.
       if (scope.drainSteps !== null && scope.reason === null)
-        await Promise.allSettled([outputOf(scope, scope.drainSteps())])
+        await Promise.allSettled([outputOf(scope, scope.drainSteps(failure))])
       this.#channel.conclude(scope)
       if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
       if (error instanceof NotDecoded) return [scope.sent, undefined, { ...toFailure(error), code: 'BAD_PAYLOAD' }]
-      const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
       return [scope.sent, undefined, failure]
     } finally {
       this.#channel.end(scope)

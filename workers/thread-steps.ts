@@ -57,9 +57,9 @@ export class ThreadSteps implements StepTransport {
     scope.onStepsEnd = () => {
       for (const name of this.#unawaited.names) channel.post(scope, { type: 'unawaited', task: scope.task, name })
     }
-    scope.drainSteps = () => {
+    scope.drainSteps = (failure) => {
       const lost = [...this.#unawaited.lost].filter((name) => typeof name === 'string')
-      return channel.call(scope, (call) => ({ type: 'drainSteps', task: scope.task, call, lost }))
+      return channel.call(scope, (call) => ({ type: 'drainSteps', task: scope.task, call, lost, failure }))
     }
   }
 

@@ -242,3 +242,16 @@ test('a sleep until a date does not end early when the store is slow', async () 
   })
   expect(wokeAt).toBeGreaterThanOrEqual(until)
 })
+
+test.each(['inline', 'thread'] as const)(
+  'a timeout of the remaining steps does not hide the error: %s',
+  async (isolation) => {
+    const hf = await connect('memory:', { logger: silent })
+    onTestFinished(() => hf.close())
+    const handler = isolation === 'inline' ? handle(task, (await import(MODULE.href)).default) : inThread(task, MODULE)
+    await hf.worker({ handlers: [handler], concurrency: 1, killGrace: 0 })
+    const job = await hf.enqueue(task, 'declined', { timeout: '1s' })
+    await expect(job.result()).rejects.toMatchObject({ details: { dlqCode: 'PERMANENT_ERROR' } })
+    expect(await hf.attempts(job.id)).toMatchObject([{ failure: { message: 'card declined', step: 'charge' } }])
+  },
+)

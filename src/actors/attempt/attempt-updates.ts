@@ -7,7 +7,7 @@
  */
 import type { Checkpoint, JobUpdate, LeaseRef, UpdateLine } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import type { JobId, Payload } from '../../core/job.ts'
+import type { Failure, JobId, Payload } from '../../core/job.ts'
 
 export interface Enqueued {
   readonly id: JobId
@@ -51,7 +51,9 @@ export interface RunningSteps {
   /** Calls `enqueue` unless an earlier call of the step has enqueued a job with this key. */
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
-  drainSteps(): Promise<unknown> | null
+  drainSteps(failure: Failure): Promise<unknown> | null
+  /** The handler's error, once `drainSteps` was called. */
+  readonly failure: Failure | null
   /** Called when the attempt ends, even if steps are still running. */
   attemptEnded(hasReturned: boolean): void
 }

@@ -231,16 +231,22 @@ export class JobActor implements CallOwner, Member {
 
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   endWithError(error: unknown): void {
-    const steps = this.abortReason === null ? (this.openUpdates?.steps?.drainSteps() ?? null) : null
-    if (steps !== null) void steps.then(() => this.endWithFailure(failureOf(error, this.env.clock)))
-    else if (!this.isOver) this.endWithFailure(failureOf(error, this.env.clock))
+    if (this.isOver) return
+    const failure = failureOf(error, this.env.clock)
+    const steps = this.abortReason === null ? (this.openUpdates?.steps?.drainSteps(failure) ?? null) : null
+    if (steps === null) this.endWithFailure(failure)
+    else void steps.then(() => this.endWithFailure(failure))
   }
 
   /** Ends an unsuccessful attempt. If it was aborted, the abort reason takes precedence over the handler's error. */
   endWithFailure(failure: Failure, isUnloaded = false): void {
     if (this.isOver) return
     const reason = this.abortReason
+    // A timeout or shutdown that only cut off the remaining steps must not hide the error that the handler had thrown.
+    const isCutOff = reason?.code === 'TIMEOUT' || reason?.code === 'SHUTTING_DOWN'
+    const thrown = isCutOff ? (this.openUpdates?.steps?.failure ?? null) : null
     if (reason?.code === 'LEASE_LOST') this.end(null)
+    else if (thrown !== null) this.fail(thrown)
     else if (reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN')
       this.end(ackRelease(this.env, this.job, this.elapsed()))
     else if (reason === null) this.fail(failure)

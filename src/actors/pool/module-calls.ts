@@ -34,7 +34,7 @@ function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): bo
   return (
     fields.type === 'progress' ||
     fields.type === 'parents' ||
-    (fields.type === 'drainSteps' && Array.isArray(fields.lost)) ||
+    (fields.type === 'drainSteps' && Array.isArray(fields.lost) && typeof Object(fields.failure).code === 'string') ||
     ((fields.type === 'step' || fields.type === 'transaction') && isNamed) ||
     (fields.type === 'number' && typeof fields.step === 'number') ||
     (fields.type === 'awaited' && typeof fields.wait === 'number') ||
@@ -86,7 +86,7 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   if (message.type === 'step') return run.parts.services.steps.step(message.call, message, post)
   if (message.type === 'transaction') return run.parts.services.steps.transaction(message.call, message, post)
   if (message.type === 'number') return run.parts.services.steps.number(message.step)
-  if (message.type === 'drainSteps') return run.parts.services.steps.drainSteps(message.lost)
+  if (message.type === 'drainSteps') return run.parts.services.steps.drainSteps(message.lost, message.failure)
   if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
   if (message.type === 'progress') return run.parts.services.progress(fromCloneable(message.value))
   if (message.type === 'parents') return run.parts.services.parents()

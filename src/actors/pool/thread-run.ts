@@ -59,7 +59,7 @@ export interface ThreadStepServices {
   ticked(): void
   unawaited(name: string): void
   /** Resolves when the running steps have finished or their grace period is over. */
-  drainSteps(lost: readonly string[]): Promise<void>
+  drainSteps(lost: readonly string[], failure: Failure): Promise<void>
   /** Reports the result of a step's function. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void

@@ -6,6 +6,7 @@
 
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { tagWithStep } from '../../core/failure.ts'
+import type { Failure } from '../../core/job.ts'
 import { Awaited } from '../../core/steps/awaited.ts'
 import { checked, requireFunction } from '../../core/steps/misuse.ts'
 import { Unawaited } from '../../core/steps/unawaited.ts'
@@ -63,7 +64,7 @@ export class StepRun implements RunningSteps {
   /** Callbacks that wait until no step is running. */
   #idle: (() => void)[] = []
   /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
-  #hasFailed = false
+  failure: Failure | null = null
   #drainTimer: TimerHandle = null
   #onStepEnd: (() => void) | null = null
 
@@ -170,7 +171,7 @@ export class StepRun implements RunningSteps {
    */
   async #requireRunnable(): Promise<void> {
     const { abortedBy, isOver, env } = this.#owner
-    if (this.#hasFailed) await forever()
+    if (this.failure !== null) await forever()
     const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
     if (isStopping && !isOver) await this.#release()
     this.#checkpoints.requireActive()
@@ -243,7 +244,7 @@ export class StepRun implements RunningSteps {
     const startedAt = clock.monotonic()
     return this.#waits.open(open, async (signal) => {
       const { abortedBy, isOver } = this.#owner
-      if (this.#hasFailed || abortedBy !== null || isOver || steps.isStopping()) await this.#requireRunnable()
+      if (this.failure !== null || abortedBy !== null || isOver || steps.isStopping()) await this.#requireRunnable()
       const isTimedOut = kind === 'signal' && signal?.name !== open.signal
       // The start was stored with some later write, so the duration cannot be derived from the times of the two
       // checkpoints.
@@ -293,7 +294,7 @@ export class StepRun implements RunningSteps {
   }
 
   #suspendIfIdle(): void {
-    if (this.#hasFailed) return
+    if (this.failure !== null) return
     const { isOver, abortedBy, env, job } = this.#owner
     if (isOver || abortedBy !== null || this.#waits.isDeciding || this.#pendingCalls > this.#waits.size) return
     const waits = this.#waits.list.filter(isActive)
@@ -329,8 +330,8 @@ export class StepRun implements RunningSteps {
     return forever()
   }
 
-  drainSteps(): Promise<unknown> | null {
-    this.#hasFailed = true
+  drainSteps(failure: Failure): Promise<unknown> | null {
+    this.failure = failure
     const enqueues = () => this.#receipts.settled()
     return this.#drain()?.then(enqueues) ?? enqueues()
   }

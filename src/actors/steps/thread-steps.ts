@@ -104,9 +104,9 @@ export class ThreadSteps {
     this.#run.unawaited.add(name)
   }
 
-  async drainSteps(lost: readonly unknown[]): Promise<void> {
+  async drainSteps(lost: readonly unknown[], failure: Failure): Promise<void> {
     for (const name of lost) this.#run.unawaited.lost.add(name)
-    await this.#run.drainSteps()
+    await this.#run.drainSteps(failure)
   }
 
   #begin({ task, name, outer }: ThreadStep, post: Post, begin: (name: string) => Promise<unknown>): Promise<unknown> {

@@ -1,4 +1,6 @@
 // Steps side by side, in the order that its own promises force on them; the input says which scene.
+import { PermanentError } from 'holdfast'
+
 const gate = () => {
   let open
   const passed = new Promise((resolve) => {
@@ -11,6 +13,12 @@ const turns = async (count) => {
 }
 
 const scenes = {
+  // One step fails permanently while the other ignores the job's timeout.
+  declined(ctx) {
+    const charge = () => Promise.reject(new PermanentError('card declined'))
+    return Promise.all([ctx.step('hangs', () => new Promise(() => undefined)), ctx.step('charge', charge)])
+  },
+
   // The longer branch is stored first, and in later runs asks for its second step when the other has long asked.
   async race(ctx) {
     const long = ctx.step('a', () => 'a').then(() => ctx.step('b', () => 'b'))
