@@ -1,4 +1,4 @@
-/** The plan of `npm run bench -- --all` and what is made of its result. No figure is judged here. */
+/** Tests the plan and the report of `npm run bench -- --all`. No measured figure is checked here. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -24,7 +24,7 @@ test('every scenario has a row in the plan and a line on the page', () => {
   expect([...scenarios].filter((name) => !described?.includes(`\`${name}\``))).toEqual([])
 })
 
-test('every row has a name of its own and is a command that the benchmark takes', () => {
+test('every row has a unique name and is a valid benchmark command', () => {
   const names = PLAN.map(({ id }) => id)
   expect([...new Set([...names, ...Object.keys(BOUNDS)])]).toEqual(names)
   for (const row of PLAN) {
@@ -35,7 +35,7 @@ test('every row has a name of its own and is a command that the benchmark takes'
   }
 })
 
-test('a target is missed when any of its figures is lower, or is not there', () => {
+test('a target is missed if any of its figures is too low or absent', () => {
   const report = { ratio: 5, ours: { median: 100, extra: { share: 0.5 } } }
   const met = { ratio: 5, rate: 100, least: { share: 0.5 } }
   const changes = [{}, { ratio: 5.001 }, { rate: 101 }, { least: { share: 0.6 } }, { least: { other: 1 } }]
@@ -44,7 +44,7 @@ test('a target is missed when any of its figures is lower, or is not there', () 
   expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.64', '4.82', '1 k', '108 k', '1.23 M'])
 })
 
-test('rows that fail are told, cost no other row its figure, and can be done again', { timeout: 120_000 }, () => {
+test('failed rows are reported, do not affect other rows, and can be rerun', { timeout: 120_000 }, () => {
   const out = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const bench = (...args: string[]) => {

@@ -37,7 +37,10 @@ function importsOf(file: string): Import[] {
 
 const imports = source.flatMap(importsOf)
 
-/** Rooms from the ground up: a file may import its own room and those before it. What a thread runs stands below the actors that start it. */
+/**
+ * The layers, lowest first. A file may import its own layer and earlier ones. Thread code is below the actors that
+ * start it.
+ */
 const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['core', /^src\/(core\/|(manifest\.d|worker-file)\.ts$)/],
   ['partitions', /^src\/partitions\//],
@@ -56,7 +59,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['actors/dispatch', /^src\/actors\/dispatch\//],
   ['worker', /^src\/worker\//],
   ['explain', /^src\/explain\//],
-  // Both see a client by what they need of it, since it offers them.
+  // The client exposes these two layers, so they depend only on narrow interfaces of it.
   ['observe', /^src\/observe\//],
   ['dashboard', /^src\/dashboard\//],
   ['client', /^src\/client\//],
@@ -64,7 +67,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['testing', /^src\/testing\//],
   ['adapters', /^src\/adapters\//],
   ['cli', /^src\/cli\//],
-  // Where threads begin: it imports workers, and nothing imports it.
+  // The thread entry point imports workers, and nothing imports it.
   ['entry', /^src\/holdfast-worker\.ts$/],
 ]
 
@@ -72,7 +75,7 @@ const ENTRY = 'src/holdfast-worker.ts'
 
 const roomOf = (file: string): number => ROOMS.findIndex(([, pattern]) => pattern.test(file))
 
-/** Who alone may import a package. */
+/** The only files that may import each package. */
 const OWNERS: Readonly<Record<string, RegExp>> = {
   ioredis: /^src\/backends\/redis\//,
   'cluster-key-slot': /^src\/backends\/redis\//,
@@ -90,11 +93,11 @@ const OWNERS: Readonly<Record<string, RegExp>> = {
 }
 
 describe('imports', () => {
-  test('every source file stands in a room', () => {
+  test('every source file belongs to a layer', () => {
     expect(source.filter((file) => file.startsWith('src/') && roomOf(file) === -1)).toEqual([])
   })
 
-  test('go down only', () => {
+  test('only point to lower layers', () => {
     const wrong = imports.filter(
       ({ from, to }) => to.startsWith('src/') && from.startsWith('src/') && roomOf(to) > roomOf(from),
     )
@@ -167,7 +170,7 @@ describe('the engine', () => {
   const forbidden =
     /\bDate\.now\b|\bnew Date\(\)|\bMath\.random\b|\b(?:set|clear)(?:Timeout|Interval|Immediate)\b|\bperformance\b|\bprocess\.hrtime\b|\brandomUUID\b|\brandomBytes\b/
 
-  test('takes clock, random and timers from outside', () => {
+  test('uses the injected clock, randomness and timers', () => {
     const wrong = engine.flatMap((file) =>
       codeLines(file)
         .filter((line) => forbidden.test(line))
@@ -186,20 +189,20 @@ function codeLines(file: string): string[] {
 }
 
 describe('a bundle', () => {
-  test('is all there is at run time: no file is found by the place of another, but the one where threads begin', () => {
+  test('is self-contained: only the thread entry point is located by path', () => {
     const places = /\bimport\.meta\b|\b__(?:dir|file)name\b/
     const finding = source.filter((file) => !file.startsWith('src/cli/') && places.test(codeLines(file).join('\n')))
-    // The first only names it in what it tells the caller.
+    // The first file only mentions it in an error message.
     expect(finding).toEqual(['src/definitions/isolation.ts', 'src/worker-file.ts'])
   })
 })
 
-describe('words', () => {
-  test('every source file opens with a comment on what it owns', () => {
+describe('conventions', () => {
+  test('every source file starts with a header comment', () => {
     expect(source.filter((file) => !/^(#!.*\n)?\/\*\*/.test(read(file)))).toEqual([])
   })
 
-  test('no open work, no way around the types, no focused or skipped test', () => {
+  test('there are no to-do markers, type escapes, or focused or skipped tests', () => {
     const pattern = /\b(TODO|FIXME|XXX)\b|@ts-ignore|@ts-expect-error|\bas any\b|: any\b/
     const focused = /\b(it|test|describe)\.(only|skip|todo|skipIf)\b/
     const wrong = [
@@ -209,7 +212,7 @@ describe('words', () => {
     expect(wrong).toEqual([])
   })
 
-  test('file and folder names are kebab-case, and no folder is a drawer', () => {
+  test('file and folder names are kebab-case and not generic', () => {
     const wrong = [...source, ...tests].filter(
       (file) =>
         !file.split('/').every((part) => /^[a-z0-9]+([.-][a-z0-9]+)*$/.test(part)) ||
@@ -218,7 +221,7 @@ describe('words', () => {
     expect(wrong).toEqual([])
   })
 
-  test('barrel files are two', () => {
+  test('there are only two barrel files', () => {
     expect(source.filter((file) => file.endsWith('/index.ts'))).toEqual([
       'src/backends/protocol/index.ts',
       'src/index.ts',

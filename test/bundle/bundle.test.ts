@@ -1,4 +1,4 @@
-/** An application in one file: it runs on every store with nothing of the package beside it, and says what it lacks. */
+/** A bundled application runs on every store without the package installed, and reports missing files. */
 import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { bundle, DIST, installBeside, makeProject, RECIPES, ROOT, runBundle } fr
 
 const project = makeProject(temporaryFolder())
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { readonly version: string }
-/** Where it is deployed: nothing of the package above it. */
+/** The deployment folder. No parent folder contains the package. */
 const home = join(temporaryFolder(), 'a place # of its own')
 let redis: RedisServer
 let postgres: PostgresServer
@@ -37,7 +37,7 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
   const all = { JOBS: 'inline,thread,process', HANDLER: `./handler${ending}` }
 
   it.each(STORES)(
-    'C130 C131 runs a job inline, in a thread and in a process, minified, on %s',
+    'runs a job inline, in a thread and in a process, minified, on %s',
     async (store) => {
       const said = await runBundle(app, { ...all, STORE: urlOf(store) })
       expect(said).toEqual({ outputs: [42, '42 in a thread', '42 in a process'], version })
@@ -45,14 +45,14 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
     60_000,
   )
 
-  it('C130 names nothing of the place where it was built', () => {
+  it('contains no path of the build machine', () => {
     for (const file of readdirSync(join(home, format))) {
       const text = readFileSync(join(home, format, file), 'utf8')
       for (const place of [ROOT, DIST, project, realpathSync(project)]) expect(text.includes(place)).toBe(false)
     }
   })
 
-  it('C130 says that the file of threads is missing, where one is needed', async () => {
+  it('reports a missing worker file when a thread needs it', async () => {
     const alone = join(home, `${format}-alone`)
     cpSync(join(home, format), alone, { recursive: true })
     const missing = join(alone, `holdfast-worker${ending}`)
@@ -73,7 +73,7 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
   }, 60_000)
 })
 
-it('C130 is bundled as docs/bundling.md says', () => {
+it('uses the recipes in docs/bundling.md', () => {
   const page = readFileSync(join(ROOT, 'docs/bundling.md'), 'utf8')
   const { esm, cjs } = RECIPES
   for (const { banner, format, outExtension } of [esm, cjs]) {
@@ -83,7 +83,7 @@ it('C130 is bundled as docs/bundling.md says', () => {
   expect(page).toContain(`define: { 'import.meta.url': '${cjs.define['import.meta.url']}' },`)
 })
 
-it('C130 says that a handler is missing', async () => {
+it('reports a missing handler module', async () => {
   const said = await runBundle(join(home, 'esm', 'app.mjs'), {
     JOBS: 'thread',
     HANDLER: './absent.mjs',
@@ -92,7 +92,7 @@ it('C130 says that a handler is missing', async () => {
   expect(said).toEqual({ code: 'HANDLER_MODULE_INVALID', path: join(home, 'esm', 'absent.mjs') })
 })
 
-it('C130 says which package is missing beside the bundle', async () => {
+it('names the external package that is missing', async () => {
   const bare = temporaryFolder()
   cpSync(join(home, 'esm'), join(bare, 'esm'), { recursive: true })
   const run = (env: Readonly<Record<string, string>>) => runBundle(join(bare, 'esm', 'app.mjs'), env)
@@ -113,10 +113,10 @@ it('C130 says which package is missing beside the bundle', async () => {
   })
 })
 
-it('C130 runs in CommonJS also where the bundler leaves import.meta empty', async () => {
+it('runs in CommonJS when the bundler leaves import.meta empty', async () => {
   const { format, outExtension } = RECIPES.cjs
   const outdir = join(home, 'plain')
-  // The app itself says import.meta.url, of which esbuild warns.
+  // The app uses import.meta.url, which makes esbuild warn.
   const logOverride = { 'empty-import-meta': 'silent' } as const
   await bundle({ project, outdir, options: { format, outExtension, logOverride } })
   expect(await runBundle(join(outdir, 'app.cjs'), { STORE: urlOf('sqlite') })).toEqual({ outputs: [42], version })

@@ -1,4 +1,4 @@
-/** Bundles the app beside this file as docs/bundling.md says, into a folder that has nothing else, and runs it there. */
+/** Bundles the test app into an empty folder as docs/bundling.md describes, and runs it there. */
 import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -26,7 +26,7 @@ export const RECIPES = {
   },
 } as const satisfies Readonly<Record<string, BuildOptions>>
 
-/** A project with the app and the package as a user has installed it; gives the folder of its sources. */
+/** Creates a project with the app and the installed package. Returns its source folder. */
 export function makeProject(folder: string): string {
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, 'holdfast'), { recursive: true })
@@ -57,7 +57,7 @@ export async function bundle({ project, outdir, options }: Bundling): Promise<vo
   if (warnings.length > 0) throw new Error(JSON.stringify(warnings))
 }
 
-/** What no bundle can hold: a native driver, and the pool that starts threads with a file of its own. */
+/** Installs packages that cannot be bundled: the native driver, and the pool with its own thread entry file. */
 export function installBeside(folder: string, packages: readonly string[]): void {
   for (const name of packages) {
     const path = join(folder, 'node_modules', name)
@@ -65,7 +65,7 @@ export function installBeside(folder: string, packages: readonly string[]): void
     const { dependencies = {} } = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8')) as {
       readonly dependencies?: Readonly<Record<string, string>>
     }
-    // What only builds the driver does not run.
+    // Build-time dependencies of the driver are not needed.
     installBeside(
       folder,
       Object.keys(dependencies).filter((each) => each !== 'prebuild-install'),
@@ -73,7 +73,7 @@ export function installBeside(folder: string, packages: readonly string[]): void
   }
 }
 
-/** Runs a bundle and gives what it said; a process that says anything else, or ends otherwise, is refused. */
+/** Runs a bundle and returns its parsed output. Throws if it fails or prints anything else. */
 export async function runBundle(file: string, env: Readonly<Record<string, string>>): Promise<unknown> {
   const { code, stdout, stderr } = await startNode([file], { cwd: dirname(dirname(file)), env }).ended
   if (code !== 0 || stderr !== '') throw new Error(`${file} ended with ${code}: ${stdout}${stderr}`)

@@ -1,4 +1,4 @@
-/** The examples that people copy first run as they are printed, in a folder as README makes it, in which the package is installed. */
+/** Runs the introductory examples exactly as printed, in a project set up as the README describes. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
@@ -25,7 +25,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** Starts the first JavaScript example of a page under a name. */
+/** Saves the first JavaScript example of a page as `name` and starts it. */
 async function start(page: string, name: string): Promise<ChildProcess & { stdout: NodeJS.ReadableStream }> {
   const [, code] = /^```js\n([\s\S]*?)^```$/m.exec(await readFile(join(root, page), 'utf8')) ?? []
   if (code === undefined) throw new Error(`${page} has no example in JavaScript`)
@@ -45,7 +45,7 @@ test('README: the first job runs, and runs again', async () => {
   }
 })
 
-test('streams: the example gives each event once, however often it runs', async () => {
+test('streams: the example delivers each event once across runs', async () => {
   for (const offset of [1, 2]) {
     const child = await start('docs/streams.md', 'shop.mjs')
     const [printed, [code]] = await Promise.all([text(child.stdout), once(child, 'exit')])
@@ -60,7 +60,7 @@ test('testing your jobs: the example is a test that passes', async () => {
   expect(code).toBe(0)
 })
 
-test('stopping a service: the worker lets its job end when it is told to stop', async () => {
+test('stopping a service: the worker finishes its job before it exits', async () => {
   const child = await start('docs/stopping.md', 'worker.mjs')
   const exit = once(child, 'exit')
   await once(child.stdout, 'data')

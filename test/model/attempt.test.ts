@@ -1,9 +1,9 @@
-/** The retry policy of an attempt when it is a function of the caller's: whatever it does, there is a policy. */
+/** A user-supplied retry policy function always resolves to a policy, even if it throws or hangs. */
 import { describe, expect, it } from 'vitest'
 import { type AttemptEnvironment, resolvePolicy } from '#dist/src/actors/attempt/attempt.js'
 import { DEFAULT_RETRY } from '#dist/src/definitions/job-definition.js'
 
-/** Timers whose time is up at once. */
+/** Timers that fire immediately. */
 const timers = { set: (run: () => void) => setImmediate(run), clear: () => {}, defer: setImmediate }
 
 function resolved(policy: () => unknown): ReturnType<typeof resolvePolicy> {
@@ -19,7 +19,7 @@ const unreadable = Object.defineProperty(new Error('x'), 'message', {
 })
 
 describe('a retry policy function', () => {
-  it('that never answers is given up, and the default stands in', async () => {
+  it('falls back to the default if it never returns', async () => {
     const { policy, policyError } = await resolved(() => new Promise(() => {}))
     expect(policy).toEqual(DEFAULT_RETRY)
     expect(policyError).toMatch(/did not return within/)
@@ -31,7 +31,7 @@ describe('a retry policy function', () => {
     ['an object without a prototype', Object.create(null)],
     ['an error that cannot be read', unreadable],
   ] as const) {
-    it(`that throws ${what} leaves the default`, async () => {
+    it(`falls back to the default if it throws ${what}`, async () => {
       const { policy, policyError } = await resolved(() => {
         throw thrown
       })

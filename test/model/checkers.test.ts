@@ -1,4 +1,4 @@
-/** The judges are judged first: every checker accepts good histories and names the fault in bad ones. */
+/** Tests the invariant checkers: each accepts valid histories and reports the violation in invalid ones. */
 import { describe, expect, test } from 'vitest'
 import {
   checkFencing,
@@ -396,12 +396,12 @@ describe.each(Object.entries(JUDGED))('%s', (_name, { check, good, bad }) => {
     expect(check(history)).toEqual([])
   })
 
-  test.each(bad)('refuses: %s', (_case, history) => {
+  test.each(bad)('rejects: %s', (_case, history) => {
     expect(check(history)).not.toEqual([])
   })
 })
 
-test('a violation names the invariant, the job, the moment and what was seen', () => {
+test('a violation names the invariant, the job, the time and the observation', () => {
   const stale = over(again(120), complete(130, 'j', 10))
   expect(checkFencing(stale)).toEqual([
     { invariant: 'I4', job: 'j', at: 130, message: 'settle: applied for 10:w:n.0 while 120:w:n.0 holds the job' },

@@ -1,4 +1,4 @@
-/** The timers of the platform behind ours, which takes them when it is loaded. */
+/** Tests `systemTimers`, which captures the platform timers when its module loads. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Timers } from '#dist/src/core/clock.js'
 
@@ -16,7 +16,7 @@ describe('timers', () => {
     vi.resetModules()
   })
 
-  it('wait for longer than the platform can in one go', () => {
+  it('support delays above the platform maximum', () => {
     const run = vi.fn()
     systemTimers.set(run, 60 * DAY_MS)
     vi.advanceTimersByTime(60 * DAY_MS - 1)
@@ -25,7 +25,7 @@ describe('timers', () => {
     expect(run).toHaveBeenCalledOnce()
   })
 
-  it('are cleared at any time of a long wait', () => {
+  it('can be cleared at any point of a long delay', () => {
     for (const days of [1, 30]) {
       const run = vi.fn()
       const handle = systemTimers.set(run, 60 * DAY_MS, true)

@@ -1,4 +1,6 @@
-/** Values come back as they went in, what cannot is refused by the name of its place, and damage is an error of ours. */
+/**
+ * Values survive a round trip, unsupported values are rejected with their path, and corrupt data throws STORE_CORRUPT.
+ */
 import { execFile } from 'node:child_process'
 import { isDeepStrictEqual, promisify } from 'node:util'
 import fc from 'fast-check'
@@ -52,7 +54,7 @@ function refusal(given: unknown): HoldfastError {
 const roundTrip = (given: unknown): unknown => decodeValue(encodeValue(given, 'input'))
 
 describe('round trip', () => {
-  test('every value comes back the same', () => {
+  test('preserves every supported value', () => {
     fc.assert(
       fc.property(value, (given) => {
         // Vitest's own strict equality is misled by a key named `constructor`.
@@ -62,13 +64,13 @@ describe('round trip', () => {
     )
   })
 
-  test('pure JSON is stored as the very JSON text', () => {
+  test('stores pure JSON as JSON text', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (given) => {
         const negativeZero =
           JSON.stringify(given, (_, item) => (Object.is(item, -0) ? '-0' : item)) !== JSON.stringify(given)
         fc.pre(!negativeZero)
-        // Refused by name, as another test shows.
+        // This key is rejected, as another test shows.
         fc.pre(!JSON.stringify(given).includes('"__proto__":'))
         const payload = encodeValue(given, 'input')
         if (typeof payload === 'string') expect(payload).toBe(JSON.stringify(given))
@@ -79,13 +81,13 @@ describe('round trip', () => {
     expect(encodeValue(undefined, 'input')).toBe('')
   })
 
-  test('undefined stays where it is, in objects and in arrays', () => {
+  test('preserves undefined in objects and arrays', () => {
     expect(roundTrip({ a: undefined, b: [undefined, 1] })).toStrictEqual({ a: undefined, b: [undefined, 1] })
     expect(Object.keys(roundTrip({ a: undefined }) as object)).toEqual(['a'])
     expect(roundTrip(undefined)).toBeUndefined()
   })
 
-  test('bytes are a copy of their own, and a Buffer stays a Buffer', () => {
+  test('copies bytes and preserves Buffers', () => {
     const bytes = Uint8Array.of(1, 2, 3)
     const back = roundTrip({ bytes, buffer: Buffer.from(bytes) }) as { bytes: Uint8Array; buffer: Buffer }
     bytes[0] = 9
@@ -94,7 +96,7 @@ describe('round trip', () => {
     expect(Buffer.isBuffer(back.bytes)).toBe(false)
   })
 
-  test('values nest up to the limit, with leaves that JSON lacks as well', () => {
+  test('supports nesting up to the limit, including non-JSON leaves', () => {
     for (const bottom of ['x', 1n, new Date(0)]) {
       // A Date is an object too, so it takes the last level itself.
       const allowed = nested(typeof bottom === 'object' ? VALUE_DEPTH_MAX - 1 : VALUE_DEPTH_MAX, bottom)
@@ -103,7 +105,7 @@ describe('round trip', () => {
   })
 })
 
-describe('refusal', () => {
+describe('validation', () => {
   test.each([
     ['a function', { a: [{ b: () => 1 }] }, 'input.a[0].b'],
     ['a symbol', [Symbol('s')], 'input[0]'],
@@ -113,14 +115,14 @@ describe('refusal', () => {
     ['a hole in an array', { list: Object.assign(new Array(3), { 0: 1, 2: 3 }) }, 'input.list[1]'],
     ['a key __proto__', JSON.parse('{"a":{"__proto__":{"x":1}}}'), 'input.a'],
     ['a symbol key', { a: { [Symbol('s')]: 1 } }, 'input.a'],
-  ])('%s is refused by the name of its place', (_name, given, path) => {
+  ])('rejects %s with its path', (_name, given, path) => {
     const error = refusal(given)
     expect(error.code).toBe('INVALID_PAYLOAD')
     expect(error.details.path).toBe(path)
     expect(error.message).toContain(path)
   })
 
-  test('a bad leaf anywhere is refused by its own path', () => {
+  test('rejects an invalid leaf at any depth with its path', () => {
     const step = fc.oneof(fc.nat(3), fc.constantFrom('a', 'b1', '_c'))
     fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), (steps) => {
@@ -138,7 +140,7 @@ describe('refusal', () => {
     )
   })
 
-  test('depth beyond the limit and a value that refers to itself are refused, not followed', () => {
+  test('rejects excessive depth and circular references', () => {
     expect(refusal(nested(VALUE_DEPTH_MAX + 1, 1)).code).toBe('INVALID_PAYLOAD')
     expect(refusal(nested(10_000, 1)).code).toBe('INVALID_PAYLOAD')
     const circle: unknown[] = []
@@ -146,7 +148,7 @@ describe('refusal', () => {
     expect(refusal(circle).code).toBe('INVALID_PAYLOAD')
   })
 
-  test('too many keys and too many bytes are refused with the limit', () => {
+  test('rejects too many keys or bytes and names the limit', () => {
     const keys = Object.fromEntries(Array.from({ length: OBJECT_KEYS_MAX + 1 }, (_, index) => [`k${index}`, 1]))
     expect(refusal(keys).message).toContain(String(OBJECT_KEYS_MAX))
     expect(refusal('x'.repeat(1024 * 1024)).details).toMatchObject({
@@ -158,7 +160,7 @@ describe('refusal', () => {
     expect(roundTrip('x'.repeat(1024 * 1024 - 2))).toHaveLength(1024 * 1024 - 2)
   })
 
-  test('what is far too large is refused before any of it is encoded', () => {
+  test('rejects a far too large value before encoding it', () => {
     const half = 'x'.repeat(600_000)
     let reads = 0
     const last = {
@@ -170,13 +172,13 @@ describe('refusal', () => {
     for (const given of [[half, half, half, half], { a: half, b: half, c: [half], d: new Map([[half, 1]]) }]) {
       const error = refusal([given, last])
       expect(error.code).toBe('PAYLOAD_TOO_LARGE')
-      // Only encoding tells the size.
+      // The exact size is only known after encoding.
       expect(error.details).toEqual({ field: 'input', limit: 1024 * 1024 })
     }
     expect(reads).toBe(0)
   })
 
-  test('a process with little memory lives on after an input of 200 MB, and 10,000 of 100 kB at once or for a silent store', async () => {
+  test('a low-memory process survives a 200 MB input, and 10,000 inputs of 100 kB sent at once or to an unresponsive store', async () => {
     const dist = new URL('../../dist/src/', import.meta.url).href
     const program = `
       import { connectWith } from '${dist}client/client.js'
@@ -214,8 +216,8 @@ describe('refusal', () => {
   })
 })
 
-describe('damage', () => {
-  /** A value, or STORE_CORRUPT: nothing else may come out. */
+describe('corrupt data', () => {
+  /** Decoding must return a value or throw STORE_CORRUPT. */
   const survives = (payload: string | Uint8Array): void => {
     try {
       decodeValue(payload)
@@ -224,7 +226,7 @@ describe('damage', () => {
     }
   }
 
-  test('a value cut at any byte, or with any bit flipped, gives a value or STORE_CORRUPT', () => {
+  test('a truncated or bit-flipped value decodes or throws STORE_CORRUPT', () => {
     fc.assert(
       fc.property(value, fc.nat(), fc.nat(7), (given, place, bit) => {
         const payload = encodeValue(given, 'input')
@@ -241,12 +243,12 @@ describe('damage', () => {
     )
   })
 
-  test('any bytes and any text give a value or STORE_CORRUPT', () => {
+  test('arbitrary bytes and text decode or throw STORE_CORRUPT', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), survives), { numRuns: 5_000 })
     fc.assert(fc.property(text, survives), { numRuns: 2_000 })
   })
 
-  test('lengths that lie, nesting that never ends and unknown extensions do not crash', () => {
+  test('wrong lengths, endless nesting and unknown extensions do not crash', () => {
     survives(Uint8Array.of(0xdd, 0xff, 0xff, 0xff, 0xff))
     survives(Uint8Array.of(0xdf, 0x7f, 0xff, 0xff, 0xff, 0xa0))
     survives(Uint8Array.of(0xc6, 0xff, 0xff, 0xff, 0xff))
@@ -256,7 +258,7 @@ describe('damage', () => {
     survives(Uint8Array.of(0x81, 0xa9, ...Buffer.from('__proto__'), 0x80))
   })
 
-  test('a damaged value cannot reach the prototype of anything', () => {
+  test('a corrupt value cannot pollute a prototype', () => {
     const back = decodeValue('{"__proto__":{"polluted":1},"a":1}')
     expect(Reflect.get({}, 'polluted')).toBeUndefined()
     expect(Object.getPrototypeOf(back)).toBe(Object.prototype)

@@ -1,4 +1,4 @@
-/** What users write is read right or refused by one clear error that names the field: never half, never silently. */
+/** User input is either parsed completely or rejected with one error that names the field. */
 import { runInNewContext } from 'node:vm'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -20,7 +20,7 @@ import { parseInstant } from '#dist/src/core/time/instant.js'
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
 const anything = fc.anything({ withBigInt: true, withDate: true, withNullPrototype: true, withSparseArray: true })
 
-/** The value, or the code of the error, which must be ours and must name the field. */
+/** Returns the value or the error code. The error must be a HoldfastError that names the field. */
 function read<T>(parse: () => T, field = 'field'): T | string {
   try {
     return parse()
@@ -35,11 +35,11 @@ function read<T>(parse: () => T, field = 'field'): T | string {
 }
 
 describe('durations', () => {
-  test('digits alone are asked for their unit', () => {
+  test('rejects a numeric string without a unit', () => {
     expect(() => parseDuration('30')).toThrow("expected a unit, such as '30s' or '30ms'")
   })
 
-  test('text of a number and a unit is that many milliseconds', () => {
+  test('converts a number with a unit to milliseconds', () => {
     const unit = fc.constantFrom(...(Object.keys(UNITS) as (keyof typeof UNITS)[]))
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 36_499 }), unit, (count, name) => {
@@ -49,7 +49,7 @@ describe('durations', () => {
     )
   })
 
-  test('what people write is understood', () => {
+  test('accepts common notations', () => {
     const minute = 60_000
     const written: Readonly<Record<string, number>> = {
       '5 minutes': 5 * minute,
@@ -71,7 +71,7 @@ describe('durations', () => {
       P2W: 14 * 1_440 * minute,
     }
     for (const [text, ms] of Object.entries(written)) expect([text, parseDuration(text, 'field')]).toEqual([text, ms])
-    // As the durations of Temporal, Luxon, Day.js and Moment write themselves.
+    // Temporal, Luxon, Day.js and Moment serialize durations like this.
     expect(parseDuration({ toJSON: () => 'PT1H30M' }, 'field')).toBe(90 * minute)
   })
 
@@ -102,7 +102,7 @@ describe('durations', () => {
     '٣s',
     '1_000ms',
     '999999999d',
-  ])('the text %j is refused', (given) => {
+  ])('rejects the text %j', (given) => {
     expect(read(() => parseDuration(given, 'field'))).toBe('INVALID_DURATION')
   })
 
@@ -120,11 +120,11 @@ describe('durations', () => {
     [],
     {},
     new Date(),
-  ])('the value %s is refused', (given) => {
+  ])('rejects the value %s', (given) => {
     expect(read(() => parseDuration(given, 'field'))).toBe('INVALID_DURATION')
   })
 
-  test('anything gives a whole number in range or INVALID_DURATION', () => {
+  test('returns an integer in range or throws INVALID_DURATION for any input', () => {
     fc.assert(
       fc.property(fc.oneof(anything, fc.string(), fc.double()), (given) => {
         const ms = read(() => parseDuration(given, 'field'))
@@ -150,7 +150,7 @@ describe('instants', () => {
     expect(parseInstant('2030-01-31T09:00:00.5-0130', 'field')).toBe(Date.UTC(2030, 0, 31, 10, 30, 0, 500))
   })
 
-  test('those of other realms and of libraries for dates are understood, and epoch seconds', () => {
+  test('accepts dates from other realms and date libraries, and epoch seconds', () => {
     const ms = Date.UTC(2030, 0, 31, 8, 30, 0, 123)
     const written = ['2030-01-31T08:30:00.123456789Z', '2030-01-31T09:30:00.123+01:00[Europe/Berlin]']
     for (const text of written) expect(parseInstant({ toJSON: () => text }, 'field')).toBe(ms)
@@ -176,11 +176,11 @@ describe('instants', () => {
     '2030-01-31T25:00:00Z',
     '1700000000000',
     '2030-01-31 09:00:00Z',
-  ])('the text %j is refused: no zone, no such time, or not ISO', (given) => {
+  ])('rejects %j, which has no zone, does not exist or is not ISO', (given) => {
     expect(read(() => parseInstant(given, 'field'))).toBe('INVALID_INSTANT')
   })
 
-  test('anything gives a whole number that a Date can hold, or INVALID_INSTANT', () => {
+  test('returns a valid timestamp or throws INVALID_INSTANT for any input', () => {
     fc.assert(
       fc.property(fc.oneof(anything, fc.string(), fc.double(), fc.date()), (given) => {
         const ms = read(() => parseInstant(given, 'field'))
@@ -204,13 +204,13 @@ describe('names', () => {
   })
 
   test.each(['', ' ', 'a b', 'a:b', '{a}', 'a/b', 'a\n', '\n', 'é', 'a\u0000', '💥', 'а'])(
-    'the name %j is refused',
+    'rejects the name %j',
     (given) => {
       expect(read(() => parseName(given, 'field'))).toBe('INVALID_NAME')
     },
   )
 
-  test('anything else is refused with INVALID_NAME', () => {
+  test('rejects all other values with INVALID_NAME', () => {
     fc.assert(
       fc.property(fc.oneof(anything, fc.string({ unit: 'binary' })), (given) => {
         const isName = typeof given === 'string' && /^[A-Za-z0-9_.-]{1,128}$/.test(given) && !given.includes('\n')
@@ -221,14 +221,14 @@ describe('names', () => {
   })
 
   test.each(['mail:send', 'a/b', 'отправить', '💥', 'constructor', '__proto__', 'a b'])(
-    'the job type %j passes',
+    'accepts the job type %j',
     (given) => {
       expect(parseJobType(given, 'field')).toBe(given)
     },
   )
 
   test.each(['', 'a\u0000', 'a\nb', '\u001b[31m', '\u0085', '\ud800', 'x'.repeat(129), 7, null])(
-    'the job type %j is refused',
+    'rejects the job type %j',
     (given) => {
       expect(read(() => parseJobType(given, 'field'))).toBe('INVALID_NAME')
     },
@@ -243,7 +243,7 @@ describe('names', () => {
 })
 
 describe('numbers and options', () => {
-  test('a whole number in range passes; anything else names the field and the limits', () => {
+  test('accepts an integer in range, and otherwise names the field and the limits', () => {
     fc.assert(
       fc.property(anything, (given) => {
         const isFit = typeof given === 'number' && Number.isInteger(given) && given >= 1 && given <= 10
@@ -264,7 +264,7 @@ describe('numbers and options', () => {
     expect(() => refuseUnknown({ queues: [] }, new Set(['queues']), 'worker')).not.toThrow()
   })
 
-  test('an option by its name in another library is answered with the one that is meant, or the place where it belongs', () => {
+  test('suggests the equivalent of an option from another library', () => {
     const [job, contract] = [new Set(['maxAttempts', 'retry', 'idempotencyKey']), new Set(['retry', 'queue'])]
     const refusal = (name: string, known: ReadonlySet<string>) => () => refuseUnknown({ [name]: 1 }, known, 'options')
     expect(refusal('attempts', job)).toThrow(
@@ -294,7 +294,7 @@ describe('numbers and options', () => {
     expect(() => refuseUnknown({ [name]: 1 }, new Set([known]), 'options')).toThrow(difference)
   })
 
-  test('a call of another library names the one that is meant, and shows in no list of what a client has', () => {
+  test('a method from another library suggests its equivalent and is not enumerable', () => {
     const client = withForeignCalls({ enqueue: () => {} })
     expect(() => Reflect.get(client, 'add')('greet', {})).toThrow('hf.add does not exist in Holdfast. Use hf.enqueue(')
     expect(Object.keys({ ...client })).toEqual(['enqueue'])

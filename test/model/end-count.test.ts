@@ -1,4 +1,4 @@
-/** What a worker counts for charts: every end once, whatever beats are lost, in no more points than a beat carries. */
+/** The worker counts each finished attempt once for the charts, within the point limit of a heartbeat. */
 import { expect, test } from 'vitest'
 import { AttemptCounts } from '#dist/src/actors/maintenance/attempt-counts.js'
 import { SERIES_POINTS_MAX, type SeriesPoint } from '#dist/src/backends/protocol/index.js'
@@ -9,7 +9,7 @@ const countsOf = ({ queue, type, numbers }: SeriesPoint) => [
   ...SERIES_OUTCOMES.map((outcome) => outcomeIn(numbers, outcome)),
 ]
 
-test('ends are counted by queue and type until they are taken', () => {
+test('counts finished attempts by queue and type until they are taken', () => {
   const count = new AttemptCounts()
   expect(count.take()).toEqual([])
   const mail = { queue: 'a', type: 'mail', waitedMs: 900 }
@@ -33,7 +33,7 @@ test('ends are counted by queue and type until they are taken', () => {
   expect(count.take().map(countsOf)[0]).toEqual(['a/mail', 3, 1, 1, 1])
 })
 
-test('what a beat has no room for goes without names, and none is lost', () => {
+test('counts that exceed the point limit lose their labels but are not dropped', () => {
   const count = new AttemptCounts()
   for (let type = 0; type < SERIES_POINTS_MAX + 50; type += 1)
     for (let times = 0; times <= type; times += 1) count.ended({ queue: 'a', type: `${type}` }, 1, 'completed')

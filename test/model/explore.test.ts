@@ -1,7 +1,8 @@
 /**
- * Exhaustive exploration of the lease protocol on the real memory store: every order of claims, expiries, renewals, settlements
- * that arrive late or twice, reaps decided on old news, cancellations and the passing of time, breadth first, for two workers.
- * Each path is replayed on a fresh store, so only the public protocol is used; each answer is compared with the specification.
+ * Explores the lease protocol breadth first on the memory store with two workers. It tries every order of claims,
+ * expiries, renewals, late or duplicate acks, stale reaps, cancellations and clock ticks.
+ * Each path is replayed on a fresh store through the public protocol, and each reply is compared with the
+ * specification.
  */
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
@@ -25,11 +26,11 @@ interface Node {
   readonly at: number
   readonly call: BackendMessage | null
   readonly state: spec.Spec
-  /** Lease tokens by grant, as the store gave them on this path. */
+  /** The lease token that the store issued for each claim on this path. */
   readonly tokens: readonly string[]
 }
 
-/** One move: changes the copy of the specification it is given and says what to send and what the store must answer. */
+/** One transition. It updates a copy of the specification and gives the call to send and the expected reply. */
 interface Move {
   readonly step: string
   readonly call: BackendMessage | null
@@ -94,7 +95,7 @@ class Exploration {
   readonly bounds: Bounds
   states = 0
   edges = 0
-  /** True when the bound on states ended the search, so that deeper ones were not looked at. */
+  /** True if the state limit ended the search before deeper states were explored. */
   isCut = false
   private readonly seen = new Set<string>()
   private readonly queue: Node[] = []
@@ -130,7 +131,7 @@ class Exploration {
       if (state.inFlight.length >= bounds.messages) break
       yield (next) => sendMove(next, { kind: 'renew', job: grant.job, grant: index + 1 })
       for (const kind of ['complete', 'retry', 'release'] as const) {
-        // A worker decides once how an attempt ended, and may say so again.
+        // A worker decides the outcome of an attempt once, and may resend it.
         if (grant.decided === null || grant.decided === kind) {
           yield (next) => sendMove(next, { kind, job: grant.job, grant: index + 1 })
         }
@@ -208,7 +209,7 @@ function compareRows(store: MemoryStore, state: spec.Spec): string | null {
   return null
 }
 
-/** Which tokens the store would listen to, asked of each: what rows do not show. The store is not used again afterwards. */
+/** Checks which tokens the store accepts, which rows do not show. This modifies the store, so it is not reused. */
 function compareTokens(store: MemoryStore, state: spec.Spec, tokens: readonly string[]): string | null {
   const leases = state.claimResults.map(({ job }, index) => ({ id: idOf(job), token: tokens[index] ?? '' }))
   const { outcomes } = store.handlers['lease.renew']({ leases, leaseMs: spec.LEASE_MS })
@@ -313,7 +314,7 @@ function cancelMove(next: spec.Spec, job: number, force: boolean): Move {
   }
 }
 
-/** Six seconds on an idle machine; a busy one must not fail for that. */
+/** The tests take six seconds on an idle machine. The timeout allows for a busy one. */
 const SLOW = 240_000
 
 function explore(bounds: Bounds): Exploration {
@@ -325,10 +326,10 @@ function explore(bounds: Bounds): Exploration {
   return exploration
 }
 
-// Three times as long as the other two together.
+// This test takes three times as long as the other two together.
 if (hasTurn(0, 4))
   test(
-    'no stale write is accepted: one job, two grants, two messages on their way, all orders',
+    'no stale write is accepted: one job, two claims, two messages in flight, all orders',
     () => {
       const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
       expect(isCut).toBe(false)
@@ -338,7 +339,7 @@ if (hasTurn(0, 4))
   )
 
 test(
-  'no stale write is accepted: one job, three grants, one message on its way',
+  'no stale write is accepted: one job, three claims, one message in flight',
   () => {
     expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(
       15_000,
@@ -348,7 +349,7 @@ test(
 )
 
 test(
-  'no stale write is accepted: two jobs, three grants, two messages on their way',
+  'no stale write is accepted: two jobs, three claims, two messages in flight',
   () => {
     expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(
       15_000,

@@ -1,4 +1,4 @@
-/** Whatever is thrown becomes bounded plain data, and none of its code runs (S15 of the threat model: errors are data). */
+/** Any thrown value is converted to bounded plain data without running its code. */
 import fc from 'fast-check'
 import { RetryAfter } from 'holdfast'
 import { describe, expect, it } from 'vitest'
@@ -9,7 +9,7 @@ import { boundedBytes, toPlain } from '#dist/src/core/values/plain-data.js'
 
 const bytes = (text: string | undefined): number => Buffer.byteLength(text ?? '')
 
-/** An object on which everything that could be called throws, and counts. */
+/** An object whose getters and methods all throw and count their calls. */
 function trapped(): { readonly value: object; readonly calls: () => number } {
   let calls = 0
   const trap = (): never => {
@@ -29,7 +29,7 @@ function trapped(): { readonly value: object; readonly calls: () => number } {
   return { value, calls: () => calls }
 }
 
-describe('S15 a failure', () => {
+describe('a failure', () => {
   it('is bounded: message, stack and name by bytes, causes by depth', () => {
     let error: Error = new Error('€'.repeat(10_000))
     for (let depth = 0; depth < 10; depth += 1) error = new Error('é'.repeat(5_000), { cause: error })
@@ -47,7 +47,7 @@ describe('S15 a failure', () => {
     expect(bytes(JSON.stringify(failure))).toBeLessThan(4 * 30_000)
   })
 
-  it('runs no getter, toJSON, toString, iterator or trap of what was thrown', () => {
+  it('runs no getter, toJSON, toString, iterator or proxy trap of the thrown value', () => {
     const { value, calls } = trapped()
     expect(toFailure(value)).toMatchObject({ code: 'HANDLER_ERROR', message: expect.stringContaining('"kept":1') })
     expect(toFailure(Object.assign(new Error('x'), { cause: value }))).toMatchObject({
@@ -87,7 +87,7 @@ describe('S15 a failure', () => {
     ).toBe('a function')
   })
 
-  it('tells and keeps the reasons inside of what says none itself', async () => {
+  it('reports and stores the inner errors of an error without a message', async () => {
     const refused = Object.assign(new AggregateError([new Error('refused ::1'), new Error('refused 127.0.0.1')], ''), {
       code: 'ECONNREFUSED',
     })
@@ -109,7 +109,7 @@ describe('S15 a failure', () => {
     expect(bytes(JSON.stringify(toFailure(circle)))).toBeLessThan(40_000)
   })
 
-  it('keeps no stacks of a job that asks for its next time', () => {
+  it('stores no stack traces for RetryAfter', () => {
     const asked = toFailure(new RetryAfter(5, { message: 'later', cause: new TypeError('busy') }), Number)
     expect(asked).toEqual({
       code: 'HANDLER_ERROR',
@@ -120,7 +120,7 @@ describe('S15 a failure', () => {
     })
   })
 
-  it('has the delay that was asked for in any form of the header, or says that there is none', () => {
+  it('parses every form of the Retry-After header, or reports no delay', () => {
     const now = Date.UTC(2026, 9, 21, 7, 28)
     const clock = { now: () => now, monotonic: () => 0 }
     const asked = (delay: ConstructorParameters<typeof RetryAfter>[0]): unknown => {
@@ -138,7 +138,7 @@ describe('S15 a failure', () => {
     ])
   })
 
-  it('keeps what classes and the platform say of themselves', () => {
+  it('preserves the names and codes of custom and platform errors', () => {
     class Named extends Error {
       override name = 'Named'
       code = 'E_NAMED'
@@ -152,7 +152,7 @@ describe('S15 a failure', () => {
     expect(toFailure(AbortSignal.abort().reason)).toMatchObject({ name: 'AbortError' })
   })
 
-  it('is made of anything, always as data that JSON keeps', () => {
+  it('is JSON-serializable for any thrown value', () => {
     fc.assert(
       fc.property(
         fc.anything({ withBigInt: true, withDate: true, withMap: true, withNullPrototype: true, withTypedArray: true }),
@@ -169,7 +169,7 @@ describe('S15 a failure', () => {
 })
 
 describe('plain data', () => {
-  it('is a bounded copy, and runs nothing', () => {
+  it('is a bounded copy made without running user code', () => {
     const { value, calls } = trapped()
     const limits = { depth: 3, parts: 50, chars: 10 }
     const circle: Record<string, unknown> = { n: 1 }
@@ -188,7 +188,7 @@ describe('plain data', () => {
     expect(calls()).toBe(0)
   })
 
-  it('text is cut between characters', () => {
+  it('truncates text at character boundaries', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 200 }), fc.integer({ min: 8, max: 100 }), (text, limit) => {
         const cut = boundedBytes(text, limit)

@@ -1,4 +1,4 @@
-/** `ctx.log` by itself: what a logger is given, and that neither values nor loggers fail who logs. */
+/** Tests what `ctx.log` passes to the logger, and that no value or logger makes it throw. */
 import fc from 'fast-check'
 import { pino } from 'pino'
 import { expect, it } from 'vitest'
@@ -14,7 +14,7 @@ function opened(level = 'info', onLine: OnLine = () => undefined) {
   return { written, log: createJobLog(logger, 'info', onLine) as WithChildren }
 }
 
-it('an error is written as pino does, with its type, its cause and what it carries', () => {
+it('serializes an error like pino, with its type, cause and properties', () => {
   const { written, log } = opened()
   log.warn(Object.assign(new TypeError('outer', { cause: new Error('inner') }), { code: 'E_X', status: 503 }))
   expect(written[0]).toMatchObject({
@@ -29,7 +29,7 @@ it('an error is written as pino does, with its type, its cause and what it carri
   })
 })
 
-it('place-holders and texts are written as they were', () => {
+it('preserves placeholders and strings', () => {
   const { written, log } = opened()
   Reflect.apply(log.info, log, ['%s of %d', 'one', 2])
   Reflect.apply(log.info, log, [{ n: 1 }, 'took %d ms', 5])
@@ -41,7 +41,7 @@ it('place-holders and texts are written as they were', () => {
   ])
 })
 
-it('O8 children run no code of what they are bound to, or say', () => {
+it('child loggers run no code from their bindings or arguments', () => {
   let ran = 0
   const hostile = {
     kept: 1,
@@ -63,7 +63,7 @@ it('O8 children run no code of what they are bound to, or say', () => {
   expect(ran).toBe(0)
 })
 
-it('a logger or a store that throws costs the line', () => {
+it('drops the line if the logger or the store throws', () => {
   const broken = (): never => {
     throw new Error('disk full')
   }
@@ -71,7 +71,7 @@ it('a logger or a store that throws costs the line', () => {
   expect(() => createJobLog(logger, 'info', broken).info({ a: 1 }, 'x')).not.toThrow()
 })
 
-it('nothing is made of a line below the level', () => {
+it('does not serialize a line below the log level', () => {
   const { written, log } = opened('warn')
   let looks = 0
   const ownKeys = (): string[] => {
@@ -83,7 +83,7 @@ it('nothing is made of a line below the level', () => {
   expect([looks, written]).toEqual([0, []])
 })
 
-it('the lowest level that anybody wants', () => {
+it('uses the lowest level that any destination needs', () => {
   const at = (level: string) => pino({ level }, { write: () => undefined })
   expect([
     lowestWanted(at('warn'), 'info'),
@@ -93,7 +93,7 @@ it('the lowest level that anybody wants', () => {
   expect([lowestWanted(at('silent'), null), lowestWanted(at('silent'), 'fatal')]).toEqual([6, 5])
 })
 
-it('what leaves is bounded, whatever is logged', () => {
+it('bounds the size of every log line', () => {
   fc.assert(
     fc.property(fc.anything({ withBigInt: true, withDate: true, withMap: true }), fc.anything(), (first, second) => {
       const { fields, message, size } = loggedLine(first, second)

@@ -1,11 +1,11 @@
-/** The memory that a main loop and a thread share: what is read is what is held, whatever came and went before. */
+/** Tests the lease table that the main thread shares with the renewal thread. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { LeasePage, LeaseTable } from '#dist/src/backends/lease/lease-table.js'
 
 interface Sides {
   readonly board: LeaseTable
-  /** As a thread would see them. */
+  /** The pages as the renewal thread sees them. */
   readonly pages: LeasePage[]
 }
 
@@ -23,8 +23,8 @@ const only = ({ pages }: Sides) => {
   return first
 }
 
-describe('a lease board', () => {
-  test('shows exactly what is held, over any number of pages', () => {
+describe('the lease table', () => {
+  test('lists exactly the current leases, across any number of pages', () => {
     const act = fc.record({ put: fc.boolean(), pick: fc.nat() })
     fc.assert(
       fc.property(fc.array(act, { minLength: 1, maxLength: 1_500 }), (acts) => {
@@ -47,7 +47,7 @@ describe('a lease board', () => {
     )
   })
 
-  test('has room for the longest names, and leaves out what does not fit', () => {
+  test('fits the longest names and skips entries that are too long', () => {
     const both = sides()
     const id = `${'l'.repeat(128)}/${'0'.repeat(26)}`
     const token = `1764000000000000:${'w'.repeat(128)}:${'f'.repeat(24)}.9999`
@@ -59,7 +59,7 @@ describe('a lease board', () => {
     expect([seen(both).length, both.board.renewedAt(-1)]).toEqual([1, Number.NEGATIVE_INFINITY])
   })
 
-  test('a renewal counts for the stay in which it was seen, and for no later one in the same slot', () => {
+  test('a renewal does not apply to a later lease in the same slot', () => {
     const both = sides()
     const slot = both.board.put(lease(1), 10)
     const first = only(both)
@@ -72,7 +72,7 @@ describe('a lease board', () => {
     expect([both.board.renewedAt(slot), only(both).lease.confirmedAt]).toEqual([Number.NEGATIVE_INFINITY, 20])
   })
 
-  test('a limit ends with the stay', () => {
+  test('a renewal limit is cleared when the slot is reused', () => {
     const both = sides()
     const slot = both.board.put(lease(1), 0)
     expect(only(both).lease.renewUntil).toBe(Number.POSITIVE_INFINITY)
@@ -83,7 +83,7 @@ describe('a lease board', () => {
     expect(only(both).lease.renewUntil).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('the beat is seen by the other side', () => {
+  test('the other thread sees the heartbeat', () => {
     const both = sides()
     expect(both.pages[0]?.heartbeatAt).toBe(5)
     both.board.heartbeat(7)

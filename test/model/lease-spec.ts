@@ -1,6 +1,6 @@
 /**
- * The lease protocol as a specification: what each message must answer and what it leaves behind, in plain data.
- * Written apart from the stores; the exploration compares every answer of the real store with this one.
+ * A specification of the lease protocol: the reply to each message and the resulting state.
+ * It is independent of the stores. The exploration compares every reply of the real store with it.
  */
 import type { AckResult } from '#dist/src/backends/protocol/index.js'
 import type { JobState } from '#dist/src/core/job.js'
@@ -11,7 +11,7 @@ export const RETRY_DELAY_MS = 10
 
 export type SettleKind = 'complete' | 'retry' | 'release'
 
-/** A message on its way from the holder of `grant`, or from a reaper that saw it expired. */
+/** A message in flight from the holder of claim `grant`, or from a reaper that saw the lease expired. */
 export interface Message {
   readonly kind: SettleKind | 'renew' | 'requeue'
   readonly job: number
@@ -20,20 +20,20 @@ export interface Message {
 
 export interface SpecJob {
   state: Exclude<JobState, 'waiting' | 'scheduled' | 'dlq'>
-  /** The grant that may write; 0: none. */
+  /** The claim that may write, or 0. */
   holder: number
   expiresAt: number
   runAt: number
   attempts: number
   cancelRequested: boolean
-  /** The grant whose settlement would be recognised if it came again; 0: none. */
+  /** The claim whose resent ack would be recognised, or 0. */
   recognised: number
 }
 
 export interface Spec {
   now: number
   readonly jobs: SpecJob[]
-  /** Grants so far; each has a worker, a job, and the settlement its worker decided on. */
+  /** All claims so far, each with its worker, its job and the outcome that the worker chose. */
   readonly claimResults: { readonly worker: number; readonly job: number; decided: SettleKind | null }[]
   inFlight: Message[]
 }
@@ -61,8 +61,8 @@ export function copy({ now, jobs, claimResults, inFlight }: Spec): Spec {
 }
 
 /**
- * Equal keys behave alike from here on. The order of messages on their way does not matter, nor do the names of workers:
- * they are told apart by the order in which they first claimed.
+ * States with equal keys behave the same. The key ignores the order of messages in flight, and identifies workers by
+ * the order of their first claims.
  */
 export function keyOf({ now, jobs, claimResults, inFlight }: Spec): string {
   const names = [...new Set(claimResults.map(({ worker }) => worker))]
@@ -75,7 +75,7 @@ export function keyOf({ now, jobs, claimResults, inFlight }: Spec): string {
 const isDue = ({ state, runAt }: SpecJob, now: number): boolean =>
   state === 'queued' || (state === 'retry_wait' && runAt <= now)
 
-/** Gives the first job that can run to `worker`; the number of the job, or null. */
+/** Leases the first runnable job to `worker`. Returns the job number or null. */
 export function claim(spec: Spec, worker: number): number | null {
   const ready = [...spec.jobs.keys()].filter((index) => isDue(spec.jobs[index] as SpecJob, spec.now))
   const [first] = ready.sort((a, b) => (spec.jobs[a]?.runAt ?? 0) - (spec.jobs[b]?.runAt ?? 0) || a - b)
@@ -116,7 +116,7 @@ function requeue(job: SpecJob, grant: number, now: number): AckResult {
   return job.cancelRequested ? 'cancelled' : 'applied'
 }
 
-/** Applies a message that arrived; what the store must answer. */
+/** Applies a message and returns the expected reply. */
 export function deliver(spec: Spec, message: Message): string {
   const job = spec.jobs[message.job]
   if (job === undefined) return 'gone'
@@ -139,10 +139,10 @@ export function cancel(spec: Spec, index: number, force: boolean): string {
   return 'cancelled'
 }
 
-/** The grants that a reaper finds expired now. */
+/** The claims whose leases have expired. */
 export const expired = (spec: Spec): readonly number[] =>
   spec.jobs.filter((job) => job.holder !== 0 && job.expiresAt <= spec.now).map((job) => job.holder)
 
-/** States that the store may show: what is due may have been moved already or not. */
+/** The states that the store may report. A due job may or may not have been promoted yet. */
 export const shown = (job: SpecJob, now: number): readonly JobState[] =>
   job.state === 'retry_wait' && job.runAt <= now ? ['retry_wait', 'queued'] : [job.state]

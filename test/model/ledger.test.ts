@@ -1,4 +1,4 @@
-/** What the sheets of the memory store know is what a look at every row finds. */
+/** The job index of the memory store agrees with a full scan. */
 import { expect, test } from 'vitest'
 import { JobIndex } from '#dist/src/backends/memory/jobs/job-index.js'
 import { JobRow } from '#dist/src/backends/memory/jobs/row.js'
@@ -23,7 +23,7 @@ function expectSame(ledger: JobIndex<JobRow>, rows: readonly JobRow[]): void {
     }
 }
 
-test('counts, the oldest ready row and lists are right over many sheets, while rows move and go', () => {
+test('counts, the oldest ready row and lists stay correct while rows change state and are removed', () => {
   const ledger = new JobIndex<JobRow>()
   let rows = Array.from({ length: 3_000 }, (_, index) => {
     const type = index % 1_100 === 0 ? 'rare' : 'usual'

@@ -1,4 +1,4 @@
-/** The lifecycle machine: its moves are the documented ones exactly, and the derived table agrees with a real XState actor. */
+/** The lifecycle machine has exactly the documented transitions, and its table agrees with an XState actor. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createActor } from 'xstate'
@@ -21,7 +21,7 @@ const EVENTS: readonly JobEventType[] = [
   'die',
 ]
 
-/** All legal moves, as the architecture page lists them. */
+/** All legal transitions, as listed on the architecture page. */
 const LEGAL: Readonly<Record<MachineState, readonly string[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
@@ -36,7 +36,7 @@ const LEGAL: Readonly<Record<MachineState, readonly string[]>> = {
 
 const states: readonly MachineState[] = ['new', ...JOB_STATES]
 
-test('the moves are those of the table, no more and no fewer', () => {
+test('has exactly the documented transitions', () => {
   for (const state of states) {
     const reached = new Set(EVENTS.map((event) => nextState(state, event)).filter((next) => next !== null))
     expect([...reached].sort(), state).toEqual([...LEGAL[state]].sort())
@@ -44,7 +44,7 @@ test('the moves are those of the table, no more and no fewer', () => {
   expect(Object.keys(TRANSITIONS).sort()).toEqual([...states].sort())
 })
 
-test('7 each pair of states outside the table is refused', () => {
+test('rejects every transition that is not in the table', () => {
   const pairs = states
     .flatMap((from) => states.map((to) => ({ from, to })))
     .filter(({ from, to }) => !LEGAL[from].includes(to))
@@ -52,7 +52,7 @@ test('7 each pair of states outside the table is refused', () => {
   for (const { from, to } of pairs) expect(EVENTS.map((event) => nextState(from, event))).not.toContain(to)
 })
 
-test('each event means one thing: the state it leads to does not depend on where it comes from', () => {
+test('the target state of an event does not depend on the source state', () => {
   for (const event of EVENTS) {
     const targets = new Set(states.map((state) => nextState(state, event)).filter((next) => next !== null))
     expect(targets.size, event).toBe(1)
@@ -68,7 +68,7 @@ test('a real actor and the derived table agree for every sequence of events, and
         const before: MachineState = state
         const next = nextState(state, type)
         expect(actor.getSnapshot().can({ type })).toBe(next !== null)
-        // A stopped actor takes no events; it says so on the console for each.
+        // A stopped actor logs a warning for each event that it receives.
         if (actor.getSnapshot().status === 'active') actor.send({ type })
         state = next ?? state
         expect(actor.getSnapshot().value).toBe(state)
@@ -80,7 +80,7 @@ test('a real actor and the derived table agree for every sequence of events, and
   )
 })
 
-test('every state can be reached, and a terminal one from each that is not', () => {
+test('every state is reachable and can reach a terminal state', () => {
   const reachable = (from: MachineState): Set<MachineState> => {
     const seen = new Set<MachineState>([from])
     for (const state of seen) for (const event of EVENTS) seen.add(nextState(state, event) ?? state)

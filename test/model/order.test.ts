@@ -1,6 +1,6 @@
 /**
- * The order in which the memory store hands out jobs, against the plainest model there is: sort what is due, take the first.
- * Jobs are delayed, promoted, cancelled, retried and released in between, which is what orders kept up to date get wrong.
+ * Compares the claim order of the memory store with a model that sorts the due jobs and takes the first.
+ * Jobs are delayed, promoted, cancelled, retried and released in between, to exercise incremental index updates.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -132,7 +132,7 @@ class Pair {
   }
 }
 
-test('29 jobs are handed out by priority, then time, then sequence, and none is passed over', () => {
+test('claims jobs by priority, then time, then sequence, and skips none', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 5, maxLength: 60 }), (steps) => {
       const pair = new Pair()

@@ -1,4 +1,4 @@
-/** Which partition a key has, who runs it, and what a change of their number has to wait for. Assertions 103 and 104. */
+/** Tests key hashing, partition ownership, and the dependencies between partitions after a resize. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { PartitionOwners } from '#dist/src/partitions/owners.js'
@@ -8,13 +8,13 @@ import { chooseBySha256, loadRendezvous } from '#dist/src/partitions/rendezvous.
 const workers = (count: number, concurrency = 6) =>
   Array.from({ length: count }, (_, index) => ({ id: `host-${index}-4711`, concurrency }))
 
-test('103 a key has the same partition in every release', () => {
+test('a key has the same partition in every release', () => {
   const golden = { 'c-17': 4_243_628_726, Zoë: 3_332_449_944, '🦊': 178_221_800, a: 3_398_926_610 }
   expect(Object.fromEntries(Object.keys(golden).map((key) => [key, hashOfKey(key)]))).toEqual(golden)
   expect(Object.values(golden).map((hash) => partitionOf(hash, 8))).toEqual([6, 0, 0, 2])
 })
 
-test('103 a new partition waits for exactly the old ones that can have its keys', () => {
+test('a new partition waits for exactly the old ones that can contain its keys', () => {
   const count = fc.integer({ min: 1, max: PARTITIONS_MAX })
   fc.assert(
     fc.property(count, count, fc.nat({ max: 2 ** 32 - 1 }), (before, now, hash) => {
@@ -28,7 +28,7 @@ test('103 a new partition waits for exactly the old ones that can have its keys'
   expect(partitionsBefore(1, { before: 3, count: 2 })).toEqual([0, 1, 2])
 })
 
-test('104 a worker that joins or leaves moves only the partitions that it wins', async () => {
+test('a worker that joins or leaves moves only the partitions that it owns', async () => {
   const choose = await loadRendezvous()
   for (const [members, partitions] of [
     [3, 256],
@@ -50,7 +50,7 @@ test('104 a worker that joins or leaves moves only the partitions that it wins',
   }
 })
 
-test('104 who has more slots wins more, and nobody wins where nobody is', async () => {
+test('a worker with more slots owns more partitions, and an empty group has no owner', async () => {
   for (const choose of [await loadRendezvous(), chooseBySha256]) {
     const winners = new PartitionOwners('orders', choose)
     const [small, large] = [{ id: 'small', concurrency: 1 }, { id: 'large', concurrency: 100 }] // biome-ignore format: beside each other

@@ -7,7 +7,7 @@ import { SeededRandom } from '../simulation/random.ts'
 const ULID = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/
 const clockOf = (at: { ms: number }) => ({ now: () => at.ms, monotonic: () => at.ms })
 
-test('15 ids made in sequence sort in that order as text, also when the clock stands still or goes back', () => {
+test('ids sort in creation order, even if the clock stops or goes back', () => {
   const jump = fc.oneof(fc.constant(0), fc.integer({ min: -100_000, max: 100_000 }), fc.constantFrom(-3_600_000, 0.4))
   fc.assert(
     fc.property(fc.array(jump, { maxLength: 200 }), fc.nat(), (jumps, seed) => {
@@ -24,7 +24,7 @@ test('15 ids made in sequence sort in that order as text, also when the clock st
   )
 })
 
-test('15 the last digits carry over when they overflow within one millisecond', () => {
+test('the last digits carry over when they overflow within one millisecond', () => {
   const ones = { next: () => 0.999, bytes: (count: number) => new Uint8Array(count).fill(0xff) }
   const next = createUlidFactory(clockOf({ ms: 5 }), ones)
   const ids = Array.from({ length: 3_000 }, next)
@@ -33,7 +33,7 @@ test('15 the last digits carry over when they overflow within one millisecond', 
   expect([...ids].sort()).toEqual(ids)
 })
 
-test('15 the time part is that of the clock, and two makers do not collide', () => {
+test('the time part matches the clock, and two generators do not collide', () => {
   const at = { ms: 1_469_918_176_385 }
   // The example of the specification: https://github.com/ulid/spec
   expect(createUlidFactory(clockOf(at), systemRandom)().slice(0, 10)).toBe('01ARYZ6S41')
@@ -47,7 +47,7 @@ test('nonces carry 96 bits and do not repeat', () => {
   for (const text of nonces.slice(0, 100)) expect(text).toMatch(/^[0-9a-f]{24}$/)
 })
 
-test('system randomness is even: numbers in [0, 1), bytes of every value', () => {
+test('system randomness is uniform for numbers and bytes', () => {
   const seen = new Set<number>()
   let sum = 0
   for (let index = 0; index < 20_000; index += 1) {

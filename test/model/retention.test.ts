@@ -1,4 +1,4 @@
-/** Retention as it is written in options: short and long forms, ages and counts, queues, and what is refused by name. */
+/** Tests the parsing of retention options: short and long forms, ages, counts, queues and invalid values. */
 import { connect } from 'holdfast'
 import { describe, expect, it, test } from 'vitest'
 import { keepCountsOf, keepDeadOf } from '#dist/src/actors/maintenance/retention-request.js'
@@ -16,7 +16,7 @@ const usual = {
 }
 
 describe('retention', () => {
-  test('is a week, and for ever of dead letters, when nothing is said', () => {
+  test('defaults to a week, and to forever for dead letters', () => {
     expect(parseRetention({})).toEqual({ ...usual, queues: new Map(), lanes: new Map() })
     expect(keepDeadOf(parseRetention({}))).toEqual({ keepDeadMs: null })
     expect(keepCountsOf(parseRetention({}))).toBeUndefined()
@@ -39,7 +39,7 @@ describe('retention', () => {
     expect(parseRetention(options)).toEqual({ ...usual, ...expected, queues: new Map(), lanes: new Map() })
   })
 
-  test('of a queue is that of all where it says nothing', () => {
+  test('of a queue falls back to the global settings', () => {
     const parsed = parseRetention({
       keepDead: '1d',
       retention: { completed: { count: 10 }, queues: { mail: { completed: '1h', dead: 'forever' }, b: {} } },
@@ -79,7 +79,7 @@ describe('retention', () => {
     [{ retention: { queues: null } }, 'INVALID_ARGUMENT', /retention.queues: expected an object/],
     [{ retention: 5 }, 'INVALID_ARGUMENT', /retention: expected an object/],
     [{ keepDead: 'x' }, 'INVALID_DURATION', /keepDead/],
-  ])('refuses %j', async (options, code, says) => {
+  ])('rejects %j', async (options, code, says) => {
     expect(await codeOf(connect('memory:', options))).toBe(code)
     expect((await rejection(connect('memory:', options))).message).toMatch(says)
   })

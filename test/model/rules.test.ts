@@ -1,4 +1,4 @@
-/** The policy of retries, failures and tokens. A name that begins with a number is that assertion of the contract. */
+/** Tests the rules for retries, failures and lease tokens. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
@@ -19,7 +19,7 @@ const failure = (code: string) => ({ code, message: 'm' })
 const random = (): SeededRandom => new SeededRandom(1)
 const decide = (code: string, budget = BUDGET) => decideFailure(failure(code), budget, POLICY, random())
 
-/** Upper and lower case by chance. */
+/** Generates the code in random letter case. */
 const spelling = (code: string): fc.Arbitrary<string> =>
   fc
     .array(fc.boolean(), { minLength: code.length, maxLength: code.length })
@@ -28,7 +28,7 @@ const spelling = (code: string): fc.Arbitrary<string> =>
     )
 
 describe('delays', () => {
-  test('38 delays for failures 1 to 6 with base 1 and cap 16 are 1, 2, 4, 8, 16, 16', () => {
+  test('delays for failures 1 to 6 with base 1 and cap 16 are 1, 2, 4, 8, 16, 16', () => {
     const policy = retry.exponential({ attempts: 7, base: 1, cap: 16, jitter: 0 })
     expect([1, 2, 3, 4, 5, 6].map((failures) => retryDelayMs(policy, failures, random()))).toEqual([1, 2, 4, 8, 16, 16])
     const seconds = retry.exponential({ base: '1s', cap: '16s', jitter: 0 })
@@ -37,14 +37,14 @@ describe('delays', () => {
     ])
   })
 
-  test('38 the cap holds for any failure number, also where powers of two overflow', () => {
+  test('the cap applies to any failure count, even when powers of two overflow', () => {
     const policy = retry.exponential({ base: 1, cap: 16, jitter: 0 })
     for (const failures of [7, 54, 1_024, 1_025, 10_000]) expect(retryDelayMs(policy, failures, random())).toBe(16)
     expect(retryDelayMs(retry.exponential({ base: 0, jitter: 0.2 }), 10_000, random())).toBe(0)
   })
 
-  test('39 with jitter 0.2 each delay lies within 20 % of the exact one, never above the cap or below 0', () => {
-    // Bases and caps in fives of milliseconds, so that both ends of the span are whole milliseconds themselves.
+  test('jitter 0.2 keeps each delay within 20 % of the exact one, and between 0 and the cap', () => {
+    // Multiples of 5 ms make both ends of the jitter range whole milliseconds.
     const fives = fc.integer({ min: 0, max: 200_000 }).map((count) => count * 5)
     fc.assert(
       fc.property(fives, fives, fc.integer({ min: 1, max: 40 }), fc.nat(), (base, cap, failures, seed) => {
@@ -58,7 +58,7 @@ describe('delays', () => {
     )
   })
 
-  test('39 jitter reaches both ends and its middle is the exact delay', () => {
+  test('jitter covers its whole range and averages to the exact delay', () => {
     const policy = retry.exponential({ base: 1_000, cap: 10_000, jitter: 0.2 })
     const source = new SeededRandom(5)
     const delays = Array.from({ length: 20_000 }, () => retryDelayMs(policy, 1, source))
@@ -67,7 +67,7 @@ describe('delays', () => {
     expect(delays.reduce((sum, delay) => sum + delay, 0) / delays.length).toBeCloseTo(1_000, -1)
   })
 
-  test('39 full jitter spans 0 to the cap', () => {
+  test('full jitter spans 0 to the cap', () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 1, noNaN: true }), fc.nat(), (jitter, seed) => {
         const delay = retryDelayMs(retry.exponential({ base: 500, cap: 800, jitter }), 2, new SeededRandom(seed))
@@ -77,7 +77,7 @@ describe('delays', () => {
     )
   })
 
-  test('54 fixed waits the same after every failure, immediate and none do not wait', () => {
+  test('fixed uses a constant delay, and immediate and none use no delay', () => {
     for (const failures of [1, 2, 30]) {
       expect(retryDelayMs(retry.fixed(4, '5s'), failures, random())).toBe(5_000)
       expect(retryDelayMs(retry.immediate(4), failures, random())).toBe(0)
@@ -88,7 +88,7 @@ describe('delays', () => {
 })
 
 describe('classes', () => {
-  test('44 the class of a code does not depend on its letter case', () => {
+  test('the class of a code is case-insensitive', () => {
     for (const code of Object.keys(FAILURE_CLASSES)) {
       fc.assert(
         fc.property(spelling(code), (text) => {
@@ -99,11 +99,11 @@ describe('classes', () => {
     }
   })
 
-  test('44 a dead letter names the code in capitals whatever the handler wrote', () => {
+  test('a dead letter has its code in upper case', () => {
     expect(decide('bad_Payload')).toEqual({ next: 'dead', code: 'BAD_PAYLOAD', crashes: 0 })
   })
 
-  test('45 an unknown code is retryable, also one that names a property of every object', () => {
+  test('an unknown code is retryable, even if it names an Object.prototype property', () => {
     const known = new Set(Object.keys(FAILURE_CLASSES))
     fc.assert(
       fc.property(fc.string(), (code) => {
@@ -117,14 +117,14 @@ describe('classes', () => {
   })
 
   test.each(['DEPENDENCY_DOWN', 'RATE_LIMIT', 'DB_DEADLOCK', 'SERIALIZATION', 'DB_DISCONNECT', 'SYSTEM_FAILURE'])(
-    '46 %s is of the system class and retried',
+    '%s is a system failure and is retried',
     (code) => {
       expect(failureClass(code)).toBe('system')
       expect(decide(code).next).toBe('retry')
     },
   )
 
-  test('10 other words for completed, cancelled and dlq name the same state, and nothing else is a state', () => {
+  test('accepts aliases for completed, cancelled and dlq, and rejects unknown states', () => {
     expect(parseJobState('succeeded')).toBe('completed')
     expect(parseJobState('canceled')).toBe('cancelled')
     expect(parseJobState('failed')).toBe('dlq')
@@ -143,20 +143,20 @@ describe('decisions', () => {
   const code = fc.oneof(fc.constantFrom(...Object.keys(FAILURE_CLASSES)), fc.string())
   const kind = fc.constantFrom<RetryPolicy['kind']>('exponential', 'fixed', 'immediate', 'none')
 
-  test('57 the same failure, budget and policy give the same next state', () => {
+  test('the same failure, attempt counts and policy give the same next state', () => {
     fc.assert(
       fc.property(code, budget, kind, fc.nat(), (name, spent, how, seed) => {
         const policy = { ...POLICY, kind: how }
         const once = decideFailure(failure(name), spent, policy, new SeededRandom(seed))
         expect(decideFailure(failure(name), spent, policy, new SeededRandom(seed))).toEqual(once)
-        // Chance moves the delay alone.
+        // Randomness only affects the delay.
         const other = decideFailure(failure(name), spent, policy, new SeededRandom(seed + 1))
         expect({ ...other, delayMs: 0 }).toEqual({ ...once, delayMs: 0 })
       }),
     )
   })
 
-  test('40 no failure and no expiry is followed by another run once the budget is spent', () => {
+  test('a job with no attempts left is not retried after a failure or a lease expiry', () => {
     fc.assert(
       fc.property(code, budget, fc.boolean(), (name, spent, cancelRequested) => {
         const isSpent = spent.attempt >= spent.maxAttempts
@@ -172,20 +172,20 @@ describe('decisions', () => {
     expect(decide('X', { ...BUDGET, attempt: 2, maxAttempts: 3 }).next).toBe('retry')
   })
 
-  test('43 a permanent failure and a passed deadline are dead at once', () => {
+  test('a permanent failure or a missed deadline dead-letters immediately', () => {
     expect(decide('PERMANENT_ERROR')).toMatchObject({ next: 'dead', code: 'PERMANENT_ERROR' })
     expect(decide('PERMANENT')).toMatchObject({ next: 'dead', code: 'PERMANENT' })
     expect(decide('DEADLINE_EXCEEDED')).toMatchObject({ next: 'dead', code: 'DEADLINE_EXCEEDED' })
   })
 
-  test('47 crashes in a row are counted, another failure starts the count anew, the limit dead-letters', () => {
+  test('counts consecutive crashes, resets on another failure, and dead-letters at the limit', () => {
     expect(decide('PANIC', { ...BUDGET, crashes: 0 })).toMatchObject({ next: 'retry', crashes: 1 })
     expect(decide('PANIC', { ...BUDGET, crashes: 1 })).toMatchObject({ next: 'retry', crashes: 2 })
     expect(decide('PANIC', { ...BUDGET, crashes: 2 })).toEqual({ next: 'dead', code: 'PANIC', crashes: 3 })
     expect(decide('X', { ...BUDGET, crashes: 2 })).toMatchObject({ next: 'retry', crashes: 0 })
   })
 
-  test('25 an expired lease is charged, counts as a crash, and ends in the dead letters', () => {
+  test('an expired lease uses an attempt, counts as a crash, and eventually dead-letters', () => {
     expect(decideExpiry(BUDGET, false)).toEqual({ next: 'requeue', crashes: 1 })
     expect(decideExpiry({ ...BUDGET, crashes: 2 }, false)).toEqual({ next: 'dead', code: 'CRASH_LOOP', crashes: 3 })
     expect(decideExpiry({ ...BUDGET, attempt: 7 }, false)).toMatchObject({
@@ -196,12 +196,12 @@ describe('decisions', () => {
     expect(expiryFailure('w')).toMatchObject({ code: 'LEASE_EXPIRED', message: expect.stringContaining('w') })
   })
 
-  test('a delay that the handler asked for takes the place of the policy', () => {
+  test('a delay requested by the handler overrides the policy', () => {
     const asked = { ...failure('RATE_LIMIT'), retryAfterMs: 12_345 }
     expect(decideFailure(asked, BUDGET, POLICY, random())).toEqual({ next: 'retry', delayMs: 12_345, crashes: 0 })
   })
 
-  test('a cancelled attempt stays cancelled whatever its budget', () => {
+  test('a cancelled attempt is not retried', () => {
     fc.assert(
       fc.property(budget, (spent) => {
         expect(decide('CANCELLED', spent).next).toBe('cancel')
@@ -226,7 +226,7 @@ describe('tokens', () => {
     )
   })
 
-  test('a token names its epoch, worker, nonce and place', () => {
+  test('a token contains its epoch, worker, nonce and index', () => {
     expect(leaseToken(7, 'w', 'n', 0)).toBe('7:w:n.0')
     expect(leaseToken(7, 'w', 'n', 1)).not.toBe(leaseToken(7, 'w', 'n', 0))
   })

@@ -1,4 +1,4 @@
-/** What a look at a schedule decides: whatever is looked at when, each tick is dealt with once. */
+/** Evaluating a schedule handles each tick exactly once, regardless of when it is evaluated. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CATCH_UP_MAX, evaluate, fired } from '#dist/src/schedules/evaluate.js'
@@ -18,7 +18,7 @@ const planOf = (overrides: Partial<Plan> = {}): Plan => ({
 })
 const begun = (plan: Plan): Progress => ({ ...INITIAL_PROGRESS, nextAt: tickAfter(plan, START) })
 
-/** Looks until nothing is due; gives the ticks, in hours. */
+/** Evaluates the schedule until nothing is due. Returns the ticks in hours. */
 function looks(plan: Plan, progress: Progress, now: number, { isBusy = false, ticksMax = 100 } = {}) {
   const ticks: number[] = []
   for (;;) {
@@ -29,8 +29,8 @@ function looks(plan: Plan, progress: Progress, now: number, { isBusy = false, ti
   }
 }
 
-describe('a look at a schedule', () => {
-  it('deals with each tick once, whoever looks when', () => {
+describe('schedule evaluation', () => {
+  it('handles each tick once, regardless of evaluation times', () => {
     const plan = fc.record({
       rule: fc.constantFrom<Plan['rule'][]>(
         { everyMs: 7 * SECOND, from: START },
@@ -76,7 +76,7 @@ describe('a look at a schedule', () => {
     )
   })
 
-  it('makes up for what nobody fired as the schedule says, and for no more than a thousand ticks', () => {
+  it('catches up on missed ticks as configured, up to 1,000', () => {
     const now = START + 5.5 * HOUR
     expect(looks(planOf(), begun(planOf()), now)).toMatchObject({ ticks: [5], progress: { missed: 4 } })
     const none = planOf({ catchUp: 'none' })
@@ -88,7 +88,7 @@ describe('a look at a schedule', () => {
     expect(progress).toMatchObject({ missed: 1_500, caughtUp: 0, nextAt: START + 2_501 * HOUR })
   })
 
-  it('takes a tick that is a little late for what it is, whatever is to become of missed ones', () => {
+  it('fires a slightly late tick under every catch-up policy', () => {
     for (const catchUp of ['last', 'none', 'all'] as const) {
       const plan = planOf({ catchUp })
       expect([catchUp, looks(plan, begun(plan), START + HOUR + 59 * SECOND).ticks]).toEqual([catchUp, [1]])
@@ -99,7 +99,7 @@ describe('a look at a schedule', () => {
     expect(looks(late, begun(late), START + HOUR + 61 * SECOND).ticks).toEqual([])
   })
 
-  it('has what waited for a run make one job with last, and one after the other with all', () => {
+  it('fires ticks queued behind a run as one job with last, and in sequence with all', () => {
     for (const [catchUp, expected] of [
       ['last', [3]],
       ['none', []],
@@ -110,13 +110,13 @@ describe('a look at a schedule', () => {
       expect([ticks, progress.isHeld]).toEqual([[], true])
       expect([catchUp, looks(plan, progress, START + 3 * HOUR).ticks]).toEqual([catchUp, expected])
     }
-    // It has waited, however short that was.
+    // A tick that was queued behind a run counts as missed, however short the wait.
     const seconds = planOf({ overlap: 'queue', catchUp: 'none', rule: { everyMs: SECOND, from: START } })
     const { progress } = looks(seconds, begun(seconds), START + SECOND, { isBusy: true })
     expect(looks(seconds, progress, START + 2 * SECOND)).toMatchObject({ ticks: [], progress: { missed: 2 } })
   })
 
-  it('never runs two at once with skip, also when all are to be made up for', () => {
+  it('never overlaps runs with skip, even with catchUp all', () => {
     const plan = planOf({ overlap: 'skip', catchUp: 'all' })
     expect(looks(plan, begun(plan), START + 5.5 * HOUR)).toMatchObject({ ticks: [5], progress: { missed: 4 } })
     expect(looks(plan, begun(plan), START + 2 * HOUR, { isBusy: true })).toMatchObject({
@@ -125,7 +125,7 @@ describe('a look at a schedule', () => {
     })
   })
 
-  it('makes the same job of a tick everywhere, and spreads jobs by their schedule and tick', () => {
+  it('builds the same job for a tick in every process, and derives jitter from the schedule and tick', () => {
     const plan = planOf({ jitterMs: HOUR, overlap: 'queue' })
     const jobOf = (scheduleId: string, at: number) => occurrenceOf(plan, { scheduleId, at, now: START })
     const job = jobOf('a', START + HOUR)
@@ -141,7 +141,7 @@ describe('a look at a schedule', () => {
     expect(new Set(delays.map((delay) => Math.floor((10 * delay) / HOUR))).size).toBe(10)
   })
 
-  it('remembers what has to end first, unless runs may overlap', () => {
+  it('tracks running jobs unless overlap is allowed', () => {
     const progress = { ...INITIAL_PROGRESS, running: ['a/1'] }
     expect(fired(planOf({ overlap: 'queue' }), progress, { at: 7, ids: ['a/2'] })).toMatchObject({
       ...{ lastAt: 7, lastJobId: 'a/2', running: ['a/1', 'a/2'] },

@@ -1,4 +1,4 @@
-/** When schedules tick: cron expressions in time zones over changes of the clocks, months of every length, and what never comes. */
+/** Tests tick times: time zones, daylight saving changes, month lengths, and expressions that never match. */
 import { describe, expect, it } from 'vitest'
 import { parseCron, parseTimeZone } from '#dist/src/schedules/cron.js'
 import { countTicks, type Timing, tickAfter, tickUntil } from '#dist/src/schedules/tick.js'
@@ -45,7 +45,7 @@ describe('a cron expression', () => {
     expect(ticks(cronOf(cron, zone), after, expected.length)).toEqual(expected)
   })
 
-  it('C085 ticks as often over a change of the clocks as time passes', () => {
+  it('keeps its frequency across a daylight saving change', () => {
     const changes = ['2025-03-09T07:00Z', '2025-11-02T06:00Z'].map((change) => ['America/New_York', change] as const)
     for (const [zone, change] of [...changes, ['Australia/Lord_Howe', '2025-04-05T15:00Z'] as const]) {
       const [from, until] = [at(change) - 1_800_000, at(change) + 3 * 3_600_000]
@@ -63,7 +63,7 @@ describe('a cron expression', () => {
   })
 
   it.each(['0 0 30 2 *', '0 0 31 4 *', '0 0 31 2,4,6 *', '* * * 30 2 *', '0 0 0 30 2 * 2030'])(
-    'C086 %s never comes, which is known at once',
+    'quickly rejects %s, which never matches',
     (cron) => {
       const startedAt = performance.now()
       expect(() => parseCron(cron)).toThrow('no date ever matches')
@@ -83,15 +83,15 @@ describe('a cron expression', () => {
     '/5 * * * *',
     null,
     7,
-  ])('%j is refused', (cron) => {
+  ])('rejects %j', (cron) => {
     expect(() => parseCron(cron)).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }))
   })
 
-  it.each(['Mars/Phobos', 'EST5', '+02:00', '', null])('the time zone %j is refused', (zone) => {
+  it.each(['Mars/Phobos', 'EST5', '+02:00', '', null])('rejects the time zone %j', (zone) => {
     expect(() => parseTimeZone(zone)).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }))
   })
 
-  it('looks back as it looks ahead, and counts what lies between', () => {
+  it('finds the same ticks backwards and forwards, and counts them', () => {
     for (const [cron, zone] of [
       ['0 3 * * *', 'Europe/Berlin'],
       ['30 2 * * *', 'America/New_York'],
@@ -116,7 +116,7 @@ describe('an interval', () => {
   const from = at('2025-01-01T00:00:00Z')
   const timing: Timing = { rule: { everyMs: 900_000, from }, startAt: null, endAt: null }
 
-  it('ticks at multiples of its length, whenever it is asked', () => {
+  it('ticks at multiples of its length', () => {
     expect(tickAfter(timing, from)).toBe(from + 900_000)
     expect(tickAfter(timing, from + 900_000 - 1)).toBe(from + 900_000)
     expect(tickAfter(timing, from + 5_000_000)).toBe(from + 5_400_000)

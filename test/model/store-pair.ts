@@ -1,6 +1,6 @@
 /**
- * A store beside the memory store: every call goes to both, and what they answer must be the same. The memory store is the reference.
- * What a store may do otherwise it says itself, by a function that turns such an answer into the expected one and no other.
+ * Sends every call to a store and to the memory store, which is the reference, and compares the replies.
+ * A store declares its allowed differences with a function that maps such a reply to the expected one.
  */
 import { expect } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
@@ -37,13 +37,13 @@ export interface Subject {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   readonly hasTopics?: boolean
   readonly hasSeries?: boolean
-  /** It keeps by whom and why a queue is paused. */
+  /** The store records who paused a queue and why. */
   readonly hasPauses?: boolean
-  /** It tells how long a job waited that it grants. */
+  /** The store reports how long a claimed job waited. */
   readonly hasWaits?: boolean
-  /** The actual answer, with what is allowed to differ as expected. */
+  /** Returns the actual reply with allowed differences replaced by the expected values. */
   excuse?(answers: Answers): Reply<MessageType>
-  /** True when the store may have left undone what the memory store did by the way: then both are brought up to date. */
+  /** True if the store may have deferred work that the memory store did as a side effect. Both then run maintenance. */
   isBehind?(answers: Answers): boolean
 }
 
@@ -59,11 +59,11 @@ const LISTS: readonly Pick<ListQuery, 'queue' | 'states'>[] = [
 ]
 const PAGE = 3
 
-/** Both stores, what was granted so far, and a comparison of every reply. */
+/** Holds both stores and the leases so far, and compares every reply. */
 export class Pair {
   readonly leases: Lease[] = []
   readonly ids: string[] = []
-  /** Then nothing is kept for ever, so that all can be gone in the end. */
+  /** If true, no job is retained forever, so the stores can end up empty. */
   readonly isForgetful: boolean
   lastClaim: Claim | null = null
   claims = 0
@@ -104,7 +104,7 @@ export class Pair {
     return actual
   }
 
-  /** Without what the store says nothing of. */
+  /** Removes the fields that the store does not report. */
   private asTold<R extends Reply<MessageType>>(reply: R): R {
     const { hasPauses = false, hasWaits = false } = this.subject
     if ('policies' in reply && !hasPauses)
@@ -114,7 +114,7 @@ export class Pair {
     return { ...reply, claimResults: reply.claimResults.map((grant) => ({ ...grant, jobs: jobsOf(grant) })) }
   }
 
-  /** Due jobs become ready and passed deadlines count in both; who had done it already does not matter. */
+  /** Promotes due jobs and applies missed deadlines in both stores. */
   private async catchUp({ claims }: Request<'job.ackAndClaim'>): Promise<void> {
     const request = { limit: 1_000, keepDeadMs: claims[0]?.keepDeadMs ?? null }
     const { pruned, outputsDropped, more } = this.ask('store.maintain', request)
@@ -125,7 +125,7 @@ export class Pair {
     })
   }
 
-  /** All that was asked, the last one last. */
+  /** All calls so far, oldest first. */
   get story(): string {
     return this.log.join('\n')
   }
@@ -135,7 +135,7 @@ export class Pair {
     return handler(request)
   }
 
-  /** Everything that can be read. */
+  /** Compares everything that can be read. */
   async compareAll(): Promise<void> {
     const { ids } = this
     await this.send('job.get', { ids })
@@ -152,14 +152,14 @@ export class Pair {
     for (const filter of LISTS) await this.comparePages({ ...filter, type: null, limit: PAGE })
   }
 
-  /** How many go in a step is each store's own affair; at the end the same are gone. */
+  /** Stores may purge in batches of different sizes, but must remove the same jobs. */
   async purge(query: Omit<PurgeStep, 'cursor'>): Promise<void> {
     this.log.push(`${this.clock.now()} queue.purge ${JSON.stringify(query)}`)
     const expected = await purged(async (request) => this.ask('queue.purge', request), query)
     expect(await purged((request) => this.subject.call('queue.purge', request), query), this.story).toBe(expected)
   }
 
-  /** Cursors are each store's own, so the pages of each are followed by its own. */
+  /** Cursors are specific to a store, so each store is paged separately. */
   private async comparePages(query: Omit<ListQuery, 'cursor'>): Promise<void> {
     const expected = await pagesOf(async (request) => this.ask('job.list', request), query)
     const actual = await pagesOf((request) => this.subject.call('job.list', request), query)
@@ -205,10 +205,10 @@ async function pagesOf(
 
 const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
-/** Orders what the protocol leaves unordered, and drops queues of which there is nothing to say. */
+/** Sorts lists that the protocol leaves unordered, and drops empty queue entries. */
 function normal(reply: Reply<MessageType>): unknown {
   if ('claimResults' in reply) {
-    // A store may say of any job that ran before that there may be something of it.
+    // A store may flag any job that ran before as resumed.
     const jobsOf = ({ jobs }: ClaimResult) => jobs.map(({ resumed: _, ...job }) => job)
     const normalGrant = (grant: ClaimResult) => ({
       ...grant,
@@ -230,14 +230,14 @@ function normal(reply: Reply<MessageType>): unknown {
   return reply
 }
 
-/** The same jobs with their queues mixed as is wanted; each queue keeps its order. */
+/** Interleaves the queues of `actual` like `expected`, preserving the order within each queue. */
 export function likewise(actual: readonly StoredJob[], expected: readonly StoredJob[]): readonly StoredJob[] {
   const rest = new Map<string, StoredJob[]>()
   for (const job of actual) rest.set(job.queue, [...(rest.get(job.queue) ?? []), job])
   return expected.flatMap(({ queue }) => rest.get(queue)?.shift() ?? []).concat([...rest.values()].flat())
 }
 
-/** Jobs that one call stored in several queues may be listed in any order, where one of the queues counts what it accepts. */
+/** Jobs that one call stored in several queues may be listed in any order if one of the queues counts its enqueues. */
 export function excuseSameTime({ type, actual, expected }: Answers): Reply<MessageType> {
   if (type !== 'job.list') return actual
   const [reply, wanted] = [actual as Reply<'job.list'>, expected as Reply<'job.list'>]

@@ -1,4 +1,4 @@
-/** URLs as people have them: out of an `.env` file, a `URL` object or a module's own place. */
+/** Tests store URLs from `.env` files, `URL` objects and module paths. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,17 +16,17 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }))
 
 test.each([' memory:x ', '"memory:x"', "'memory:x'\r", 'memory:x\r\n', new URL('memory:x')])(
-  '%o is taken without what stands around it',
+  'trims %o',
   (url) => {
     expect(parseStoreUrl(url)).toEqual({ kind: 'memory', name: 'x' })
   },
 )
 
-test('an object URL of a server is read as its text', () => {
+test('accepts a URL object', () => {
   expect(parseStoreUrl(new URL('redis://u:p%40@h:1/2'))).toEqual(parseStoreUrl('redis://u:p%40@h:1/2'))
 })
 
-test('the pathname of a file URL opens the file that it means, and a name that really has an escape stays as it is', async () => {
+test('decodes the pathname of a file URL, but preserves a literal percent escape in a file name', async () => {
   mkdirSync(join(folder, 'my dir'))
   const escaped = pathToFileURL(join(folder, 'my dir', 'j.db')).pathname
   expect(escaped).toContain('%20')
@@ -35,7 +35,7 @@ test('the pathname of a file URL opens the file that it means, and a name that r
   expect(readdirSync(folder).filter((name) => name.endsWith('.db'))).toEqual(['a%20b.db'])
 })
 
-test('a TLS server of Redis is told the name that it was reached by, or the one that the URL says', () => {
+test('sends the Redis host as TLS server name unless the URL sets one', () => {
   const tlsOf = (url: string, host?: string) =>
     targetOf(parseRedisUrl(url), host === undefined ? undefined : { host, port: 1 }).driver(0).tls
   expect(tlsOf('rediss://cache.example.org')).toEqual({ servername: 'cache.example.org' })

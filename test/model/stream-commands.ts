@@ -1,4 +1,4 @@
-/** Commands about streams: what is published, read and pruned, and where groups are, whoever holds their partitions. */
+/** Generated stream commands: publish, read, prune and consumer group changes. */
 import fc from 'fast-check'
 import type { GroupChange, NewEvent, Request } from '#dist/src/backends/protocol/index.js'
 import type { Pair } from './store-pair.ts'
@@ -7,10 +7,10 @@ type Command = (pair: Pair) => Promise<void>
 
 const PARTITIONS = 2
 
-/** What a pair has been asked so far. */
+/** The requests sent to a pair so far. */
 interface Past {
   readonly published: Request<'stream.publish'>[]
-  /** Of each group in each partition, the latest last. */
+  /** The epochs of each group and partition, oldest first. */
   readonly epochs: Map<string, number[]>
   publishedAt: number
   /** The clock never went back between events, so that their times rise with their offsets. */
@@ -28,9 +28,9 @@ async function pastOf(pair: Pair): Promise<Past> {
   return past
 }
 
-/** `u` is made by some runs only. */
+/** Only some runs create `u`. */
 const stream = fc.constantFrom('s', 's', 's', 'u')
-/** The last one is in no stream. */
+/** The last partition is out of range. */
 const partition = fc.constantFrom(0, 0, 0, 1, 1, PARTITIONS)
 const offset = fc.nat(20)
 
@@ -39,7 +39,7 @@ const event: fc.Arbitrary<NewEvent> = fc.record(
     partition: fc.constantFrom(0, 0, 0, 0, 1, 1, 1, 1, 1, PARTITIONS),
     type: fc.constantFrom('made', 'ü b'),
     key: fc.constantFrom(null, 'k', 'ü\nb'),
-    // Reads are bounded in bytes, which the memory store takes letters for.
+    // Reads are limited in bytes, which the memory store approximates by characters.
     payload: fc.constantFrom<(string | Uint8Array)[]>('', '{"n":1}', new Uint8Array([0, 255, 7])),
     trace: fc.constantFrom('{"traceparent":"a"}', '{"baggage":"ü"}'),
   },
@@ -89,7 +89,7 @@ const prune = fc
   )
 
 const from = fc.constantFrom('start' as const, 'end' as const)
-/** Which of the epochs that were given is named, the latest first; null: none. */
+/** An index into the issued epochs, newest first, or null for none. */
 const epoch = fc.constantFrom(null, 0, 0, 1)
 const change = fc.oneof(
   fc.record({ kind: fc.constant('join' as const), from }),

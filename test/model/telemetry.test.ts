@@ -1,4 +1,4 @@
-/** The logger that a client makes when it is given none, and the line of an attempt. */
+/** Tests the default logger and the log line of an attempt. */
 import { describe, expect, it } from 'vitest'
 import { toFailure } from '#dist/src/core/failure.js'
 import { createLogger, type Logger, logAttempt } from '#dist/src/core/telemetry.js'
@@ -8,13 +8,13 @@ describe('the level of the default logger', () => {
     expect(createLogger(level).level).toBe(level.trim().toLowerCase())
   })
 
-  it.each(['loud', '30'])('is refused as %s, by its name', (level) => {
+  it.each(['loud', '30'])('rejects %s and names the variable', (level) => {
     expect(() => createLogger(level)).toThrow(
       expect.objectContaining({ code: 'INVALID_ARGUMENT', details: { field: 'HOLDFAST_LOG' } }),
     )
   })
 
-  it.each([undefined, ''])('is that of warnings when HOLDFAST_LOG is %j', (value) => {
+  it.each([undefined, ''])('is warn when HOLDFAST_LOG is %j', (value) => {
     const before = process.env.HOLDFAST_LOG
     if (value === undefined) delete process.env.HOLDFAST_LOG
     else process.env.HOLDFAST_LOG = value
@@ -27,7 +27,7 @@ describe('the level of the default logger', () => {
   })
 })
 
-it('the line of a failed attempt has its stack, its cause and when the next try comes', () => {
+it('a failed attempt is logged with its stack, cause and next retry', () => {
   const lines: unknown[] = []
   const logger = { isLevelEnabled: () => true, warn: (fields: unknown) => lines.push(fields) } as unknown as Logger
   const failure = toFailure(new TypeError('no', { cause: new Error('why') }))

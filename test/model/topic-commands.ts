@@ -1,4 +1,4 @@
-/** Commands about a topic, for stores that have topics: of others they ask nothing. */
+/** Generated topic commands. They do nothing on stores without topics. */
 import fc from 'fast-check'
 import type { Ack, Claim } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition } from '#dist/src/core/job.js'
@@ -6,7 +6,7 @@ import type { Pair } from './store-pair.ts'
 
 type Command = (pair: Pair) => Promise<void>
 
-/** The queue that is one. */
+/** The name of the topic. */
 export const TOPIC = 't'
 const PARTITIONS = 3
 
@@ -32,7 +32,7 @@ const entry = fc.record({
   replayed: fc.nat(40),
 })
 
-/** Jobs for the topic, some in the wrong place, some made anew of one that has ended. */
+/** Enqueues topic jobs. Some have the wrong partition, and some replay a finished job. */
 const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'deadlineAt'>) =>
   fc.array(entry, { minLength: 2, maxLength: 6 }).map((entries) =>
     whereThereAreTopics(async (pair) => {

@@ -1,4 +1,4 @@
-/** The forms in which values are stored: what version 0.1 wrote and reads, the kinds that came later, and bytes that nobody wrote. */
+/** Tests stored value formats: compatibility with version 0.1, types added later, and arbitrary bytes. */
 import { isDeepStrictEqual, types } from 'node:util'
 import fc from 'fast-check'
 import { addExtension } from 'msgpackr'
@@ -12,7 +12,7 @@ const hex = (payload: string | Uint8Array): string =>
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))
 const roundTrip = (value: unknown): unknown => decodeValue(encodeValue(value, 'input'))
 
-/** As commit c943da8 wrote them, which reads nothing else. */
+/** The bytes written by commit c943da8, which cannot read any other format. */
 const RELEASED: readonly (readonly [kind: string, value: unknown, stored: string])[] = [
   ['undefined', { a: undefined }, '81a161c70001'],
   ['Date', [new Date(1789789789789), new Date(-1)], '92c70d0231373839373839373839373839d5022d31'],
@@ -56,13 +56,13 @@ const RELEASED: readonly (readonly [kind: string, value: unknown, stored: string
   ],
 ]
 
-describe('what version 0.1 can hold', () => {
-  test.each(RELEASED)('%s is read from its bytes, and written as the same', (_kind, value, stored) => {
+describe('values supported by version 0.1', () => {
+  test.each(RELEASED)('reads and writes the same bytes for %s', (_kind, value, stored) => {
     expect(decodeValue(bytes(stored))).toStrictEqual(value)
     expect(hex(encodeValue(value, 'input'))).toBe(stored)
   })
 
-  test('integers beyond 32 bits are read in its form and written as doubles, which it reads as well', () => {
+  test('reads its integers above 32 bits, and writes them as doubles, which it can also read', () => {
     const wide = [undefined, 2 ** 40, -(2 ** 40)]
     expect(decodeValue(bytes('93c70001cf0000010000000000d3ffffff0000000000'))).toStrictEqual(wide)
     expect(hex(encodeValue(wide, 'input'))).toBe('93c70001cb4270000000000000cbc270000000000000')
@@ -107,15 +107,15 @@ const { value: anyValue } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }))
 
-describe(`kinds that came later (seed ${seed})`, () => {
-  test('Map, Set, ArrayBuffer and every view of one come back as they went in, anywhere in a value', () => {
+describe(`types added later (seed ${seed})`, () => {
+  test('Map, Set, ArrayBuffer and all views survive a round trip at any depth', () => {
     fc.assert(
       fc.property(anyValue, (value) => isDeepStrictEqual(roundTrip(value), value)),
       { seed, numRuns: 1_000 },
     )
   })
 
-  test('each is marked, so that nothing old takes it for something else', () => {
+  test('each has a marker, so older releases cannot misread it', () => {
     for (const value of [
       new Map(),
       new Set(),
@@ -130,20 +130,20 @@ describe(`kinds that came later (seed ${seed})`, () => {
     expect(stored).toBe(`c10181a9${Buffer.from('embedding').toString('hex')}d727${'0000003f'}${'000080bf'}`)
   })
 
-  test('an embedding is a Float32Array over memory of its own, whatever it was a part of', () => {
+  test('a Float32Array view is decoded with its own buffer', () => {
     const pool = new Float32Array(1_000).fill(0.5)
     const back = roundTrip({ embedding: pool.subarray(3, 5) }) as { embedding: Float32Array }
     expect(back.embedding).toStrictEqual(new Float32Array([0.5, 0.5]))
     expect(back.embedding.buffer.byteLength).toBe(8)
   })
 
-  test('a URL comes back as one', () => {
+  test('a URL survives a round trip', () => {
     const back = roundTrip([new URL('https://example.com/a b?q=é#x')]) as [URL]
     expect(back[0]).toBeInstanceOf(URL)
     expect(back[0].href).toBe('https://example.com/a%20b?q=%C3%A9#x')
   })
 
-  test('an error is kept as plain data, beside JSON as JSON', () => {
+  test('an error is stored as plain data, in JSON if the rest is JSON', () => {
     class ApiError extends Error {
       override name = 'ApiError'
       status = 429
@@ -175,7 +175,7 @@ describe(`kinds that came later (seed ${seed})`, () => {
     ['an item of a Set', new Set([1, new WeakMap()]), '[...input][1]'],
     ['shared memory', new SharedArrayBuffer(8), 'input'],
     ['an array that was transferred', { gone: transferred(new Float32Array(4)) }, 'input.gone'],
-  ])('%s that cannot be kept is refused by its place', (_name, given, path) => {
+  ])('rejects an unserializable %s with its path', (_name, given, path) => {
     expect(() => encodeValue(given, 'input')).toThrow(
       expect.objectContaining({ code: 'INVALID_PAYLOAD', details: { path } }),
     )
@@ -187,7 +187,7 @@ function transferred(view: Float32Array): Float32Array {
   return view
 }
 
-test('what the application registers with its own msgpackr changes nothing, and is never run', () => {
+test('ignores msgpackr extensions that the application registers', () => {
   let calls = 0
   const count = (): never => {
     calls += 1
@@ -206,7 +206,7 @@ test('what the application registers with its own msgpackr changes nothing, and 
   expect(calls).toBe(0)
 })
 
-/** Everything that may come out of stored bytes. */
+/** True for the types that decoding may return. */
 function isData(value: unknown): boolean {
   if (typeof value === 'function' || typeof value === 'symbol') return false
   if (typeof value !== 'object' || value === null) return true
@@ -231,10 +231,10 @@ const corrupt = (stored: string) => () => {
   expect(() => decodeValue(bytes(stored))).toThrow(expect.objectContaining({ code: 'STORE_CORRUPT' }))
 }
 
-describe(`bytes that nobody wrote (seed ${seed})`, () => {
-  test('give plain data or STORE_CORRUPT, marked or not, also where one of ours was changed', () => {
+describe(`arbitrary bytes (seed ${seed})`, () => {
+  test('decode to plain data or throw STORE_CORRUPT, with or without a marker', () => {
     const random = fc.uint8Array({ maxLength: 60 })
-    /** First bytes of every token that has something behind it, so that random bytes go further than the first. */
+    /** The first bytes of all tokens with a body, so that decoding gets past the first byte. */
     const token = fc.constantFrom(0x81, 0x92, 0xc7, 0xc8, 0xd4, 0xd5, 0xd6, 0xd7, 0xd8, 0xdc, 0xde)
     fc.assert(
       fc.property(fc.boolean(), fc.array(fc.tuple(token, random), { maxLength: 4 }), (isMarked, parts) =>
@@ -278,9 +278,9 @@ describe(`bytes that nobody wrote (seed ${seed})`, () => {
     ['a Float32Array of three bytes', 'c101c70327000000'],
   ])('%s is STORE_CORRUPT', (_name, stored) => corrupt(stored)())
 
-  test('a length that claims more than there is takes no memory, and nesting ends at the limit', () => {
+  test('an oversized length allocates no memory, and nesting stops at the limit', () => {
     const claims = ['dd', 'df', 'db', 'c6', 'c9'].map((token) => `${token}7fffffff01`)
-    // Arrays in arrays, each of which claims all that is left.
+    // Nested arrays that each declare the whole remaining length.
     const nested = 'dd000f0000'.repeat(60) + '00'.repeat(1_000_000)
     const before = process.memoryUsage().heapTotal
     for (const stored of [...claims, ...claims.map((claim) => `c101${claim}`), nested, '91'.repeat(200_000)])

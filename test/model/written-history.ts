@@ -1,4 +1,4 @@
-/** Short-hand for histories written by hand: each word makes one fact, effect, call or stored job with plain defaults. */
+/** Builders for test histories. Each creates one fact, effect, call or stored job with defaults. */
 import type { JobState } from '#dist/src/core/job.js'
 import type { DumpedJob, Effect, Fact, FactOf, Produced, Run } from '../simulation/history.ts'
 

@@ -1,6 +1,6 @@
 /**
- * The package as a user gets it: packed, installed from the npm registry into an empty folder with the newest dependencies in range, its first
- * example run there, and its types read in each way that TypeScript resolves them.
+ * Packs the package and installs it in an empty folder with the newest dependencies in range. Runs the first example
+ * there, and checks the types under each TypeScript module resolution.
  */
 import { execFile } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
@@ -13,7 +13,7 @@ import { certificates } from '../../scripts/certificates.mjs'
 import { temporaryFolder } from '../support/cli.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-/** This Node, and 24 where `npm run test:node24` has left it. */
+/** The current Node, plus Node 24 if `npm run test:node24` has installed it. */
 const NODES = [process.execPath, join(ROOT, '.node24/runtime/node_modules/node/bin/node')].filter((path) =>
   existsSync(path),
 )
@@ -27,14 +27,14 @@ let tarball: string
 
 const run = promisify(execFile)
 
-/** Without what npm tells the scripts that it runs, this test among them. */
+/** The environment without the variables that npm sets for scripts. */
 function environment(node: string): NodeJS.ProcessEnv {
   const own = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_OPTIONS$|HOLDFAST_)/.test(name))
   return { ...Object.fromEntries(own), ...certificates, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
 }
 
 beforeAll(async () => {
-  // Without scripts: what is tested was built before.
+  // Scripts are skipped because the package is already built.
   const pack = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
   const { stdout } = await run('npm', pack, { cwd: ROOT, env: environment(process.execPath), maxBuffer: 2 ** 24 })
   const packed: unknown = JSON.parse(stdout)
@@ -49,7 +49,7 @@ async function install(node: string, packages: readonly string[]): Promise<strin
   return project
 }
 
-/** Version 12 is compiled by its install script, which takes minutes: the project's own copy is the same. */
+/** Compiling version 12 takes minutes, so the test reuses the project's identical build. */
 function buildDriver(project: string): void {
   const own = dirname(createRequire(import.meta.url).resolve('better-sqlite3/package.json'))
   const installed = join(project, 'node_modules/better-sqlite3')
@@ -64,7 +64,7 @@ describe.each(NODES)('installed by %s', (node) => {
     buildDriver(project)
   }, 120_000)
 
-  it('runs its first example and its command', async () => {
+  it('runs the first example and the CLI', async () => {
     const options = { cwd: project, env: environment(node) }
     cpSync(join(project, 'node_modules/holdfast/examples/quickstart.mjs'), join(project, 'quickstart.mjs'))
     const { stdout, stderr } = await run(node, ['quickstart.mjs'], options)
@@ -73,7 +73,7 @@ describe.each(NODES)('installed by %s', (node) => {
     expect(version).toMatch(/\d+\.\d+\.\d+/)
   })
 
-  it('shows its dashboard, with an adapter for each framework, and rehearses', async () => {
+  it('serves the dashboard, exports each framework adapter, and runs a rehearsal', async () => {
     const names = ['express', 'fastify', 'hono', 'koa', 'nest', 'node']
     const source = [
       `import { createServer } from 'node:http'`,
@@ -122,13 +122,13 @@ describe.each(NODES)('installed by %s', (node) => {
       `import { connect, type Holdfast, HoldfastError } from 'holdfast'`,
       `const opened: Promise<Holdfast> = connect('memory:')`,
       `opened.then((hf) => hf.close()).then(() => console.log(new HoldfastError('INTERNAL', 'told').message))`,
-      // Types that were not found would be \`any\`, which takes this too.
+      // Unresolved types would be `any`, which would accept this line.
       '// @ts-expect-error',
       `export const wrong = (hf: Holdfast): number => hf.close()`,
     ].join('\n')
     for (const file of ['app.ts', 'app.mts']) writeFileSync(join(project, file), source)
     const compile = (file: string, module: string, resolution: string, compiler = OWN_COMPILER): Promise<unknown> => {
-      // Once with all that the types import, under the settings that fewest packages stand.
+      // One run also checks imported library types, under the strictest settings.
       const checks = resolution === 'nodenext' ? '--exactOptionalPropertyTypes' : '--skipLibCheck'
       const options = ['--strict', checks, '--target', 'es2022', '--types', 'node', '--outDir', resolution]
       const modes = ['--module', module, '--moduleResolution', resolution]
@@ -144,6 +144,6 @@ describe.each(NODES)('installed by %s', (node) => {
     ])
     const { stdout } = await run(node, [join('node10', 'app.js')], { cwd: project, env: environment(node) })
     expect(stdout).toBe('told\n')
-    // Four compilers, beside whatever else runs.
+    // The timeout allows for four compiler runs on a busy machine.
   }, 90_000)
 })

@@ -1,4 +1,4 @@
-// What of a build is public by name: what the package exports, its error codes and states, and the commands of `holdfast` with their flags.
+// Lists the public names of a build: exports, error codes, states, and CLI commands with their flags.
 
 const EXPORT = /export (?:type )?\{([^}]*)\}/g
 

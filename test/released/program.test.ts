@@ -1,4 +1,4 @@
-/** A program that was written against an earlier release still compiles (with all tests) and runs, and no public name of it is missing. */
+/** Programs written for earlier releases still compile and run, and no public name has been removed. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -68,7 +68,7 @@ test('the program of a62bca5 runs as it did', async () => {
   })
 })
 
-test('every name that a release made public is there', async () => {
+test('every public name of a release still exists', async () => {
   const now = await publicNames({
     exported: holdfast,
     declarations: readFileSync(join(DIST, 'src/index.d.ts'), 'utf8'),

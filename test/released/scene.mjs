@@ -1,6 +1,6 @@
-// What a release leaves behind: fills the store of a URL through a build of that release, lets a worker die over its jobs, and prints
-// how the release itself reads everything back, one tagged line each. Started by write.mjs, which moves its clock into the past.
-//   node scene.mjs BUILD URL
+// Fills the store at URL through a release build, kills a worker mid-job, and prints every record as that release reads
+// it, one tagged line each. write.mjs starts this script with a clock set in the past.
+// Usage: node scene.mjs BUILD URL
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
@@ -12,7 +12,7 @@ const [build, url, role] = process.argv.slice(2)
 const holdfast = await import(pathToFileURL(`${build}/dist/src/index.js`).href)
 const { connect, defineJob, handle, PermanentError, RetryAfter, retry } = holdfast
 
-// The stacks of failures are stored, and would name the folders of whoever runs this.
+// Stored stack traces would contain the paths of this machine.
 Error.stackTraceLimit = 0
 
 const retention = { completed: 'forever', cancelled: 'forever', lanes: { brief: { completed: '3d' } } }
@@ -77,7 +77,7 @@ const handlers = [
   handle(act, (input, ctx) => ACTS[input.do](input, ctx)),
 ]
 
-/** Ended in every way there is, by a worker of the release. */
+/** Finishes jobs with every possible outcome. */
 async function end(hf) {
   const add = (act_, options) => hf.enqueue(act, { do: act_ }, options)
   for (const [name, value] of Object.entries(VALUES)) await hf.enqueue(echo, value, { metadata: { name } })
@@ -97,7 +97,7 @@ async function end(hf) {
   await hf.runUntilEmpty(options)
 }
 
-/** Accepted, and left to whoever comes next. */
+/** Enqueues jobs for a later release to run. */
 async function leave(hf) {
   const add = (queue, options = {}) => hf.enqueue(act, { do: 'work' }, { queue, ...options })
   for (const [name, value] of Object.entries(VALUES))
@@ -136,7 +136,7 @@ async function leave(hf) {
 
 const HELD = 5
 
-/** A worker takes the jobs of two lanes and is killed over them; then one of them is cancelled, which nobody hears any more. */
+/** Kills a worker that is running jobs from two queues, then requests cancellation of one job. */
 async function loseWorker(hf, cancelled) {
   const child = spawn(process.execPath, [fileURLToPath(import.meta.url), build, url, 'worker'], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -169,7 +169,7 @@ async function holdJobs() {
   })
 }
 
-/** As the release reads it. Throws when that is not what it was given. */
+/** Reads the records through the release. Throws if they differ from the input. */
 async function read(hf) {
   const jobs = []
   for (let cursor = null; cursor !== null || jobs.length === 0; ) {

@@ -1,6 +1,6 @@
 /**
- * What an earlier release stored opens whole, and its work is brought to an end: every record reads as that release read it, the jobs of
- * its dead worker run again, keys answer with their job and limits hold. `write.mjs` says how the stores were made.
+ * Opens stores written by earlier releases (see `write.mjs`). Every record reads the same, the jobs of a dead worker
+ * run again, and idempotency keys and limits still apply.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import {
@@ -36,7 +36,7 @@ function readSaved(release: string, store: string): Released {
   return { jobs: lines.slice(0, -1) as readonly Saved[], policies: (lines.at(-1) as Released).policies }
 }
 
-/** What the release knew of; later ones may tell more. */
+/** Picks the fields that the release had. Later releases may add more. */
 function asKnown<T extends object>(now: T | null | undefined, before: T): Partial<T> {
   return Object.fromEntries(Object.keys(before).map((key) => [key, Reflect.get(now ?? {}, key)])) as Partial<T>
 }
@@ -44,7 +44,7 @@ function asKnown<T extends object>(now: T | null | undefined, before: T): Partia
 const allAsKnown = <T extends object>(now: readonly T[], before: readonly T[]): readonly Partial<T>[] =>
   now.map((each, index) => asKnown(each, before[index] ?? each))
 
-/** How many jobs of a limited lane ran at once, in all and of one key. */
+/** Tracks the peak concurrency of a queue, in total and per key. */
 class Crowd {
   most = 0
   mostOfKey = 0
@@ -71,7 +71,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
   const inLane = (...lanes: readonly string[]): readonly Saved[] => jobs.filter(({ job }) => lanes.includes(job.lane))
   const lanes = [...new Set(jobs.map(({ job }) => job.lane))]
   let store: ReleasedStore
-  /** Opened by the first test, for all. */
+  /** The first test opens this client for all tests. */
   let hf: Holdfast
 
   beforeAll(async () => {
@@ -97,7 +97,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect(allAsKnown(await hf.policies(), policies)).toStrictEqual(policies)
   })
 
-  test('answers its idempotency keys with their jobs, in each namespace its own', async () => {
+  test('deduplicates by its idempotency keys, per namespace', async () => {
     const keyed = jobs.filter(({ job }) => job.idempotencyKey !== null && job.lane !== 'brief')
     expect(keyed.length).toBeGreaterThan(3)
     for (const { job } of keyed) {
@@ -111,7 +111,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     await other.close()
   })
 
-  test('gives back what its dead worker held, and gives up what was kept for a while', async () => {
+  test('recovers the jobs of its dead worker and applies retention', async () => {
     const held = jobs.filter(({ job }) => job.state === 'running')
     const { reaped } = await hf.maintain()
     expect(reaped).toBe(held.length)
@@ -124,7 +124,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect(again.deduplicated).toBe(false)
   })
 
-  test('has its work done within the limits of its lanes, and every input comes as it was given', async () => {
+  test('runs its jobs within the queue limits, with unchanged inputs', async () => {
     const full = await failureOf(
       hf.enqueueMany(Array.from({ length: 7 }, () => ({ job: 'act', input: null, options: { queue: 'limited' } }))),
     )
@@ -160,7 +160,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect((await statesOf(left)).toSorted()).toEqual(['cancelled', 'dlq', 'scheduled'])
   })
 
-  test('has its dead letters replayed, and all that is stored fits together', async () => {
+  test('replays its dead letters and stays consistent', async () => {
     const dead = jobs.filter(({ job }) => job.state === 'dlq')
     const replayed = await Promise.all(dead.map(({ job }) => hf.replay(job.id)))
     await hf.runUntilEmpty({ handlers: [handle(defineJob('act'), (input) => input)], lanes: ['acts'] })
@@ -169,7 +169,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect(await store.miscounts()).toEqual([])
   })
 
-  test('is still open to processes of that release, for a deploy that goes one by one', async () => {
+  test('stays compatible with that release for a rolling deploy', async () => {
     expect(await store.refusals()).toEqual([])
   })
 })

@@ -1,4 +1,4 @@
-/** The stores that releases left behind, put back on servers and files of the test, and what is to be known of each past the store. */
+/** Restores the stores of earlier releases on test servers and files, and inspects them directly. */
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -14,9 +14,9 @@ import { RedisServer } from '../support/redis-server.ts'
 
 export interface ReleasedStore {
   readonly url: string
-  /** What a recount of everything that is stored finds wrong; empty: nothing. */
+  /** Returns the inconsistencies that a full recount finds. */
   miscounts(): Promise<readonly string[]>
-  /** What a running process of the release may refuse, now that today's has worked on the store; empty: nothing. */
+  /** Returns the changes by the current build that a running process of the release could reject. */
   refusals(): Promise<readonly string[]>
   close(): Promise<void>
 }
@@ -30,15 +30,15 @@ interface Migration {
   readonly breaking: boolean | number
 }
 
-/** A release goes on beside migrations that it does not know, unless they are marked. */
+/** A release tolerates unknown migrations unless they are marked as breaking. */
 const breakingAfter = (before: readonly Migration[], now: readonly Migration[]): readonly string[] =>
   now
     .filter(({ version, breaking }) => breaking && !before.some((each) => each.version === version))
     .map(({ name }) => name)
 
 /**
- * Values that came back as they were given and yet are written in another form than the release wrote. Whole numbers beyond 32 bits are
- * left out: a double reads the same.
+ * Finds values that the current build encodes differently from the release. Integers above 32 bits are excluded,
+ * because a double reads the same.
  */
 const REWRITTEN = `SELECT 'the value ' || json_extract(metadata, '$.name') AS name FROM holdfast_archive
   WHERE type = 'echo' AND state = 'completed' AND output IS NOT payload AND json_extract(metadata, '$.name') <> 'widths'`

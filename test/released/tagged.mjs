@@ -1,4 +1,4 @@
-// Values of users as JSON text that people can read and that loses nothing: what JSON lacks stands under a name with a `$`.
+// Encodes user values as readable, lossless JSON. Types that JSON lacks are tagged with a `$` key.
 
 const NUMBERS = { '-0': -0, NaN: Number.NaN, Infinity: Number.POSITIVE_INFINITY, '-Infinity': Number.NEGATIVE_INFINITY }
 

@@ -1,8 +1,8 @@
-// Writes small stores as a release leaves them behind, for the tests that later releases open them: a SQLite file, the commands that
-// make the keys of Redis, and a dump of PostgreSQL, each with what the release itself reads from it; and the names that are public in it.
-//   node test/released/write.mjs BUILD NAME     a folder with a build of the release, and the folder here that is to be made
-// Needs redis-server, postgres and pg_dump. Everything happens on a day that is long over, so that what was due and what was kept for a
-// while is past whenever a test opens the store.
+// Writes the fixtures of a release: a SQLite file, Redis commands and a PostgreSQL dump, each with the records as the
+// release reads them, plus its public names.
+// Usage: node test/released/write.mjs BUILD NAME (the folder of the release build, and the folder to create here)
+// Needs redis-server, postgres and pg_dump. The clock is set far in the past, so that all delays and retention periods
+// have elapsed when a test opens the store.
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -85,7 +85,7 @@ async function writeRedis(clock) {
   const client = new Redis(server.port, '127.0.0.1', { protocol: 2, replyMapping: 'legacy' })
   const commands = []
   for (const key of (await client.keys('*')).sort()) {
-    // What goes by itself after a while is gone when somebody opens this.
+    // Keys with a TTL would have expired by the time a test opens the store.
     if ((await client.pttl(key)) === -1)
       commands.push(...(await commandsOf(client, key)).map((each) => JSON.stringify(each)))
   }

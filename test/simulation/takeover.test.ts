@@ -1,4 +1,4 @@
-/** How soon another worker runs the head of a partition whose worker died, with all settings as they come. */
+/** Measures how soon another worker takes over the partition of a dead worker, with default settings. */
 import { pino } from 'pino'
 import { beforeAll, expect, test } from 'vitest'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
@@ -11,10 +11,10 @@ import { World } from './virtual-time.ts'
 const CUSTOMERS = 8
 const order = defineJob<number>('order', { topic: 'orders', key: (customer) => customer })
 
-// Or the world would go on while the module loads.
+// Load the module first, or virtual time would advance during the import.
 beforeAll(() => loadRendezvous().then(() => undefined))
 
-/** One of two workers dies `afterMs` after both were given jobs; gives the time until all of them have run at the other. */
+/** Kills one of two workers `afterMs` after the enqueue. Returns the time until the other has run all jobs. */
 async function takeoverMs(afterMs: number, seed: number): Promise<number> {
   const random = new SeededRandom(seed)
   const world = new World({ tieBreak: random.fork() })
@@ -40,7 +40,7 @@ async function takeoverMs(afterMs: number, seed: number): Promise<number> {
   })
   void dying.client.worker({ id: 'dying', handlers: [hang] })
   void other.client.worker({ id: 'other', handlers: [work] })
-  // Both have their shares by then, and no claim asks for all.
+  // By then both workers have their partitions, and neither claims from all of them.
   await world.run(11_000)
   void other.client.enqueueMany(Array.from({ length: CUSTOMERS }, (_, input) => ({ job: order, input })))
   await world.run(world.time + afterMs)
@@ -52,7 +52,7 @@ async function takeoverMs(afterMs: number, seed: number): Promise<number> {
   return world.time - diedAt
 }
 
-test('105 a partition whose worker died goes on within 15 s, whenever that was', async () => {
+test('a partition resumes within 15 s after its worker dies', async () => {
   const times: number[] = []
   for (let step = 0; step < 50; step += 1) times.push(await takeoverMs(5_000 + 125 * step, step))
   expect(times.filter((ms) => ms > 15_000)).toEqual([])

@@ -1,4 +1,4 @@
-/** The simulation's own clockwork: order of events, pauses, kills, clock jumps, and the budget that ends a livelock. */
+/** Tests virtual time: event order, pauses, kills, clock jumps and livelock detection. */
 import { expect, test } from 'vitest'
 import { SeededRandom } from './random.ts'
 import { LivelockError, World } from './virtual-time.ts'

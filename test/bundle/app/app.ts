@@ -1,6 +1,6 @@
 /**
- * What is bundled: one job on the main loop, one in a thread, one in a process, on the store of STORE. Prints what came of them, or the
- * error, as one line of JSON. JOBS says which of them; with none it only enqueues.
+ * The application to bundle. It runs a job inline, in a thread and in a process on the store in STORE, and prints the
+ * outputs or the error as one JSON line. JOBS selects the jobs; if it is empty, the application only enqueues.
  */
 import { connect, defineJob, handle, inThread, isHoldfastError, VERSION } from 'holdfast'
 
@@ -11,7 +11,7 @@ const contracts = {
   process: defineJob<number, string>('app.process'),
 }
 
-/** A name that a minifier takes away. */
+/** The minifier removes this class name. */
 class PlusOne {
   run(input: number): number {
     return input + 1

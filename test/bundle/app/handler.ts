@@ -1,4 +1,4 @@
-/** The handler of `app.ts` that runs elsewhere: a further entry point of the bundle. */
+/** The isolated handler of `app.ts`. It is a separate entry point of the bundle. */
 import { isMainThread } from 'node:worker_threads'
 import { type JobContext, PermanentError } from 'holdfast'
 
