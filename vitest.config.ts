@@ -7,14 +7,14 @@ import { hasTurn } from './scripts/slice.mjs'
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url))
 
-/** Those that take minutes whatever the machine, longest first, so that none of them is left to run alone at the end. */
+/** Files that take minutes on any machine. They start longest first, so that none runs alone at the end. */
 const LONG = [
   /\/conformance\/(postgres|redis|sqlite)/,
   /\/(conformance|chaos)\/|\/scenario\.test\.ts$/,
   /\/(demo-kill|explore|heap|power|simulation)\.test\.ts$/,
 ]
 
-/** The same faults at random on each store. A slice has each kind on one of them, and tries the tools of the tests for one. */
+/** The random-fault tests of each store. A slice runs each kind on one store, and tests the helpers of one store. */
 const IN_TURN = [
   ['sqlite', 'postgres', 'redis'].map((store) => `test/chaos/processes-${store}.test.ts`),
   ['postgres', 'redis'].map((store) => `test/chaos/outage-${store}.test.ts`),
@@ -22,8 +22,8 @@ const IN_TURN = [
   ['postgres', 'redis'].map((store) => `test/support/**/${store}-*.test.ts`),
 ]
 /**
- * Long runs of many processes under random faults, in rounds of about the same cost, of which a slice has one. Five, since stores take turns by
- * two, three and four: so each run meets each store.
+ * Long multi-process chaos tests, in groups of similar cost. A slice runs one group. Stores rotate with periods of two,
+ * three and four, so five groups make every test meet every store.
  */
 const ROUNDS = [
   ['chaos/soak', 'chaos/feed'],
@@ -56,10 +56,10 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     exclude: [...defaultExclude, ...waiting],
-    // As Node loads it: what was built needs no second transformation in each of 200 files.
+    // Let Node load the build directly, so that it is not transformed again for each of 200 test files.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
-    // On 2 cores: many tests wait for leases, servers and processes; four keep both busy, and six make the run longer.
+    // Many tests wait for leases, servers and processes. On 2 cores, four workers keep both busy and six are slower.
     maxWorkers: 4,
     testTimeout: 30_000,
     hookTimeout: 30_000,

@@ -1,5 +1,6 @@
-// A refund waits up to three days for a person, who answers in a web form. Meanwhile the job has no slot, no lease and no timer.
-// Run: node examples/approval.mjs, and open the link. With HOLDFAST_URL=sqlite:./approval.db you may stop it and start it again before you answer.
+// A refund waits up to three days for approval in a web form. While it waits, the job uses no slot, lease or timer.
+// Run: node examples/approval.mjs, then open the link.
+// With HOLDFAST_URL=sqlite:./approval.db you can restart the program before you answer.
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -14,7 +15,7 @@ const refund = defineJob('order.refund')
 const hf = await connect(process.env.HOLDFAST_URL || 'memory:')
 
 const refunder = handle(refund, async ({ order, euros }, ctx) => {
-  // What is random is made in a step, so that every run has the same.
+  // Generate random values in a step, so that every attempt sees the same value.
   const secret = await ctx.step('secret', () => randomUUID())
   await ctx.step('ask', () =>
     console.log(`mail to the manager: please decide at ${origin}/${ctx.jobId}?secret=${secret}`),
@@ -41,7 +42,7 @@ async function answer(request) {
   if (request.method !== 'POST') return [200, FORM]
   const form = new URLSearchParams(await text(request))
   const decision = { isApproved: form.get('decision') === 'approve', by: form.get('by') }
-  // Of signals with one key the first counts, so a double click decides once.
+  // Signals with the same key are deduplicated, so a double click counts once.
   const outcome = await hf.signal(id, 'decision', decision, { key: 'form' })
   return outcome === 'already_terminal' ? [409, 'This was decided already.'] : [200, 'Thank you.']
 }

@@ -1,5 +1,5 @@
-// At-least-once means that a handler may run again: after a crash between its effect and its settlement, or by a replay.
-// The pattern that gives one effect: write the effect and a row with the job's key in one transaction of your own database.
+// Delivery is at least once: a handler can run again after a crash before its ack, or after a replay.
+// To apply an effect only once, write it together with an idempotency key in one transaction of your own database.
 // Run: node examples/idempotent-effects.mjs
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -33,9 +33,9 @@ const worker = await hf.worker({
   handlers: [
     handle(charge, ({ orderId, cents }, ctx) => {
       runs += 1
-      // The key comes from the meaning of the job, not from its id: a replay is another job with the same meaning.
+      // Derive the key from the input, not the job id, because a replay is a new job with a new id.
       const didPay = payOnce({ key: `charge:${orderId}`, orderId, cents })
-      // The worst moment to fail: the effect is there, the store does not know yet.
+      // Fail at the worst moment: the payment is committed, but the job is not yet acknowledged.
       if (ctx.attempt < 4 && ctx.metadata?.calm !== true) throw new Error('died after the payment')
       return didPay ? 'paid' : 'was paid already'
     }),
@@ -46,7 +46,7 @@ const order = { orderId: 'A-17', cents: 4_200 }
 const job = await hf.enqueue(charge, order, { idempotencyKey: 'charge:A-17' })
 console.log(`attempt 4 says: ${await job.result()}`)
 
-// The same order once more, under no key at all: still one payment.
+// Enqueue the same order again without an idempotency key. There is still only one payment.
 const twin = await hf.enqueue(charge, order, { metadata: { calm: true } })
 console.log(`a second job says: ${await twin.result()}`)
 

@@ -1,5 +1,6 @@
-// Shows running jobs in the inspector of Stately: npm install @statelyai/inspect, then node examples/inspector.mjs
-// It opens https://stately.ai/inspect in your browser; with --no-browser it only says where that would be.
+// Shows running jobs in the Stately inspector.
+// Run: npm install @statelyai/inspect, then node examples/inspector.mjs
+// It opens https://stately.ai/inspect in your browser. With --no-browser it only prints the address.
 import { createWebSocketInspector } from '@statelyai/inspect'
 import { createInspectorServer } from '@statelyai/inspect/server'
 import { connect, defineJob, handle, retry } from 'holdfast'

@@ -1,4 +1,4 @@
-// Runs in a thread: makes a small picture of the large one that the job before has fetched.
+// Runs in a thread and resizes the picture that the parent job fetched.
 export default async function resize({ width }, ctx) {
   const [{ output: picture }] = await ctx.parents()
   if (width === 300 && ctx.attempt === 1) throw new Error('no memory for the picture')

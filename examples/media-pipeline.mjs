@@ -1,5 +1,6 @@
-// A picture is fetched, made into three sizes in threads, and published once all of them are there. One size fails at first: the others do not
-// wait for it, the last step does. Run: node examples/media-pipeline.mjs
+// Fetches a picture, resizes it to three sizes in threads, and publishes it when all three are done.
+// One size fails at first. This delays publishing, but not the other sizes.
+// Run: node examples/media-pipeline.mjs
 import { connect, defineJob, handle, inThread, retry } from 'holdfast'
 
 process.env.HOLDFAST_LOG ??= 'silent'

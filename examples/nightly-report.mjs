@@ -1,5 +1,6 @@
-// A report every night, and a pulse every second. Two processes know both schedules, and each tick runs once.
-// Run: node examples/nightly-report.mjs      (a new SQLite file; HOLDFAST_URL names another store, such as redis://127.0.0.1:6379)
+// Schedules a nightly report and a job every second. Two processes declare both schedules, and each tick runs once.
+// Run: node examples/nightly-report.mjs
+// It uses a new SQLite file. Set HOLDFAST_URL for another store, such as redis://127.0.0.1:6379.
 import { fork } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +21,7 @@ const hf = await connect(url, { namespace: folder.replace(/^.*holdfast-/, 'night
 if (id === undefined) await main()
 else await work()
 
-/** What each process does at its start, and at every later one: where nothing has changed, nothing happens. */
+/** Every process runs this at startup. Declaring an unchanged schedule has no effect. */
 async function work() {
   await hf.schedule('nightly-report', report, { to: 'sales' }, { cron: '0 3 * * *', timeZone: 'Europe/Berlin' })
   await hf.schedule('pulse', pulse, {}, { every: '1s', overlap: 'skip' })

@@ -1,5 +1,7 @@
-// A shop publishes what happens to its orders. Billing shares them over two consumers, mail joins later and still gets all of them from the beginning.
-// Run: node examples/order-events.mjs      (a new SQLite file; HOLDFAST_URL names another store, such as redis://127.0.0.1:6379)
+// A shop publishes order events. Two billing consumers share them. A mail consumer joins later and reads from the
+// start.
+// Run: node examples/order-events.mjs
+// It uses a new SQLite file. Set HOLDFAST_URL for another store, such as redis://127.0.0.1:6379.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +17,7 @@ const namespace = folder.replace(/^.*holdfast-/, 'events-')
 const hf = await connect(process.env.HOLDFAST_URL || `sqlite:${join(folder, 'events.db')}`, { namespace })
 const orders = hf.stream('orders', { partitions: 4, keep: '30d' })
 
-// Billing: each customer's events in order, whichever of the two consumers has them. One customer cannot be billed yet.
+// Billing handles each customer's events in order. One customer cannot be billed yet.
 const billed = new Map(CUSTOMERS.map((customer) => [customer, []]))
 const by = new Set()
 let isGraceKnown = false
@@ -47,7 +49,7 @@ console.log(
   `${by.size} consumers have billed ${[...billed.values()].flat().length} of ${CUSTOMERS.length * ORDERS} events`,
 )
 
-// What could not be billed is a dead letter; its replay gives it to a consumer again.
+// Events that failed are dead letters. Replaying them delivers them again.
 isGraceKnown = true
 await (await hf.replay(jobId)).result()
 console.log(`after the replay: ${[...billed.values()].flat().length}`)
@@ -55,7 +57,7 @@ const isInOrder = (own) => own.every((order, index) => index === 0 || order > ow
 const inOrder = CUSTOMERS.filter((customer) => customer !== 'Grace' && isInOrder(billed.get(customer)))
 console.log(`${inOrder.length} of the ${CUSTOMERS.length - 1} others in order`)
 
-// Mail comes late, as a loop, and misses nothing.
+// The mail consumer starts late, reads in a loop, and still gets every event.
 let letters = 0
 for await (const _event of orders.each('mail')) {
   letters += 1

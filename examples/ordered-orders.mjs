@@ -1,5 +1,6 @@
-// Three processes share the orders of eight customers, each of whom must be served in order. One process is killed in the middle.
-// Run: node examples/ordered-orders.mjs      (a new SQLite file; HOLDFAST_URL names another store, such as redis://127.0.0.1:6379)
+// Three processes handle the orders of eight customers, in order per customer. One process is killed midway.
+// Run: node examples/ordered-orders.mjs
+// It uses a new SQLite file. Set HOLDFAST_URL for another store, such as redis://127.0.0.1:6379.
 import { fork } from 'node:child_process'
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -22,7 +23,7 @@ const hf = await connect(url, { namespace, topics: { orders: { partitions: 16 } 
 if (id === undefined) await main()
 else await work()
 
-/** What each process does. Under a name of its own it gets its share of the customers back when it is started again. */
+/** Runs in each worker process. With a stable worker id, it gets the same partitions after a restart. */
 async function work() {
   const handler = handle(processOrder, async ({ customer, step }) => {
     appendFileSync(journal, `${customer} ${step} ${id}\n`)
@@ -44,7 +45,7 @@ async function main() {
   ).flat()
   const jobs = await hf.enqueueMany(orders)
 
-  // Whoever has the first customer is killed while it works, and started again.
+  // Kill and restart the process that handles the first customer.
   await jobs[2 * CUSTOMERS.length].result({ timeout: '30s' })
   const victim = readJournal().findLast(({ customer }) => customer === CUSTOMERS[0]).worker
   workers.get(victim).kill('SIGKILL')
@@ -55,7 +56,7 @@ async function main() {
   const rows = CUSTOMERS.map((customer) => {
     const own = runs.filter((run) => run.customer === customer)
     const steps = own.map(({ step }) => step)
-    // What the killed process had begun runs again, before anything that follows.
+    // The interrupted job runs again before any later job of its customer.
     const isNext = (step, index) => step === steps[index - 1] || step === (steps[index - 1] ?? 0) + 1
     const isInOrder = steps.every(isNext) && steps.at(-1) === STEPS
     return { customer, steps: steps.join(' '), by: [...new Set(own.map(({ worker }) => worker))].join(', '), isInOrder }

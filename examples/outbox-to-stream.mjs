@@ -1,6 +1,7 @@
-// An order and its event are one commit on PostgreSQL, and billing consumes the events. The shop is killed again and again, wherever it happens to be:
-// in the end each order has one event and one invoice, and an order that was declined has neither.
-// Run, with pg installed: DATABASE_URL=postgres://localhost/shop node examples/outbox-to-stream.mjs      (it makes a schema of its own, and drops it)
+// Commits an order and its event in one PostgreSQL transaction, while billing consumes the events. The shop is killed
+// repeatedly. In the end each order has one event and one invoice, and a declined order has neither.
+// Run, with pg installed: DATABASE_URL=postgres://localhost/shop node examples/outbox-to-stream.mjs
+// It creates a temporary schema and drops it afterwards.
 import { fork } from 'node:child_process'
 import { randomBytes, randomInt } from 'node:crypto'
 import { on, once } from 'node:events'
@@ -31,11 +32,11 @@ async function place(client, id) {
     customer,
   ])
   if (added.rowCount === 1) await hf.publishTx(client, 'orders', 'order_created', { id }, { key: customer })
-  // Every tenth payment is declined: the event goes with the order.
+  // Every tenth payment is declined, which rolls back both the order and its event.
   await client.query(id % 10 === 0 ? 'ROLLBACK' : 'COMMIT')
 }
 
-/** After a crash events may come again. Their partition and offset say which were billed before. */
+/** Events can be redelivered after a crash. Their partition and offset identify the ones already billed. */
 async function bill(events) {
   for (const { partition, offset, value } of events)
     await pool.query(`INSERT INTO ${schema}.invoices VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`, [

@@ -1,11 +1,11 @@
-// One job from enqueue to explanation, on a SQLite file: validated, run, failed once, retried, looked at.
+// Follows one job on a SQLite file: it is validated, fails once, is retried, and is then explained.
 // Run: node examples/quickstart.mjs
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 
-// The engine logs failed attempts to standard error; here they are part of the plan.
+// Holdfast logs failed attempts to standard error. The failure in this example is intentional.
 process.env.HOLDFAST_LOG ??= 'silent'
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-'))
@@ -18,7 +18,7 @@ const job = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ad
 const again = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ada' })
 console.log(`enqueued ${job.id}; enqueued again: the same job is ${again.id === job.id}`)
 
-// A worker, here in the same process; any other process with the same URL may run it.
+// The worker runs in this process, but it could run in any process that connects to the same URL.
 const worker = await hf.worker({
   handlers: [
     handle(greet, ({ name }, ctx) => {

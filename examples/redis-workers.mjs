@@ -13,7 +13,7 @@ const hf = await connect(url, { namespace })
 if (process.argv[2] === undefined) await main()
 else await work()
 
-/** What each worker process does. A short lease finds out soon that a process is gone. */
+/** Runs in each worker process. The short lease lets other workers recover its jobs quickly after a crash. */
 async function work() {
   const handler = handle(resize, async ({ name }) => {
     await setTimeout(5)

@@ -1,5 +1,5 @@
-// Imports a catalogue page by page, each page a step. The shop refuses one page twice, and the worker is killed in the middle of another:
-// the next worker goes on there, and asks for nothing again that was stored.
+// Imports a catalogue with one step per page. One page fails twice, and the worker is killed during another.
+// The next worker resumes at that page and does not fetch the stored pages again.
 // Run: node examples/shop-import.mjs
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -16,10 +16,10 @@ const importShop = defineJob('shop.import')
 
 const importer = handle(importShop, async ({ shop }, ctx) => {
   const pages = await ctx.step('list', ({ signal }) => get(`${shop}/pages`, signal))
-  // Every run counts anew, from what the steps return.
+  // Each attempt recomputes the count from the step results.
   let products = 0
   for (const page of pages) {
-    // The name says which page it is: by it a later run finds the result.
+    // The step name includes the page number, so a later attempt finds the stored result.
     const found = await ctx.step(`page:${page}`, ({ signal }) => get(`${shop}/pages/${page}`, signal), {
       retry: retry.fixed(3, '50ms'),
       timeout: '30s',
@@ -37,7 +37,7 @@ async function get(url, signal) {
 
 async function work(url) {
   const hf = await connect(url)
-  // Short, so that the job of a dead worker is back within seconds.
+  // A short lease recovers the job of a dead worker within seconds.
   await hf.worker({ handlers: [importer], lease: '2s', reap: '200ms' })
   await once(process, 'disconnect')
   await hf.close()

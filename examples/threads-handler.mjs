@@ -2,7 +2,7 @@
 export default function run(input) {
   if (input.exit) process.exit(1)
   while (input.loop) {
-    // Nothing but the end of its thread stops this.
+    // Only terminating the thread stops this loop.
   }
   const isComposite = new Uint8Array(input.below)
   let count = 0

@@ -1,4 +1,5 @@
-// Handlers in threads: one computes while the main loop stays free, one ends its thread, one never ends. None harms the others.
+// Runs three handlers in threads: one computes, one exits its thread, and one loops forever.
+// None of them blocks the main event loop or affects the others.
 // Run: node examples/threads.mjs
 import { connect, defineJob, inThread, retry } from 'holdfast'
 
@@ -28,7 +29,7 @@ const timer = setInterval(() => {
 const count = await jobs.primes.result({ timeout: '1m' })
 console.log(`primes below 2,000,000: ${count.toLocaleString('en-US')}`)
 
-// Both end in the dead letters: one after three crashes in a row, one because its timeout terminated its thread.
+// Both jobs are dead-lettered: one after three consecutive crashes, the other after its timeout.
 for (const name of ['crash', 'endless']) {
   const error = await jobs[name].result({ timeout: '1m' }).catch((reason) => reason)
   const job = await hf.get(jobs[name].id)

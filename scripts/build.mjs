@@ -1,5 +1,6 @@
-// Builds dist/: compiles src/ and workers/, makes modules of the SQL and Lua files, of the dashboard's page and of the version, links what is
-// loaded together, and marks the CLI executable. The modules as they were before linking stay in .compiled/, where tests plant their bugs.
+// Builds dist/. Compiles src/ and workers/, generates modules for the SQL and Lua files, the dashboard page and the
+// version, links modules that load together, and makes the CLI executable.
+// The unlinked modules stay in .compiled/ for mutation tests.
 import { execFileSync } from 'node:child_process'
 import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -12,7 +13,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const dist = `${root}dist`
 const compiled = `${root}.compiled`
 const compiler = `${root}node_modules/typescript/bin/tsc`
-// npm runs this after each install here, also after one that leaves out what only development needs.
+// npm runs this after every install in this repository, including installs without dev dependencies.
 if (process.env.npm_lifecycle_event === 'prepare' && !existsSync(compiler)) {
   console.error('dist/ is left as it is: typescript is not installed')
   process.exit(0)

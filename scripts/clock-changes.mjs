@@ -1,6 +1,7 @@
-// What cron expressions do when the clocks change: the table of docs/schedules.md, of which test/model/schedule-tick.test.ts holds each row against the code.
+// The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/schedules.md, and
+// test/model/schedule-tick.test.ts verifies each one.
 
-/** `ticks` are all that come after `after` until `until`. */
+/** `ticks` lists every tick after `after`, up to `until`. */
 export const CLOCK_CHANGES = [
   {
     ...{ cron: '30 2 * * *', timeZone: 'America/New_York' },

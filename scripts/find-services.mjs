@@ -1,4 +1,4 @@
-// Finds the servers and tools that the tests need, fails with one clear error where it cannot, and prints where they are as JSON.
+// Prints the locations of the servers and tools that the tests need as JSON, or fails with one clear error.
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 

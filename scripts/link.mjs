@@ -1,12 +1,12 @@
-// Joins compiled modules that are always loaded together into one file each, `NAME.linked.js`: Node takes about a millisecond to find and
-// load a module however small, and there are hundreds. Each module exists once, and its own path stays as a file that exports it from there.
+// Merges compiled modules that always load together into `NAME.linked.js` files. Node takes about 1 ms to load a module
+// of any size, and there are hundreds. Each module exists once, and its original path re-exports it.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import { build } from 'rolldown'
 
 /**
- * Gives the group of a module; null: it stays alone. Those stay where loading begins, and those that look at their
- * own place. Modules that the same of these need go together, so that nothing is loaded sooner than without linking, and no circle arises.
+ * Returns the group of a module, or null if it stays separate. Entry points and modules that use their own path stay
+ * separate. Modules needed by the same entry points are grouped, so linking loads nothing earlier and creates no cycle.
  */
 function grouping(from, entries) {
   const known = new Map()
@@ -29,7 +29,7 @@ function grouping(from, entries) {
   }
 }
 
-/** So that stack traces lead to the TypeScript. */
+/** Keeps stack traces pointing to the TypeScript source. */
 const withMaps = {
   name: 'maps',
   load: (id) =>
@@ -54,7 +54,7 @@ export async function link(from, to, entries) {
     plugins: [withMaps],
     output: {
       dir: to,
-      // Named after its last module and beside it: one that is alone finds itself in its own folder.
+      // The file is named after its last module and placed next to it, so an ungrouped module keeps its folder.
       chunkFileNames: ({ moduleIds }) =>
         `${nameOf(moduleIds.findLast(isAbsolute) ?? join(from, 'src/helpers.js'))}.linked.js`,
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name, debugName: 'loaded together' }] },

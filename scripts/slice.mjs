@@ -1,5 +1,5 @@
-// Which part of the long tests a run does. A slice is the beginning of a commit's id: of whatever comes in parts it chooses one, so that a
-// few commits together have run everything. HOLDFAST_SLICE names it; without it all parts run.
+// Selects which part of the slow tests to run. A slice is a prefix of the commit id, so a few commits together cover
+// all parts. HOLDFAST_SLICE sets it. Without it, all parts run.
 import { spawnSync } from 'node:child_process'
 
 const asked = process.env.HOLDFAST_SLICE ?? ''
@@ -7,13 +7,13 @@ if (!/^[0-9a-f]{0,12}$/.test(asked))
   throw new Error(`HOLDFAST_SLICE: expected up to 12 hexadecimal digits, got ${asked}`)
 
 /**
- * As a number; null: everything.
+ * The slice as a number, or null to run everything.
  * @type {number | null}
  */
 export const slice = asked === '' ? null : Number.parseInt(asked, 16)
 
 /**
- * The seed of a test that draws one: the one asked for, else that of the slice, so that it plays again as it was, else any.
+ * Returns the seed in the environment variable, else the slice (for reproducibility), else a random seed.
  * @param {string} variable
  */
 export const seedFrom = (variable) => Number(process.env[variable] ?? slice ?? Math.floor(Math.random() * 2 ** 31))
@@ -21,19 +21,19 @@ export const seedFrom = (variable) => Number(process.env[variable] ?? slice ?? M
 const QUARTERS = 4
 
 /**
- * Of so many runs, repetitions or seconds, as many as one slice has.
+ * Returns one slice's share of `total` runs, repetitions or seconds.
  * @param {number} total
  */
 export const shareOf = (total) => (slice === null ? total : Math.ceil(total / QUARTERS))
 
 /**
- * The first of the seeds 1 to `total` whose turn it is; `shareOf(total)` says how many follow.
+ * Returns this slice's first seed from 1 to `total`. `shareOf(total)` gives the number of seeds.
  * @param {number} total
  */
 export const firstOf = (total) => (slice === null ? 1 : 1 + (slice % QUARTERS) * shareOf(total))
 
 /**
- * How often `runs` of `total` must meet what all of them meet `least` times: half of their share, for what is rare comes in bunches.
+ * Scales the minimum count `least` from `total` runs to `runs`. It is halved, because rare events come in clusters.
  * @param {number} least
  * @param {{ readonly runs: number, readonly total: number }} of
  */
@@ -41,7 +41,7 @@ export const leastOf = (least, { runs, total }) =>
   Math.floor(runs < total ? (least * runs) / total / 2 : (least * runs) / total)
 
 /**
- * Those of a list whose turn it is, taken from all over it: about `most` of them.
+ * Returns about `most` items for this slice, spread over the whole list.
  * @template T
  * @param {readonly T[]} items
  * @param {number} most
@@ -52,13 +52,13 @@ export function someOf(items, most) {
 }
 
 /**
- * Whether the turn has come of one of many that go round in `parts`.
+ * Whether this slice includes the item at `index` when items rotate through `parts` groups.
  * @param {number} index
  * @param {number} parts
  */
 export const hasTurn = (index, parts) => slice === null || index % parts === slice % parts
 
-/** The slice of the commit that is checked out; null where git knows of none. */
+/** The slice of the checked-out commit, or null if there is no commit. */
 export function sliceOfCommit() {
   const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], {
     cwd: new URL('..', import.meta.url),

@@ -1,5 +1,5 @@
-// Every store for an hour under random faults: `npm run soak -- [--minutes 60] [--store memory|sqlite|postgres|redis] [--seed N]`.
-// The test run does the same for a minute or three; this is that test, longer.
+// Runs each store for an hour under random faults. The regular suite runs the same test for one to three minutes.
+// npm run soak -- [--minutes 60] [--store memory|sqlite|postgres|redis] [--seed N]
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'

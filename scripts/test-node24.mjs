@@ -1,5 +1,5 @@
-// The whole test run on Node 24: copies what git tracks into .node24/, installs it there with Node 24 from npm's `node` package and
-// better-sqlite3 13 (which brings binaries for Node 22 and later), and runs the same test command.
+// Runs all tests on Node 24. Copies the tracked files to .node24/, and installs Node 24 (from npm's `node` package) and
+// better-sqlite3 13, which ships binaries for Node 22 and later.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -21,8 +21,8 @@ for (const file of execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding
   cpSync(join(root, file), join(project, file))
 }
 
-// Without the lock file's pin of version 12, npm takes the newest of the accepted range, 13; also for the packages of the tests that
-// depend on 12, which would have to be compiled, and node@24 brings no headers.
+// Without the lock file, npm picks version 13, also for test packages that depend on 12. Version 12 would need
+// compiling, and node@24 ships no headers.
 const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
 manifest.optionalDependencies['better-sqlite3'] = '^13'
 manifest.overrides = { ...manifest.overrides, 'better-sqlite3': '^13' }

@@ -1,4 +1,4 @@
-// A reporter of vitest: what went wrong outside any test, which its JSON report leaves out, as a JSON list of messages.
+// A vitest reporter that writes errors raised outside any test as a JSON list. The built-in JSON report omits them.
 import { writeFileSync } from 'node:fs'
 
 export default class Unhandled {

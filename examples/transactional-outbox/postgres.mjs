@@ -1,4 +1,5 @@
-// The shop on PostgreSQL with `pg`. Transactions of postgres, Kysely, Drizzle, Knex and Prisma are given to enqueueTx just so.
+// The shop on PostgreSQL with `pg`. enqueueTx also accepts transactions from postgres, Kysely, Drizzle, Knex and
+// Prisma.
 import pg from 'pg'
 import { confirmation, OutOfStock } from './shop.mjs'
 
@@ -21,7 +22,7 @@ export async function openShop(connectionString, hf) {
         [customer, item, count],
       )
       const order = rows[0].id
-      // On this connection, in this transaction: nobody sees the job before the COMMIT, and a ROLLBACK takes it along.
+      // The job is part of this transaction. It becomes visible on COMMIT and is discarded on ROLLBACK.
       const job = await hf.enqueueTx(client, confirmation, { customer, order, item, count })
       const taken = await client.query('UPDATE stock SET count = count - $2 WHERE item = $1 AND count >= $2', [
         item,

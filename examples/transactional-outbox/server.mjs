@@ -1,6 +1,6 @@
-// A small shop over HTTP: an order and the e-mail that confirms it are written in one transaction. Whatever happens in between, be it
-// an error, a declined order or `kill -9`, there are both or neither; and a worker sends the mail once there are both.
-//
+// A small HTTP shop that writes an order and its confirmation e-mail job in one transaction. After an error, a declined
+// order or `kill -9`, either both exist or neither does. A worker sends the mail after the commit.
+// Install holdfast and either pg or better-sqlite3, then run:
 // Run, with npm install holdfast, and pg or better-sqlite3 beside it:
 //   DATABASE_URL=postgres://localhost/shop node examples/transactional-outbox/server.mjs
 //   DATABASE_URL=sqlite:shop.db            node examples/transactional-outbox/server.mjs
@@ -20,10 +20,10 @@ hf.require({ transactionalEnqueue: true, durableJobs: true })
 const { openShop } = await import(url.startsWith('sqlite:') ? './sqlite.mjs' : './postgres.mjs')
 const shop = await openShop(url, hf)
 
-// Here in the same process; any other process with the same URL may do it.
+// The worker runs in this process, but it could run in any process that connects to the same URL.
 const worker = await hf.worker({ handlers: [handle(confirmation, sendMail)], queues: ['mail'] })
 
-/** A real provider is given `ctx.jobId` as its key: a job may run again when its process is killed in the middle. */
+/** Pass `ctx.jobId` to a real provider as the idempotency key, because a job can run again after a crash. */
 async function sendMail({ customer, order, item, count }) {
   console.log(`mail to ${customer}: thank you for order ${order}, ${count} × ${item}`)
 }

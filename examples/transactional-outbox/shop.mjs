@@ -1,4 +1,4 @@
-// What both databases of the shop have in common: the job that an order brings with it, and why there may be no order.
+// Shared by both databases: the confirmation job and the error for a declined order.
 import { defineJob } from 'holdfast'
 
 /** Input: `{ customer, order, item, count }`. */

@@ -1,11 +1,12 @@
-// The shop on SQLite with better-sqlite3, in the same file as the jobs. Its transactions are synchronous: enqueueTx has written the job
-// when it returns, and throws what went wrong, so that db.transaction rolls back. The promise is awaited after the commit.
+// The shop on SQLite with better-sqlite3, in the same file as the jobs. Transactions are synchronous: enqueueTx writes
+// the job before it returns, and throws on failure so that db.transaction rolls back. Await its promise after the
+// commit.
 import Database from 'better-sqlite3'
 import { confirmation, OutOfStock } from './shop.mjs'
 
 export function openShop(url, hf) {
   const db = new Database(url.slice('sqlite:'.length))
-  db.pragma('synchronous = FULL') // A commit survives a power cut; the driver's default may lose the last ones.
+  db.pragma('synchronous = FULL') // Make commits survive a power failure. The driver's default can lose the latest ones.
   db.exec(`
     CREATE TABLE IF NOT EXISTS stock (item TEXT PRIMARY KEY, count INTEGER NOT NULL CHECK (count >= 0));
     CREATE TABLE IF NOT EXISTS orders (
@@ -23,7 +24,7 @@ export function openShop(url, hf) {
   })
 
   async function place(wanted) {
-    // IMMEDIATE waits for its turn to write; a transaction that reads first could be refused when it comes to write.
+    // IMMEDIATE waits for the write lock up front. A transaction that reads first could fail when it starts writing.
     const { order, enqueued } = write.immediate(wanted)
     return { order, job: await enqueued }
   }

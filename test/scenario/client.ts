@@ -1,6 +1,6 @@
 /**
- * One logical client of a scenario: what it holds, what it does not know the outcome of, and what it might ask for next. It decides
- * by the seed alone and sends nothing itself.
+ * One logical client of a scenario. It tracks its leases and its calls with unknown outcomes, and builds its next
+ * request from the seed. It sends nothing itself.
  */
 import type { Ack, ExpiredLease, ReapDecision, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { decideExpiry, expiryFailure } from '#dist/src/backends/rules.js'
@@ -21,10 +21,13 @@ interface Held {
   isCancelled: boolean
 }
 
-/** What all clients know of each other's jobs. */
+/** The job ids that all clients share. */
 export interface Board {
   readonly ids: string[]
-  /** Known to be stored: only these may be forgotten when they end, since an enqueue sent again would make them anew. */
+  /**
+   * Jobs known to be stored. Only these may be removed when they finish, because a resent enqueue would recreate
+   * others.
+   */
   readonly heard: ReadonlySet<string>
   readonly now: () => number
 }
@@ -47,7 +50,7 @@ export class ScenarioClient {
 
   enqueue(): Request<'job.enqueue'> {
     const { random } = this
-    // One queue a call: of a call to several, how much is done when it is cut would be up to the network.
+    // Each call targets one queue. Otherwise the effect of an interrupted call would depend on network timing.
     const queue = random.pick(QUEUES)
     return { jobs: Array.from({ length: random.integer(1, 3) }, () => this.job(queue)), resend: false }
   }
@@ -80,7 +83,7 @@ export class ScenarioClient {
     }
   }
 
-  /** Settles some of what is held, in one queue where the network may cut, and claims. */
+  /** Acks some leased jobs and claims more. Uses a single queue if the call may be interrupted. */
   turn(isWhole = false): Request<'job.ackAndClaim'> {
     const { random } = this
     const queue = random.pick(QUEUES)
@@ -124,7 +127,7 @@ export class ScenarioClient {
     return { leases: leases.slice(0, 1), leaseMs: LEASE_MS }
   }
 
-  /** The first held job reports, and logs a line more each time. */
+  /** Reports progress for the first leased job, with one more log line each time. */
   note(): Request<'job.update'> {
     const [lease] = this.held.values()
     if (lease === undefined) return { updates: [] }
@@ -133,10 +136,10 @@ export class ScenarioClient {
     return { updates: [{ id: lease.id, token: lease.token, progress: '0.5', lines, keepLines: 3 }] }
   }
 
-  /** First what was found to be expired, then a look for more. */
+  /** Reaps the leases found earlier, then scans for more expired ones. */
   reap(isWhole = false): Request<'lease.reap'> {
     const decisions = this.expired.map((lease): ReapDecision => {
-      // Whoever holds none has heard that the worker lives.
+      // A client without leases acts as if the worker were known to be alive.
       const decision = decideExpiry(lease, lease.cancelRequested, this.held.size > 0)
       const base = { id: lease.id, token: lease.token, durationMs: 0, keepMs: null }
       const failure = expiryFailure(lease.workerId)
@@ -159,11 +162,11 @@ export class ScenarioClient {
 
   private anyId(): string {
     const { ids } = this.board
-    // Most of the old ones have ended.
+    // Most older jobs have finished.
     return ids.length === 0 ? 'a/none' : this.random.pick(ids.slice(-8))
   }
 
-  /** Takes in what a turn was given; returns only what is new. */
+  /** Records the claimed jobs and returns the new ones. */
   take({ claimResults }: Reply<'job.ackAndClaim'>): readonly Held[] {
     const fresh: Held[] = []
     for (const { id, token, attempt, crashes } of claimResults.flatMap(({ jobs }) => jobs)) {

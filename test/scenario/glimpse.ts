@@ -1,6 +1,6 @@
 /**
- * What a store has of each job, read past it in one go. Of a call whose answer was lost, two looks tell what it did: the facts that
- * its answer would have told.
+ * A snapshot of every job, read directly from the database. If the reply to a call is lost, the snapshots from before
+ * and after the call show what it did.
  */
 import type { Ack, MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import type { Fact } from '../simulation/history.ts'
@@ -15,13 +15,13 @@ const LETTERS: Readonly<Record<string, string>> = {
   dlq: 'D',
 }
 
-/** The letter of a state as tables name it. */
+/** The letter that the tables use for a state. */
 export const letterOf = (state: string, isCancelRequested: boolean): string =>
   state === 'running' && isCancelRequested ? 'X' : (LETTERS[state] ?? '?')
 
 /**
- * Letters of states: S scheduled, Q queued, W to be retried, R running, X running and to be cancelled, C completed, K cancelled, D dead. `-`: not run
- * yet, where the store does not tell more.
+ * State letters: S scheduled, Q queued, W waiting to retry, R running, X running with cancellation requested, C
+ * completed, K cancelled, D dead. `-` means not yet run, for stores that do not distinguish further.
  */
 export interface Seen {
   readonly state: string
@@ -48,7 +48,7 @@ export interface Unheard<T extends MessageType = MessageType> {
   maxAttemptsOf(id: string): number
 }
 
-/** In the order in which the store does things. */
+/** Returns the facts of a call whose reply was lost, in the order in which the store applied them. */
 export function factsOfUnheard(unheard: Unheard): readonly Fact[] {
   switch (unheard.type) {
     case 'job.enqueue':

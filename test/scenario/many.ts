@@ -1,6 +1,6 @@
 /**
- * Many seeds on one store, as a test. `HOLDFAST_SCENARIO_SEED=0x…` replays one. Without it the same seeds run every time, or those of
- * one slice; `HOLDFAST_SCENARIO_FROM=random HOLDFAST_SCENARIOS=n` searches where nobody has looked yet.
+ * Runs many seeds on one store. By default every run uses the same seeds, or those of one slice.
+ * `HOLDFAST_SCENARIO_SEED=0x…` replays one seed. `HOLDFAST_SCENARIO_FROM=random HOLDFAST_SCENARIOS=n` tries new ones.
  */
 import { expect } from 'vitest'
 import { firstOf, leastOf, shareOf } from '../../scripts/slice.mjs'
@@ -15,7 +15,7 @@ const FROM = process.env.HOLDFAST_SCENARIO_FROM ?? firstOf(ALL)
 const RUN_TWICE_EVERY = 50
 export const SCENARIOS_TIMEOUT_MS = 1_200_000
 
-/** What 500 scenarios of any store must meet, and how often at least. */
+/** The minimum count of each event in 500 scenarios, for every store. */
 const SOMETIMES: Readonly<Record<string, number>> = {
   'connections killed': 50,
   'cut off': 50,
@@ -54,7 +54,7 @@ export class Scenarios {
   private readonly file: string
   private readonly sometimes: Readonly<Record<string, number>>
 
-  /** `sometimes`: what 500 scenarios of this store must meet besides, and how often at least. */
+  /** `sometimes` adds minimum event counts per 500 scenarios for this store. */
   constructor(store: ScenarioStore, file: string, sometimes: Readonly<Record<string, number>>) {
     this.store = store
     this.file = file

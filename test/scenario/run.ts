@@ -1,7 +1,8 @@
 /**
- * One seeded scenario on a real store: logical clients that call one at a time, one of them on a link that cuts and drops, a
- * clock that goes forth and back, and a store that forgets what it may, loses its connections, or is killed. What each call did is a
- * fact, told by its answer or, where that was lost, by a look at the store; at the end everything is healed and every job ends.
+ * Runs one seeded scenario on a real store. Clients call one at a time, and one has a faulty connection. The clock
+ * jumps both ways, and the store drops caches, loses connections or is killed.
+ * The effect of each call is recorded from its reply, or from a snapshot if the reply was lost. At the end all faults
+ * stop and every job finishes.
  */
 import { createHash } from 'node:crypto'
 import type { Ack, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
@@ -33,14 +34,14 @@ export interface ScenarioOutcome {
 interface Pending<T extends MessageType = MessageType> {
   readonly type: T
   readonly request: Request<T>
-  /** What it was sent as before may have been done. */
+  /** True if an earlier send of this request may have been applied. */
   readonly isUnknown: boolean
 }
 
 interface Party {
   readonly client: ScenarioClient
   readonly backend: ScenarioBackend
-  /** On the link that cuts and drops. */
+  /** True for the client with the faulty connection. */
   readonly isFaulty: boolean
   pending: Pending | null
 }
@@ -48,7 +49,7 @@ interface Party {
 const DRAIN_ROUNDS = 60
 const START_MS = 1_800_000_000_000
 
-/** Makes a namespace of each, also when a seed runs again. */
+/** Gives each run its own namespace, even when a seed is repeated. */
 let runs = 0
 
 export class ScenarioRun {
@@ -190,7 +191,7 @@ export class ScenarioRun {
     await this.send(party, 'job.ackAndClaim', request)
   }
 
-  /** One call and what became of it. */
+  /** Sends one call and records its outcome. */
   private async send<T extends MessageType>(party: Party, type: T, request: Request<T>): Promise<void> {
     this.at += 1
     const { at, isRepeatOfUnknown: wasUnknown } = this
@@ -209,11 +210,11 @@ export class ScenarioRun {
     if (isArmed) await this.store.disarm()
   }
 
-  /** The next call, or a part of it, may be lost on the way there or on the way back. */
+  /** Randomly arms a fault that loses all or part of the next request or reply. */
   private async arm(): Promise<boolean> {
     const { random } = this
     if (this.isHealed || !random.chance(0.35)) return false
-    // What the call before had left behind is on its way by now.
+    // Wait until any traffic left over from the previous call has been sent.
     await this.reached(this.faulty)
     await this.store.arm(random)
     return true
@@ -227,12 +228,12 @@ export class ScenarioRun {
       readonly outcome: string
       readonly before: Glimpse
       readonly storeNow: number
-      /** Sent before, and perhaps done then. */
+      /** True if an earlier send may have been applied. */
       readonly wasUnknown: boolean
     },
   ): Promise<void> {
     const { type, request, outcome, before, storeNow, wasUnknown } = call
-    // When it is back, whatever the old connection had sent has been dealt with.
+    // After a reconnect, the server has processed everything that the old connection sent.
     if (!this.isDown) {
       await this.store.disarm()
       await this.reached(party)
@@ -262,7 +263,7 @@ export class ScenarioRun {
     this.produced.set(ref, { ...known, status, id })
   }
 
-  /** What ended and was not to be kept is gone. */
+  /** Records the finished jobs that were removed because they had no retention. */
   private prune(facts: readonly Fact[], acks: readonly Ack[]): void {
     for (const fact of facts) {
       if (fact.kind !== 'settle' || (fact.ackResult !== 'applied' && fact.ackResult !== 'cancelled')) continue
@@ -330,7 +331,7 @@ export class ScenarioRun {
     await this.allReached()
   }
 
-  /** The faulty client is cut off until the next time, or the end. */
+  /** Disconnects the faulty client, or reconnects it if it is disconnected. */
   private async cutOff(): Promise<void> {
     this.isDown = !this.isDown
     await this.store.setDown(this.isDown)
@@ -365,7 +366,7 @@ export class ScenarioRun {
     await this.send(this.faulty, 'queue.policy', { changes })
   }
 
-  /** Every job ends: what is held is completed, what was lost is taken back, and time passes. */
+  /** Finishes every job by completing leased jobs, reaping lost leases and advancing time. */
   private async drain(): Promise<void> {
     for (let round = 0; round < DRAIN_ROUNDS; round += 1) {
       const party = this.parties[round % this.parties.length] ?? this.faulty

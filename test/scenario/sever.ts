@@ -1,8 +1,8 @@
-/** How a scenario severs a connection at one of the requests to come: its reply is lost with it, or the request itself is. */
+/** Cuts a connection at a chosen future request, losing either the request or its reply. */
 import type { FaultProxy } from '../support/proxy.ts'
 
 export interface Place {
-  /** Which of the requests that count, from 1. */
+  /** The 1-based position among the requests that match `counts`. */
   readonly nth: number
   readonly counts: (request: Buffer) => boolean
 }

@@ -1,6 +1,6 @@
 /**
- * What a scenario needs of a store: clients of which the first is faulty, a clock that goes as it is told, faults that happen when they
- * are asked for and at no other time, and a look past the store at what it has.
+ * The interface that a scenario needs from a store: clients (the first is faulty), a controllable clock, faults on
+ * demand, and direct snapshots of the data.
  */
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { SeededRandom } from '../simulation/random.ts'
@@ -18,26 +18,26 @@ export interface ScenarioClock {
 
 export interface ScenarioStore {
   readonly clock: ScenarioClock
-  /** How likely a scenario has a restart: starts may be slow. */
+  /** The probability that a scenario includes a restart, which can be slow. */
   readonly restartChance: number
-  /** An empty namespace; what was before it must not matter. */
+  /** Starts with an empty namespace, independent of earlier runs. */
   begin(namespace: string): Promise<void>
   /** Resolves with the clients, all connected; the first is the faulty one. */
   open(count: number): Promise<readonly ScenarioBackend[]>
-  /** The next call of the faulty client may be lost on the way there, or on the way back, or be refused. */
+  /** Makes the next call of the faulty client lose its request or reply, or be rejected. */
   arm(random: SeededRandom): Promise<void>
-  /** And the calls after it are not. */
+  /** Cancels the armed fault. */
   disarm(): Promise<void>
-  /** From now on, until it is told otherwise, whatever the faulty client asks for may fail. */
+  /** While down, any call of the faulty client may fail. */
   setDown(isDown: boolean): Promise<void>
-  /** Something that nobody may notice, such as scripts forgotten or plans made anew. Gives what it was. */
+  /** Causes an event that clients must not notice, such as a script flush or a replan. Returns its name. */
   shake(random: SeededRandom): Promise<string>
-  /** Clients find out by themselves. */
+  /** Kills all connections without notifying the clients. */
   killConnections(): Promise<void>
   restart(random: SeededRandom): Promise<void>
   look(): Promise<Glimpse>
-  /** Empty: all that is stored fits together. */
+  /** Returns the inconsistencies in the stored data. */
   recount(): Promise<readonly string[]>
-  /** Ends the clients, also after a failure. Gives what else was met. */
+  /** Closes the clients, even after a failure. Returns the names of other events that occurred. */
   end(): Promise<readonly string[]>
 }

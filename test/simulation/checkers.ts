@@ -1,6 +1,6 @@
 /**
- * The invariants as pure functions from a run to its violations. An empty list is a clean run; every violation names the
- * invariant, the job and the moment, and says what was seen.
+ * The invariants, as pure functions that return the violations in a run. Each violation names the invariant, the job,
+ * the time and the observation.
  */
 import { isTerminal, type JobId } from '#dist/src/core/job.js'
 import { type DumpedJob, type Effect, epochOf, type Fact, type FactOf, type Run } from './history.ts'
@@ -23,7 +23,7 @@ export function collect(invariant: string, check: (report: Report) => void): Vio
 
 const endOf = (run: Run): number => run.facts.at(-1)?.at ?? 0
 
-/** I1: no accepted job is lost, none appears that nobody asked for, and after a drain every one has ended. */
+/** I1: No accepted job is lost, no job appears without an enqueue, and all jobs finish after a drain. */
 export function checkNoneLost(run: Run, options: { readonly drained: boolean } = { drained: true }): Violation[] {
   return collect('I1', (report) => {
     const kept = new Map(run.dump.map((job) => [job.id, job]))
@@ -50,7 +50,7 @@ export function checkNoneLost(run: Run, options: { readonly drained: boolean } =
   })
 }
 
-/** I2: at most one valid lease. A lease ends by its own settlement, by force, or by expiry on the store's clock. */
+/** I2: A job has at most one valid lease. A lease ends with its ack, by force, or by expiry on the store's clock. */
 export function checkOneLease(run: Run): Violation[] {
   return collect('I2', (report) => {
     replay(run.facts, (fact, before) => {
@@ -66,7 +66,7 @@ export function checkOneLease(run: Run): Violation[] {
   })
 }
 
-/** I3: no token is granted twice, and the epochs of a job grow. */
+/** I3: No token is issued twice, and the epochs of a job increase. */
 export function checkTokensUnique(run: Run): Violation[] {
   return collect('I3', (report) => {
     replay(run.facts, (fact, before) => {
@@ -90,13 +90,13 @@ function staleness(fact: FactOf<'settle' | 'renew' | 'progress'>, before: Readon
   if (ackResult === 'alreadyApplied' && fact.kind === 'settle' && before.applied.get(fact.token) !== fact.how) {
     return `alreadyApplied for a ${fact.how} by ${fact.token} that was never applied`
   }
-  // A reaper is refused while the lease runs; everybody else must be heard as long as nobody else was given the job.
+  // A reap is rejected while the lease is valid. The holder's other writes succeed until the job is claimed again.
   const isEarlyReap = fact.kind === 'settle' && fact.via === 'reap' && fact.storeNow < before.expiresAt
   if (isHolder && !isAccepted(fact) && !isEarlyReap) return `${ackResult} for ${fact.token}, which holds the job`
   return null
 }
 
-/** I4: a stale token cannot write, a valid one can, and a write is called applied only if it was. */
+/** I4: A stale token cannot write, a valid one can, and a write is reported as applied only if it was. */
 export function checkFencing(run: Run): Violation[] {
   return collect('I4', (report) => {
     replay(run.facts, (fact, before) => {
@@ -130,7 +130,7 @@ function illegality(fact: Fact, { phase, charged, cancelRequested }: Readonly<Si
   }
 }
 
-/** Moves that time alone makes need no message: a delayed job falls due, a waiting one passes its deadline. */
+/** Some transitions need no message: a delayed job becomes due, and a waiting job misses its deadline. */
 function disagreement(job: DumpedJob, { phase, terminal, charged }: Readonly<Situation>): string | null {
   if (job.attempts !== charged) return `${job.attempts} attempts stored, ${charged} charged`
   if (phase === 'terminal')
@@ -141,7 +141,7 @@ function disagreement(job: DumpedJob, { phase, terminal, charged }: Readonly<Sit
     : null
 }
 
-/** I5: only legal moves, terminal is final, and attempts are what was granted and charged. */
+/** I5: All transitions are legal, terminal states are final, and the attempt count matches the claims that used one. */
 export function checkLifecycle(run: Run): Violation[] {
   return collect('I5', (report) => {
     const situations = replay(run.facts, (fact, before) => {
@@ -158,12 +158,12 @@ export function checkLifecycle(run: Run): Violation[] {
 }
 
 export interface Punctuality {
-  /** The store's time from which nothing disturbs the run and a slot is free. */
+  /** The store time after which there are no faults and a slot is free. */
   readonly calmFrom: number
   readonly boundMs: number
 }
 
-/** I10: no start before its time or after its deadline on the store's clock; and, when calm, none later than the bound. */
+/** I10: No job starts early or after its deadline. Without faults, none starts later than the bound. */
 export function checkPunctual(run: Run, calm: Punctuality | null = null): Violation[] {
   return collect('I10', (report) => {
     replay(run.facts, (fact, before) => {
@@ -179,7 +179,7 @@ export function checkPunctual(run: Run, calm: Punctuality | null = null): Violat
   })
 }
 
-/** I12: one job per queue and key, and every caller is told the same id. */
+/** I12: There is one job per queue and key, and every caller receives the same id. */
 export function checkOneJobPerKey(run: Run): Violation[] {
   return collect('I12', (report) => {
     const first = new Map<string, JobId>()
@@ -202,7 +202,7 @@ export function checkOneJobPerKey(run: Run): Violation[] {
   })
 }
 
-/** I16: once the last fault has healed, everything that can run has ended by the deadline (the store's time). */
+/** I16: After the last fault, every runnable job finishes by the deadline (in store time). */
 export function checkLiveness(run: Run, deadline: number): Violation[] {
   return collect('I16', (report) => {
     for (const { id, state, finishedAt } of run.dump) {
@@ -219,7 +219,7 @@ function checkRuns(run: Run, report: Report): void {
   const nameOf = (job: JobId, epoch: number): string => `${job}\n${epoch}`
   for (const fact of run.facts) {
     if (fact.kind !== 'grant') continue
-    // A claim sent again gives the same grant again; what counts is the first time.
+    // A resent claim returns the same jobs. Only the first time counts.
     const name = nameOf(fact.job, epochOf(fact.token))
     if (!granted.has(name)) granted.set(name, fact)
   }
@@ -244,7 +244,7 @@ const runsOf = (effects: readonly Effect[]): Map<JobId, number> => {
   return runs
 }
 
-/** I19: every run is explained by a grant of its own, none goes over the budget, and without faults nothing runs twice. */
+/** I19: Every run has its own claim, no job exceeds its max attempts, and without faults nothing runs twice. */
 export function checkRunsExplained(
   run: Run,
   options: { readonly faultFree: boolean } = { faultFree: false },
@@ -265,7 +265,7 @@ export function checkRunsExplained(
   })
 }
 
-/** I19: while main loops stand still and nothing else goes wrong, no job is taken from a handler that runs, within its own time. */
+/** I19: If blocked event loops are the only fault, a running handler keeps its job until its timeout. */
 export function checkNoneTaken(run: Run, isTimed: (job: JobId) => boolean): Violation[] {
   return collect('I19/taken', (report) => {
     const running = new Map<JobId, number>()
@@ -279,7 +279,7 @@ export function checkNoneTaken(run: Run, isTimed: (job: JobId) => boolean): Viol
   })
 }
 
-/** I17: a paused queue gives nothing. */
+/** I17: No job is claimed from a paused queue. */
 export function checkPauses(run: Run): Violation[] {
   return collect('I17', (report) => {
     const paused = new Set<string>()
@@ -295,8 +295,8 @@ export function checkPauses(run: Run): Violation[] {
 }
 
 /**
- * Where answers are cut but nothing else goes wrong, a grant whose answer was lost is not left to expire: the claim is sent
- * again, is given the same grant, and every grant is run or given back.
+ * If lost replies are the only fault, no claimed job is left to expire. The resent claim returns the same jobs, and
+ * each is run or released.
  */
 export function checkNoneOrphaned(run: Run): Violation[] {
   return collect('I19/orphan', (report) => {
@@ -311,7 +311,7 @@ export function checkNoneOrphaned(run: Run): Violation[] {
   })
 }
 
-/** Beside the numbered ones: a job is completed only by the grant whose handler returned. */
+/** A job is completed only by the claim whose handler returned. */
 export function checkOutcomesMatch(run: Run): Violation[] {
   return collect('I4/outcome', (report) => {
     const results = new Map<string, string>()
@@ -326,7 +326,7 @@ export function checkOutcomesMatch(run: Run): Violation[] {
   })
 }
 
-/** All that hold at every moment, whatever the faults. */
+/** Checks all invariants that hold at all times, under any faults. */
 export function checkSafety(run: Run): Violation[] {
   return [
     ...checkOneLease(run),

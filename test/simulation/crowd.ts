@@ -1,4 +1,4 @@
-/** Processes on one simulated store that crash, pause and come back behind a bad network, until everything is calm. */
+/** Simulated processes that share a store over a faulty network. They crash, pause and restart until the faults end. */
 import { type Faults, FaultyBackend, NO_FAULTS, type SimulatedStore } from './faulty-backend.ts'
 import type { SeededRandom } from './random.ts'
 import type { VirtualProcess, World } from './virtual-time.ts'
@@ -18,7 +18,7 @@ export interface Crowd {
   readonly calmMs: number
   /** Begins the work of a process that has just started. */
   readonly begin: (incarnation: Incarnation) => void
-  /** What may happen beside crashes, pauses and outages. */
+  /** Extra faults in addition to crashes, pauses and outages. */
   readonly mishaps?: readonly ((incarnation: Incarnation | null) => void)[]
 }
 

@@ -1,7 +1,7 @@
 /**
- * A store that many simulated processes share, and the bad network between it and each of them.
- * The store executes messages one at a time and writes down what each did: this order is the truth that the checkers judge.
- * The network delays, loses, cuts, repeats and reorders as its faults say, all by one seeded source of chance.
+ * A store shared by simulated processes, and the faulty network between them.
+ * The store executes one message at a time and records its effect. The checkers verify that history.
+ * The network delays, drops, cuts, duplicates and reorders messages, driven by one seeded random source.
  */
 import type { Backend, HintListener, HintSubscription, LeaseKeeping } from '#dist/src/backends/backend.js'
 import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
@@ -16,20 +16,20 @@ import { type Fact, factsOf } from './history.ts'
 import type { SeededRandom } from './random.ts'
 import type { VirtualProcess, World } from './virtual-time.ts'
 
-/** Chances are from 0 to 1, times in milliseconds. */
+/** Probabilities range from 0 to 1. Times are in milliseconds. */
 export interface Faults {
-  /** Longest ordinary time on the way, each way. */
+  /** The maximum normal one-way latency. */
   readonly delayMs: number
   /** Chance that a request takes up to `lateMs` instead. */
   readonly late: number
   readonly lateMs: number
   /** The request never arrives, and no answer ever comes. */
   readonly loseRequest: number
-  /** The store refuses before doing anything and says so. */
+  /** The store rejects the request without executing it. */
   readonly refuse: number
-  /** The request is executed; the connection is cut before the answer, and the caller hears that. */
+  /** The request is executed, then the caller sees a connection error. */
   readonly cutReply: number
-  /** The request is executed; the caller hears nothing. */
+  /** The request is executed, but the caller gets no reply. */
   readonly loseReply: number
   /** The request is executed, answered, and executed again up to `lateMs` later. */
   readonly duplicate: number
@@ -48,7 +48,7 @@ export const NO_FAULTS: Faults = {
   dropHints: 0,
 }
 
-/** How often each rare thing happened, so that a suite can demand that it did. */
+/** Counts rare events, so that a suite can assert that they occurred. */
 export type Counts = Map<string, number>
 
 export class SimulatedStore {
@@ -56,7 +56,7 @@ export class SimulatedStore {
   readonly clock: VirtualProcess
   readonly facts: Fact[] = []
   readonly counts: Counts = new Map()
-  /** Throws out of the store: it was asked for, or found itself in, something impossible. */
+  /** Errors thrown by the store because of an impossible request or state. */
   readonly failures: unknown[] = []
   isDown = false
   private readonly store: MemoryStore
@@ -99,7 +99,7 @@ export class SimulatedStore {
     this.clock.jumpWallClock(byMs)
   }
 
-  /** Reads past the network, for the end of a run. */
+  /** Reads directly from the store, bypassing the network. */
   read<T extends MessageType>(type: T, request: Request<T>): Reply<T> {
     return (this.store.handlers[type] as (request: Request<T>) => Reply<T>)(request)
   }
@@ -123,11 +123,11 @@ interface FaultyOptions {
   readonly faults: Faults
   readonly random: SeededRandom
   readonly overlapsAcks: boolean
-  /** Where leases are renewed while the process is blocked: a thread of it, with a way to the store of its own. */
+  /** The thread that renews leases while the process is blocked. It has its own connection. */
   readonly thread?: VirtualProcess
 }
 
-/** The store as one process reaches it. `faults` may be changed at any time; it counts for calls made from then on. */
+/** One process's connection to the store. A change to `faults` applies to later calls. */
 export class FaultyBackend implements Backend {
   readonly name = 'simulated'
   readonly capabilities = MEMORY_CAPABILITIES
@@ -261,7 +261,7 @@ export class FaultyBackend implements Backend {
     return everyHint(stop)
   }
 
-  /** Hints of ends all get lost here: who waits polls. */
+  /** All completion hints are dropped here, so waiters must poll. */
   onJobsFinished(): () => void {
     return () => {}
   }

@@ -1,6 +1,7 @@
 /**
- * Jobs that wait for others in virtual time under a seed: processes that crash and pause, a store that goes away, a bad network. Whatever happens, no job starts
- * before its parents have ended, and none waits once they have. `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/graph.test.ts` replays one seed.
+ * Simulates job dependencies with crashes, pauses, store outages and a faulty network. No job may start before its
+ * parents finish, or keep waiting afterwards.
+ * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/graph.test.ts` replays one seed.
  */
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
@@ -18,7 +19,7 @@ import { World } from './virtual-time.ts'
 const ALL = 40
 const ASKED = process.env.HOLDFAST_SIM_SEED
 const FAULTY_MS = 60_000
-/** A child asks at the latest when it has waited twice as long as before. */
+/** A child polls its parents with a backoff that at most doubles. */
 const CALM_MS = 150_000
 const POLICIES: readonly ParentPolicy[] = ['cancel', 'run', 'wait']
 
@@ -29,7 +30,7 @@ const FAULTS: Faults = {
 
 const task = defineJob<boolean>('task', { retry: retry.fixed(2, 300) })
 
-/** Notes who was started though a parent had not ended as it should. */
+/** Records jobs that started before a parent had the required outcome. */
 class WatchedStore extends SimulatedStore {
   readonly jobs = new Map<string, JobDefinition>()
   readonly early: string[] = []
@@ -53,7 +54,7 @@ class WatchedStore extends SimulatedStore {
     return ids.length === 0 ? [] : this.read('job.states', { ids }).states
   }
 
-  /** One that is not kept ended well, or it would be there. */
+  /** A parent that is no longer stored must have completed. */
   isEnough(id: string, parent: JobState | null): boolean {
     const policy = this.jobs.get(id)?.after?.onFailure
     return (
@@ -114,7 +115,7 @@ async function check(seed: number): Promise<void> {
     type: null,
   } as const
   const left = store.read('job.list', { ...query, limit: 10_000, cursor: null }).jobs
-  // By the policy `wait` a job waits for whoever replays its parent, and what waits for that one waits too.
+  // With the `wait` policy, a job waits for its parent to be replayed, and so do its descendants.
   const isHeld = (id: string): boolean => {
     const parents = originOf(store.jobs.get(id)?.metadata ?? null)?.parents ?? []
     const states = store.parentsOf(id)
@@ -133,4 +134,4 @@ async function check(seed: number): Promise<void> {
 
 const seeds = ASKED === undefined ? Array.from({ length: shareOf(ALL) }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
 
-test.each(seeds)('no job waits whose parents have all ended: seed %i', check)
+test.each(seeds)('no job keeps waiting after all its parents have finished: seed %i', check)

@@ -1,6 +1,6 @@
 /**
- * What happened in a run, as facts in the order in which the store applied them. The memory store is atomic, so this
- * order is the linearization that the checkers judge. Facts are read off the messages themselves, not off the store.
+ * The history of a run, as facts in the order in which the store applied them. The memory store is atomic, so this
+ * order is a linearization. Facts are derived from the messages, not from the store's state.
  */
 import type { Ack, AckResult, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
@@ -26,12 +26,12 @@ export type Fact =
   | (Moment & {
       readonly kind: 'enqueue'
       readonly outcome: 'created' | 'deduplicated'
-      /** The job that the key led to; differs from `job` when deduplicated. */
+      /** The job that the key resolved to. It differs from `job` when deduplicated. */
       readonly result: JobId
       readonly queue: string
       readonly key: string | null
       readonly ref: string | null
-      /** The store's time from which the job may start, and from which it may not any more. */
+      /** The earliest and latest start of the job, in store time. */
       readonly eligibleAt: number
       readonly deadlineAt: number | null
     })
@@ -42,7 +42,7 @@ export type Fact =
       readonly attempt: number
       readonly maxAttempts: number
       readonly expiresAt: number
-      /** The claim said that it was sent before. */
+      /** The claim was marked as a resend. */
       readonly resend: boolean
     })
   | (Moment & {
@@ -69,23 +69,23 @@ export type Fact =
   | (Moment & { readonly kind: 'bury' })
   /** A queue was paused or resumed; `job` is empty. */
   | (Moment & { readonly kind: 'policy'; readonly queue: string; readonly paused: boolean })
-  /** The store's clock is about to jump from `storeNow`. What is due by now stays due. It concerns every job; `job` is empty. */
+  /** The store's clock is about to jump from `storeNow`. Jobs that are due stay due. `job` is empty. */
   | (Moment & { readonly kind: 'jump' })
 
 export type FactOf<K extends Fact['kind']> = Extract<Fact, { kind: K }>
 
-/** What a handler saw of itself. `epoch` names the grant: it is unique for each grant of a job. */
+/** An event recorded by a handler. `epoch` identifies the claim. */
 export interface Effect {
   readonly kind: 'start' | 'end'
   readonly at: number
   readonly job: JobId
   readonly attempt: number
   readonly epoch: number
-  /** Of an end: what the handler did. */
+  /** For an end event, how the handler finished. */
   readonly result?: 'returned' | 'threw'
 }
 
-/** What a producer was told about one call. `ambiguous`: it may have been done or not. */
+/** The result of one producer call. `ambiguous` means that the outcome is unknown. */
 export interface Produced {
   /** Unique to the call and stored with the job. */
   readonly ref: string
@@ -95,7 +95,7 @@ export interface Produced {
   readonly id: JobId | null
 }
 
-/** A job as the store has it at the end. */
+/** A job as stored at the end of the run. */
 export interface DumpedJob {
   readonly id: JobId
   readonly queue: string
@@ -105,13 +105,13 @@ export interface DumpedJob {
   readonly finishedAt: number | null
 }
 
-/** All that a checker is given. */
+/** The input of a checker. */
 export interface Run {
   readonly facts: readonly Fact[]
   readonly effects: readonly Effect[]
   readonly produced: readonly Produced[]
   readonly dump: readonly DumpedJob[]
-  /** Jobs that retention removed, as the policy said. */
+  /** Jobs that retention removed. */
   readonly pruned?: ReadonlySet<JobId>
 }
 
@@ -189,7 +189,7 @@ function grantFacts(
   if (claim === undefined) return []
   const { workerId: worker, leaseMs } = claim
   const { resend } = request
-  // A claim buries what is past its deadline before it grants anything.
+  // A claim dead-letters jobs past their deadline before it leases any.
   const buried = grant.deadlined.map((job): Fact => ({ kind: 'bury', at, storeNow, job }))
   const granted = grant.jobs.map(({ id: job, token, attempt, maxAttempts }): Fact => {
     const expiresAt = storeNow + leaseMs

@@ -1,18 +1,18 @@
 /**
- * Replays facts job by job: who holds the lease before each fact, until when, and what has been written with it.
- * Written apart from the stores and from the machine, so that it can judge both. It goes on after a violation.
+ * Replays facts per job, tracking the lease holder, the expiry and the writes of each token.
+ * It is independent of the stores and the lifecycle machine, so it can check both. It continues after a violation.
  */
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
 import type { Fact, FactOf } from './history.ts'
 
-/** Where a job stands. `waiting` here covers every state in which it is in the store and not yet running. */
+/** The status of a job. Here `waiting` covers every stored state before running. */
 export interface Situation {
   phase: 'absent' | 'waiting' | 'running' | 'terminal'
   terminal: JobState | null
-  /** The grant that may write now. */
+  /** The claim that may currently write. */
   held: LeaseToken | null
   expiresAt: number
-  /** What each token has written that ended its attempt. */
+  /** The ack that each token has written. */
   readonly applied: Map<LeaseToken, string>
   readonly granted: Set<LeaseToken>
   lastEpoch: number
@@ -51,7 +51,7 @@ export const isAccepted = (fact: Fact): boolean =>
         ? fact.ackResult === 'applied'
         : false
 
-/** The state in which a fact ends its job; null: it does not. */
+/** The terminal state that a fact leads to, or null. */
 export function endedBy(fact: Fact): JobState | null {
   if (fact.kind === 'bury') return 'dlq'
   if (fact.kind === 'cancel') return fact.outcome === 'cancelled' ? 'cancelled' : null
@@ -85,7 +85,7 @@ function applySettlement(job: Situation, fact: FactOf<'settle'>): void {
 }
 
 function applyGrant(job: Situation, fact: FactOf<'grant'>): void {
-  // A claim sent again is given the same grant again: nothing is new, and its lease runs on as it did.
+  // A resent claim returns the same job and does not extend its lease.
   if (fact.token === job.held) return
   job.phase = 'running'
   job.held = fact.token
@@ -131,7 +131,7 @@ function apply(job: Situation, fact: Fact): void {
   }
 }
 
-/** Calls `visit` for each fact with the situation of its job just before it; returns where every job stands at the end. */
+/** Calls `visit` with each fact and the status of its job just before it. Returns the final status of every job. */
 export function replay(
   facts: readonly Fact[],
   visit: (fact: Fact, before: Readonly<Situation>) => void = () => {},

@@ -1,6 +1,6 @@
 /**
- * Limits of queues in a simulated system: how many jobs may run at once, and how many of one concurrency key. Drawn from a stream of their own,
- * so that they change nothing else about a seed, and judged from the facts alone.
+ * Queue and per-key concurrency limits in a simulation. They use a separate random stream, so they do not change the
+ * rest of a seed's scenario. They are checked from the facts alone.
  */
 import { collect, type Violation } from './checkers.ts'
 import type { Fact, Run } from './history.ts'
@@ -15,7 +15,7 @@ export interface SimulatedLimits {
 
 const STREAM = 2 ** 33
 
-/** null: nothing is limited, as in most seeds. */
+/** Returns null if there are no limits, as for most seeds. */
 export function planLimits(seed: number, queues: readonly string[]): SimulatedLimits | null {
   const random = new SeededRandom(seed + STREAM)
   if (!random.chance(0.25)) return null
@@ -27,7 +27,7 @@ export function planLimits(seed: number, queues: readonly string[]): SimulatedLi
   }
 }
 
-/** The concurrency key of the job that a call asks for: some have none. */
+/** The concurrency key of the job that a call enqueues. Some jobs have none. */
 export function concurrencyKeyOf(ref: string | null): string | null {
   const number = Number(ref?.slice(1))
   return number % 4 === 3 ? null : `tenant-${number % 4}`
@@ -36,7 +36,7 @@ export function concurrencyKeyOf(ref: string | null): string | null {
 const ends = (fact: Fact): boolean =>
   (fact.kind === 'settle' && isAccepted(fact)) || (fact.kind === 'cancel' && fact.outcome === 'cancelled')
 
-/** I15: never more leases than the limits of a queue allow, whoever holds them; one that ran out counts until it was reaped. */
+/** I15: A queue never has more leases than its limits allow. An expired lease counts until it is reaped. */
 export function checkLimits(run: Run, { queue, maxInFlight, maxPerKey }: SimulatedLimits): Violation[] {
   return collect('I15', (report) => {
     const keys = new Map<string, string | null>()

@@ -1,4 +1,4 @@
-/** Which rare turns of the protocol a run took, by name: a suite that never meets them proves little. */
+/** Names the rare protocol paths that a run took, so that suites can assert that they were covered. */
 import type { Fact, Run } from './history.ts'
 
 function nameOf(fact: Fact): string | null {

@@ -1,4 +1,4 @@
-/** Faults that seeds have found, each boiled down to the few steps that show it. */
+/** Bugs found by seeds, each reduced to a minimal sequence. */
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
 import { StoreCaller } from '#dist/src/actors/kernel/store-call.js'
@@ -17,7 +17,7 @@ const TASK = defineJob('t')
 
 type Answer = 'unknown' | 'notDone' | 'ok'
 
-/** Answers calls as scripted, and keeps the requests. */
+/** Returns scripted replies and records the requests. */
 class ScriptedBackend implements Backend {
   readonly name = 'scripted'
   readonly capabilities = MEMORY_CAPABILITIES
@@ -76,13 +76,13 @@ async function outcomeOf(answers: readonly Answer[]) {
   return { outcome, resends: backend.requests.map((request) => (request as typeof turn).resend) }
 }
 
-test('a call is unknown as a whole when any of its tries was, however certain the last refusal', async () => {
+test('a call has an unknown outcome if any of its tries had one, even if the last was rejected', async () => {
   expect((await outcomeOf(['unknown'])).outcome).toBe('unknown')
   expect((await outcomeOf(['notDone', 'unknown', 'notDone'])).outcome).toBe('unknown')
   expect((await outcomeOf([])).outcome).toBe('notDone')
 })
 
-test('only after an unknown try is a turn marked as sent again, and from then on it stays so', async () => {
+test('an ack-and-claim is marked as a resend only after a try with an unknown outcome, and stays marked', async () => {
   expect(await outcomeOf(['notDone', 'notDone', 'ok'])).toEqual({ outcome: 'ok', resends: [false, false, false] })
   expect(await outcomeOf(['notDone', 'unknown', 'notDone', 'ok'])).toEqual({
     outcome: 'ok',
@@ -90,7 +90,7 @@ test('only after an unknown try is a turn marked as sent again, and from then on
   })
 })
 
-/** The store at a distance that the test sets for each call. */
+/** A store whose latency the test sets for each call. */
 class DistantBackend extends ScriptedBackend {
   private readonly store: SimulatedStore
   private readonly process: VirtualProcess
@@ -131,7 +131,7 @@ function connectAt(distance: (type: MessageType, request: unknown) => { there: n
 
 const isSettling = (request: unknown): boolean => (request as Request<'job.ackAndClaim'>).acks.length > 0
 
-test('a job granted to a worker that is stopping is given back once, also when its cancellation is asked for meanwhile', async () => {
+test('a job claimed by a stopping worker is released once, even if it is cancelled meanwhile', async () => {
   const { world, store, client, broken } = connectAt((type, request) =>
     type !== 'job.ackAndClaim'
       ? { there: 1, back: 1 }
@@ -144,7 +144,7 @@ test('a job granted to a worker that is stopping is given back once, also when i
   const { id } = await job
   let runs = 0
   const worker = client.worker({ queues: ['default'], lease: 300, handlers: [handle(TASK, () => (runs += 1))] })
-  // The claim has been executed at 25 and its answer is on the way when the worker is stopped.
+  // The claim executes at 25 ms, and its reply is in flight when the worker stops.
   await world.run(30)
   void (await worker).stop()
   await world.run(50)
@@ -156,12 +156,13 @@ test('a job granted to a worker that is stopping is given back once, also when i
   expect(runs).toBe(0)
 })
 
-test('a claim that arrives after its repetition gives no worker more than it has slots', async () => {
+test("a claim that arrives after its resend does not exceed the worker's slots", async () => {
   let claims = 0
   const { world, store, client } = connectAt((type) => {
     if (type !== 'job.ackAndClaim') return { there: 1, back: 1 }
     claims += 1
-    // The first claim wanders for longer than a call may take. Its repetition overtakes it, but is not heard; the third hears of both.
+    // The first claim is delayed past the call timeout. The resend overtakes it but loses its reply. The third try
+    // returns the jobs of both.
     if (claims === 1) return { there: 15_000, back: 1 }
     return claims === 2 ? { there: 1, back: 200_000 } : { there: 1, back: 1 }
   })
@@ -187,7 +188,7 @@ test('a claim that arrives after its repetition gives no worker more than it has
   expect(most).toBe(2)
 })
 
-test('turns of several workers of one client are merged, and each is told what became of its own', async () => {
+test('ack-and-claim calls from workers of one client are merged, and each worker gets its own results', async () => {
   const { world, store, client, broken, process } = connectAt(() => ({ there: 10, back: 10 }))
   const runs = new Map<unknown, number>()
   const lost: unknown[] = []

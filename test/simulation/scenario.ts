@@ -1,6 +1,6 @@
 /**
- * What a seed means: how many processes and jobs, what the handlers do, which faults the network has and what befalls whom
- * when. Pure: the same seed gives the same scenario, which `system.ts` then runs.
+ * Derives a scenario from a seed: processes, jobs, handler behaviour, network faults and timed failures. The same seed
+ * always gives the same scenario, which `system.ts` runs.
  */
 import { type Faults, NO_FAULTS } from './faulty-backend.ts'
 import { planLimits, type SimulatedLimits } from './limits.ts'
@@ -11,9 +11,9 @@ import { planTopic, type SimulatedTopic } from './topics.ts'
 export type Act =
   | { readonly kind: 'return' | 'throw' | 'permanent' }
   | { readonly kind: 'work' | 'workThenThrow' | 'progress'; readonly ms: number }
-  /** Waits for its signal and obeys it. */
+  /** Waits for its abort signal and then stops. */
   | { readonly kind: 'untilSignal' }
-  /** Works on whatever its signal says. */
+  /** Ignores its abort signal. */
   | { readonly kind: 'deaf'; readonly ms: number }
 
 export interface PlannedJob {
@@ -21,7 +21,7 @@ export interface PlannedJob {
   readonly at: number
   readonly process: number
   readonly queue: string
-  /** Index into the leases of types; null: of the type that has the lease of its worker. */
+  /** An index into the per-type leases, or null for the type that uses the worker's lease. */
   readonly ownLease: number | null
   readonly key: string | null
   readonly priority: number
@@ -53,14 +53,14 @@ export type Mishap =
 
 export interface Scenario {
   readonly seed: number
-  /** Calm: no faults at all. Cuts: answers are cut. Blocks: main loops stand still. Nothing else goes wrong then. Storm: everything. */
+  /** Calm has no faults, cuts only loses replies, blocks only blocks event loops, and storm has every fault. */
   readonly weather: 'calm' | 'cuts' | 'blocks' | 'storm'
-  /** Slots of a worker, by process; each process has `workers` of them on one client. */
+  /** The slots per worker, by process. Each process has `workers` workers on one client. */
   readonly workers: number
   readonly slots: readonly number[]
   readonly queues: readonly string[]
   readonly leaseMs: number
-  /** Of types that have one of their own: shorter and longer ones. */
+  /** Per-type lease durations, both shorter and longer than the worker's. */
   readonly typeLeasesMs: readonly number[]
   readonly maxBlockedMs: number
   readonly pollMs: number
@@ -75,7 +75,7 @@ export interface Scenario {
   readonly jobs: readonly PlannedJob[]
   readonly faults: Faults
   readonly mishaps: readonly Mishap[]
-  /** Faults end here; what follows is judged for liveness. */
+  /** Faults end at this time. Liveness is checked afterwards. */
   readonly healAt: number
 }
 
@@ -105,7 +105,7 @@ interface JobLimits {
 function planJob(random: SeededRandom, index: number, limits: JobLimits): PlannedJob {
   const { queues, leaseMs, processes, untilMs, types } = limits
   const acts = Array.from({ length: random.integer(1, 3) }, () => planAct(random, leaseMs))
-  // Without a timeout a handler that waits for its signal would rightly keep its slot for ever.
+  // Without a timeout, a handler that waits for its signal would keep its slot forever.
   const needsTimeout = acts.some(({ kind }) => kind === 'untilSignal')
   return {
     ref: `r${index}`,
@@ -156,7 +156,7 @@ function planMishap(random: SeededRandom, limits: MishapLimits): Mishap {
   if (limits.weather === 'blocks') return { kind: 'block', at, process, forMs }
   if (point < 0.2) return { kind: 'crash', at, process, forMs }
   if (point < 0.3) return { kind: 'pause', at, process, forMs }
-  // The main loop alone stands still; its threads go on.
+  // Only the main event loop is blocked. Other threads keep running.
   if (point < 0.4) return { kind: 'block', at, process, forMs }
   if (point < 0.5) return { kind: 'stop', at, process, forMs }
   if (point < 0.58) return { kind: 'wallJump', at, process, byMs: random.integer(-3_600_000, 3_600_000) }
@@ -176,7 +176,7 @@ export function planScenario(seed: number): Scenario {
     ...Array.from({ length: 7 }, () => 'storm' as const),
   ] as const)
   const processes = random.integer(1, 4)
-  // Where answers are cut, a lease must outlive several tries in a row: none may be lost by bad luck alone.
+  // When replies are cut, a lease must outlast several retries, so that bad luck alone cannot expire it.
   const leaseMs = weather === 'cuts' ? 6_000 : random.pick([400, 1_000, 3_000])
   const untilMs = leaseMs * random.integer(1, weather === 'storm' || weather === 'blocks' ? 8 : 2)
   const queues = random.chance(0.5) ? ['a'] : ['a', 'b']
@@ -187,7 +187,7 @@ export function planScenario(seed: number): Scenario {
   return {
     seed,
     weather,
-    // Turns are merged when two wait while a third is under way.
+    // Ack-and-claim calls are merged when two are waiting while a third is in flight.
     workers: processes > 2 ? 1 : random.pick([1, 1, 2, 4]),
     slots: Array.from({ length: processes }, () => random.pick([1, 2, 4, 16])),
     queues,
@@ -216,8 +216,8 @@ const longestAct = ({ acts, timeoutMs }: PlannedJob): number => {
 }
 
 /**
- * The time within which all must have ended after the faults: leases of the dead run out and are reaped, calls that hang reach
- * their deadline, retries wait their turn, and the work that is left runs, in the worst case in a single slot.
+ * The time in which all jobs must finish after the faults. It covers lease expiry and reaping, call timeouts, retry
+ * delays, and the remaining work, at worst in a single slot.
  */
 export function livenessBoundMs(scenario: Scenario): number {
   const { reapMs, pollMs, retryCapMs, callDeadlineMs, killGraceMs, jobs, mishaps } = scenario
@@ -229,7 +229,7 @@ export function livenessBoundMs(scenario: Scenario): number {
   const work = jobs.reduce((sum, job) => sum + (longestAct(job) + killGraceMs + 20) * job.attempts, 0)
   const waits = 4 * (retryCapMs + 2 * pollMs)
   const delays = Math.max(...jobs.map(({ delayMs }) => delayMs))
-  // A crash that nobody renews costs a lease, a look of the reaper, and one of the crashes that the job may have.
+  // A crash costs a lease duration, one reaper interval, and one of the job's allowed crashes.
   const takeovers = 4 * (leaseMs + 2 * reapMs)
   return setBack + work + waits + delays + takeovers + 4 * callDeadlineMs + 3 * leaseMs
 }

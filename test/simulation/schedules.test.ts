@@ -1,6 +1,7 @@
 /**
- * Schedules in virtual time under a seed: processes that crash, pause and have wrong clocks, a store whose own clock jumps, a bad network. Whatever happens,
- * each tick has one job, none comes before its time, and none is lost. `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/schedules.test.ts` replays one seed.
+ * Simulates schedules with crashes, pauses, clock skew, store clock jumps and a faulty network. Each tick must create
+ * exactly one job, and never early.
+ * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/schedules.test.ts` replays one seed.
  */
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
@@ -38,13 +39,13 @@ const SCHEDULES: Readonly<Record<string, ScheduleOptions>> = {
 interface Made {
   readonly schedule: string
   readonly tick: number
-  /** The latest that the store's clock has been: it may go back while a request is on its way. */
+  /** The highest store time so far. The clock may go back while a request is in flight. */
   readonly latest: number
-  /** Jobs of the same schedule that had not ended. */
+  /** Unfinished jobs of the same schedule. */
   readonly living: number
 }
 
-/** Notes each job that a schedule brings into being. */
+/** Records each job that a schedule creates. */
 class WatchedStore extends SimulatedStore {
   readonly made: Made[] = []
   readonly ids = new Map<string, string[]>()
@@ -79,7 +80,7 @@ class WatchedStore extends SimulatedStore {
   }
 }
 
-/** Runs one seed to its end; gives the jobs that schedules made, and when the store's clock said that it ended. */
+/** Runs one seed. Returns the scheduled jobs and the final store time. */
 async function simulate(
   seed: number,
 ): Promise<{ readonly store: WatchedStore; readonly nextOf: (id: string) => number }> {
@@ -121,7 +122,7 @@ async function check(seed: number): Promise<void> {
     const distance = id === 'cron' ? 10_000 : EVERY_MS
     expect([id, ticks.filter((tick) => (tick - first) % distance !== 0)]).toEqual([id, []])
     if (id === 'queue') expect([id, made.filter(({ living }) => living > 0)]).toEqual([id, []])
-    // Somebody fires it to the end.
+    // Keep one process firing the schedules until the end.
     else expect([id, last, store.clock.now() - last < distance + 2_000]).toEqual([id, nextOf(id) - distance, true])
     if (id === 'each' || id === 'cron') expect([id, ticks.length]).toEqual([id, (last - first) / distance + 1])
     expect([id, made.length > 5]).toEqual([id, true])
@@ -130,4 +131,4 @@ async function check(seed: number): Promise<void> {
 
 const seeds = ASKED === undefined ? Array.from({ length: shareOf(ALL) }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
 
-test.each(seeds)('whatever happens each tick has one job, in its time: seed %i', check)
+test.each(seeds)('each tick creates exactly one job, never early: seed %i', check)

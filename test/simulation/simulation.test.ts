@@ -1,7 +1,8 @@
 /**
- * Whole systems in virtual time under a seed: real clients and workers, a store behind a bad network, crashes, pauses, clock jumps.
- * `HOLDFAST_SIM_SEED=0x… npx vitest run test/simulation` replays one seed. Without it the same seeds run every time, or those of one
- * slice, so that a failure is the doing of a change; `HOLDFAST_SIM_FROM=random HOLDFAST_SIM_SEEDS=n` searches where nobody has looked yet.
+ * Simulates real clients and workers in virtual time, with a faulty network, crashes, pauses and clock jumps. By
+ * default every run uses the same seeds, or those of one slice, so a failure points to a code change.
+ * `HOLDFAST_SIM_SEED=0x… npx vitest run test/simulation` replays one seed.
+ * `HOLDFAST_SIM_FROM=random HOLDFAST_SIM_SEEDS=n` tries new ones.
  */
 import { expect, test } from 'vitest'
 import { firstOf, leastOf, shareOf } from '../../scripts/slice.mjs'
@@ -15,7 +16,7 @@ const ASKED = process.env.HOLDFAST_SIM_SEED
 const FROM = process.env.HOLDFAST_SIM_FROM ?? firstOf(ALL)
 const RUN_TWICE_EVERY = 100
 
-/** What must not be so rare that a run of this size never sees it, with the least number of times for 2,000 seeds. */
+/** The minimum count of each rare event in 2,000 seeds. */
 const SOMETIMES: Readonly<Record<string, number>> = {
   crash: 200,
   pause: 150,
@@ -98,7 +99,7 @@ async function many(first: number): Promise<void> {
   }
 }
 
-test('systems are safe at every moment, live after the last fault, and the same again under the same seed', async () => {
+test('systems are always safe, live after the last fault, and deterministic for a seed', async () => {
   if (ASKED === undefined) {
     await many(FROM === 'random' ? Math.floor(Math.random() * 2 ** 48) : Number(FROM))
     return

@@ -1,4 +1,4 @@
-/** A simulated store that holds each message, and what handlers tell it, to the invariants of steps. */
+/** A simulated store that checks every message and handler report against the step invariants. */
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { JobSteps, LeaseRef, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobContext } from '#dist/src/definitions/job-definition.js'
@@ -8,7 +8,7 @@ import { SimulatedStore } from './faulty-backend.ts'
 export class StepStore extends SimulatedStore {
   readonly violations = new Set<string>()
   readonly ids = new Set<string>()
-  /** The values of signals by job, in the order in which they came. */
+  /** The signal values of each job, in arrival order. */
   readonly accepted = new Map<string, Set<unknown>>()
   readonly outputs = new Map<string, unknown>()
   readonly #tokens = new Map<string, string>()
@@ -65,7 +65,7 @@ export class StepStore extends SimulatedStore {
     return toRecords(this.stepsOf(id)?.steps ?? []).find((record) => record.name === name && record.outcome !== 'open')
   }
 
-  /** A run that has lost its lease and not heard of it cannot know what a later one has stored. */
+  /** An attempt that has unknowingly lost its lease cannot see the checkpoints of a later attempt. */
   begins({ jobId, leaseEpoch }: JobContext, name: string): void {
     const record = this.#recordOf(jobId, name)
     if (record !== undefined && record.leaseEpoch <= leaseEpoch)

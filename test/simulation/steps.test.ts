@@ -1,6 +1,7 @@
 /**
- * Jobs of steps, sleeps and signals in virtual time under a seed: processes that crash and pause, clocks that jump, a store that goes away, a bad network.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/steps.test.ts` replays one seed; `HOLDFAST_SIM_STEP_SEEDS=n` runs so many.
+ * Simulates steps, sleeps and signals with crashes, pauses, clock jumps, store outages and a faulty network.
+ * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/steps.test.ts` replays one seed.
+ * `HOLDFAST_SIM_STEP_SEEDS=n` sets the number of seeds.
  */
 import { expect, test } from 'vitest'
 import { decodeValue } from '#dist/src/backends/codec.js'
@@ -20,7 +21,7 @@ const ALL = 12
 const { HOLDFAST_SIM_SEED: ASKED, HOLDFAST_SIM_STEP_SEEDS: COUNT } = process.env
 const FAULTY_MS = 60_000
 const CALM_MS = 200_000
-/** By then every call that was lost has been given up. */
+/** By this time every lost call has timed out. */
 const QUIET_FROM_MS = FAULTY_MS + 60_000
 const POLL_MS = 1_000
 
@@ -103,7 +104,7 @@ async function simulate(seed: number): Promise<StepStore> {
   return store
 }
 
-/** The job has gone the way that a run without faults goes by the same records. */
+/** Checks that the job took the path that a fault-free run takes with the same checkpoints. */
 function checkJob(store: StepStore, id: string): void {
   const { steps = [], signals = [] } = store.stepsOf(id) ?? {}
   const records = toRecords(steps)

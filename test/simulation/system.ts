@@ -1,6 +1,6 @@
 /**
- * Runs one scenario: real clients and workers in simulated processes, on one store, under faults, until everything has ended
- * or the deadline has passed; then hands the whole run to the checkers.
+ * Runs one scenario with real clients and workers in simulated processes, until all jobs finish or the deadline passes.
+ * Then passes the history to the checkers.
  */
 import { createHash } from 'node:crypto'
 import { pino } from 'pino'
@@ -29,17 +29,17 @@ import { checkOrder, customerOf } from './topics.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
 
 const EVENT_BUDGET = 300_000
-/** How often, in virtual time, a run looks whether everything has ended. */
+/** How often a run checks whether all jobs have finished, in virtual time. */
 const LOOK_MS = 250
 
 interface Input {
   readonly acts: readonly Act[]
 }
 
-/** One incarnation of a process: its clock and timers, its way to the store, its client and its worker. */
+/** One incarnation of a process, with its clock, timers, store connection, client and workers. */
 interface Incarnation {
   readonly process: VirtualProcess
-  /** The one that renews leases. */
+  /** The thread that renews leases. */
   readonly thread: VirtualProcess
   readonly backend: FaultyBackend
   readonly client: Holdfast
@@ -80,7 +80,7 @@ export class System {
 
   async run(): Promise<Outcome> {
     const { scenario, world } = this
-    // Or the world would go on while the module loads.
+    // Load the module first, or virtual time would advance during the import.
     await loadRendezvous()
     this.limit()
     this.order()
@@ -122,7 +122,7 @@ export class System {
     const process = this.world.process(`p${index}.${this.incarnations}`)
     const thread = this.world.process(`${process.name}.thread`)
     const faults = this.isHealed ? NO_FAULTS : scenario.faults
-    // Of all processes one half sends a turn beside another, the other half does not.
+    // Half of the processes overlap their ack-and-claim calls.
     const overlapsAcks = this.incarnations % 2 === 0
     const backend = new FaultyBackend(process, this.store, {
       faults,
@@ -181,7 +181,7 @@ export class System {
     worker.on('error', (error) => this.noteError(error))
   }
 
-  /** An event may only tell what the store has done already. */
+  /** An event may only report a change that is already stored. */
   private heard(job: string, state: string): void {
     const [stored = null] = this.store.read('job.get', { ids: [job] }).jobs
     if (stored?.state !== state)
@@ -204,7 +204,7 @@ export class System {
       this.effects.push({ kind: 'end', at: this.world.time, job, attempt, epoch, result })
     }
     const act = input.acts[Math.min(attempt, input.acts.length) - 1] ?? { kind: 'return' }
-    // What a handler gives back names its grant, so that an outcome which ends up with another is seen.
+    // The output identifies the claim, so a result stored for another claim is detected.
     const output = String(epoch)
     if (act.kind === 'return') {
       end('returned')
@@ -317,7 +317,7 @@ export class System {
       this.world.after(forMs, reboot)
       return
     }
-    // An orderly stop with half its time to drain, then a new incarnation.
+    // Stop gracefully with half the time to drain, then start a new incarnation.
     void (async () => {
       await Promise.all(incarnation.workers.map((worker) => worker.stop({ deadline: forMs / 2 })))
       await incarnation.client.close()
@@ -325,7 +325,7 @@ export class System {
     })()
   }
 
-  /** Paused and resumed past the network, so that the queue is surely open again after the last fault. */
+  /** Pauses and resumes the queue directly in the store, so that a network fault cannot leave it paused. */
   private pauseQueue({ queue, forMs }: Extract<Mishap, { readonly queue: string }>): void {
     const set = (paused: boolean): void => {
       this.store.execute('queue.policy', { changes: [{ queue, paused }] }, { origin: 'operator', copy: 0 })
@@ -336,7 +336,7 @@ export class System {
 
   private operate({ kind, process, job }: Extract<Mishap, { readonly job: number }>): void {
     const client = this.alive[process]?.client
-    // Most jobs end soon: an operator who picked blindly would hardly ever meet one that lives.
+    // Most jobs finish quickly, so a random pick would rarely be an unfinished job.
     const fits = kind === 'retryNow' ? ['scheduled', 'retry_wait'] : ['scheduled', 'queued', 'running', 'retry_wait']
     const live = this.dump().filter(({ state }) => fits.includes(state))
     const id = live[job % Math.max(1, live.length)]?.id ?? this.produced.get(`r${job}`)?.id
@@ -373,7 +373,7 @@ export class System {
   }
 
   private isTimed(id: string): boolean {
-    // Its producer may never have heard of it.
+    // The producer may not have received the reply.
     const made = this.store.facts.find((fact) => fact.kind === 'enqueue' && fact.job === id)
     const ref = made?.kind === 'enqueue' ? made.ref : null
     return this.scenario.jobs.some((job) => job.ref === ref && (job.timeoutMs !== null || job.deadlineInMs !== null))

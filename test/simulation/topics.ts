@@ -1,6 +1,6 @@
 /**
- * A queue of a simulated system that is a topic: its jobs have customers, and a partition starts one at a time, in the order in which the store
- * took them. Drawn from a stream of its own, as limits are, and judged from the facts alone.
+ * Makes one simulated queue a topic keyed by customer. A partition runs one job at a time, in enqueue order. Like
+ * limits, topics use a separate random stream and are checked from the facts alone.
  */
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import { collect, type Violation } from './checkers.ts'
@@ -11,14 +11,14 @@ import { SeededRandom } from './random.ts'
 export interface SimulatedTopic {
   readonly queue: string
   readonly partitions: number
-  /** Another number of partitions, and when it is asked for. */
+  /** A new partition count, and the time of the resize. */
   readonly change: { readonly at: number; readonly partitions: number } | null
 }
 
 const STREAM = 2 ** 34
 const CUSTOMERS = 5
 
-/** null: no queue is a topic. */
+/** Returns null if no queue is a topic. */
 export function planTopic(seed: number, queues: readonly string[], untilMs: number): SimulatedTopic | null {
   const random = new SeededRandom(seed + STREAM)
   if (!random.chance(0.3)) return null
@@ -27,10 +27,10 @@ export function planTopic(seed: number, queues: readonly string[], untilMs: numb
   return { queue, partitions, change: random.chance(0.3) ? change : null }
 }
 
-/** Whose job a call asks for. */
+/** The customer of the job that a call enqueues. */
 export const customerOf = (ref: string | null): string => `customer-${Number(ref?.slice(1)) % CUSTOMERS}`
 
-/** I6: what starts is the first of its partition that has not ended; while their number changes, the first of its customer. */
+/** I6: Only the first unfinished job of a partition starts. With a resize, the same holds per customer. */
 export function checkOrder(run: Run, { queue, partitions, change }: SimulatedTopic): Violation[] {
   const lineOf = ({ ref }: FactOf<'enqueue'>): string =>
     change === null ? String(partitionOf(hashOfKey(customerOf(ref)), partitions)) : customerOf(ref)

@@ -1,13 +1,13 @@
 /**
- * Virtual time: one queue of events for a whole simulated system, and the clocks and timers that its processes are given.
- * An event fires, the real microtasks it caused drain, then the next one fires: nothing else makes time pass.
- * A process can be paused (what is due waits and fires late), killed (never fires again) or have its wall clock moved.
- * All that reaches a process comes through its own timers, so a paused process also receives nothing.
+ * Virtual time: one event queue for a simulated system, with a clock and timers for each process.
+ * An event fires, its microtasks drain, and then the next event fires. Nothing else advances time.
+ * A process can be paused (its events fire late), killed, or have its wall clock moved. Messages reach a process
+ * through its timers, so a paused process also receives nothing.
  */
 import type { Clock, TimerHandle, Timers } from '#dist/src/core/clock.js'
 import type { SeededRandom } from './random.ts'
 
-// Taken before any test may replace it. An awaited setImmediate costs 3.2 µs here (2026-11-29) and drains every microtask.
+// Captured before a test can replace it. An awaited setImmediate takes about 3.2 µs and drains every microtask.
 const immediate = setImmediate
 
 interface Event {
@@ -74,13 +74,13 @@ class EventQueue {
 export interface WorldOptions {
   /** Wall-clock time at virtual time 0. */
   readonly startMs?: number
-  /** Orders events of the same moment by chance; without it they fire in the order they were set. */
+  /** Orders simultaneous events randomly. Without it they fire in the order they were set. */
   readonly tieBreak?: SeededRandom | null
-  /** Events after which the run is given up as a livelock. */
+  /** The number of events after which the run fails as a livelock. */
   readonly budget?: number
 }
 
-/** A run that fired more events than its budget: something spins without time passing. */
+/** Thrown when a run exceeds its event limit, which means that something loops without advancing time. */
 export class LivelockError extends Error {
   constructor(budget: number, at: number) {
     super(`more than ${budget} events by virtual time ${at} ms: the system spins`)
@@ -103,7 +103,7 @@ export class World {
     this.budget = budget
   }
 
-  /** Milliseconds since the world began. */
+  /** Milliseconds since the simulation started. */
   get time(): number {
     return this.virtualMs
   }
@@ -112,7 +112,7 @@ export class World {
     return this.fired
   }
 
-  /** Something the world itself does after `delayMs`: a message on its way, a fault. */
+  /** Schedules an event that belongs to no process, such as a message delivery or a fault. */
   after(delayMs: number, run: () => void): void {
     this.schedule(null, run, { delayMs, phase: 0 })
   }
@@ -130,7 +130,7 @@ export class World {
     return event
   }
 
-  /** Puts back an event that fell due while its process was paused: ahead of its moment, in the order it is put back. */
+  /** Requeues an event that became due during a pause. It fires before other events of the current time. */
   requeue(event: Event): void {
     event.at = this.virtualMs
     event.tie = -1
@@ -143,7 +143,7 @@ export class World {
     return new VirtualProcess(this, name)
   }
 
-  /** Lets everything that is ready to run without time passing do so. */
+  /** Drains pending microtasks without advancing time. */
   async settle(): Promise<void> {
     await new Promise<void>((resolve) => {
       immediate(resolve)
@@ -151,8 +151,8 @@ export class World {
   }
 
   /**
-   * Fires events in order until virtual time `untilMs`, or until `isDone()`. Time then stands at `untilMs`, or at the
-   * last event fired. Rejects with a LivelockError once the budget of the world is spent.
+   * Fires events in order until virtual time `untilMs` or until `isDone()`. The clock then shows `untilMs` or the time
+   * of the last event. Rejects with a LivelockError if the event limit is exceeded.
    */
   async run(untilMs: number, isDone: () => boolean = () => false): Promise<void> {
     await this.settle()
@@ -217,7 +217,7 @@ export class VirtualProcess implements Clock, Timers {
     this.world.schedule(this, run, { delayMs: 0, phase: 1 })
   }
 
-  /** Moves the wall clock; the monotonic one goes on as before. */
+  /** Moves the wall clock without affecting the monotonic clock. */
   jumpWallClock(byMs: number): void {
     this.wallOffsetMs += byMs
   }
@@ -226,7 +226,7 @@ export class VirtualProcess implements Clock, Timers {
     this.isPaused = true
   }
 
-  /** What fell due meanwhile fires now, in the order in which it was due. */
+  /** Fires the events that became due during the pause, in order. */
   resume(): void {
     this.isPaused = false
     const held = this.held
