@@ -1,4 +1,4 @@
-/** Processes that tests start, stop, freeze and kill, each told which store to open. Speaks lines of text with them. */
+/** Child processes that tests start, stop, freeze and kill. Each opens a given store and exchanges lines of text. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'

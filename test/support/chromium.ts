@@ -1,24 +1,24 @@
-/** The browser that tests of the dashboard look with. */
+/** The browser for dashboard tests. */
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { type Browser, type BrowserContext, chromium } from 'playwright-core'
 import { service } from './services.ts'
 
-/** Playwright takes no name from PATH. */
+/** Playwright does not search PATH. */
 function pathOf(program: string): string {
   const folders = (process.env.PATH ?? '').split(delimiter)
   return folders.map((folder) => join(folder, program)).find(existsSync) ?? program
 }
 
-/** Close it at the end. */
+/** The caller must close the browser. */
 export const launchChromium = async (): Promise<Browser> =>
   chromium.launch({
     executablePath: pathOf((await service('chromium')).program),
-    // Root, as in containers, has no sandbox; pages of these tests come from the tests themselves.
+    // The sandbox is unavailable to root, as in containers. The tests only load their own pages.
     args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
   })
 
-/** Tells of each request that goes anywhere but below `base`, and of each document that comes with a script or a style in it. */
+/** Reports requests outside `base`, and documents with inline scripts or styles. */
 export function watchRequests(context: BrowserContext, base: string, complain: (text: string) => void): void {
   context.on('request', (request) => {
     if (!`${request.url()}/`.startsWith(`${base}/`)) complain(`asked for ${request.url()}`)

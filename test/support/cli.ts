@@ -1,4 +1,4 @@
-/** Runs the command line as users do, in a process of its own, and gives back its exit code and both streams. */
+/** Runs the CLI in a child process and returns its exit code, stdout and stderr. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -26,7 +26,7 @@ export interface CliRun {
 export interface CliProcess {
   readonly child: ChildProcess
   readonly ended: Promise<CliRun>
-  /** Resolves when a stream has said `text`; rejects when the process ends without. */
+  /** Resolves when the process prints `text`. Rejects if it exits first. */
   said(text: string): Promise<void>
 }
 
@@ -91,7 +91,7 @@ export function temporaryFolder(): string {
   return folder
 }
 
-/** Runs a command in this process, which spares the start of another; for what ends before any signal or input matters. */
+/** Runs a command in this process, which is faster. Use it only for commands that need no signals or input. */
 export async function runInProcess(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},

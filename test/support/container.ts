@@ -1,6 +1,6 @@
 /**
- * Servers and tools of tests in containers, for machines without the programs. A container runs as our user in the network of the
- * host and sees the folders of the test at the same paths, so that it differs little from a process.
+ * Runs test servers and tools in containers on machines that lack the programs. A container uses our user, the host
+ * network and the same folder paths, so it behaves much like a local process.
  */
 import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
@@ -13,10 +13,10 @@ import type { Account, Launch, ServerCommand } from './server-process.ts'
 const PULL_AND_START_MS = 180_000
 const LAST_WORDS_MS = 2000
 
-/** Loaded when needed, as it takes a while; not by `import()`, which fails once a module runner has been closed. */
+/** Loaded lazily because it is slow. `import()` would fail after a module runner has closed. */
 export const containers = (): typeof import('testcontainers') => createRequire(import.meta.url)('testcontainers')
 
-/** Every folder that a path in the variables names, beside the server's own. */
+/** Mounts the server's folder and every folder named in its environment. */
 function mounts({ folder, env }: Pick<ServerCommand, 'env'> & { readonly folder: string }) {
   const paths = Object.values(env)
     .flatMap((value) => value.split(':'))
@@ -24,7 +24,7 @@ function mounts({ folder, env }: Pick<ServerCommand, 'env'> & { readonly folder:
   return [...new Set([folder, ...paths.map(dirname)])].map((path) => ({ source: path, target: path }))
 }
 
-/** Images know no user of ours by name, and some programs ask for the name. */
+/** Images have no passwd entry for our user, and some programs need one. */
 const namesOf = ({ uid, gid }: Account): string => `root:x:0:0::/:/bin/sh\nholdfast:x:${uid}:${gid}::/:/bin/sh\n`
 
 function containerOf(image: string, { program, args, env, folder, account }: Tool) {
@@ -85,7 +85,7 @@ export const launchInContainer =
       signal: async (name) => {
         if (!hasExited) await handle.kill({ signal: name })
       },
-      // All that runs in the container; a frozen one takes no signal.
+      // Affects every process in the container. A frozen container receives no signals.
       signalAll: async (name) => {
         if (hasExited) return
         const { State: now } = await handle.inspect()

@@ -1,4 +1,4 @@
-/** Waits of tests: for an event of a worker, for a condition, for a gate. Each has a deadline and says what it waited for. */
+/** Helpers that wait for worker events, conditions and gates. Each has a deadline and names what it waited for. */
 import { setTimeout as pause, setImmediate } from 'node:timers/promises'
 import type { Worker, WorkerEvents } from 'holdfast'
 
@@ -31,7 +31,7 @@ export async function within<T>(work: Promise<T>, what: string, deadlineMs = DEA
   }
 }
 
-/** What the next event of that name tells, from now on. */
+/** Resolves with the payload of the next event of that name. */
 export function nextEvent<E extends keyof WorkerEvents>(worker: Worker, event: E): Promise<WorkerEvents[E][0]> {
   const next = new Promise<WorkerEvents[E][0]>((resolve) => {
     worker.once(event, ((told: WorkerEvents[E][0]) => resolve(told)) as never)
@@ -48,12 +48,12 @@ export function eventsOf<E extends keyof WorkerEvents>(worker: Worker, event: E)
 
 type Found<T> = Exclude<T, false | null | undefined>
 
-/** Between two looks: long enough that whoever waits leaves the machine to what is waited for. */
+/** The maximum poll interval. It leaves the CPU to the work being awaited. */
 const LOOK_MS = 10
-/** What is that near is met without a pause. */
+/** Polling does not pause during this initial period. */
 const NEAR_MS = 5
 
-/** Looks until `condition` gives something other than false, null or undefined. */
+/** Polls until `condition` returns something other than false, null or undefined. */
 export async function eventually<T>(
   condition: () => T | Promise<T>,
   what: string,
@@ -65,7 +65,7 @@ export async function eventually<T>(
     if (value !== false && value !== null && value !== undefined) return value as Found<T>
     const passedMs = performance.now() - startedAt
     if (passedMs > deadlineMs) throw new Error(`${what}: not within ${deadlineMs} ms`)
-    // A tenth of what was waited: never much later than a look that never paused.
+    // Pause for a tenth of the elapsed time, so polling adds little latency.
     await (passedMs < NEAR_MS ? setImmediate() : pause(Math.min(LOOK_MS, passedMs / 10)))
   }
 }

@@ -1,4 +1,4 @@
-/** What a store says of a failed call, for tests that compare it. */
+/** Captures the error of a failed call for comparison. */
 
 /** Code, message and details of what `work` rejects with. */
 export async function failureOf(work: Promise<unknown>): Promise<Readonly<Record<string, unknown>>> {

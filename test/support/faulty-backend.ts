@@ -1,4 +1,4 @@
-/** Backends that misbehave as networks do, and one that only tells what it answers. */
+/** Backend wrappers that simulate network faults or observe replies. */
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { everyHint } from '#dist/src/backends/shared/local.js'
@@ -25,7 +25,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
 export const withoutHints = (backend: Backend): Backend =>
   over(backend, { subscribe: () => everyHint(() => {}), onJobsFinished: () => () => {} })
 
-/** Does what is asked, and loses the reply when `isLost` says so. */
+/** Executes each call, and drops the reply if `isLost` returns true. */
 export function losingReplies(backend: Backend, isLost: (type: MessageType) => boolean): Backend {
   return over(backend, {
     call: async (type, request) => {
@@ -36,7 +36,7 @@ export function losingReplies(backend: Backend, isLost: (type: MessageType) => b
   })
 }
 
-/** Calls `onEmpty` whenever a claim was answered with nothing. */
+/** Calls `onEmpty` whenever a claim returns no jobs. */
 export function tellingEmptyClaims(backend: Backend, onEmpty: () => void): Backend {
   return over(backend, {
     call: async (type, request) => {
@@ -47,7 +47,7 @@ export function tellingEmptyClaims(backend: Backend, onEmpty: () => void): Backe
   })
 }
 
-/** `isIdle`: the only worker of the store has no turn under way and waits to be woken. */
+/** `isIdle` is true when the store's only worker has no call in flight and is waiting for a wake-up. */
 export function watchingIdleness(backend: Backend): { readonly backend: Backend; readonly isIdle: () => boolean } {
   let turns = 0
   let isWanted = false

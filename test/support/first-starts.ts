@@ -1,10 +1,10 @@
-/** Processes that all open one store at once, each with a job of its own, and run whatever there is. C050. */
+/** Starts several processes that open one store simultaneously. Each enqueues a job and runs a worker. */
 import { expect } from 'vitest'
 import type { Child } from './child.ts'
 import { lookFor } from './look.ts'
 import type { Stage } from './stage.ts'
 
-/** Returns when every job has run, and each once; the processes still do. */
+/** Returns when every job has run exactly once. The processes keep running. */
 export async function firstStarts(stage: Stage, url: string, count: number): Promise<readonly Child[]> {
   const children = Array.from({ length: count }, () => stage.child('starter.mjs', url))
   await Promise.all(

@@ -1,4 +1,4 @@
-/** What `scripts/find-services.mjs` loads: it decides while it is loaded, since what loads it cannot load more afterwards. */
+/** Loaded by `scripts/find-services.mjs`. It finds the services at load time, because its loader closes afterwards. */
 import { findServices } from './services.ts'
 
 export const services = await findServices()

@@ -1,7 +1,4 @@
-/**
- * Ports for test servers. They lie below the range from which systems take the ports of outgoing connections, and low enough that
- * a Cluster node's second port (10000 higher) is free of them too.
- */
+/** Ports for test servers. Both a port and its Cluster bus port (10000 higher) are below the ephemeral port range. */
 import { randomInt } from 'node:crypto'
 import { createServer } from 'node:net'
 
@@ -17,7 +14,7 @@ function isFree(port: number): Promise<boolean> {
   })
 }
 
-/** A port on which nobody listens now, with the port 10000 above it. Another process may still be faster: then try again. */
+/** Returns a port that is free, as is the port 10000 above it. Retry if another process takes it first. */
 export async function freePort(): Promise<number> {
   for (let attempt = 0; attempt < TRIES; attempt += 1) {
     const port = randomInt(FIRST, LAST + 1)

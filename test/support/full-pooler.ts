@@ -1,4 +1,4 @@
-/** A pooler whose places are all taken: it refuses so many connections in the words of Supavisor, and passes on those that come later. */
+/** A full pooler. It rejects a given number of connections with Supavisor's error, and forwards later ones. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 
 /** An error of the protocol as poolers write it: severity, code and message, without a routine. */
@@ -54,7 +54,7 @@ export class FullPooler {
 
   #keep(socket: Socket): void {
     this.#sockets.add(socket)
-    // Whoever hung up has its own reasons; the other half ends with it.
+    // Closing either side closes the other.
     socket.on('error', () => socket.destroy())
     socket.on('close', () => this.#sockets.delete(socket))
   }

@@ -1,4 +1,4 @@
-// What a handler may say to `ctx.log` and must not fail of. `ran` counts the code of the values that was run for it.
+// Hostile values that `ctx.log` must accept without throwing. `ran` counts how often their code was run.
 
 export function hostileLogs() {
   const seen = { ran: 0 }

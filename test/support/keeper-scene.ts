@@ -1,6 +1,6 @@
 /**
- * A job held by a process whose main loop is blocked, beside a worker that waits to take it, while something happens to the thread
- * that renews its lease. For stores on a server, whose thread has a connection of its own.
+ * Scenarios in which a process with a blocked event loop holds a job while its lease renewal thread fails and another
+ * worker waits. They apply to server stores, where the thread has its own connection.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -26,9 +26,9 @@ interface Held {
   readonly child: Child
   /** Ends the block of `spinUntil`. */
   free(): void
-  /** Resolves when the lease has been renewed for so long that it had run out otherwise. */
+  /** Resolves when the lease would have expired without renewal. */
   outlives(): Promise<void>
-  /** The job ends where it started. */
+  /** Checks that the job finishes in the process that started it. */
   isKept(): Promise<void>
 }
 
@@ -63,7 +63,7 @@ async function hold(stage: KeeperStage, how: 'spin' | 'spinUntil', held: '' | 'h
   }
 }
 
-/** F5: the thread is terminated, replaced, and stands in again; meanwhile the main loop renews. */
+/** The renewal thread is terminated and replaced. The main thread renews in the meantime. */
 export async function threadDies(stage: KeeperStage): Promise<void> {
   const { child, outlives, isKept } = await hold(stage, 'spin', 'held')
   child.tell('terminate')
@@ -74,7 +74,7 @@ export async function threadDies(stage: KeeperStage): Promise<void> {
   await isKept()
 }
 
-/** F17: the connection of the thread is cut while nobody else can renew. */
+/** The thread's connection is cut while the main thread cannot renew. */
 export async function connectionIsCut(stage: KeeperStage, cut: () => Promise<unknown>): Promise<void> {
   const { outlives, free, isKept } = await hold(stage, 'spinUntil', '')
   await cut()
@@ -83,7 +83,7 @@ export async function connectionIsCut(stage: KeeperStage, cut: () => Promise<unk
   await isKept()
 }
 
-/** What the client of a caller tells of who renews: capability, health, and warnings. */
+/** Returns what the client reports about lease renewal: capability, health and warnings. */
 export async function keeperOf(hf: Holdfast): Promise<readonly string[]> {
   const worker = await hf.worker({ handlers: [handle(task, () => '')] })
   const { leaseKeeper } = hf.capabilities

@@ -1,14 +1,14 @@
-/** What `leaver.mjs` tells of its end: a process that is done with the store, or finds it gone, ends by itself. C022, C023, C024. */
+/** Checks that `leaver.mjs` exits by itself after it closes the store or finds it unavailable. */
 import { expect } from 'vitest'
 import type { Child } from './child.ts'
 import type { FaultProxy } from './proxy.ts'
 
-/** From the last word of the script to the end of its process; a clean close is given a second. */
+/** The time allowed between the script's last line and its exit. */
 export const LINGER_MS = 1_000
-/** Its deadline of 2 s and the silence after it; the rest is for a busy machine. */
+/** The 2 s stop deadline and the wait after it, plus a margin for a busy machine. */
 const STOP_MS = 4_000
 
-/** Nothing was left unhandled either. */
+/** Returns how long the process took to exit, and checks that it had no unhandled errors. */
 export async function lingeredMs(child: Child): Promise<number> {
   const at = async (word: string): Promise<number> => Number((await child.line(word)).split(' ')[1])
   const [closed, exit] = [await at('closed'), await at('exit')]
@@ -19,7 +19,7 @@ export async function lingeredMs(child: Child): Promise<number> {
 
 export const WAYS_AWAY = ['cut', 'blackhole'] as const
 
-/** Its worker is told to stop while the server behind the proxy is away; it does within its deadline, and its process ends. */
+/** Checks that the worker stops within its deadline and its process exits while the server is unavailable. */
 export async function stopsWhileAway(child: Child, proxy: FaultProxy, how: (typeof WAYS_AWAY)[number]): Promise<void> {
   await child.line('ready')
   if (how === 'cut') {

@@ -1,4 +1,4 @@
-/** The messages about jobs that wait for others, as tests send them. */
+/** Test helpers for the dependency messages of the backend protocol. */
 import type { Backend } from '#dist/src/backends/backend.js'
 import type {
   EndedParent,
@@ -47,7 +47,7 @@ export const due = (
 ): Promise<Reply<'dependency.due'>> =>
   raw.call('dependency.due', { notified: [], forget: [], limit: 100, ...overrides })
 
-/** Stores a job that waits for these, noted under each that is there. */
+/** Stores a job that depends on these parents, and registers it with each one that exists. */
 export async function putAfter(
   raw: Backend,
   parents: readonly JobDefinition[],

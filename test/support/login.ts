@@ -1,4 +1,4 @@
-/** The login of an application, as small as it can be: whoever sends this cookie is Anna, who may do everything. */
+/** A minimal application login. This cookie identifies Anna, who has every permission. */
 import type { DashboardPerson } from 'holdfast'
 
 export const ANNA = { cookie: 'user=anna' } as const

@@ -1,13 +1,13 @@
 /**
- * Waits for a state of servers in other processes, which no event tells. Looks with a pause between, so that the servers get the
- * processor; a look that fails counts as not yet, since servers that change their roles close connections.
+ * Polls for a server state that has no event. It pauses between polls to leave the CPU to the servers. A failed poll is
+ * retried, because servers close connections when they change roles.
  */
 import { setTimeout } from 'node:timers/promises'
 
 const DEADLINE_MS = 40_000
 const LOOK_AGAIN_MS = 25
 
-/** What the first look gives that does not give undefined. */
+/** Returns the first poll result that is not undefined. */
 export async function lookFor<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
   const until = performance.now() + DEADLINE_MS
   for (;;) {

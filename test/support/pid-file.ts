@@ -1,6 +1,6 @@
 /**
- * Files into which handlers write the number of a program that they have started. A file that is there may still be empty, and what it
- * says is killed only when it is the number of one process: 0 would be the tests' own group.
+ * Files in which handlers record the pid of a program that they started. A file may exist and still be empty. Only a
+ * valid single pid is killed, because 0 would signal the test's own process group.
  */
 import { readFileSync } from 'node:fs'
 import { eventually } from './event.ts'
@@ -26,7 +26,7 @@ export function killPid(pid: number): void {
   }
 }
 
-/** Ends what files tell of, should a test have failed to. */
+/** Kills the processes listed in the files, in case a test did not. */
 export function killWritten(files: readonly string[]): void {
   for (const file of files) {
     const pid = pidIn(file)

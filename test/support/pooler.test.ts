@@ -1,4 +1,4 @@
-/** The transaction pooler of tests, seen by the driver: what works behind it, and what is lost. */
+/** Tests what works through the test transaction pooler, and what session state is lost. */
 import { Client, type ClientConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, gate, rejection, within } from './event.ts'
@@ -48,7 +48,7 @@ describe('the transaction pooler', () => {
     await eventually(() => pooler.connections.clients === 7, 'one has left')
   })
 
-  it('gives each transaction another connection, and one to each', async () => {
+  it('gives each transaction a different, exclusive connection', async () => {
     const client = await open()
     const pids = [await pidOf(client), await pidOf(client), await pidOf(client)]
     expect(pids[0]).not.toBe(pids[1])
@@ -74,7 +74,7 @@ describe('the transaction pooler', () => {
     await two.query('COMMIT')
   })
 
-  it('forgets what a session set or listened to', async () => {
+  it('loses session settings and LISTEN registrations', async () => {
     const client = await open()
     const notices: string[] = []
     client.on('notification', ({ channel }) => notices.push(channel))
@@ -94,7 +94,7 @@ describe('the transaction pooler', () => {
     await direct.end()
   })
 
-  it('breaks statements that are prepared under a name', async () => {
+  it('breaks named prepared statements', async () => {
     const named = { name: 'add', text: 'INSERT INTO t VALUES (1)' }
     const [one, other] = [await open(), await open()]
     await one.query(named)
@@ -104,7 +104,7 @@ describe('the transaction pooler', () => {
     expect(await count()).toBe(4)
   })
 
-  it('refuses parameters of the login that it does not know', async () => {
+  it('rejects unknown startup parameters', async () => {
     const settings: ClientConfig[] = [{ statement_timeout: 1000 }, { lock_timeout: 1000 }, { options: '-c geqo=off' }]
     for (const config of settings) {
       const error = await rejection(open(config))
@@ -114,7 +114,7 @@ describe('the transaction pooler', () => {
     await pidOf(await open({ application_name: 'known' }))
   })
 
-  it('ends the transaction of a client that goes away', async () => {
+  it('ends the transaction of a client that disconnects', async () => {
     const client = await open()
     await client.query('BEGIN')
     await client.query('LOCK TABLE t')
@@ -124,7 +124,7 @@ describe('the transaction pooler', () => {
     await pidOf(await open())
   })
 
-  it('tells clients that the server is gone, and works again when it is back', async () => {
+  it('reports a server outage to clients and recovers afterwards', async () => {
     const [idle, busy] = [await open(), await open()]
     await busy.query('BEGIN')
     const told = new Promise<unknown>((resolve) => busy.once('error', resolve))

@@ -1,11 +1,10 @@
 /**
- * A transaction pooler before a PostgreSQL server, as hard on its clients as such poolers may be: each transaction gets the server
- * connection that has rested longest, nothing is reset between two clients, and nothing that a client set, prepared or listened to
- * follows it to its next transaction. It lets everybody in, and the server must do so with it.
- *
- * A client is first greeted, once a server connection of its pool has logged in. Then its messages wait in its queue: the first one
- * takes a server connection, and after each message that asks for an answer the queue stands still until the server is ready again.
- * If the server is then in no transaction, the connection goes back to the pool.
+ * A worst-case transaction pooler for PostgreSQL. Each transaction gets the longest-idle server connection, nothing is
+ * reset between clients, and no session state follows a client. Neither the pooler nor the server may require a
+ * password.
+ * A client is greeted once a server connection of its pool has logged in. Its messages are then queued, and the first
+ * one takes a connection. After each message that expects a reply, the queue waits until the server is ready. If no
+ * transaction is open then, the connection returns to the pool.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 
@@ -19,14 +18,14 @@ export interface PoolerOptions {
 const PROTOCOL = 196_608
 const ENCRYPTION_REQUESTS: readonly number[] = [80_877_103, 80_877_104]
 const KNOWN_PARAMETERS = ['user', 'database', 'client_encoding', 'application_name', 'DateStyle', 'TimeZone']
-/** Query, Sync and FunctionCall: the server says when it is ready again. */
+/** Query, Sync and FunctionCall, which the server answers with ReadyForQuery. */
 const ASKS = 'QSF'
-/** The data of a COPY, which are part of an answer that is awaited. */
+/** COPY data messages, which are sent while a reply is pending. */
 const COPY = 'dcf'
 
 interface Backend {
   readonly socket: Socket
-  /** Whose transaction it carries out now. */
+  /** The client whose transaction is running. */
   client: PooledClient | null
 }
 
@@ -63,7 +62,7 @@ export class TransactionPooler {
     return (this.#server.address() as AddressInfo).port
   }
 
-  /** Connections of clients, and those to the server, that stand now. */
+  /** The number of open client and server connections. */
   get connections(): { readonly clients: number; readonly backends: number } {
     const backends = [...this.#pools.values()].reduce((sum, { size }) => sum + size, 0)
     return { clients: this.#clients.size, backends }
@@ -89,7 +88,7 @@ export class TransactionPooler {
     }
     this.#clients.add(client)
     const messages = new Messages(0)
-    socket.on('error', () => {}) // The end below tells it.
+    socket.on('error', () => {}) // The close handler deals with errors.
     socket.on('close', () => this.#leave(client))
     socket.on('data', (piece) => {
       for (const message of messages.of(piece)) {
@@ -108,7 +107,7 @@ export class TransactionPooler {
       return
     }
     if (code !== PROTOCOL) {
-      client.socket.destroy() // Such as the wish to cancel a query.
+      client.socket.destroy() // For example, a cancel request.
       return
     }
     messages.headBytes = 1
@@ -137,7 +136,7 @@ export class TransactionPooler {
     })
   }
 
-  /** The server gives up a transaction only when its connection goes. */
+  /** The server connection must be closed to abort an open transaction. */
   #leave(client: PooledClient): void {
     this.#clients.delete(client)
     client.queue.length = 0
@@ -145,7 +144,7 @@ export class TransactionPooler {
   }
 }
 
-/** Hands on what may be handed on now. */
+/** Forwards the queued messages that may be sent now. */
 function pump(client: PooledClient): void {
   const { pool, queue } = client
   for (let next = queue[0]; next !== undefined && pool !== null; next = queue[0]) {
@@ -174,7 +173,7 @@ function link(client: PooledClient, backend: Backend | Error): void {
   }
 }
 
-/** What a server connection says goes to the client whose transaction it has; what it says at rest is lost. */
+/** Forwards a server message to the current client. Messages on an idle connection are dropped. */
 function answer(backend: Backend, message: Buffer): void {
   const { client } = backend
   if (client === null) return
@@ -194,7 +193,7 @@ type Taker = (backend: Backend | Error) => void
 /** The server connections of one user and database. */
 class Pool {
   size = 0
-  /** The settings and the key that the first server connection was told at its login. */
+  /** The parameters and key that the first server connection received at login. */
   greeting: readonly Buffer[] = []
   readonly #options: PoolerOptions
   readonly #startup: Buffer
@@ -207,7 +206,7 @@ class Pool {
     this.#startup = startup
   }
 
-  /** Opens all connections before it gives one for the second time. */
+  /** Opens all connections before reusing one. */
   take(taker: Taker): void {
     this.#takers.push(taker)
     if (this.size < this.#options.connections) this.#open()
@@ -239,7 +238,7 @@ class Pool {
     let isReady = false
     this.size += 1
     this.#all.add(socket)
-    socket.on('error', () => {}) // The end below tells it.
+    socket.on('error', () => {}) // The close handler deals with errors.
     socket.write(this.#startup)
     socket.on('data', (piece) => {
       for (const message of messages.of(piece)) {
@@ -264,7 +263,7 @@ class Pool {
   }
 }
 
-/** Cuts a stream into messages; at first they have no letter before their length. */
+/** Splits a stream into messages. Startup messages have no type byte. */
 class Messages {
   headBytes: number
   #rest = Buffer.alloc(0)
@@ -306,7 +305,7 @@ function parametersOf(startupMessage: Buffer): Map<string, string> {
   return new Map(words.flatMap((word, n) => (n % 2 === 0 && word !== '' ? [[word, words[n + 1] ?? ''] as const] : [])))
 }
 
-/** Why the server let us not in, as far as it said. */
+/** The server's reason for rejecting the login, if it gave one. */
 function refusal(told: readonly Buffer[]): string {
   const error = told.find((one) => one.toString('latin1', 0, 1) === 'E')
   const field = error

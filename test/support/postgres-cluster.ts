@@ -1,7 +1,7 @@
 /**
- * The files of a private PostgreSQL server, made ready to start. The first is made by initdb and kept under `node_modules/.cache`;
- * all others are copies of that one, which takes a tenth of the time. Neither initdb nor the server runs as root: where the tests
- * do, both are given to another account, and so are the files.
+ * Prepares the data directory of a private PostgreSQL server. initdb runs once and its result is cached in
+ * `node_modules/.cache`, because copying is ten times faster. If the tests run as root, initdb and the server use
+ * another account, which also owns the files.
  */
 import { execFile } from 'node:child_process'
 import { createHash, randomUUID } from 'node:crypto'
@@ -27,7 +27,7 @@ export interface ClusterFiles {
   readonly tls: 'none' | 'offered' | 'required'
 }
 
-/** Locally: removes the piece of shared memory that a killed server leaves in the system. To be run in the folder. */
+/** Removes the shared memory segment that a killed local server leaves behind. Run it in the server's folder. */
 export const FAREWELL = `
   if [ -f data/postmaster.pid ]; then
     { for n in 1 2 3 4 5 6; do read -r line; done; read -r key id; } <data/postmaster.pid
@@ -40,7 +40,7 @@ const NO_ACCOUNT_ID = 65_534
 
 const run = promisify(execFile)
 
-/** The account that runs the tests, or a lesser one in the place of root. */
+/** The account that runs the tests, or an unprivileged one instead of root. */
 export async function serverAccount(): Promise<Account> {
   const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1]
   if (uid !== 0) return { uid, gid }
@@ -55,7 +55,7 @@ export async function serverAccount(): Promise<Account> {
   return { uid: NO_ACCOUNT_ID, gid: NO_ACCOUNT_ID }
 }
 
-/** Makes `data` in the folder, configured; the password of the superuser is not asked for yet. */
+/** Creates and configures `data` in the folder. No password is required yet. */
 export async function makeCluster(files: ClusterFiles): Promise<void> {
   const { folder, account, settings, tls } = files
   await give(folder, account)
@@ -68,14 +68,14 @@ export async function makeCluster(files: ClusterFiles): Promise<void> {
   await give(folder, account)
 }
 
-/** How everybody proves who they are, from the next start or reload on. */
+/** Sets the authentication method, effective at the next start or reload. */
 export async function admit({ folder, tls }: Pick<ClusterFiles, 'folder' | 'tls'>, method: string): Promise<void> {
   const kind = tls === 'required' ? 'hostssl' : 'host'
   const lines = ['all', 'replication'].map((database) => `${kind} ${database} all 127.0.0.1/32 ${method}\n`)
   await writeFile(join(folder, 'data', 'pg_hba.conf'), lines.join(''))
 }
 
-/** What the server loads beside itself, at places where its account may read it. */
+/** Puts the preloaded libraries where the server's account can read them. */
 export async function readableEnvironment(
   { folder, account }: Pick<ClusterFiles, 'folder' | 'account'>,
   env: Readonly<Record<string, string>>,
@@ -97,7 +97,7 @@ async function copyOrMake(files: ClusterFiles): Promise<void> {
     return
   }
   await initialize(files)
-  await keep(data, template).catch(() => {}) // A cache that others own; then initdb makes every one.
+  await keep(data, template).catch(() => {}) // The cache belongs to another user, so initdb runs every time.
 }
 
 async function keep(data: string, template: string): Promise<void> {
@@ -105,14 +105,14 @@ async function keep(data: string, template: string): Promise<void> {
   const copy = `${template}.${randomUUID()}`
   try {
     await run('cp', ['-R', data, copy])
-    await run('sync') // It will be there after a crash of the machine, and must be whole then.
+    await run('sync') // The template outlives a machine crash, so it must be complete before the rename.
     await rename(copy, template)
   } finally {
     await rm(copy, { recursive: true, force: true }) // Another process was faster.
   }
 }
 
-/** Of all that decides what initdb makes, and of who may read it. */
+/** A hash of everything that affects initdb's output and who can read it. */
 async function fingerprint(place: Place): Promise<string> {
   const version = place.kind === 'local' ? (await run(place.program, ['--version'])).stdout : place.image
   const facts = [version, process.arch, process.getuid?.(), ...INITDB_OPTIONS].join(' ')
@@ -126,7 +126,7 @@ async function initialize({ folder, place, account }: ClusterFiles): Promise<voi
   else await runInContainer(place.image, { program, args, folder, env: {}, account })
 }
 
-/** Its own authority, for `localhost` only. */
+/** Creates a self-signed certificate for `localhost`. */
 async function makeCertificate(data: string): Promise<void> {
   await run('openssl', [
     ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '1'],

@@ -1,4 +1,4 @@
-/** Faults of the proxy before a PostgreSQL server: what the driver sees, and what the server did. */
+/** Tests each proxy fault with PostgreSQL, from both the driver's and the server's side. */
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, rejection } from './event.ts'
@@ -35,8 +35,8 @@ const backends = async (): Promise<number> =>
 const INSERT = { text: 'INSERT INTO t VALUES ($1)', values: [1] }
 const LOST = /ECONNRESET|terminated unexpectedly/
 
-describe('the fault proxy before PostgreSQL', () => {
-  it('cutReply: COMMIT is done and the client does not hear of it', async () => {
+describe('the fault proxy with PostgreSQL', () => {
+  it('cutReply: COMMIT succeeds but the client gets no reply', async () => {
     const client = await open()
     await client.query('BEGIN')
     await client.query(INSERT)
@@ -47,7 +47,7 @@ describe('the fault proxy before PostgreSQL', () => {
     expect(proxy.counters.cut).toBe(1)
   })
 
-  it('cutReply: a statement with a long answer is done when the cut waits for its end', async () => {
+  it('cutReply: a statement with a long reply completes if the cut waits for its end', async () => {
     const client = await open()
     proxy.set({ mode: 'cutReply', when: isQuery, until: isAnswered })
     const text = `INSERT INTO t SELECT n, repeat('x', 10000) FROM generate_series(1, $1::int) n RETURNING *`
@@ -55,7 +55,7 @@ describe('the fault proxy before PostgreSQL', () => {
     expect(await count()).toBe(300)
   })
 
-  it('cutRequest: the client is cut off while the server works, which it finishes', async () => {
+  it('cutRequest: the client is disconnected and the server finishes the statement', async () => {
     const client = await open()
     proxy.set({ mode: 'cutRequest', when: isQueryOf('INSERT') })
     expect((await client.query('SELECT 1 AS n')).rows).toEqual([{ n: 1 }])
@@ -68,7 +68,7 @@ describe('the fault proxy before PostgreSQL', () => {
     await lookFor('the row', async () => (await count()) === 1 || undefined)
   })
 
-  it('cutAfter: a request that arrives in part is not carried out', async () => {
+  it('cutAfter: a partial request is not executed', async () => {
     const client = await open()
     proxy.set({ mode: 'cutAfter', side: 'requests', bytes: 40, when: isQueryOf('INSERT') })
     expect((await rejection(client.query(INSERT))).message).toMatch(LOST)
@@ -76,7 +76,7 @@ describe('the fault proxy before PostgreSQL', () => {
     expect(await count()).toBe(0)
   })
 
-  it('cutAfter: a reply that arrives in part is of something that was done', async () => {
+  it('cutAfter: a partial reply belongs to an executed request', async () => {
     for (const bytes of [0, 1, 5, 20]) {
       proxy.set('pass')
       const client = await open()
@@ -87,7 +87,7 @@ describe('the fault proxy before PostgreSQL', () => {
     expect(proxy.counters.cut).toBe(4)
   })
 
-  it('blackhole: neither side hears anything more, and a later connection works', async () => {
+  it('blackhole: neither side receives anything, and a later connection works', async () => {
     const client = await open(500)
     await client.query('BEGIN')
     await client.query(INSERT)
@@ -100,14 +100,14 @@ describe('the fault proxy before PostgreSQL', () => {
     expect(await count()).toBe(1)
   })
 
-  it('dropReplies: the server carries it out and the driver waits', async () => {
+  it('dropReplies: the server executes the request and the driver waits', async () => {
     const client = await open(500)
     proxy.set({ mode: 'dropReplies', when: isQuery })
     expect((await rejection(client.query(INSERT))).message).toBe('Query read timeout')
     expect(await count()).toBe(1)
   })
 
-  it('reset: the driver hears of it at rest', async () => {
+  it('reset: an idle driver notices the reset', async () => {
     const client = await open()
     const lost = new Promise<Error>((resolve) => client.once('error', resolve))
     proxy.reset()

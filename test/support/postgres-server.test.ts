@@ -1,4 +1,4 @@
-/** The private PostgreSQL server of tests: starts, freezes, dies and comes back with what it kept, and leaves nothing behind. */
+/** The private PostgreSQL server starts, freezes, restarts with its data, and leaves nothing behind. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -27,7 +27,7 @@ afterEach(async () => {
 
 const memorySegments = async (): Promise<string> => (await promisify(execFile)('ipcs', ['-m'])).stdout
 
-/** The identifier of its piece of shared memory, which stands in its lock file. */
+/** The id of its shared memory segment, read from its lock file. */
 async function segmentOf(server: PostgresServer): Promise<string> {
   const lines = (await readFile(`${server.folder}/data/postmaster.pid`, 'utf8')).split('\n')
   return String(lines[6]?.trim().split(/\s+/)[1])
@@ -40,7 +40,7 @@ describe('a private PostgreSQL server', () => {
   })
   afterAll(() => shared.stop())
 
-  it('has the encoding, the locale, the role and the settings of tests, and what is durable by itself', async () => {
+  it('has the test encoding, locale, role and settings, and is durable by default', async () => {
     const [facts] = await shared.query(`SELECT current_setting('server_encoding') AS encoding,
       (SELECT datcollate FROM pg_database WHERE datname = 'postgres') AS collation, current_user AS role,
       (SELECT rolsuper FROM pg_roles WHERE rolname = current_user) AS super,
@@ -58,7 +58,7 @@ describe('a private PostgreSQL server', () => {
     })
   })
 
-  it('gives each test a database of its own, and an address for it', async () => {
+  it('gives each test its own database and URL', async () => {
     const [one, other] = [await shared.createDatabase(), await shared.createDatabase()]
     await shared.query('CREATE TABLE t (n int)', [], { database: one })
     const seen = `SELECT current_database() AS name, to_regclass('t') IS NOT NULL AS there`
@@ -71,7 +71,7 @@ describe('a private PostgreSQL server', () => {
     }
   })
 
-  it('loses one backend by a kill, recovers and stays the same process', async () => {
+  it('recovers from a killed backend in the same process', async () => {
     const { pid } = shared
     await shared.query('CREATE TABLE kept AS SELECT 1 AS n')
     const [victim, bystander] = [await shared.connect(), await shared.connect()]
@@ -87,7 +87,7 @@ describe('a private PostgreSQL server', () => {
     expect((await rejection(shared.killBackend(process.pid))).message).toMatch(/was not started by|took no/)
   })
 
-  it('says nothing while it is paused, on old connections and on new ones', async () => {
+  it('does not respond on any connection while paused', async () => {
     const client = await shared.connect()
     await shared.pause()
     const answers = [client.query('SELECT 1').then(String), shared.query('SELECT 1').then(String)]
@@ -100,7 +100,7 @@ describe('a private PostgreSQL server', () => {
 })
 
 describe('a private PostgreSQL server of one test', () => {
-  it('answers on a port of its own and is gone after stop, with its folder, its processes and its memory', async () => {
+  it('listens on its own port, and stop removes its folder, processes and shared memory', async () => {
     const [one, other] = await Promise.all([start(), start()])
     expect(one.port).not.toBe(other.port)
     expect(one.port).toBeGreaterThanOrEqual(7000)
@@ -119,7 +119,7 @@ describe('a private PostgreSQL server of one test', () => {
     expect(await other.query('SELECT 1 AS n')).toEqual([{ n: 1 }])
   })
 
-  it('comes back on the same port after a restart in order, an immediate one and a kill', async () => {
+  it('restarts on the same port after a fast shutdown, an immediate one and a kill', async () => {
     const server = await start()
     const { port } = server
     await server.query('CREATE TABLE t (n int)')
@@ -151,7 +151,7 @@ describe('a private PostgreSQL server of one test', () => {
     expect((await rejection(new Client(silent).connect())).message).toContain('password')
   })
 
-  it('speaks TLS where it is told to, and only that where it must', async () => {
+  it('offers or requires TLS as configured', async () => {
     const [offered, required] = await Promise.all([start({ tls: 'offered' }), start({ tls: 'required' })])
     const isEncrypted = 'SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'
     expect(await offered.query(isEncrypted)).toEqual([{ ssl: false }])
@@ -166,12 +166,12 @@ describe('a private PostgreSQL server of one test', () => {
     expect(await rejection(new Client(required.url).connect())).toMatchObject({ code: '28000' })
   })
 
-  it('says what the server said when it does not start', async () => {
+  it('includes the server log in a startup error', async () => {
     const error = await rejection(PostgresServer.start({ settings: { no_such_setting: 1 } }))
     expect(error.message).toContain('no_such_setting')
   })
 
-  it('goes when the process that started it is killed, also while it is paused', async () => {
+  it('exits when its parent process is killed, even while paused', async () => {
     const script = `
       import { runnerImport } from 'vite'
       const { module } = await runnerImport(${JSON.stringify(fileURLToPath(new URL('./postgres-server.ts', import.meta.url)))})
@@ -187,7 +187,7 @@ describe('a private PostgreSQL server of one test', () => {
     const all = [Number(pid), ...(await childrenOf(Number(pid)))]
     expect(all.length).toBeGreaterThan(2)
     child.kill('SIGKILL')
-    // A container is ended by the one that watches over them, which gives it ten seconds.
+    // The container reaper waits ten seconds before it removes a container.
     await eventually(
       async () => (await areGone(all)) && !existsSync(String(folder)),
       'server and folder are gone',

@@ -1,7 +1,7 @@
 /**
- * A private PostgreSQL server of a test: on a free port, in a folder of its own, gone with the test process. Stopping it removes
- * the folder; killing, shutting down or restarting it keeps the folder, the port and the settings, as a real server does. A start
- * takes about half a second, so a file of tests shares one server and gives each test a database or a schema of its own.
+ * A private PostgreSQL server on a free port, in its own folder. It exits with the test process. `stop` removes the
+ * folder, while a kill, shutdown or restart keeps the folder, port and settings. A start takes about half a second, so
+ * a test file shares one server and gives each test its own database or schema.
  */
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -26,27 +26,27 @@ import { launchLocally, ServerFolder, type ServerProcess } from './server-proces
 import { service } from './services.ts'
 
 export interface PostgresServerOptions {
-  /** Of the superuser, by SCRAM. Default: everybody is trusted. */
+  /** The superuser's SCRAM password. By default all connections are trusted. */
   readonly password?: string
-  /** By a certificate of its own for `localhost`. Default: none. */
+  /** Enables TLS with a self-signed certificate for `localhost`. Off by default. */
   readonly tls?: 'offered' | 'required'
-  /** Of postgresql.conf, such as `{ max_connections: 5 }`. */
+  /** Settings for postgresql.conf, such as `{ max_connections: 5 }`. */
   readonly settings?: Settings
-  /** Of a clock, of a power cut, or both. */
+  /** The environment of a test clock, a power cut, or both. */
   readonly env?: Readonly<Record<string, string>>
 }
 
 export interface PostgresAddress {
   readonly database?: string
-  /** Of a proxy before the server. */
+  /** The port of a proxy in front of the server. */
   readonly port?: number
   readonly user?: string
   readonly password?: string
-  /** What stands behind the question mark. */
+  /** Query string parameters. */
   readonly parameters?: Readonly<Record<string, string>>
 }
 
-/** Fast ends transactions and writes all to the files; immediate leaves that to the next start. */
+/** `fast` aborts transactions and writes a checkpoint. `immediate` leaves recovery to the next start. */
 export type Shutdown = 'fast' | 'immediate'
 
 const SIGNALS = { fast: 'SIGINT', immediate: 'SIGQUIT' } as const
@@ -56,7 +56,7 @@ const QUERY_MS = 10_000
 const LOOK_AGAIN_MS = 10
 const PORT_TRIES = 5
 
-/** Nothing of it lies outside its folder: no socket, no shared memory under a name. */
+/** These settings keep everything inside the folder: no Unix socket and no named shared memory. */
 const SETTINGS = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
@@ -111,7 +111,7 @@ export class PostgresServer {
     return new PostgresServer(folder, files, options)
   }
 
-  /** Of the database `postgres`, as the superuser. */
+  /** The superuser's URL for the `postgres` database. */
   get url(): string {
     return this.urlOf()
   }
@@ -131,17 +131,17 @@ export class PostgresServer {
     return this.#folder.path
   }
 
-  /** The authority to trust, where it speaks TLS. */
+  /** The certificate to trust when TLS is enabled. */
   get certificatePath(): string {
     return join(this.folder, 'data', 'server.crt')
   }
 
-  /** Of the process that runs now and starts all others; null: none. */
+  /** The pid of the postmaster, or null if it is not running. */
   get pid(): number | null {
     return this.#process === null || this.#process.hasExited ? null : this.#process.pid
   }
 
-  /** A connection as the superuser, to be ended by who asked for it. It may be killed: whoever queries it then hears of it. */
+  /** Opens a superuser connection that the caller must close. If it is killed, the next query fails. */
   async connect(config: ClientConfig = {}): Promise<Client> {
     const { password } = this.#options
     const client = new Client({
@@ -159,7 +159,7 @@ export class PostgresServer {
     return client
   }
 
-  /** The rows of one query on a connection of its own, so that nothing is left of what was before a restart. */
+  /** Runs one query on a new connection, so that it works across restarts. */
   async query<Row = Record<string, unknown>>(
     text: string,
     values: readonly unknown[] = [],
@@ -173,7 +173,7 @@ export class PostgresServer {
     }
   }
 
-  /** A new and empty database; gives its name. */
+  /** Creates an empty database and returns its name. */
   async createDatabase(): Promise<string> {
     const name = `test_${randomBytes(6).toString('hex')}`
     await this.query(`CREATE DATABASE ${name}`)
@@ -186,13 +186,13 @@ export class PostgresServer {
     await this.#folder.remove()
   }
 
-  /** SIGKILL of all its processes: what was not yet written to files is lost; what the system holds of its files is not. */
+  /** Sends SIGKILL to all its processes. Unwritten data is lost, but the OS page cache is not. */
   async kill(): Promise<void> {
     await this.#process?.signalAll('SIGKILL')
     await this.#process?.exited
   }
 
-  /** SIGKILL of one connection's process, such as `pg_backend_pid()` gives; the server then ends all others and recovers. */
+  /** Sends SIGKILL to one backend (see `pg_backend_pid()`). The server then ends all others and recovers. */
   async killBackend(pid: number): Promise<void> {
     if (this.#process === null) throw new Error('the server does not run')
     await this.#process.signalChild(pid, 'SIGKILL')
@@ -207,20 +207,20 @@ export class PostgresServer {
     await this.#process?.signalAll('SIGCONT')
   }
 
-  /** Ends it in order; its files stay for a restart. */
+  /** Shuts the server down and keeps its files for a restart. */
   async shutDown(how: Shutdown = 'fast'): Promise<void> {
     await this.resume()
     await this.#process?.signal(SIGNALS[how])
     await within(this.#process?.exited ?? Promise.resolve(), `the end of PostgreSQL on port ${this.port}`, STOP_MS)
   }
 
-  /** Ends it where it still runs, and starts it again on the same port and files. */
+  /** Stops the server if it is running, and starts it on the same port and files. */
   async restart(how: Shutdown = 'fast'): Promise<void> {
     await this.shutDown(how)
     await this.#launch()
   }
 
-  /** All that it has said, of every start. */
+  /** The server log of all starts. */
   log(): Promise<string> {
     return readFile(this.#logPath, 'utf8').catch(() => '')
   }
@@ -265,7 +265,7 @@ export class PostgresServer {
     }
   }
 
-  /** It is set while everybody is trusted, and asked for from then on. */
+  /** Sets the password while connections are trusted, and requires it afterwards. */
   async #setPassword(): Promise<void> {
     const { password } = this.#options
     if (password === undefined) return

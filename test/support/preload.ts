@@ -1,6 +1,6 @@
 /**
- * Builds the C sources that tests load into servers by LD_PRELOAD. The result is kept under `node_modules/.cache` by the hash of
- * its source, so that it is built once; builds at the same time do not disturb each other, as each is renamed into place.
+ * Builds the C libraries that tests load into servers with LD_PRELOAD. Results are cached by source hash in
+ * `node_modules/.cache`. Concurrent builds are safe because each is renamed into place.
  */
 import { execFile } from 'node:child_process'
 import { createHash, randomUUID } from 'node:crypto'
@@ -39,7 +39,7 @@ async function compile(args: readonly string[], sources: string): Promise<void> 
   else await runInContainer(place.image, { program: 'cc', args, folder: CACHE, env: { SOURCES: `${sources}/.` } })
 }
 
-/** What a process must be started with to load these libraries, for `env` of a server. */
+/** The environment variables that make a server load these libraries. */
 export function preloadEnvironment(
   ...parts: readonly { readonly env: Readonly<Record<string, string>> }[]
 ): Record<string, string> {

@@ -1,6 +1,6 @@
 /**
- * Signals for a server and all the processes that it has started, such as a PostgreSQL server, which has one for each connection.
- * The first is stopped before the others are looked for, so that it neither starts new ones nor mourns those that are killed.
+ * Signals a server and all its child processes, such as PostgreSQL's backends. The parent is stopped first, so that it
+ * cannot start new children or react to killed ones.
  */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -13,11 +13,11 @@ export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'
 interface Running {
   readonly pid: number
   readonly parent: number
-  /** One letter: T is stopped, Z has ended and nobody has taken notice. */
+  /** The state letter: T is stopped, Z is a zombie. */
   readonly state: string
 }
 
-/** Resolves once the signal has done its work: all stopped, all running or all gone. */
+/** Resolves once all processes are stopped, running or gone, depending on the signal. */
 export async function signalTree(pid: number, name: TreeSignal): Promise<void> {
   if (name === 'SIGCONT') {
     for (const child of await childrenOf(pid)) send(child, name)
@@ -36,7 +36,7 @@ export async function signalTree(pid: number, name: TreeSignal): Promise<void> {
   )
 }
 
-/** Refuses pids that are not of this server. */
+/** Rejects a pid that does not belong to this server. */
 export async function signalChild(parent: number, pid: number, name: NodeJS.Signals): Promise<void> {
   if (!(await childrenOf(parent)).includes(pid)) throw new Error(`process ${pid} was not started by ${parent}`)
   send(pid, name)
@@ -54,7 +54,7 @@ async function stop(pids: readonly number[]): Promise<void> {
   })
 }
 
-/** Ended, whether or not anybody has taken notice. */
+/** True if all processes have exited, including zombies. */
 export async function areGone(pids: readonly number[]): Promise<boolean> {
   return !(await running()).some(({ pid, state }) => pids.includes(pid) && state !== 'Z')
 }
@@ -72,7 +72,7 @@ async function running(): Promise<Running[]> {
   const names = (await readdir('/proc')).filter((name) => /^\d+$/.test(name))
   const stats = await Promise.all(names.map((name) => readFile(`/proc/${name}/stat`, 'utf8').catch(() => '')))
   return stats.flatMap((stat, n) => {
-    // The name of the program stands in brackets and may hold anything.
+    // The program name is in parentheses and may contain any character.
     const [, state, parent] = /^.*\) (\w) (\d+) /s.exec(stat) ?? []
     return state === undefined ? [] : { pid: Number(names[n]), parent: Number(parent), state }
   })

@@ -1,4 +1,4 @@
-/** The protocol as tests speak it: definitions with defaults, claims and settlements of single jobs, reads that must succeed. */
+/** Test helpers for the backend protocol: default jobs, single claims and acks, and reads that must succeed. */
 import { randomBytes } from 'node:crypto'
 import type { AttemptRecord } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -133,7 +133,7 @@ export const requeue = (job: LeaseRef): ReapDecision => ({
   crashes: 1,
 })
 
-/** Every way in which an owner can end an attempt. */
+/** Every kind of ack that a lease holder can send. */
 export const SETTLEMENTS = { complete, retry: (job: LeaseRef) => retryIn(job, 1_000), dead, cancel: cancelled, release }
 
 export async function stored(backend: Backend, id: string): Promise<StoredJob> {
@@ -146,7 +146,7 @@ export async function history(backend: Backend, id: string): Promise<readonly At
   return (await backend.call('job.history', { ids: [id] })).attempts[0] ?? []
 }
 
-/** All that can be read of a job, to compare before and after. */
+/** Reads everything about a job, for before-and-after comparisons. */
 export async function picture(backend: Backend, id: string): Promise<object> {
   return { job: await stored(backend, id), attempts: await history(backend, id) }
 }
@@ -161,7 +161,7 @@ export async function progress(backend: Backend, job: LeaseRef): Promise<AckResu
   return (await backend.call('job.update', { updates })).ackResults[0]
 }
 
-/** What a worker says of itself, with nothing special about it. */
+/** A worker heartbeat with default values. */
 export const beatOf = (id: string, overrides: Partial<Heartbeat> = {}): Heartbeat => ({
   id,
   queues: ['default'],
@@ -179,7 +179,7 @@ export const beatOf = (id: string, overrides: Partial<Heartbeat> = {}): Heartbea
   ...overrides,
 })
 
-/** Workers say that they are there, or have gone. */
+/** Sends worker heartbeats and departures. */
 export const announce = (
   backend: Backend,
   workers: readonly Heartbeat[],

@@ -1,4 +1,4 @@
-/** Each fault of the proxy, between a plain socket and a real Redis: what the client sees, and what the server did. */
+/** Tests each proxy fault between a plain socket and Redis, from both the client's and the server's side. */
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
@@ -58,7 +58,7 @@ const isSilent = async (answer: Promise<string>): Promise<boolean> =>
 const count = (): Promise<unknown> => server.command('GET', 'n')
 
 describe('the fault proxy', () => {
-  it('pass: hands on both ways and counts', async () => {
+  it('pass: forwards and counts in both directions', async () => {
     const socket = await open()
     expect(await ask(socket, 'INCR n')).toBe(':1\r\n')
     expect(proxy.counters).toMatchObject({ accepted: 1, refused: 0, requests: 2, replies: 2 })
@@ -77,7 +77,7 @@ describe('the fault proxy', () => {
     expect(await ask(await open(), 'INCR n')).toBe(':1\r\n')
   })
 
-  it('blackhole: neither side hears that the other has gone', async () => {
+  it('blackhole: neither side notices that the other has closed', async () => {
     const socket = await open()
     proxy.set('blackhole')
     const closed = once(socket, 'close')
@@ -100,7 +100,7 @@ describe('the fault proxy', () => {
     expect(await answer).toBe(':1\r\n')
   })
 
-  it('dropRequests: the server never sees it; only those that are meant', async () => {
+  it('dropRequests: drops only the matching requests', async () => {
     const socket = await open()
     proxy.set({ mode: 'dropRequests', when: (request) => request.includes('INCR') })
     expect(await ask(socket, 'PING')).toBe('+PONG\r\n')
@@ -109,7 +109,7 @@ describe('the fault proxy', () => {
     expect(proxy.counters.droppedRequests).toBe(1)
   })
 
-  it('dropReplies: the server carries it out and the client hears nothing', async () => {
+  it('dropReplies: the server executes the request and the client gets no reply', async () => {
     const socket = await open()
     proxy.set('dropReplies')
     expect(await isSilent(ask(socket, 'INCR n'))).toBe(true)
@@ -117,7 +117,7 @@ describe('the fault proxy', () => {
     expect(proxy.counters.droppedReplies).toBe(1)
   })
 
-  it('cutReply: the server carries it out and the client sees a reset, as often as asked for', async () => {
+  it('cutReply: the server executes the request and the client sees a reset, as often as configured', async () => {
     const [one, other] = [await open(), await open()]
     proxy.set({ mode: 'cutReply', times: 1 })
     expect(await ask(one, 'INCR n')).toBe('ECONNRESET')
@@ -126,7 +126,7 @@ describe('the fault proxy', () => {
     expect(proxy.counters.cut).toBe(1)
   })
 
-  it('refuse: new connections are reset, those that stand are not', async () => {
+  it('refuse: resets new connections and keeps open ones', async () => {
     const socket = await open()
     proxy.set('refuse')
     expect(await ask(dial(), 'PING')).toBe('ECONNRESET')
@@ -142,7 +142,7 @@ describe('the fault proxy', () => {
     await within(ended, 'the end')
   })
 
-  it('slow: takes its time by the byte', async () => {
+  it('slow: delays each byte', async () => {
     const socket = await open()
     proxy.set({ mode: 'slow', bytesPerSecond: 200 })
     const start = performance.now()
@@ -151,7 +151,7 @@ describe('the fault proxy', () => {
     expect(performance.now() - start).toBeGreaterThanOrEqual(60)
   })
 
-  it('delay: holds back each piece, and none overtakes another', async () => {
+  it('delay: delays each chunk and preserves their order', async () => {
     const socket = await open()
     proxy.set({ mode: 'delay', ms: 20, jitterMs: 20 })
     const start = performance.now()
@@ -169,7 +169,7 @@ describe('the fault proxy', () => {
     expect(performance.now() - start).toBeGreaterThanOrEqual(39)
   })
 
-  it('flapping: resets and refuses by turns, and works between', async () => {
+  it('flapping: alternates between working and resetting connections', async () => {
     const socket = await open()
     proxy.set({ mode: 'flapping', upMs: 30, downMs: 30 })
     expect(await within(next(socket), 'the reset')).toBe('ECONNRESET')
@@ -177,7 +177,7 @@ describe('the fault proxy', () => {
     await eventually(async () => (await ask(dial(), 'PING')) === '+PONG\r\n', 'it is up again')
   })
 
-  it('reset: ends every connection that stands', async () => {
+  it('reset: closes every open connection', async () => {
     const socket = await open()
     const ended = next(socket)
     proxy.reset()

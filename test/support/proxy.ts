@@ -1,13 +1,13 @@
 /**
- * A proxy on loopback that stands between a client and a server and does what networks do to them. Bytes that it swallowed are
- * gone: as a real connection would, that one then stays mute in the direction until someone closes it; new ones are not touched by it.
+ * A loopback proxy that injects network faults between a client and a server. Once it drops bytes, that connection
+ * stays silent in that direction until it is closed. New connections are unaffected.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { SeededRandom } from '../simulation/random.ts'
 
-/** Which requests a fault is for, and how many times; after that, what comes passes. Default: all, always. */
+/** Selects the requests that a fault applies to, and how many times. By default it applies to all. */
 export interface FaultAim {
-  /** Asked for every piece that a client sends; a client that awaits its replies sends a request a piece. */
+  /** Called for every chunk from a client. A client that awaits its replies sends one request per chunk. */
   readonly when?: (request: Buffer) => boolean
   readonly times?: number
 }
@@ -20,30 +20,30 @@ export type Fault =
   | { readonly mode: 'stall' }
   /** The server never sees the request. */
   | ({ readonly mode: 'dropRequests' } & FaultAim)
-  /** The server carries it out; its reply vanishes. */
+  /** The server executes the request, and the reply is dropped. */
   | ({ readonly mode: 'dropReplies' } & FaultAim)
-  /** The server carries it out; when its reply comes, or has come as far as is asked for, the client sees a reset instead. */
+  /** The server executes the request. When the reply arrives (or satisfies `until`), the client sees a reset. */
   | ({ readonly mode: 'cutReply'; readonly until?: (reply: Buffer) => boolean } & FaultAim)
   /** The server has got it, and the client sees a reset at once. */
   | ({ readonly mode: 'cutRequest' } & FaultAim)
-  /** From that request on, so many bytes of one side come through, and then the client sees a reset and the server the end. */
+  /** From that request on, `bytes` bytes of one side pass. Then the client sees a reset and the server a close. */
   | ({ readonly mode: 'cutAfter'; readonly side: 'requests' | 'replies'; readonly bytes: number } & FaultAim)
-  /** New connections are reset; those that stand are untouched. */
+  /** New connections are reset. Open ones are unaffected. */
   | { readonly mode: 'refuse' }
   /** After the next reply the client sees the end of the connection. */
   | { readonly mode: 'halfClose' }
   | { readonly mode: 'slow'; readonly bytesPerSecond: number }
   | { readonly mode: 'delay'; readonly ms: number; readonly jitterMs?: number }
-  /** Up and down by turns, each for half to one and a half of its time; down means reset and refused. */
+  /** Alternates between up and down, each for 0.5 to 1.5 times its duration. While down, connections are reset. */
   | { readonly mode: 'flapping'; readonly upMs: number; readonly downMs: number }
 
-/** Those that need no figure. */
+/** Faults that take no parameters. */
 export type PlainFault = Exclude<Fault['mode'], 'slow' | 'delay' | 'flapping' | 'cutAfter'>
 
 export interface ProxyCounters {
   accepted: number
   refused: number
-  /** Pieces that clients sent, and that servers sent. */
+  /** The number of chunks sent by clients and by servers. */
   requests: number
   replies: number
   droppedRequests: number
@@ -60,21 +60,24 @@ export interface ProxyOptions {
 interface Link {
   readonly client: Socket
   readonly server: Socket
-  /** What becomes of replies from here on. */
+  /** How further replies are handled. */
   replies: 'pass' | 'drop' | 'cut'
-  /** What has come of the reply that will be cut. */
+  /** The part received so far of the reply that will be cut. */
   reply: Buffer
   areRequestsLost: boolean
-  /** How much still comes through. */
+  /** The number of bytes that may still pass. */
   rest: { readonly side: 'requests' | 'replies'; bytes: number } | null
   readonly toServer: Way
   readonly toClient: Way
 }
 
-/** What is held back on its way, in its order; null: the end. Timers of equal times may fire in any order, so each sends the first. */
+/**
+ * The delayed chunks in order, with null for the end. Equal timers may fire in any order, so each sends the first
+ * chunk.
+ */
 interface Way {
   readonly held: (Buffer | null)[]
-  /** When the last piece goes on, so that none overtakes another. */
+  /** The send time of the last chunk, which later chunks must not precede. */
   until: number
 }
 
@@ -120,12 +123,12 @@ export class FaultProxy {
     return `redis://127.0.0.1:${this.port}`
   }
 
-  /** Connections that stand now. */
+  /** The number of open connections. */
   get connections(): number {
     return this.#links.size
   }
 
-  /** From now on, also for connections that stand already. */
+  /** Sets the fault for both open and new connections. */
   set(fault: Fault | PlainFault): void {
     clearTimeout(this.#flap)
     this.#fault = typeof fault === 'string' ? { mode: fault } : fault
@@ -147,7 +150,7 @@ export class FaultProxy {
     this.#upstream = port
   }
 
-  /** Resets every connection that stands. */
+  /** Resets every open connection. */
   reset(): void {
     for (const { client } of this.#links) client.resetAndDestroy()
   }
@@ -175,7 +178,7 @@ export class FaultProxy {
   }
 
   #accept(client: Socket): void {
-    client.on('error', () => {}) // The other side hears of it by the close below.
+    client.on('error', () => {}) // The close handler below notifies the other side.
     if (this.#fault.mode === 'refuse' || this.#isDown) {
       this.counters.refused += 1
       client.resetAndDestroy()
@@ -256,20 +259,20 @@ export class FaultProxy {
     else this.#cutBehind(link, to, passing)
   }
 
-  /** Only once the system has the bytes, since a reset discards those that it has not. */
+  /** Resets only after the bytes are flushed, because a reset discards unsent data. */
   #cutBehind({ client }: Link, to: Socket, last: Buffer): void {
     this.counters.cut += 1
     to.write(last, () => client.resetAndDestroy())
   }
 
-  /** The end of one side, after what is still held back; a blackhole swallows it like all else. */
+  /** Ends one side after its delayed chunks. A blackhole drops the end too. */
   #end(to: Socket, way: Way): void {
     if (this.#fault.mode === 'blackhole') return
     if (way.held.length === 0) to.end()
     else this.#hold(to, null, way)
   }
 
-  /** When one side is gone, so is the other, but in a blackhole neither hears of it. */
+  /** Closes the other side when one side closes, except in a blackhole. */
   #sweep(link: Link): void {
     const { client, server } = link
     if (client.destroyed && server.destroyed) this.#links.delete(link)

@@ -20,7 +20,7 @@ afterAll(async () => {
 const SLOT = slotOf('{tag}')
 
 describe('a private Cluster', () => {
-  it('has all its nodes, each of which knows who serves what', async () => {
+  it('starts all nodes, and they agree on the slot owners', async () => {
     expect(cluster.nodes).toHaveLength(6)
     expect(cluster.url).toMatch(/^redis\+cluster:\/\/(127\.0\.0\.1:\d+,){5}127\.0\.0\.1:\d+$/)
     const master = await cluster.masterOf(SLOT)
@@ -29,7 +29,7 @@ describe('a private Cluster', () => {
     expect((await rejection(other.command('GET', '{tag}1'))).message).toBe(`MOVED ${SLOT} 127.0.0.1:${master.port}`)
   })
 
-  it('moves a slot, with a stop half way', async () => {
+  it('migrates a slot with a pause halfway', async () => {
     const from = await cluster.masterOf(SLOT)
     const to = await cluster.otherMaster(from)
     for (const n of [1, 2, 3]) await from.command('SET', `{tag}${n}`, n)
@@ -44,7 +44,7 @@ describe('a private Cluster', () => {
     expect((await rejection(from.command('GET', '{tag}1'))).message).toMatch(/^MOVED/)
   })
 
-  it('gives the slots of a killed master to its replica, and takes it back as a replica', async () => {
+  it('fails over to a replica, and the killed master rejoins as a replica', async () => {
     const { killed, promoted } = await cluster.failover(SLOT)
     expect(killed.pid).toBeNull()
     expect(promoted.pid).not.toBeNull()
@@ -55,8 +55,8 @@ describe('a private Cluster', () => {
     expect(((await killed.command('ROLE')) as unknown[])[0]).toBe('slave')
   }, 60_000)
 
-  // Last: a node that heard of another while it was tomorrow does not miss it before then.
-  it('stays in order when the clock of all its nodes moves', async () => {
+  // This test must be last. After the clock goes back, nodes do not detect failures until it catches up.
+  it('stays healthy when the clock of all nodes moves', async () => {
     const master = await cluster.masterOf(SLOT)
     for (const shiftMs of [24 * HOUR, -HOUR, 0]) {
       clock.set(shiftMs)

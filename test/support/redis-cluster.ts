@@ -8,12 +8,12 @@ import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 export interface RedisClusterOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
   readonly masters?: number
-  /** Of each master. */
+  /** The number of replicas per master. */
   readonly replicas?: number
   readonly nodeTimeoutMs?: number
 }
 
-/** A slot on its way: keys are on both sides until it is finished. */
+/** A slot being migrated. Its keys are on both nodes until the migration finishes. */
 export interface SlotMigration {
   readonly slot: number
   readonly from: RedisServer
@@ -41,7 +41,7 @@ export class RedisCluster {
     this.nodes = nodes
   }
 
-  /** Starts the nodes, deals out the slots, and resolves when every node finds the cluster in order. */
+  /** Starts the nodes, assigns the slots, and resolves when every node reports a healthy cluster. */
   static async start(options: RedisClusterOptions = {}): Promise<RedisCluster> {
     const { masters = 3, replicas = 1, nodeTimeoutMs = 2000, ...server } = options
     const started = await Promise.allSettled(
@@ -72,7 +72,7 @@ export class RedisCluster {
     await Promise.all(this.nodes.map((node) => node.stop()))
   }
 
-  /** The node that serves a slot now, as those that run see it. */
+  /** The node that serves a slot, according to the running nodes. */
   async masterOf(slot: number): Promise<RedisServer> {
     return lookFor(`a master of slot ${slot}`, async () => {
       const ranges = (await this.#anyone().command('CLUSTER', 'SLOTS')) as readonly [number, number, [string, number]][]
@@ -93,7 +93,7 @@ export class RedisCluster {
     return { killed, promoted }
   }
 
-  /** Resolves when every node that runs finds all slots served, and all see the same owners. */
+  /** Resolves when all running nodes see every slot served and agree on the owners. */
   async inOrder(): Promise<void> {
     await lookFor('the cluster in order', async () => {
       const running = this.nodes.filter(({ pid }) => pid !== null)
@@ -168,7 +168,7 @@ export class RedisCluster {
     await this.inOrder()
   }
 
-  /** Only a replica whose data came over can be voted for. */
+  /** A replica can only be elected after it has synced. */
   #follows(replica: RedisServer): Promise<true> {
     return lookFor('a replica has its data', async () => {
       const [role, , , state] = (await replica.command('ROLE')) as readonly unknown[]

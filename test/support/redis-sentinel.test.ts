@@ -1,4 +1,4 @@
-/** The private Sentinels of tests replace a master that is killed or frozen, and what comes back follows the new one. */
+/** The private Sentinels replace a killed or frozen master, which rejoins as a replica. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { RedisSentinels } from './redis-sentinel.ts'
 
@@ -25,7 +25,7 @@ describe('private Sentinels', () => {
     await set.follows(old)
   })
 
-  it('replace a master that was frozen, which follows once it wakes', async () => {
+  it('replace a frozen master, which becomes a replica when it resumes', async () => {
     const { old, promoted } = await set.failover('pause')
     await promoted.command('SET', 'k', 'new')
     await old.resume()

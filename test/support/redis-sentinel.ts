@@ -1,6 +1,6 @@
 /**
- * A master with its replicas and the Sentinels that watch them, private to a test. The master can be killed, frozen or told to
- * step down, so that clients must find the new one, and the old one comes back as a replica or still takes itself for the master.
+ * A private Redis master with replicas and Sentinels. The master can be killed, frozen or demoted, so that clients must
+ * find the new one. The old master returns as a replica, or still acts as master for a while.
  */
 import { lookFor } from './look.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
@@ -8,14 +8,14 @@ import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 export interface RedisSentinelsOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
   readonly replicas?: number
   readonly sentinels?: number
-  /** How long a master is silent before a Sentinel takes it for down. */
+  /** How long a master may be unresponsive before a Sentinel marks it as down. */
   readonly downAfterMs?: number
 }
 
 const NAME = 'holdfast'
 /**
- * Sentinels say and ask more often than in production: a master that comes back is made a replica after four publish periods. The
- * ping period stays as it is, since a replica that has not been heard of for five of them cannot be promoted.
+ * Shorter Sentinel periods than in production, because a returning master is only demoted after four publish periods.
+ * The ping period is unchanged, because a replica that misses five pings cannot be promoted.
  */
 const HASTE = ['INFO-PERIOD', 250, 'PUBLISH-PERIOD', 200, 'ASK-PERIOD', 200] as const
 
@@ -40,7 +40,7 @@ export class RedisSentinels {
       return one
     }
     try {
-      // The master too: it will be a replica one day.
+      // The master needs this too, because it can become a replica.
       const auth = server.password === undefined ? [] : [`masterauth ${JSON.stringify(server.password)}`]
       const each = { ...server, config: [...(server.config ?? []), ...auth] }
       const master = await start(each)
@@ -61,7 +61,7 @@ export class RedisSentinels {
     await Promise.all([...this.sentinels, ...this.servers].map((each) => each.stop()))
   }
 
-  /** Whom the Sentinels that run take for the master, once most of them agree. */
+  /** The master according to a majority of the running Sentinels. */
   async master(): Promise<RedisServer> {
     return lookFor('Sentinels agree on a master', async () => {
       const running = this.sentinels.filter(({ pid }) => pid !== null)
@@ -76,8 +76,8 @@ export class RedisSentinels {
   }
 
   /**
-   * Loses the master and resolves when another has its place. `kill`: its process ends; `pause`: it freezes, and when it is
-   * resumed still takes itself for the master for a while; `order`: it lives and is told to step down.
+   * Forces a failover and resolves when there is a new master. `kill` ends the process. `pause` freezes it, and it
+   * briefly acts as master after resuming. `order` demotes it while it runs.
    */
   async failover(how: 'kill' | 'pause' | 'order' = 'kill'): Promise<{ old: RedisServer; promoted: RedisServer }> {
     const old = await this.master()
@@ -136,5 +136,5 @@ function watching({ port, password, sentinels, downAfterMs }: Watch): readonly s
 
 const all = <T>(count: number, make: () => Promise<T>): Promise<T[]> => Promise.all(Array.from({ length: count }, make))
 
-/** From a reply that lists names and values by turns. */
+/** Reads a field from a flat list of names and values. */
 const field = (pairs: readonly string[], name: string): string | undefined => pairs[pairs.indexOf(name) + 1]

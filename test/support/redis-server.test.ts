@@ -1,4 +1,4 @@
-/** The private Redis server of tests: starts, freezes, dies and comes back with what it kept, and leaves nothing behind. */
+/** The private Redis server starts, freezes, restarts with its data, and leaves nothing behind. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
@@ -28,7 +28,7 @@ const runs = (pid: number): boolean => {
 }
 
 describe('a private redis-server', () => {
-  it('answers on a port of its own and is gone with its folder after stop', async () => {
+  it('listens on its own port, and stop removes its folder', async () => {
     const [one, other] = await Promise.all([start(), start()])
     expect(one.port).not.toBe(other.port)
     expect(one.port).toBeGreaterThanOrEqual(7000)
@@ -42,7 +42,7 @@ describe('a private redis-server', () => {
     expect(existsSync(folder)).toBe(false)
   })
 
-  it('keeps what it wrote to its log through a kill, and only that', async () => {
+  it('keeps exactly the data in its append-only file after a kill', async () => {
     const kept = await start({ appendOnly: true, appendFsync: 'always' })
     const lost = await start()
     for (const server of [kept, lost]) {
@@ -55,7 +55,7 @@ describe('a private redis-server', () => {
     expect(await lost.command('GET', 'k')).toBeNull()
   })
 
-  it('restarts in order as another process on the same port', async () => {
+  it('restarts cleanly as a new process on the same port', async () => {
     const server = await start({ appendOnly: true })
     const { pid, port } = server
     await server.command('SET', 'k', 'v')
@@ -66,7 +66,7 @@ describe('a private redis-server', () => {
     expect(await server.log()).toContain('User requested shutdown')
   })
 
-  it('says nothing while it is paused', async () => {
+  it('does not respond while paused', async () => {
     const server = await start()
     await server.pause()
     const answer = server.command('PING')
@@ -99,12 +99,12 @@ describe('a private redis-server', () => {
     expect((await rejection(replica.command('SET', 'k', 'w'))).message).toMatch(/^READONLY/)
   })
 
-  it('says what the server said when it does not start', async () => {
+  it('includes the server log in a startup error', async () => {
     const error = await rejection(RedisServer.start({ config: ['no-such-setting 1'] }))
     expect(error.message).toContain('no-such-setting')
   })
 
-  it('goes when the process that started it is killed', async () => {
+  it('exits when its parent process is killed', async () => {
     const script = `
       import { runnerImport } from 'vite'
       const { module } = await runnerImport(${JSON.stringify(fileURLToPath(new URL('./redis-server.ts', import.meta.url)))})
@@ -118,7 +118,7 @@ describe('a private redis-server', () => {
     const [pid, folder] = String(line).split(' ')
     expect(runs(Number(pid))).toBe(true)
     child.kill('SIGKILL')
-    // A container is ended by the one that watches over them, which gives it ten seconds.
+    // The container reaper waits ten seconds before it removes a container.
     await eventually(() => !runs(Number(pid)) && !existsSync(String(folder)), 'server and folder are gone', 30_000)
   }, 60_000)
 })

@@ -1,6 +1,6 @@
 /**
- * A private Redis server of a test: on a free port, in a folder of its own, gone with the test process. Stopping it removes the
- * folder; killing or restarting it keeps the folder, the port and the configuration, as a real server does.
+ * A private Redis server on a free port, in its own folder. It exits with the test process. `stop` removes the folder,
+ * while a kill or restart keeps the folder, port and configuration.
  */
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ export interface RedisServerOptions {
   readonly users?: readonly string[]
   readonly replicaOf?: { readonly port: number }
   readonly cluster?: { readonly nodeTimeoutMs: number }
-  /** Of a clock, of a power cut, or both. */
+  /** The environment of a test clock, a power cut, or both. */
   readonly env?: Readonly<Record<string, string>>
   /** Further lines of the configuration file. */
   readonly config?: readonly string[]
@@ -36,7 +36,7 @@ export interface RedisServerOptions {
 
 export type RedisArgument = string | number | Buffer
 
-/** After an hour of writes its log is long, and the machine may be busy. */
+/** Loading the append-only file is slow after an hour of writes on a busy machine. */
 const START_MS = 60_000
 const STOP_MS = 60_000
 const COMMAND_MS = 5000
@@ -81,12 +81,12 @@ export class RedisServer {
     return this.#folder.path
   }
 
-  /** Of the process that runs now; null: none. */
+  /** The pid of the server, or null if it is not running. */
   get pid(): number | null {
     return this.#process === null || this.#process.hasExited ? null : this.#process.pid
   }
 
-  /** Sends one command on a connection of its own, so that nothing is left of what was before a restart. */
+  /** Sends one command on a new connection, so that it works across restarts. */
   async command(...args: readonly [string, ...RedisArgument[]]): Promise<unknown> {
     const [name, ...rest] = args
     const { password } = this.#options
@@ -115,7 +115,7 @@ export class RedisServer {
     await this.#folder.remove()
   }
 
-  /** SIGKILL: what was not yet written to files is lost with it; what the system holds of its files is not. */
+  /** Sends SIGKILL. Unwritten data is lost, but the OS page cache is not. */
   async kill(): Promise<void> {
     await this.#process?.signal('SIGKILL')
     await this.#process?.exited
@@ -130,7 +130,7 @@ export class RedisServer {
     await this.#process?.signal('SIGCONT')
   }
 
-  /** Ends it in order where it still runs, and starts it again on the same port and files. */
+  /** Shuts the server down if it is running, and starts it on the same port and files. */
   async restart(): Promise<void> {
     await this.resume()
     await this.#process?.signal('SIGTERM')
@@ -138,7 +138,7 @@ export class RedisServer {
     await this.#launch()
   }
 
-  /** All that it has said, of every start. */
+  /** The server log of all starts. */
   log(): Promise<string> {
     return readFile(this.#logPath, 'utf8').catch(() => '')
   }
@@ -174,7 +174,7 @@ export class RedisServer {
     try {
       return (await this.command('PING')) === 'PONG'
     } catch (error) {
-      // A server whose default user may not PING is there nonetheless.
+      // An authentication error also proves that the server is up.
       return error instanceof Error && /^(NOAUTH|NOPERM|WRONGPASS)/.test(error.message)
     }
   }
@@ -203,7 +203,7 @@ function configuration(port: number, options: RedisServerOptions): string {
           'cluster-enabled yes',
           'cluster-config-file nodes.conf',
           `cluster-node-timeout ${cluster.nodeTimeoutMs}`,
-          // On a busy machine a replica may not have heard of its master for long, and would never take its place.
+          // On a busy machine, a replica could otherwise be considered too stale to be promoted.
           'cluster-replica-validity-factor 0',
         ]),
     ...config,

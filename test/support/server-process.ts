@@ -1,6 +1,6 @@
 /**
- * One process of a test server on this machine. A small shell watches over it: when the test process ends, however it ends, the
- * pipe to that shell closes, and the shell kills the server by its pid, with all that it started, and removes its folder.
+ * A local test server process with a watchdog shell. When the test process exits for any reason, the pipe to the shell
+ * closes. The shell then kills the server and its children by pid, and removes its folder.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
@@ -12,7 +12,7 @@ import { signalChild, signalTree, type TreeSignal } from './process-tree.ts'
 
 export type ProcessSignal = 'SIGTERM' | 'SIGINT' | 'SIGQUIT' | TreeSignal
 
-/** Whom a program runs as. */
+/** The user account that a program runs as. */
 export interface Account {
   readonly uid: number
   readonly gid: number
@@ -21,7 +21,7 @@ export interface Account {
 export interface ServerCommand {
   readonly program: string
   readonly args: readonly string[]
-  /** Where it runs and where its words go. */
+  /** The working folder, which also holds the log. */
   readonly folder: ServerFolder
   readonly logPath: string
   readonly env: Readonly<Record<string, string>>
@@ -34,17 +34,17 @@ export interface ServerProcess {
   readonly hasExited: boolean
   readonly exited: Promise<void>
   signal(name: ProcessSignal): Promise<void>
-  /** To it and to all that it has started; resolves when that has taken effect. */
+  /** Signals the server and all its children, and resolves when the signal has taken effect. */
   signalAll(name: TreeSignal): Promise<void>
-  /** To one that it has started, by the pid that the server gives for it. */
+  /** Signals one child process, by the pid that the server reports. */
   signalChild(pid: number, name: ProcessSignal): Promise<void>
 }
 
-/** How a server comes to run: as a process of this machine, or in a container. */
+/** Starts a server as a local process or in a container. */
 export type Launch = (command: ServerCommand) => Promise<ServerProcess>
 
-// Reads the pid that now runs, line by line ('' for none); at the end of its input the test process is gone or done. What a
-// server started may be stopped or busy, and would not notice the end of its server for long.
+// The shell reads the current pid line by line ('' for none) until the test process closes the pipe. It also kills the
+// server's children, which may be stopped or too busy to notice that the server has exited.
 const WATCH = `
   folder=$1; farewell=$2; pid=
   while read -r next; do pid=$next; done
@@ -77,7 +77,7 @@ export class ServerFolder {
     this.#watch.unref()
   }
 
-  /** `farewell` is what the shell does in the folder when the server is dead, before it removes the folder. */
+  /** `farewell` is a shell command that runs in the folder after the server dies and before the folder is removed. */
   static async make(name: string, farewell = ''): Promise<ServerFolder> {
     return new ServerFolder(await mkdtemp(join(tmpdir(), `holdfast-${name}-`)), farewell)
   }
@@ -131,7 +131,7 @@ export const launchLocally: Launch = async ({ program, args, folder, logPath, en
     },
     signal: async (name) => {
       if (hasExited) return
-      child.ref() // Whoever ends it waits for its end.
+      child.ref() // The caller waits for the process to exit.
       child.kill(name)
     },
     signalAll: async (name) => {
@@ -143,7 +143,7 @@ export const launchLocally: Launch = async ({ program, args, folder, logPath, en
   }
 }
 
-/** Whether it must be given to what is started; only root may, and only root has to. */
+/** True if the program must be started under another account, which only applies to root. */
 export function isOther(account: Account | undefined): account is Account {
   return account !== undefined && account.uid !== process.getuid?.()
 }

@@ -1,4 +1,4 @@
-/** Where tests take their servers from, on machines of every kind: the first way that works, or an error that names all three. */
+/** Tests how servers are found on different machines: the first method that works, or an error that lists all three. */
 import { describe, expect, it } from 'vitest'
 import { rejection } from './event.ts'
 import { findService, findServices, type Surroundings, service } from './services.ts'
@@ -7,7 +7,7 @@ interface Machine {
   readonly programs?: Record<string, string>
   readonly hasEngine?: boolean
   readonly isDebianRoot?: boolean
-  /** What an installation brings; null: it fails. */
+  /** The programs that an installation provides, or null if it fails. */
   readonly packages?: Record<string, string> | null
 }
 
@@ -38,18 +38,18 @@ const REDIS_7 = 'Redis server v=7.0.15 sha=00000000:0'
 const VALKEY = 'Valkey server v=8.1.1 sha=00000000:0'
 
 describe('a Redis server for tests', () => {
-  it('is the program on the PATH, whatever else there is', async () => {
+  it('prefers the program on the PATH', async () => {
     const surroundings = machine({ programs: { 'redis-server': REDIS_7 }, hasEngine: true, isDebianRoot: true })
     expect(await findService('redis', surroundings)).toEqual({ kind: 'local', program: 'redis-server' })
     expect(surroundings.installed).toEqual([])
   })
 
-  it('may be Valkey, also beside a Redis that is too old', async () => {
+  it('may be Valkey, even if an outdated Redis is installed', async () => {
     const programs = { 'redis-server': REDIS_6, 'valkey-server': VALKEY }
     expect(await findService('redis', machine({ programs }))).toEqual({ kind: 'local', program: 'valkey-server' })
   })
 
-  it('is a container where there is none or an old one, before anything is installed', async () => {
+  it('falls back to a container before installing a package', async () => {
     for (const programs of [{}, { 'redis-server': REDIS_6 }]) {
       const surroundings = machine({ programs, hasEngine: true, isDebianRoot: true })
       expect(await findService('redis', surroundings)).toMatchObject({ kind: 'container', image: 'redis:7' })
@@ -57,13 +57,13 @@ describe('a Redis server for tests', () => {
     }
   })
 
-  it('is installed on Debian as root where nothing else is', async () => {
+  it('is installed on Debian as root as a last resort', async () => {
     const surroundings = machine({ isDebianRoot: true, packages: { 'redis-server': REDIS_7 } })
     expect(await findService('redis', surroundings)).toEqual({ kind: 'local', program: 'redis-server' })
     expect(surroundings.installed).toEqual(['redis-server'])
   })
 
-  it('is missing with an error that names the three ways and what is wrong with each', async () => {
+  it('fails with an error that explains all three methods', async () => {
     const { message } = await rejection(findService('redis', machine({ programs: { 'redis-server': REDIS_6 } })))
     expect(message).toContain('redis-server is too old (Redis server v=6.0.16')
     expect(message).toContain('redis-server on the PATH')
@@ -71,7 +71,7 @@ describe('a Redis server for tests', () => {
     expect(message).toContain('apt-get install redis-server (now: not root)')
   })
 
-  it('is missing when the installation fails, or brings one that is too old', async () => {
+  it('fails if the installation fails or is too old', async () => {
     const failing = machine({ isDebianRoot: true, packages: null })
     expect((await rejection(findService('redis', failing))).message).toContain('failed: no network')
     const old = machine({ isDebianRoot: true, packages: { 'redis-server': REDIS_6 } })
@@ -85,7 +85,7 @@ const POSTGRES_15 = 'postgres (PostgreSQL) 15.18 (Debian 15.18-0+deb12u1)\n'
 const DEBIAN = (version: string): string => `/usr/lib/postgresql/${version}/bin/postgres`
 
 describe('a PostgreSQL server for tests', () => {
-  it('is the program on the PATH, or the newest of those that the system keeps beside it', async () => {
+  it('is the program on the PATH, or the newest installed version', async () => {
     const beside = {
       [DEBIAN('9.6')]: 'postgres (PostgreSQL) 9.6.24',
       [DEBIAN('15')]: POSTGRES_15,
@@ -107,7 +107,7 @@ describe('a PostgreSQL server for tests', () => {
     })
   })
 
-  it('is a container, or else installed, where there is none or an old one', async () => {
+  it('falls back to a container, then to a package', async () => {
     const programs = { [DEBIAN('11')]: 'postgres (PostgreSQL) 11.22 (Debian 11.22-0+deb10u1)\n' }
     expect(await findService('postgres', machine({ programs, hasEngine: true, isDebianRoot: true }))).toEqual({
       kind: 'container',
@@ -119,7 +119,7 @@ describe('a PostgreSQL server for tests', () => {
     expect(surroundings.installed).toEqual(['postgresql'])
   })
 
-  it('is missing with an error that names the three ways and what is wrong with each', async () => {
+  it('fails with an error that explains all three methods', async () => {
     const programs = { [DEBIAN('12')]: 'postgres (PostgreSQL) 12.17\n' }
     const { message } = await rejection(findService('postgres', machine({ programs })))
     expect(message).toContain('postgres is not there')
@@ -131,7 +131,7 @@ describe('a PostgreSQL server for tests', () => {
 })
 
 describe('a C compiler for tests', () => {
-  it('goes by any of its names, and is found the same way', async () => {
+  it('is found the same way, under any of its names', async () => {
     expect(await findService('compiler', machine({ programs: { gcc: 'gcc 12' } }))).toEqual({
       kind: 'local',
       program: 'gcc',
@@ -145,7 +145,7 @@ describe('a C compiler for tests', () => {
 })
 
 describe('a browser for tests', () => {
-  it('is installed also where containers run, since it is of no use in one', async () => {
+  it('is installed even if containers are available', async () => {
     const surroundings = machine({ hasEngine: true, isDebianRoot: true, packages: { chromium: 'Chromium 140' } })
     expect(await findService('chromium', surroundings)).toEqual({ kind: 'local', program: 'chromium' })
     expect(surroundings.installed).toEqual(['chromium'])
@@ -156,7 +156,7 @@ describe('a browser for tests', () => {
 })
 
 describe('the services of this run', () => {
-  it('are all there, and decided once', async () => {
+  it('are all found, and only once', async () => {
     expect(Object.keys(await findServices())).toEqual(['redis', 'postgres', 'compiler', 'chromium'])
     expect(service('redis')).toBe(service('redis'))
   })

@@ -1,10 +1,8 @@
 /**
- * Where the servers and tools that tests need come from, decided once: a program of this machine; else a container; else, on
- * Debian as root, a package that is installed now; else an error that names the three. Never a skip: a store whose tests did not
- * run has failed them.
- *
- * Containers come before packages because they leave the machine as it was. They run in the network of the host with their
- * folders mounted at the same paths, so that ports, restarts, freezing, the clock and the power cut work as with local programs.
+ * Finds the servers and tools for the tests, once per run. It tries a local program, then a container, then (on Debian
+ * as root) a package. If all three fail it throws, so the tests of a store are never skipped.
+ * Containers come before packages because they do not change the machine. They use the host network and the same folder
+ * paths, so ports, restarts, freezing, the test clock and power cuts work as with local programs.
  */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -24,17 +22,17 @@ export interface Services {
   readonly chromium: Place
 }
 
-/** What the decision sees of the machine and may do to it. */
+/** The interface through which the search inspects and changes the machine. */
 export interface Surroundings {
-  /** The names in a folder; none: there is no such folder. */
+  /** The entries of a folder, or none if it does not exist. */
   names(folder: string): Promise<readonly string[]>
-  /** What `program --version` prints; null: there is no such program. */
+  /** The output of `program --version`, or null if the program does not exist. */
   version(program: string): Promise<string | null>
-  /** Null: containers can be run; else why not. */
+  /** Why containers cannot run, or null if they can. */
   containerProblem(): Promise<string | null>
-  /** Null: packages can be installed; else why not. */
+  /** Why packages cannot be installed, or null if they can. */
   packageProblem(): Promise<string | null>
-  /** Without starting any service of the system. */
+  /** Installs packages without starting system services. */
   install(packages: readonly string[]): Promise<void>
 }
 
@@ -42,9 +40,9 @@ interface Need {
   readonly what: string
   /** A folder in a path may be a pattern: `*` stands for a version, and the newest comes first. */
   readonly programs: readonly string[]
-  /** Null: good; else what is wrong with it. */
+  /** Why this version is unsuitable, or null if it is fine. */
   problem(version: string): string | null
-  /** null: it cannot be used from within a container. */
+  /** The container image, or null if a container cannot provide the service. */
   readonly image: string | null
   readonly packages: readonly string[]
 }
@@ -108,7 +106,7 @@ const NEEDS: Readonly<Record<ServiceName, Need>> = {
   },
 }
 
-/** The first way that works; throws an error that says for each why it does not. */
+/** Uses the first method that works. Otherwise throws an error that explains why each failed. */
 export async function findService(name: ServiceName, surroundings: Surroundings = thisMachine): Promise<Place> {
   const need = NEEDS[name]
   const local = await findLocal(need, surroundings)
@@ -140,7 +138,7 @@ async function findLocal({ programs, problem }: Need, surroundings: Surroundings
   return problems.join(', ')
 }
 
-/** The paths that a pattern stands for, by the number that `*` stands for, highest first. */
+/** Expands `*` in a path to version numbers, highest first. */
 async function matches(pattern: string, surroundings: Surroundings): Promise<readonly string[]> {
   const [, folder, before, after, rest] = /^(.*\/)([^/*]*)\*([^/]*)\/(.*)$/.exec(pattern) ?? []
   if (folder === undefined || before === undefined || after === undefined || rest === undefined) return [pattern]
@@ -204,7 +202,7 @@ const thisMachine: Surroundings = {
     return process.getuid?.() === 0 ? null : 'not root'
   },
   install: async (packages) => {
-    // Asked by Debian's packages before they start a service; 101 forbids it.
+    // Debian packages run this script before starting a service. Exit code 101 forbids the start.
     const isOurs = !existsSync(POLICY)
     if (isOurs) await writeFile(POLICY, '#!/bin/sh\nexit 101\n', { mode: 0o755 })
     try {
@@ -217,7 +215,7 @@ const thisMachine: Surroundings = {
   },
 }
 
-/** Set by the test command once it has decided, for all processes of the run. */
+/** The test command stores its result in this variable for all processes of the run. */
 const DECIDED = 'HOLDFAST_TEST_SERVICES'
 
 const found = new Map<keyof Services, Promise<Place>>()
@@ -232,7 +230,7 @@ export function service(name: keyof Services): Promise<Place> {
   return place
 }
 
-/** Decides for the whole run. */
+/** Finds all services for the run. */
 export async function findServices(surroundings: Surroundings = thisMachine): Promise<Services> {
   return {
     redis: await findService('redis', surroundings),

@@ -1,4 +1,6 @@
-/** A pooler that keeps one server connection for each client, lets everybody in, and passes over all settings in the first packet without a word. */
+/**
+ * A session pooler with one server connection per client. It accepts every client and silently drops startup settings.
+ */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 
 const KEPT: ReadonlySet<string> = new Set(['user', 'database', 'application_name', 'client_encoding'])
@@ -31,7 +33,7 @@ export async function startSessionPooler(upstream: number): Promise<SessionPoole
   }
 }
 
-/** Length, version, and pairs of words that each end in NUL. */
+/** A startup packet has a length, a version, and NUL-terminated name-value pairs. */
 function withoutSettings(startup: Buffer): Buffer {
   const words = startup.toString('utf8', 8).split('\0')
   const pairs = words.flatMap((name, index) =>

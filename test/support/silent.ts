@@ -1,4 +1,4 @@
-/** A logger for tests in which failures are the subject, so that the output stays the test runner's. */
+/** A silent logger for tests that cause failures on purpose. */
 import { pino } from 'pino'
 
 export const silent = pino({ level: 'silent' })

@@ -1,10 +1,10 @@
-/** What a test of faults needs in any store, all of it gone at its end: proxies, clients and processes, in a namespace of its own. */
+/** Creates the proxies, clients and processes of a fault test in its own namespace, and cleans them up afterwards. */
 import { randomBytes } from 'node:crypto'
 import { type ConnectOptions, connect, type Holdfast } from 'holdfast'
 import { Child } from './child.ts'
 import { FaultProxy } from './proxy.ts'
 
-// What clients and their processes would warn of is what these tests do to them.
+// These tests cause the faults that clients would warn about.
 process.env.HOLDFAST_LOG ??= 'silent'
 
 export class Stage {

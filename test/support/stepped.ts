@@ -1,4 +1,4 @@
-/** Jobs with steps in the states that people look at. */
+/** Creates jobs with steps in various states, for inspection tests. */
 import { defineJob, type Holdfast, handle, retry } from 'holdfast'
 
 type Plan = 'approval' | 'sleep' | 'declined' | number
@@ -20,7 +20,7 @@ const handler = handle(order, async (plan, ctx) => {
 
 export const runOrders = (hf: Holdfast): Promise<unknown> => hf.runUntilEmpty({ handlers: [handler] })
 
-/** The id of a job that has come as far as it can; a number: of items that it reserves. */
+/** Runs a job as far as it can go and returns its id. A numeric plan is the number of items to reserve. */
 export async function stepped(hf: Holdfast, plan: Plan): Promise<string> {
   const { id } = await hf.enqueue(order, plan)
   await runOrders(hf)

@@ -1,4 +1,4 @@
-/** What the engine hands to a store, for a test that does not care: the system's clock and chance, and nobody to warn. */
+/** Default backend options for tests: the system clock and randomness, and no warnings. */
 import type { BackendOptions } from '#dist/src/backends/backend.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'

@@ -1,6 +1,4 @@
-/**
- * Makes pools of handler threads for tests and the tasks they run, with services that write down what reached them.
- */
+/** Creates handler thread pools and tasks for tests, with services that record their calls. */
 
 import { PoolActor, type PoolOptions } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadOutcome, ThreadRun, ThreadServices, ThreadTask } from '#dist/src/actors/pool/thread-run.js'
@@ -114,7 +112,7 @@ export class TestPool {
   }
 }
 
-/** The output of a success; anything else fails the test with what came instead. */
+/** Returns the output of a successful outcome, and fails the test otherwise. */
 export function output(outcome: ThreadOutcome): unknown {
   if (outcome.kind === 'succeeded') return outcome.output
   throw new Error(`expected a success, got ${JSON.stringify(outcome)}`)

@@ -1,4 +1,4 @@
-/** Schedules that fire as fast as they can, for races between stores that are opened several times. */
+/** Schedules that fire as fast as possible, for races between several connections to one store. */
 import { randomBytes } from 'node:crypto'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { ScheduleChange, ScheduleOutcome, StoredSchedule } from '#dist/src/backends/protocol/index.js'
@@ -12,7 +12,7 @@ export async function changeSchedules(
   return (await raw.call('schedule.change', { changes })).outcomes
 }
 
-/** The job of a tick, with an id that all who fire it find. */
+/** The job of a tick. Every process derives the same id. */
 export const jobOf = (schedule: string, tick: number, overrides: Partial<JobDefinition> = {}): JobDefinition =>
   definition({ id: `${overrides.queue ?? 'default'}/${schedule}-${tick}`, ...overrides })
 
@@ -22,11 +22,11 @@ const recordOf = (ticksLeft: number) => ({
   body: String(ticksLeft),
 })
 
-/** Makes schedules that are due so many times. */
+/** Creates schedules that have `ticks` due ticks each. */
 export const addDue = (raw: Backend, ids: readonly string[], ticks: number): Promise<readonly ScheduleOutcome[]> =>
   changeSchedules(raw, ...ids.map((id) => ({ id, from: null, to: recordOf(ticks) })))
 
-/** Fires what is due until nothing is, as one of several; gives how many ticks this one fired. `isBackwards`: the last one first. */
+/** Fires due ticks until none is left, and returns how many this caller fired. `isBackwards` reverses the order. */
 export async function fireAll(raw: Backend, jobFor = jobOf, isBackwards = false): Promise<number> {
   const fire = ({ id, revision: from, body }: StoredSchedule): ScheduleChange => {
     const ticksLeft = Number(body)

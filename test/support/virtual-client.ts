@@ -1,4 +1,4 @@
-/** A client in virtual time on a memory store whose members a test may replace, and the lines that it logs. */
+/** A client in virtual time on a memory store whose methods a test can replace. It captures its log lines. */
 import { pino } from 'pino'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
@@ -11,7 +11,7 @@ import { over } from './faulty-backend.ts'
 export interface VirtualClient {
   readonly world: World
   readonly process: VirtualProcess
-  /** The store itself, past whatever stands before it. */
+  /** The underlying store, without wrappers. */
   readonly store: Backend
   readonly client: Holdfast
   readonly warnings: readonly { readonly code?: string; readonly msg: string; readonly left_out?: number }[]

@@ -1,4 +1,4 @@
-// A worker whose inline handler books a row in a transaction, and kills the process where its input says.
+// A worker whose inline handler inserts a row in a transaction, and kills the process at the point set by its input.
 import books, { transaction } from '../handlers/books.mjs'
 import { args, connect, holdfast } from './store.mjs'
 

@@ -1,4 +1,4 @@
-// Claims and gives back as fast as the store allows, so that a kill hits a claim under way.
+// Claims and releases jobs as fast as possible, so that a kill interrupts a claim.
 import { args, openRaw, say } from './store.mjs'
 
 const backend = await openRaw()

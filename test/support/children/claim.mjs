@@ -1,4 +1,4 @@
-// Claims one job and does nothing with it; told to, tries everything that only the owner of a lease may do.
+// Claims one job and idles. On command, it tries every operation that needs the lease.
 import { args, openRaw, say, told } from './store.mjs'
 
 const backend = await openRaw()

@@ -1,4 +1,5 @@
-// A worker of a crew: appends the start and the end of every run to a ledger (O_APPEND, one write a line), and ends when its parent does.
+// A worker that appends the start and end of every run to a ledger (O_APPEND, one write per line). Exits with its
+// parent.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say, told } from './store.mjs'

@@ -1,4 +1,4 @@
-// Enqueues under one key after the other and says each that was acknowledged.
+// Enqueues jobs with sequential keys and prints each acknowledged one.
 import { args, connect, say } from './store.mjs'
 
 const hf = await connect()

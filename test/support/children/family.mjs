@@ -1,5 +1,5 @@
-// Enqueues a planned graph, a family a call, each job under a key of its own, and notes what was accepted. What was left unsaid is sent again under the
-// same keys, also by the process that follows a killed one. Late children wait for jobs that a worker has just started.
+// Enqueues a planned graph, one family per call, and records the accepted jobs. Unacknowledged jobs are resent with the
+// same idempotency keys, also after a restart. Late children depend on jobs that have just started.
 import { openSync, readFileSync, readSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say, told } from './store.mjs'
@@ -14,7 +14,7 @@ const LOOKS_MAX = 50
 const started = []
 const buffer = Buffer.alloc(1 << 16)
 let rest = ''
-/** Whether jobs have started since the last look. */
+/** Returns whether jobs have started since the last check. */
 function look() {
   const before = started.length
   for (let count = -1; count !== 0; ) {
@@ -45,7 +45,7 @@ const hf = await connect()
 say('ready')
 await told('go')
 for (const family of families.filter((jobs) => jobs.at(-1).number >= Number(from))) {
-  // Where the last to start has failed, nobody may start any more.
+  // If the most recently started job failed, no further job may ever start.
   for (let looks = 0; isLate && !look() && (looks < LOOKS_MAX || started.length === 0); looks += 1)
     await setTimeout(LOOK_AGAIN_MS)
   const requests = family.map(requestOf).reverse()

@@ -1,5 +1,7 @@
-// A worker whose handler does what it is told to its main loop: `spin` for a time, `spinUntil` a file is there, or `wait` for a word
-// and then try to write; `held`: not before it is told to block. The last argument is the lease of the type, if it has one. Says every call that its main loop makes to the store, and what its worker and its signal tell.
+// A worker whose handler blocks the event loop on command: `spin` for a duration, or `spinUntil` a file exists. `wait`
+// waits for a line and then tries to write, and `held` waits for the command to block.
+// The last argument is the optional lease of the job type. Prints every store call of the main thread, and the events
+// of the worker and the abort signal.
 import { existsSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { block, blockUntil } from '../block.mjs'

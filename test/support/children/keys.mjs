@@ -1,4 +1,4 @@
-// Enqueues many jobs at once under few keys, and says which id each key was answered with.
+// Enqueues many jobs concurrently with a few idempotency keys, and prints the id returned for each key.
 import { args, connect, holdfast, say, told } from './store.mjs'
 
 const [count, keys] = args.map(Number)

@@ -1,4 +1,4 @@
-// Uses a store in one way, closes it, and ends without being told to: nothing of the package may keep it alive. Says what nobody caught.
+// Uses a store, closes it, and must then exit by itself. Prints any uncaught error.
 const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
 const { connect, defineJob, handle, inThread } = await import(`${dist}/src/index.js`)
 const [, , url, namespace, how] = process.argv
@@ -8,7 +8,7 @@ process.on('unhandledRejection', (error) => say('unhandled', error))
 process.on('uncaughtException', (error) => say('unhandled', error))
 
 const task = defineJob('task')
-/** Outlasts some polls, and keeps no process by itself. */
+/** Waits for several poll intervals without keeping the process alive. */
 const unseenWait = () =>
   new Promise((resolve) => {
     setTimeout(resolve, 300).unref()
@@ -34,7 +34,7 @@ const ways = {
       await hf.stream('orders').publish('made', null)
       await hf.stream('orders').consume('billing', handler, { from: 'start' })
     }),
-  /** Nobody listens there, or everybody does too late. */
+  /** The server is absent or responds too late. */
   absent: () =>
     connect(url, { namespace, callDeadline: 700 }).then(
       () => say('connected'),
@@ -46,7 +46,7 @@ const ways = {
     await hf.close()
     say('enqueued', id)
   },
-  /** A worker with handlers everywhere, which have run. It stops and is started again before it stops for good. */
+  /** A worker that has run handlers in every isolation mode. It is restarted once before its final stop. */
   everywhere: async () => {
     const hf = await connect(url, { namespace })
     const module = new URL('../handlers/conformance.mjs', import.meta.url)
@@ -66,7 +66,7 @@ const ways = {
     }
     await hf.close()
   },
-  /** A worker that is told when to stop. */
+  /** A worker that stops on command. */
   worker: async () => {
     const hf = await connect(url, { namespace })
     const worker = await hf.worker({ handlers: [handle(task, () => say('ran'))] })

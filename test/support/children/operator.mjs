@@ -1,4 +1,4 @@
-// A process with a dashboard: says its port, and is killed as soon as it has stored so many jobs, before it hears of that.
+// Serves a dashboard and prints its port. It is killed after storing a given number of jobs, before the reply arrives.
 import { createServer } from 'node:http'
 import { args, openRaw, say } from './store.mjs'
 

@@ -1,4 +1,4 @@
-// A worker some of whose jobs end its process as soon as they run; the others take a few milliseconds.
+// A worker with poison jobs that kill its process. Its other jobs take a few milliseconds.
 import { setTimeout } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { args, connect, holdfast, told } from './store.mjs'
@@ -7,7 +7,7 @@ const { defineJob, handle } = holdfast
 const hf = await connect()
 const handler = handle(defineJob('task'), async (input) => {
   if (input === 'exit') process.exit(9)
-  // A native crash in a thread is the end of its whole process.
+  // A native crash in a thread kills the whole process.
   if (input === 'crash') {
     new Worker("process.kill(process.pid, 'SIGSEGV')", { eval: true })
     await new Promise(() => {})

@@ -1,12 +1,12 @@
-// Enqueues numbered jobs in batches, each under a key of its own, and notes those that were accepted. What failed or was left unsaid
-// is sent again under the same keys until it is accepted, also by the process that follows a killed one.
+// Enqueues numbered jobs in batches and records the accepted ones. Failed or unacknowledged jobs are resent with the
+// same idempotency keys until they are accepted, also after a restart.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say, told } from './store.mjs'
 
 const [ledger, name, options] = args
-// The queues are taken in turn; without any, all jobs go to the default one. So are the types, whose jobs have no options and never fail.
-// Those of a topic are for its customers in turn, who have no other producer.
+// Jobs rotate through `queues` (or use the default queue) and through `types`. Jobs of those types have no options and
+// never fail. Topic jobs rotate through customers that belong to this producer only.
 const { from, to, batch, everyMs, queues, types, topic } = JSON.parse(options)
 const file = openSync(ledger, 'a')
 const task = holdfast.defineJob('task', {
@@ -14,7 +14,7 @@ const task = holdfast.defineJob('task', {
   retry: holdfast.retry.fixed(1_000, 50),
 })
 const jobOf = (n) => (types === undefined ? task : types[n % types.length])
-// A number says what becomes of its job, so that the parent knows it too.
+// The number determines the behaviour of a job, so the parent can predict it.
 const delayOf = (n) => (n % 10 === 3 ? 100 + (n % 1_000) : 0)
 
 const placeOf = (n) => {

@@ -1,4 +1,4 @@
-// A worker of an application that says its schedules at every start.
+// A worker that declares its schedules at every start.
 import { connect, holdfast, say } from './store.mjs'
 
 const { defineJob, handle } = holdfast

@@ -1,5 +1,5 @@
-// A service as applications have it: handlers for the types it was given, some of them in threads, and defaults but for its lease.
-// Every run is noted in a ledger, as by the workers of a crew.
+// A typical service with handlers for the given types, some in threads. It uses default settings except for the lease,
+// and records every run in a ledger, like crew.mjs.
 import { openSync, writeSync } from 'node:fs'
 import { args, connect, holdfast, say, told } from './store.mjs'
 

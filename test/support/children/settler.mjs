@@ -1,4 +1,4 @@
-// Enqueues, claims and completes one job after the other without any runtime, and says what the store has acknowledged.
+// Enqueues, claims and completes jobs directly on the backend, and prints each acknowledged operation.
 import { args, openRaw, say } from './store.mjs'
 
 const backend = await openRaw()
@@ -25,7 +25,7 @@ for (let n = 0; ; n += 1) {
   const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
   for (const held of claimResults[0].jobs) {
     say('granted', held.id, held.token)
-    // Every fifth stays with a lease.
+    // Every fifth job stays leased.
     if (n % 5 === 4) continue
     const ack = { id: held.id, token: held.token, ...keep, kind: 'complete', output: '1', keepOutputMs: null }
     const { ackResults } = await backend.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })

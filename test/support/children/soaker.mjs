@@ -1,5 +1,5 @@
-// The process of a long run that is never replaced: it enqueues, works, cancels and waits for results, inline and in threads, and tells on
-// request, with nothing under way, what it holds: memory after a collection, open files, timers and sockets.
+// The soak test process that is never restarted. It enqueues, runs, cancels and awaits jobs, inline and in threads. On
+// request it becomes idle and reports its memory after GC, open files, timers and sockets.
 import { openSync, readdirSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
@@ -41,7 +41,7 @@ const workers = [
 for (const [index, kind] of ['task', 'wild'].entries())
   for (const event of ['completed', 'dead', 'cancelled']) workers[index].on(event, () => (ended[kind] += 1))
 
-/** Sends again under the same keys until the store has taken them. */
+/** Resends with the same idempotency keys until the store accepts the jobs. */
 async function insist(client, requests) {
   for (;;) {
     try {
@@ -131,7 +131,7 @@ for (let round = 0; !isStopped; ) {
   }
   await setTimeout(everyMs)
 }
-// What was accepted after the last measure ends, too: nobody else works on the wild ones.
+// Finish the jobs accepted after the last measurement, because no other worker runs the misbehaving ones.
 await quiet()
 for (const worker of workers) await worker.stop({ deadline: '10s' })
 for (const client of [hf, wildHf]) await client.close()

@@ -1,4 +1,4 @@
-// Opens the store, says so, enqueues one job and runs whatever there is until it is told to stop.
+// Opens the store, prints a line, enqueues one job, and runs jobs until it is stopped.
 import { connect, holdfast, say, told } from './store.mjs'
 
 const hf = await connect()

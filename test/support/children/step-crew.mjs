@@ -1,4 +1,4 @@
-// A worker whose jobs take steps: appends each effect, and each result that a handler was given, to a ledger (O_APPEND, one write a line).
+// A worker whose jobs use steps. Appends each effect and step result to a ledger (O_APPEND, one write per line).
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say, told } from './store.mjs'

@@ -1,4 +1,4 @@
-// A worker whose handler takes five steps, says each with its key, and never ends the one that it was told.
+// A worker whose handler runs five steps, prints each with its key, and hangs in a given step.
 import { args, connect, holdfast, say } from './store.mjs'
 
 const [lease, last] = args

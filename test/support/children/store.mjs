@@ -1,4 +1,4 @@
-// What every child process starts with: the built package that its parent tests, the store and namespace it was told of, lines from its parent.
+// Shared setup for child processes: the build under test, the store and namespace, and input from the parent.
 import { createInterface } from 'node:readline'
 
 const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
@@ -16,7 +16,7 @@ const platform = { clock: systemClock, random: systemRandom, warn: () => {}, ope
 const more = JSON.parse(process.env.HOLDFAST_CHILD_OPTIONS ?? '{}')
 export const openRaw = () => openBackend(url, { ...platform, namespace })
 
-/** `onCall` hears of every call to the store before it is made, and may answer with who hears of the reply. */
+/** `onCall` runs before every store call, and may return a callback for the reply. */
 export const connect = async (onCall) => {
   if (onCall === undefined) return holdfast.connect(url, { namespace, ...more })
   const backend = await openRaw()
@@ -60,10 +60,10 @@ ears.on('line', (line) => {
   heard.add(line)
   waiting.get(line)?.()
 })
-// Whoever started it is gone.
+// The parent has exited.
 ears.on('close', () => process.exit())
 
-/** Resolves once the parent has said this line. */
+/** Resolves once the parent has sent this line. */
 export const told = (line) =>
   new Promise((resolve) => {
     if (heard.has(line)) resolve()

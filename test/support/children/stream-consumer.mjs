@@ -1,5 +1,5 @@
-// One consumer in each group of a stream. Notes in a ledger (O_APPEND, one write a line) which events its handlers begin and end, what the store has
-// acknowledged, and which partitions it lost.
+// Runs one consumer in each group of a stream. Records handler starts and ends, acknowledgements and lost partitions in
+// a ledger (O_APPEND, one write per line).
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, holdfast, say } from './store.mjs'
@@ -22,7 +22,7 @@ for (const [group, batch] of Object.entries(groups)) {
     const [first] = events
     const about = [group, partition, epoch, pid]
     note('start', ...about, attempt, ...events.map(({ offset, value }) => `${offset}=${value.name}-${value.n}`))
-    // So that faults meet some of them at work.
+    // Slow down some handlers so that faults interrupt them.
     if (first.offset % 50 < batch) await setTimeout(Math.random() * 20)
     if (first.offset % 997 === 500 && attempt === 1) throw new Error('as it was told')
     note('end', ...about, events.at(-1).offset)

@@ -1,4 +1,4 @@
-// Publishes until an event is refused, says why, and publishes one more when it is told to.
+// Publishes until an event is rejected, prints the error, and publishes one more on command.
 import { once } from 'node:events'
 import { connect } from 'holdfast'
 

@@ -1,5 +1,5 @@
-// Publishes numbered events in batches, each number under the key of a customer that no other producer has, and notes where they went. What was
-// refused, or was left unsaid by a killed one, is published again.
+// Publishes numbered events in batches, with customer keys that no other producer uses, and records their positions.
+// Rejected or unacknowledged events are published again, also after a restart.
 import { openSync, writeSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { args, connect, say } from './store.mjs'

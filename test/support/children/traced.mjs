@@ -1,4 +1,5 @@
-// A program with OpenTelemetry as its SDK sets it up. `front` answers HTTP requests by a job that chains another; `back` runs that one. Says its spans.
+// A program with the OpenTelemetry SDK that prints its spans. `front` serves HTTP requests with a job that enqueues
+// another, and `back` runs that second job.
 import { createServer } from 'node:http'
 import { context, propagation, SpanKind, trace } from '@opentelemetry/api'
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks'

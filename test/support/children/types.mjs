@@ -1,4 +1,4 @@
-// A worker that never ends a job of the types whose leases it is told, such as `{"fast":"2s","slow":"12s"}`; its own lease is the default.
+// A worker whose jobs never finish. It takes per-type leases such as `{"fast":"2s","slow":"12s"}`.
 import { args, connect, holdfast, say } from './store.mjs'
 
 const { defineJob, handle } = holdfast

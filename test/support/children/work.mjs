@@ -1,4 +1,4 @@
-// A worker whose handler appends the id of its job to a file (O_APPEND) and then ends: `go`; never: `hold`; or when told: `untilTold`.
+// A worker whose handler appends its job id to a file. It then returns (`go`), hangs (`hold`) or waits (`untilTold`).
 import { appendFileSync } from 'node:fs'
 import { args, connect, holdfast, say, told } from './store.mjs'
 

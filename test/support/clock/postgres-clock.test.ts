@@ -1,4 +1,4 @@
-/** The clock of a PostgreSQL server moves as it is told, and what the server times by real time is not disturbed by it. */
+/** Tests can move the clock of a PostgreSQL server without affecting its timeouts. */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { rejection, within } from '../event.ts'
@@ -62,7 +62,7 @@ const isPending = async (work: Promise<unknown>, ms: number): Promise<boolean> =
   (await rejection(within(work.then(), 'an end', ms))).message.startsWith('an end: not within')
 
 describe('the clock of PostgreSQL', () => {
-  it('moves on open connections and on new ones, forth and back, also after a restart', async () => {
+  it('moves both ways on open and new connections, and after a restart', async () => {
     const client = await connect()
     expect(Math.abs(await shiftOf(client))).toBeLessThan(1000)
     clock.advance(HOUR)
@@ -74,7 +74,7 @@ describe('the clock of PostgreSQL', () => {
     expect(Math.abs((await shiftOf(await connect())) + HOUR)).toBeLessThan(1000)
   })
 
-  it('stands still where it is frozen, for the server as for the test', async () => {
+  it('can be frozen for both the server and the test', async () => {
     const client = await connect()
     clock.freeze(1_800_000_000_123)
     expect(await time(client)).toBe(1_800_000_000_123)
@@ -85,7 +85,7 @@ describe('the clock of PostgreSQL', () => {
     expect(rows).toEqual([{ same: true }])
   })
 
-  it('lets the server start and end in order while it stands still', async () => {
+  it('allows a clean start and shutdown while frozen', async () => {
     clock.freeze(1_800_000_000_000)
     await server.restart()
     expect(await time(await connect())).toBe(1_800_000_000_000)
@@ -98,7 +98,7 @@ describe('timeouts under such a clock', () => {
   it.each([
     ['statement_timeout = 300', '57014'],
     ['lock_timeout = 300', '55P03'],
-  ])('%s ends a wait while the clock stands still, or has gone back', async (setting, code) => {
+  ])('%s ends a wait while the clock is frozen or moved back', async (setting, code) => {
     clock.freeze(1_800_000_000_000)
     expect(await (await wait(setting)).ended).toMatchObject({ code })
     await Promise.all(clients.splice(0).map((client) => client.end()))
@@ -108,14 +108,14 @@ describe('timeouts under such a clock', () => {
     expect(await within(ended, 'the end')).toMatchObject({ code })
   })
 
-  it('a clock that goes ahead ends no statement early', async () => {
+  it('moving the clock forward does not time out a statement early', async () => {
     const { ended } = await wait('statement_timeout = 2000')
     clock.advance(HOUR)
     expect(await isPending(ended, 500)).toBe(true)
     expect(await within(ended, 'the end')).toMatchObject({ code: '57014' })
   })
 
-  it('a statement has its whole time, though a timer of an earlier one fires meanwhile', async () => {
+  it('a statement gets its full timeout even if the timer of an earlier one fires', async () => {
     clock.freeze(1_800_000_000_000)
     const [holder, waiter] = [await connect(), await connect()]
     await holder.query('SELECT pg_advisory_lock(1)')
@@ -128,7 +128,7 @@ describe('timeouts under such a clock', () => {
     expect(await within(ended, 'the end')).toMatchObject({ code: '57014' })
   })
 
-  it('a deadlock is found while the clock stands still', async () => {
+  it('a deadlock is detected while the clock is frozen', async () => {
     clock.freeze(1_800_000_000_000)
     const [one, other] = [await connect(), await connect()]
     await one.query('SELECT pg_advisory_lock(1)')

@@ -1,4 +1,4 @@
-/** The clock of a server moves as it is told, forth and back, and the timers beside it do not. */
+/** Tests can move the clock of a server both ways without affecting its timers. */
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -44,7 +44,7 @@ describe('the clock of a server', () => {
     expect(Math.abs((await shiftOf(server)) + HOUR)).toBeLessThan(1000)
   })
 
-  it('stands still where it is frozen', async () => {
+  it('can be frozen', async () => {
     const clock = await makeClock()
     const server = await start(clock)
     clock.freeze(1_800_000_000_123)
@@ -66,7 +66,7 @@ describe('the clock of a server', () => {
     expect(await server.command('GET', 'k')).toBeNull()
   })
 
-  it('is one for all servers that were given it, also after a restart', async () => {
+  it('is shared by all servers that use it, also after a restart', async () => {
     const clock = await makeClock()
     const [one, other] = await Promise.all([start(clock), start(clock)])
     clock.set(HOUR)

@@ -1,7 +1,7 @@
 /**
- * The wall clock of servers that a test started, as a shift against the real one that can be changed while they run, or standing
- * still at a given time. Timers that use the monotonic clock go on as they were, and so do the timeouts of PostgreSQL; but its
- * `pg_sleep` goes by the wall clock, and so does not end while that stands still. Several servers may be given the same clock.
+ * A controllable wall clock for test servers. It can be shifted or frozen while they run, and several servers can share
+ * it. Monotonic timers and PostgreSQL timeouts are unaffected. `pg_sleep` uses the wall clock, so it does not return
+ * while the clock is frozen.
  */
 import { closeSync, openSync, writeSync } from 'node:fs'
 import { chmod } from 'node:fs/promises'
@@ -10,7 +10,7 @@ import { buildPreload } from '../preload.ts'
 import { ServerFolder } from '../server-process.ts'
 
 export class ServerClock {
-  /** Start a server with it. */
+  /** The environment variables to start a server with. */
   readonly env: Readonly<Record<string, string>>
   readonly #folder: ServerFolder
   readonly #file: number
@@ -36,25 +36,25 @@ export class ServerClock {
     return this.#shiftMs
   }
 
-  /** What the servers take for now. */
+  /** The current time as the servers see it. */
   now(): number {
     return this.#frozenMs ?? Date.now() + this.#shiftMs
   }
 
-  /** A clock that stands still stays so. */
+  /** Advances the clock. A frozen clock stays frozen. */
   advance(ms: number): void {
     if (this.#frozenMs === null) this.set(this.#shiftMs + ms)
     else this.freeze(this.#frozenMs + ms)
   }
 
-  /** Against the real clock, and running; takes effect at once, may be negative or less than before. */
+  /** Sets the offset from real time and unfreezes the clock. The offset may be negative. */
   set(shiftMs: number): void {
     this.#shiftMs = shiftMs
     this.#frozenMs = null
     this.#write()
   }
 
-  /** Stands still at this time from now on. */
+  /** Freezes the clock at this time. */
   freeze(ms: number): void {
     this.#frozenMs = ms
     this.#write()
@@ -64,11 +64,11 @@ export class ServerClock {
     const bytes = Buffer.alloc(16)
     bytes.writeBigInt64LE(micros(this.#shiftMs), 0)
     bytes.writeBigInt64LE(micros(this.#frozenMs ?? 0), 8)
-    // Written over and never shortened: the servers have it mapped.
+    // Overwrite without truncating, because the servers have the file mapped.
     writeSync(this.#file, bytes, 0, bytes.length, 0)
   }
 
-  /** When the servers have ended. */
+  /** Call this after the servers have exited. */
   async remove(): Promise<void> {
     closeSync(this.#file)
     await this.#folder.remove()

@@ -1,11 +1,11 @@
-/** A disk that is full as long as the test says so, for the processes that were started with it. Needs no right to mount anything. */
+/** Simulates a full disk for the processes started with its environment. It needs no mount privileges. */
 import { chmod, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildPreload } from '../preload.ts'
 import { ServerFolder } from '../server-process.ts'
 
 export class FullDisk {
-  /** Start a server with it. */
+  /** The environment variables to start a server with. */
   readonly env: Readonly<Record<string, string>>
   readonly #folder: ServerFolder
   readonly #path: string
@@ -31,7 +31,7 @@ export class FullDisk {
     await rm(this.#path, { force: true })
   }
 
-  /** When the servers have ended. */
+  /** Call this after the servers have exited. */
   async remove(): Promise<void> {
     await this.#folder.remove()
   }

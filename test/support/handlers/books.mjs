@@ -1,4 +1,4 @@
-// Books a row in `ctx.transaction`, on the database of the store. In its first run `input.mishap` happens to it.
+// Inserts a row with `ctx.transaction` in the store's database. The first attempt suffers `input.mishap`.
 const die = () => process.kill(process.pid, 'SIGKILL')
 const isFile = (url) => url.startsWith('sqlite:')
 const TABLE = 'CREATE TABLE IF NOT EXISTS booking (job text)'
@@ -13,7 +13,7 @@ async function connected(url) {
 const execute = (db, text) => (db.exec ? db.exec(text) : db.query(text))
 const close = (db) => (db.exec ? db.close() : db.end())
 
-/** The ids of all jobs that have booked, once for each row. */
+/** Returns the job id of each inserted row. */
 export async function bookings(url) {
   const db = await connected(url)
   await execute(db, TABLE)
@@ -33,7 +33,7 @@ export async function transaction(work, { url, mishap }) {
     await work(db)
     if (mishap === 'killed before the commit') die()
     if (mishap === 'commit refused') throw new Error(mishap)
-    // A server is still at it when the next lines run.
+    // The server is still committing when the next lines run.
     const isSlow = !isFile(url) && (mishap === 'killed in the commit' || mishap === 'reply lost')
     committed = execute(db, isSlow ? 'SELECT pg_sleep(0.3); COMMIT' : 'COMMIT')
     if (mishap === 'killed in the commit') die()

@@ -1,4 +1,4 @@
-// A handler module that does what its input says: echo, end its thread, end it until an attempt, talk, or compute without end.
+// A handler whose input selects its behaviour: echo, exit its thread (always or until an attempt), report, or spin.
 import { execSync } from 'node:child_process'
 import { hostileLogs } from '../hostile-logs.mjs'
 
@@ -24,7 +24,7 @@ const acts = {
   },
   fillHeap: () => {
     const kept = []
-    // Large pieces: with small ones the collector needs seconds of the processor before it gives up.
+    // Allocate large chunks. With small ones the garbage collector runs for seconds before it gives up.
     for (;;) kept.push({ text: `${kept.length}`, list: Array(20_000).fill(kept.length) })
   },
   talks: ({ value: n, lines }, ctx) => {

@@ -1,4 +1,4 @@
-// Says of what classes its input is, and hands it on in every way that there is; inline as in a thread or process.
+// Reports the classes in its input and passes it through every API. Runs inline, in a thread or in a process.
 const nameOf = (item) => (Object(item) === item ? item.constructor.name : typeof item)
 
 /**

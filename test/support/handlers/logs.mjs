@@ -1,4 +1,4 @@
-// Says one line.
+// Logs one line.
 /**
  * @param {unknown} _input
  * @param {import('holdfast').JobContext} ctx

@@ -1,4 +1,4 @@
-// Notes each run in the ledger that the environment names. Its first load after the file of failures was written throws.
+// Records each run in the ledger named by the environment. The first load after the failure file is written throws.
 import { openSync, rmSync, writeSync } from 'node:fs'
 
 const { LEDGER, BAD_IMPORT } = process.env

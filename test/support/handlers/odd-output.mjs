@@ -1,6 +1,6 @@
-// Gives outputs that no store keeps as they are, by name; inline as in a thread or process.
+// Returns the named output, which cannot be stored as is. Runs inline, in a thread or in a process.
 
-/** As of decimal.js: what it holds inside is none of anybody's business. */
+/** Like a decimal.js value, whose fields are internal. */
 class Decimal {
   #digits = '12.50'
   constructor() {
@@ -11,7 +11,7 @@ class Decimal {
   }
 }
 
-/** As of an object mapper: it shows a copy of itself, with more of its kind inside. */
+/** Like an ORM document, which serializes to a copy with nested documents. */
 class Document {
   constructor(data) {
     this.$doc = data

@@ -1,4 +1,4 @@
-// Steps side by side, in the order that its own promises force on them; the input says which scene.
+// Runs parallel steps in an order forced by promises. The input selects the scenario.
 import { PermanentError } from 'holdfast'
 
 const gate = () => {
@@ -19,7 +19,7 @@ const scenes = {
     return Promise.all([ctx.step('hangs', () => new Promise(() => undefined)), ctx.step('charge', charge)])
   },
 
-  // The longer branch is stored first, and in later runs asks for its second step when the other has long asked.
+  // The longer branch is stored first. In later attempts it reaches its second step long after the other branch.
   async race(ctx) {
     const long = ctx.step('a', () => 'a').then(() => ctx.step('b', () => 'b'))
     const short = ctx.step('c', () => long.then(() => 'c'))

@@ -1,4 +1,4 @@
-/** Reads what it waited for, and chains a job that waits for it. */
+/** Reads its parents and enqueues a child job. */
 export default async (_input, ctx) => {
   const parents = await ctx.parents()
   const { id: next } = await ctx.enqueue('publish', 'next', { after: ctx.jobId })

@@ -1,7 +1,7 @@
-// Enqueues one object three times, with another value each time; inline as in a thread.
+// Enqueues one object three times, mutating it in between. Runs inline or in a thread.
 import { defineJob } from 'holdfast'
 
-/** Looks at the value only after the caller has gone on. */
+/** Reads the value only after the caller has continued. */
 const slow = {
   '~standard': {
     version: 1,
@@ -14,7 +14,7 @@ const slow = {
 }
 const next = defineJob('next', { input: slow, queue: 'elsewhere' })
 
-/** As libraries for dates have it. */
+/** Like a value from a date library. */
 class Moment {
   toJSON() {
     return '2100-01-31T09:00:00+01:00'

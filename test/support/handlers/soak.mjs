@@ -1,4 +1,4 @@
-// A thread handler of a long run: does what its input says, the worst included.
+// A thread handler for soak tests. Its input selects the behaviour, including crashes.
 const acts = {
   echo: ({ n }) => n,
   throws: () => {

@@ -1,4 +1,4 @@
-// What people get wrong with steps; the input says which.
+// Common mistakes with steps. The input selects one.
 class Result {
   rows = []
 }

@@ -1,4 +1,4 @@
-// Uses all that steps offer; its first run fails behind the first of them.
+// Uses every step feature. The first attempt fails after the first step.
 const codeOf = (work) =>
   work.then(
     () => 'none',

@@ -1,10 +1,10 @@
-// One handler that does what its input says; `holdfast` is loaded from the build, as an application's module would.
+// A handler whose input selects its behaviour. It imports `holdfast` from the build, as an application would.
 import { execSync, spawn } from 'node:child_process'
 import { openSync, readSync } from 'node:fs'
 import { parentPort, resourceLimits, threadId } from 'node:worker_threads'
 import { PermanentError, RetryAfter } from '#dist/src/core/errors.js'
 
-/** Tells threads apart, and processes. */
+/** Identifies the process and thread. */
 const here = `${process.pid}.${threadId}`
 
 export function setup() {
@@ -231,7 +231,7 @@ const acts = {
     await new Promise((resolve) => setTimeout(resolve, 1))
     for (;;);
   },
-  /** Starts a program that outlasts the test, tells its pid, and does what it is told then. */
+  /** Starts a long-running program, reports its pid, and then continues as the input specifies. */
   startsProgram: async ({ isDetached, lendsChannel, exitCode }, ctx) => {
     const channel = lendsChannel ? [3] : []
     const { pid } = spawn('sleep', ['300'], { stdio: ['ignore', 'ignore', 'ignore', ...channel], detached: isDetached })
@@ -246,7 +246,7 @@ const acts = {
     process.removeAllListeners('message')
     return here
   },
-  /** No turn of the loop is between the outcome and these. */
+  /** Starts before the event loop can tick after the handler returns. */
   leavesALoop: () => {
     setImmediate(() => {
       for (;;);

@@ -1,4 +1,4 @@
-// Writes lines to both streams, and waits until they were taken away.
+// Writes lines to stdout and stderr, and waits until they are flushed.
 const taken = (stream) => new Promise((resolve) => stream.write('\n', resolve))
 
 export default async ({ lines }) => {

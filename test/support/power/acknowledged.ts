@@ -1,15 +1,15 @@
-/** What processes were told by their store before the power went, and what of it the store does not have any more. */
+/** Collects the operations that a store acknowledged before a power cut, and finds the ones that it lost. */
 import type { Holdfast } from 'holdfast'
 import type { Child } from '../child.ts'
 
 export interface Acknowledged {
   readonly accepted: ReadonlySet<string>
-  /** By job, the token of its last grant. */
+  /** The token of each job's last claim. */
   readonly granted: ReadonlyMap<string, string>
   readonly settled: ReadonlySet<string>
 }
 
-/** Of children that ran `settler.mjs`. */
+/** Parses the output of children that ran `settler.mjs`. */
 export function acknowledgedBy(children: readonly Child[]): Acknowledged {
   const accepted = new Set<string>()
   const granted = new Map<string, string>()
@@ -23,7 +23,7 @@ export function acknowledgedBy(children: readonly Child[]): Acknowledged {
   return { accepted, granted, settled }
 }
 
-/** Empty: all that was acknowledged is there. */
+/** Returns the acknowledged operations that are missing. */
 export async function missing(hf: Holdfast, { accepted, granted, settled }: Acknowledged): Promise<readonly string[]> {
   const found: string[] = []
   for (const id of accepted) {

@@ -1,4 +1,4 @@
-/** A power cut of PostgreSQL takes no commit that was acknowledged, unless the server or the disk was allowed to lie. */
+/** A power cut loses no acknowledged PostgreSQL commit, unless the server or the disk skips syncing. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { gate, within } from '../event.ts'
 import type { Settings } from '../postgres-cluster.ts'
@@ -14,22 +14,22 @@ afterEach(async () => {
 })
 
 interface Outage extends CutResult {
-  /** What was acknowledged and is gone. */
+  /** Acknowledged rows that were lost. */
   readonly missing: readonly number[]
-  /** What was acknowledged before the checkpoint began. */
+  /** Rows acknowledged before the checkpoint began. */
   readonly checkpointed: readonly number[]
 }
 
 interface Scene {
   readonly disk?: Disk
   readonly settings?: Settings
-  /** In the middle of it. Default: there is one. */
+  /** Whether a checkpoint runs during the load. Defaults to true. */
   readonly hasCheckpoint?: boolean
   readonly loss: Loss
   readonly seed: number
 }
 
-/** Clients that insert until the server is killed under them; then what their acknowledged rows became. */
+/** Inserts from several clients until the server is killed, then checks the acknowledged rows. */
 async function cutUnderLoad({ disk, settings = {}, hasCheckpoint = true, loss, seed }: Scene): Promise<Outage> {
   const power = await PowerCut.make(disk)
   closers.push(() => power.remove())
@@ -47,7 +47,7 @@ async function cutUnderLoad({ disk, settings = {}, hasCheckpoint = true, loss, s
     try {
       for (let n = client; ; n += CLIENTS) {
         await connection.query('INSERT INTO t VALUES ($1, $2)', [n, 'x'.repeat(500)])
-        // Of all clients together: one of them may be far ahead of the others.
+        // Count across all clients, because one may be far ahead.
         const count = acknowledged.push(n)
         if (count === ACKNOWLEDGED && hasCheckpoint) {
           checkpointed.push(...acknowledged)
@@ -74,7 +74,7 @@ const losses: readonly Loss[] = ['all', 'suffix', 'scattered']
 
 describe('a power cut of PostgreSQL', () => {
   it.each(losses)(
-    'takes no acknowledged commit (%s of what was not synced is lost)',
+    'loses no acknowledged commit (loss of unsynced writes: %s)',
     async (loss) => {
       const outage = await cutUnderLoad({ loss, seed: 7 })
       expect(outage.missing).toEqual([])
@@ -83,7 +83,7 @@ describe('a power cut of PostgreSQL', () => {
     90_000,
   )
 
-  it('takes commits with synchronous_commit off', async () => {
+  it('loses commits with synchronous_commit off', async () => {
     const settings = { synchronous_commit: 'off', wal_writer_delay: '10s' }
     const outage = await cutUnderLoad({ loss: 'all', seed: 1, settings })
     expect(outage.missing.length).toBeGreaterThan(0)
@@ -91,7 +91,7 @@ describe('a power cut of PostgreSQL', () => {
     expect(outage.missing.filter((n) => outage.checkpointed.includes(n))).toEqual([])
   }, 90_000)
 
-  it('takes commits that the disk says it has', async () => {
+  it('loses commits on a disk that ignores fsync', async () => {
     // A server that trusted such a disk with a checkpoint would not even start again.
     const outage = await cutUnderLoad({ loss: 'all', seed: 1, disk: 'lying', hasCheckpoint: false })
     expect(outage.missing.length).toBeGreaterThan(ACKNOWLEDGED)

@@ -1,4 +1,4 @@
-/** A power cut takes what was not synced and nothing else; a lying disk loses even that. */
+/** A power cut loses only unsynced writes, unless the disk ignores fsync. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -51,11 +51,11 @@ async function cutAppends(loss: Loss, seed: number): Promise<string> {
 }
 
 describe('a power cut', () => {
-  it('takes back all that was appended after the last sync', async () => {
+  it('discards everything appended after the last sync', async () => {
     expect(await cutAppends('all', 1)).toBe('synced ')
   })
 
-  it('takes back the last part, torn anywhere', async () => {
+  it('discards a suffix that can start mid-write', async () => {
     const left = new Set<string>()
     for (const seed of [1, 2, 3, 4, 5]) {
       const text = await cutAppends('suffix', seed)
@@ -65,7 +65,7 @@ describe('a power cut', () => {
     expect(left.size).toBeGreaterThan(2)
   })
 
-  it('takes back some and leaves others where they were', async () => {
+  it('discards some writes and keeps others in place', async () => {
     const left = new Set<string>()
     for (const seed of [1, 2, 3, 4, 5]) {
       const text = await cutAppends('scattered', seed)
@@ -75,7 +75,7 @@ describe('a power cut', () => {
     expect(left.size).toBeGreaterThan(2)
   })
 
-  it('brings back what was overwritten or cut off', async () => {
+  it('restores overwritten and truncated data', async () => {
     const power = await makePower()
     const code = `
       fs.writeSync(fd, 'abcdefgh')
@@ -102,19 +102,19 @@ async function lives(power: PowerCut, options: RedisServerOptions): Promise<bool
 }
 
 describe('a power cut of Redis', () => {
-  it('spares what appendfsync always has written', async () => {
+  it('keeps writes made with appendfsync always', async () => {
     expect(await lives(await makePower(), { appendFsync: 'always' })).toBe(true)
   })
 
-  it('takes what appendfsync no has not', async () => {
+  it('loses writes made with appendfsync no', async () => {
     expect(await lives(await makePower(), { appendFsync: 'no' })).toBe(false)
   })
 
-  it('takes even what was synced when the disk lies', async () => {
+  it('loses synced writes if the disk ignores fsync', async () => {
     expect(await lives(await makePower('lying'), { appendFsync: 'always' })).toBe(false)
   })
 
-  it('goes with a clock', async () => {
+  it('works together with a test clock', async () => {
     const clock = await ServerClock.make()
     closers.push(() => clock.remove())
     clock.set(3_600_000)

@@ -1,6 +1,6 @@
 /**
- * Power cuts for servers that a test started: once the process is killed, takes back writes that no completed sync covered, as a
- * machine without power loses them. `power.c` keeps the journal that this reads.
+ * Simulates a power cut for test servers. After the process is killed, it undoes writes that no completed sync covered,
+ * using the journal written by `power.c`.
  */
 import {
   closeSync,
@@ -19,12 +19,12 @@ import { SeededRandom } from '../../simulation/random.ts'
 import { buildPreload } from '../preload.ts'
 import { ServerFolder } from '../server-process.ts'
 
-/** A lying disk says that it has synced and has not. */
+/** A lying disk reports a sync without performing it. */
 export type Disk = 'honest' | 'lying'
 
 /**
- * Which of the writes that were not synced are lost: `all`; `suffix`: of each file the last ones, the first of them torn;
- * `scattered`: each by the toss of a coin, so that later ones may be there without earlier ones.
+ * Which unsynced writes are lost. `suffix` loses the last writes of each file and tears the first of them. `scattered`
+ * loses each at random, so later writes can survive earlier ones.
  */
 export type Loss = 'all' | 'suffix' | 'scattered'
 
@@ -51,7 +51,7 @@ const HEADER_BYTES = 64
 const KINDS = ['', 'change', 'syncBegin', 'syncDone'] as const
 
 export class PowerCut {
-  /** Start a server with it. */
+  /** The environment variables to start a server with. */
   readonly env: Readonly<Record<string, string>>
   readonly #folder: ServerFolder
   readonly #journal: string
@@ -69,7 +69,7 @@ export class PowerCut {
     return new PowerCut(library, folder, disk)
   }
 
-  /** Counts all that was written until now as synced, such as what a server wrote while it started. For servers at rest. */
+  /** Treats all writes so far as synced, such as those made at startup. The server must be idle. */
   checkpoint(): void {
     truncateSync(this.#journal)
   }
@@ -93,7 +93,7 @@ export class PowerCut {
     return result
   }
 
-  /** When the servers have ended. */
+  /** Call this after the servers have exited. */
   remove(): Promise<void> {
     return this.#folder.remove()
   }
@@ -110,7 +110,7 @@ function keep(changes: readonly Change[], loss: Loss, random: SeededRandom): num
   })
 }
 
-/** Takes back all changes, latest first, then does again what is kept of each. */
+/** Undoes all changes, newest first, then reapplies the surviving part of each. */
 function rewrite(path: string, changes: readonly Change[], kept: readonly number[]): void {
   const fd = openSync(path, 'r+')
   const again: { offset: number; bytes: Buffer }[] = []
@@ -118,7 +118,7 @@ function rewrite(path: string, changes: readonly Change[], kept: readonly number
     const written = Buffer.alloc(length)
     const bytes = written.subarray(0, readSync(fd, written, 0, length, offset)).subarray(0, kept[n])
     again.unshift({ offset, bytes })
-    // Longer or shorter than before: the size goes back too.
+    // Restore the file size too.
     ftruncateSync(fd, sizeBefore)
     if (saved.length > 0) writeSync(fd, saved, 0, saved.length, offset)
   }
@@ -156,7 +156,7 @@ function readJournal(journal: Buffer): Map<string, FileHistory> {
   return files
 }
 
-/** By device, inode and birth, and, for file systems that keep no birth, without it. */
+/** Indexes paths by device, inode and birth time, and also without birth time for file systems that lack it. */
 function pathsBelow(folder: string): Map<string, string> {
   const paths = new Map<string, string>()
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
