@@ -1,4 +1,4 @@
-// The process of one side of `--against`: runs a scenario whenever it is told to, and stays warm in between.
+// The process for one side of `--against`. It runs a scenario on request and stays warm in between.
 import { SERVERS } from './options.mjs'
 
 let attached

@@ -1,5 +1,5 @@
-// A built checkout as one side of a scenario, in a process of its own. The scenarios are ours whatever the checkout has: a copy of them
-// stands beside links to its build, so that every import of theirs, and of the processes that they start, finds that one.
+// Runs another built checkout as one side of a scenario, in its own process. Our scenarios are copied next to symlinks
+// to its build, so that they and their child processes import that build.
 import { execFileSync, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, symlinkSync } from 'node:fs'
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 
 const bench = fileURLToPath(new URL('.', import.meta.url))
 
-/** With a plus when the product there has changes that are not committed. */
+/** Has a plus suffix if the checkout has uncommitted product changes. */
 export function commitOf(checkout) {
   const git = (...args) => execFileSync('git', args, { cwd: checkout, encoding: 'utf8', stdio: 'pipe' }).trim()
   try {
@@ -18,7 +18,7 @@ export function commitOf(checkout) {
   }
 }
 
-/** `folder`: an empty one, for the copy. */
+/** `folder` is an empty folder for the copy. */
 export function sideOfCheckout(checkout, folder) {
   cpSync(bench, join(folder, 'bench'), { recursive: true, filter: (path) => basename(path) !== 'node_modules' })
   for (const name of ['dist', 'node_modules', 'package.json']) symlinkSync(resolve(checkout, name), join(folder, name))

@@ -1,5 +1,5 @@
-// Some peers need a newer Node than the one that runs: then the whole run, our side too, is started again on Node 24, which npm's
-// package `node` in bench/package.json brings.
+// Some peers need a newer Node. In that case the whole run, including our side, restarts on Node 24 from the `node`
+// package in bench/package.json.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
@@ -13,7 +13,7 @@ export function needsNewerNode(peer) {
   return NEEDED_BY.includes(peer) && Number(process.versions.node.split('.')[0]) < NEEDED_MAJOR
 }
 
-/** Runs this command line again on Node 24 and ends this process as that one ends. */
+/** Reruns this command on Node 24 and exits with its status. */
 export async function runOnNewerNode() {
   installPeers()
   const child = spawn(NEWER, [...process.execArgv, ...process.argv.slice(1)], { stdio: 'inherit' })

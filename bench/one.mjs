@@ -18,14 +18,14 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const values = readOptions()
 if (needsNewerNode(values.peer)) await runOnNewerNode()
 if (values.store === 'redis') {
-  // The server keeps nothing on disk here, and our warning about that would be written by every client.
+  // The server has no persistence here, and every client would log a warning about it.
   process.env.HOLDFAST_LOG ??= 'error'
 }
 
-// So that what a run started ends with it: the server and the folders go when the process exits.
+// Exit on a signal, so that the exit handlers remove the server and the folders.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1))
 
-// A real folder beside the project unless told otherwise: /tmp may be memory.
+// Default to a folder next to the project, because /tmp may be in memory.
 function newFolder() {
   const folder = mkdtempSync(join(values.folder ?? root, '.bench-'))
   folders.push(folder)
@@ -78,7 +78,7 @@ async function measureOnFile(side, options) {
   }
 }
 
-/** A side answers a number, or `{ value, extra, detail }`. */
+/** A side returns a number or `{ value, extra, detail }`. */
 async function measure(side, options) {
   const result = await (server === null ? measureOnFile(side, options) : measureOnServer(side, options))
   return typeof result === 'number' ? { value: result, extra: {} } : result
@@ -86,7 +86,10 @@ async function measure(side, options) {
 
 const WARM_MS = 800
 
-/** One whole run; with --quick, quarters of one for as long on either side, since a fast side needs more jobs to get warm than a slow one has time for. */
+/**
+ * Warms up with one full run. With --quick, each side repeats quarter runs for the same time, because a fast side needs
+ * more jobs to warm up than a slow side has time for.
+ */
 async function warmUp(side) {
   if (!values.quick) return measure(side, options)
   const size = options.steps === undefined ? 'jobs' : 'steps'

@@ -1,4 +1,4 @@
-// What a run may be told on the command line: the options, and which scenario and which peer there is on which store.
+// The command-line options, and the scenarios and peers that each store supports.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -15,7 +15,7 @@ const EVERYWHERE = [
   'backlog',
 ]
 const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
-/** Those that every store of ours has and most peers have not. */
+/** Scenarios that all our stores support and most peers do not. */
 const OURS = [
   ...EVERYWHERE,
   ...STEPS,
@@ -40,7 +40,7 @@ const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk'
 const ON_REDIS = [...EVERYWHERE.filter((scenario) => !scenario.startsWith('threads')), 'idle', 'processes']
 const ON_POSTGRES = [...EMBEDDED, 'latency', 'memory', 'backlog', 'processes', 'steady', 'held-xmin']
 
-/** Of each store the scenarios of each peer. */
+/** The scenarios of each peer, by store. */
 export const PEERS = {
   memory: { bare: ['threads', 'threads-noop'] },
   sqlite: { bare: ['enqueue-one', 'transactional'], plainjob: EMBEDDED, 'plainjob-defaults': EMBEDDED },
@@ -126,7 +126,7 @@ export function checkAgainst({ against, peer }) {
   }
 }
 
-/** The options of the command line; ends the process with a line about them when they make no sense. */
+/** Parses the command line. Exits with a usage message if it is invalid. */
 export function readOptions(args) {
   const values = parse(OPTIONS, args)
   const { store, scenario, peer, only } = values
@@ -141,7 +141,7 @@ export function readOptions(args) {
   return values
 }
 
-/** How many jobs, the same for both sides: a slow peer has a say. Scenarios that last for a time have no number. */
+/** The job count for both sides, which a slow peer can lower. Timed scenarios have none. */
 function jobsOf(values, defaults, { concurrency, peer }) {
   if (defaults.jobs === undefined) return {}
   const ofStore = typeof defaults.jobs === 'number' ? defaults.jobs : defaults.jobs[values.store]
@@ -149,7 +149,7 @@ function jobsOf(values, defaults, { concurrency, peer }) {
   return { jobs: Number(values.jobs ?? Math.min(usual, peer?.jobs?.[values.scenario] ?? usual)) }
 }
 
-/** What a scenario is run with: what was asked for, else its own or its peer's defaults. */
+/** The settings of a scenario: the given options, else its own or its peer's defaults. */
 export function runOptions(values, { defaults }, peer) {
   const concurrency = Number(values.concurrency ?? defaults.concurrency)
   const options = {

@@ -1,5 +1,5 @@
-// The PostgreSQL server of a run: a private one with its defaults on a free port, or a given one that must be empty, for every side
-// drops what the last one made.
+// The PostgreSQL server of a run: a private one with default settings, or a given one. A given database must be empty,
+// because each side drops the tables of the previous one.
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chownSync, readdirSync } from 'node:fs'
@@ -13,7 +13,7 @@ const START_MS = 15_000
 const LOOK_AGAIN_MS = 50
 const SCHEMAS = ['holdfast', 'graphile_worker', 'pgboss', 'dbos', 'bench']
 
-/** The one of the PATH, else the newest of Debian's, which are not on it. */
+/** Uses the server on the PATH, else Debian's newest version. */
 function program(name) {
   try {
     execFileSync(name, ['--version'], { stdio: 'ignore' })
@@ -76,7 +76,7 @@ async function startServer({ fsync, folder }) {
   process.once('exit', stopAtExit)
   const url = `postgres://postgres@127.0.0.1:${port}/postgres`
   const admin = await connected(url, performance.now() + START_MS, failed)
-  // Someone else may have taken the port meanwhile, and what is theirs must not be emptied.
+  // Another server may have taken the port, and its data must not be deleted.
   const { rows } = await admin.query('SHOW data_directory')
   if (rows[0].data_directory !== data) throw new Error(`port ${port} was taken by another server`)
   return {
@@ -122,7 +122,7 @@ export class PostgresServer {
     return new PostgresServer(options.url === undefined ? await startServer(options) : await useServer(options.url))
   }
 
-  /** To one that another process of the run has opened. */
+  /** Connects to a server that another process of the run has started. */
   static async attach({ url, pid }) {
     return new PostgresServer({ url, pid, admin: await adminOf(url) })
   }
@@ -131,13 +131,13 @@ export class PostgresServer {
     return (await this.admin.query(text, values)).rows
   }
 
-  /** Every side begins on an empty database, and with the pages of the last one written. */
+  /** Every side starts with an empty database, after the previous side's pages are flushed. */
   async clear() {
     for (const schema of SCHEMAS) await this.admin.query(`DROP SCHEMA IF EXISTS ${schema} CASCADE`)
     if (this.pid !== null) await this.admin.query('CHECKPOINT')
   }
 
-  /** What autovacuum does within a minute for a queue in use. A peer that is measured before that claims by a slower plan. */
+  /** Does what autovacuum would do within a minute. Without it, a peer would claim with a slower query plan. */
   async analyze() {
     await this.admin.query(`ANALYZE ${(await this.tables()).map(({ name }) => name).join(', ')}`)
   }
@@ -148,7 +148,7 @@ export class PostgresServer {
     return Number(bytes)
   }
 
-  /** What a job costs this server from now on; its CPU only when the server is of this machine. */
+  /** Starts measuring the server's cost per job. CPU time is only available for a local server. */
   async watch() {
     const cpu = () => (this.pid === null ? null : cpuMicroseconds(this.pid))
     const before = { cpu: cpu(), wal: await this.walBytes() }
@@ -171,7 +171,7 @@ export class PostgresServer {
     return Number(bytes)
   }
 
-  /** Of every table that was made here: what it holds, what is dead in it, what ever died in it, and its bytes. */
+  /** Live rows, dead rows, total rows that ever died, and bytes of every table created here. */
   async tables() {
     const rows = await this.query(
       `SELECT schemaname || '.' || relname AS name, n_live_tup AS live, n_dead_tup AS dead, n_tup_upd + n_tup_del AS died,

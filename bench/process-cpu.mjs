@@ -1,7 +1,7 @@
-// CPU time that a server of several processes has taken, from /proc: the parent, its children, and those children that have ended.
+// Reads the CPU time of a multi-process server from /proc, including running and exited children.
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** Of `getconf CLK_TCK`, which is 100 on every Linux of today. */
+/** The value of `getconf CLK_TCK`, which is 100 on current Linux systems. */
 const TICK_MICROSECONDS = 10_000
 
 function read(path) {
@@ -23,7 +23,7 @@ function stat(pid) {
         .map(Number)
 }
 
-/** To the nanosecond where the kernel tells, else to the tick. */
+/** Has nanosecond precision if the kernel provides it, else tick precision. */
 function own(pid, [, , , , , , , , , , user, system]) {
   const exact = read(`/proc/${pid}/schedstat`)
   return exact === null ? (user + system) * TICK_MICROSECONDS : Number(exact.split(' ')[0]) / 1_000

@@ -1,4 +1,4 @@
-// The Redis server of a run: a private one on a free port, or a given one that must be empty, for every side empties it.
+// The Redis server of a run: a private one, or a given one that must be empty because each side flushes it.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { Redis } from 'ioredis'
@@ -25,7 +25,7 @@ async function startServer(options) {
   const admin = new Redis(url, { retryStrategy: () => 50, maxRetriesPerRequest: null })
   admin.on('error', () => {})
   const info = await Promise.race([admin.info('server'), failed])
-  // Someone else may have taken the port meanwhile, and what is theirs must not be emptied.
+  // Another server may have taken the port, and its data must not be deleted.
   if (!info.includes(`process_id:${child.pid}\r\n`)) throw new Error(`port ${port} was taken by another server`)
   return {
     url,
@@ -59,7 +59,7 @@ export class Server {
     return new Server(await startServer(options), options.fsync ?? 'off')
   }
 
-  /** To one that another process of the run has opened. */
+  /** Connects to a server that another process of the run has started. */
   static attach({ url }) {
     return new Server({ url, admin: new Redis(url) })
   }
@@ -83,7 +83,7 @@ export class Server {
     return this.figure('memory', 'used_memory')
   }
 
-  /** What a job costs this server from now on, and how many scripts took over 5 ms of wall time; a machine under load makes some. */
+  /** Starts measuring the server's cost per job, and counts scripts over 5 ms. Machine load causes some of those. */
   async watch() {
     await this.admin.slowlog('RESET')
     const before = await this.cpuMicroseconds()

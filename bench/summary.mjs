@@ -1,4 +1,4 @@
-// What the runs of a side come to: the median of its figures and of the ratios of each pair of runs.
+// Summarises the runs of a side: the median of its figures, and of the ratios of paired runs.
 
 export function summary(runs) {
   const sorted = [...runs].sort((a, b) => a - b)
@@ -11,7 +11,7 @@ function valuesOf(results, key) {
   return results.map(({ extra = {} }) => extra[key]).filter((value) => value !== undefined)
 }
 
-/** The median of every further figure beside the main one, and what else each run has to tell. */
+/** The median of each extra figure, and the details of each run. */
 export function sideSummary(results) {
   const keys = Object.keys(results[0]?.extra ?? {})
   const extra = Object.fromEntries(keys.map((key) => [key, summary(valuesOf(results, key)).median]))
@@ -23,7 +23,7 @@ export function sideSummary(results) {
   }
 }
 
-/** The value below which a share of them lies; not a number when there are none. */
+/** A percentile of the values, or NaN if there are none. */
 export function quantile(values, share) {
   const sorted = Float64Array.from(values).sort()
   return sorted.length === 0 ? Number.NaN : sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]
@@ -31,7 +31,7 @@ export function quantile(values, share) {
 
 export const PERCENTILES = [1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99]
 
-/** The result of a run that took many times: their median, and what a plot of them needs. */
+/** The result of a run with many samples: their median, and the data for a plot. */
 export function distribution(times) {
   const percentiles = PERCENTILES.map((percent) => quantile(times, percent / 100))
   return { value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) }, detail: { percentiles } }

@@ -56,7 +56,7 @@ await once(server.listen(port, '127.0.0.1'), 'listening')
 await hf.worker({ handlers: [refunder] })
 
 const job = await hf.enqueue(refund, { order: 'A-17', euros: 420 }, { idempotencyKey: 'refund:A-17' })
-if (job.deduplicated) console.log(`from before: ${(await hf.explain(job.id)).summary}`)
+if (job.deduplicated) console.log(`existing job: ${(await hf.explain(job.id)).summary}`)
 console.log(await job.result({ timeout: '4d' }))
 
 server.close()

@@ -44,11 +44,11 @@ const worker = await hf.worker({
 
 const order = { orderId: 'A-17', cents: 4_200 }
 const job = await hf.enqueue(charge, order, { idempotencyKey: 'charge:A-17' })
-console.log(`attempt 4 says: ${await job.result()}`)
+console.log(`attempt 4 returned: ${await job.result()}`)
 
 // Enqueue the same order again without an idempotency key. There is still only one payment.
 const twin = await hf.enqueue(charge, order, { metadata: { calm: true } })
-console.log(`a second job says: ${await twin.result()}`)
+console.log(`a second job returned: ${await twin.result()}`)
 
 const { payments } = shop.prepare('SELECT count(*) AS payments FROM payment').get()
 console.log(`${runs} runs, ${payments} payment`)

@@ -25,7 +25,7 @@ await hf.worker({
 })
 for (const job of jobs) console.log(await job.result())
 
-console.log(`each job is an actor at http://localhost:${port}${isShown ? '; Ctrl-C ends' : ''}`)
+console.log(`each job is an actor at http://localhost:${port}${isShown ? '; Ctrl-C exits' : ''}`)
 if (!isShown) {
   await hf.close()
   inspector.stop()

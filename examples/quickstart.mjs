@@ -16,7 +16,7 @@ const hf = await connect(`sqlite:${join(folder, 'jobs.db')}`)
 // A producer: the job is on disk when this resolves. The same key never makes a second job.
 const job = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ada' })
 const again = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ada' })
-console.log(`enqueued ${job.id}; enqueued again: the same job is ${again.id === job.id}`)
+console.log(`enqueued ${job.id}; enqueueing again returns the same job: ${again.id === job.id}`)
 
 // The worker runs in this process, but it could run in any process that connects to the same URL.
 const worker = await hf.worker({
@@ -36,7 +36,7 @@ for (const { kind, state, error } of story.events) {
   console.log(`  ${kind} ${state}${error === null ? '' : ` (${error.code}: ${error.message})`}`)
 }
 const { counts } = await hf.stats()
-console.log(`${counts.completed} completed, ${counts.dlq} in the dead letters`)
+console.log(`${counts.completed} completed, ${counts.dlq} dead-lettered`)
 
 await worker.stop()
 await hf.close()

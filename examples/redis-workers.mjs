@@ -35,7 +35,7 @@ async function work() {
 
 async function main() {
   const { durability } = hf.capabilities
-  console.log(`this Redis promises durability '${durability}'`)
+  console.log(`this Redis provides durability '${durability}'`)
   const jobs = await hf.enqueueMany(
     Array.from({ length: 300 }, (_, n) => ({ job: resize, input: { name: `photo-${n}.jpg` } })),
   )
@@ -47,7 +47,7 @@ async function main() {
   const { counts } = await hf.stats('images')
   const owners = new Set(results.map((text) => text.split(' ').at(-1)))
   console.log(
-    `${counts.completed} of ${jobs.length} completed by ${owners.size} processes, ${counts.dlq} in the dead letters`,
+    `${counts.completed} of ${jobs.length} completed by ${owners.size} processes, ${counts.dlq} dead-lettered`,
   )
   for (const worker of workers.slice(1)) worker.send('stop')
   await hf.close()

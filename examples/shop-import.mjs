@@ -67,7 +67,7 @@ async function show() {
 
   const job = await hf.enqueue(importShop, { shop: `http://127.0.0.1:${shop.address().port}` })
   const { products } = await job.result({ timeout: '1m' })
-  for (const { name } of await hf.steps(job.id)) console.log(`${name.padEnd(11)} asked for ${asked[name]}×`)
+  for (const { name } of await hf.steps(job.id)) console.log(`${name.padEnd(11)} fetched ${asked[name]}×`)
   console.log(`${products} products imported`)
 
   worker.disconnect()

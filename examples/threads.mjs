@@ -36,7 +36,7 @@ for (const name of ['crash', 'endless']) {
   console.log(`${name}: ${error.code}, dead-lettered with ${job.dlqCode}, last error ${job.lastFailure.code}`)
 }
 clearInterval(timer)
-console.log(`meanwhile the main loop went on: ${ticks > 0}`)
+console.log(`the main event loop kept running: ${ticks > 0}`)
 
 await worker.stop()
 await hf.close()

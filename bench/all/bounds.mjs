@@ -1,5 +1,5 @@
-// One sentence for a row of the plan, by its name, on what bounds it; a row below its target must have one.
-// `npm run bench -- --all --page` puts them into docs/performance.md, from where links start.
+// Explains the bottleneck of each plan row in one sentence. A row below its target must have one.
+// `npm run bench -- --all --page` copies them to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
   'redis/process/10':
     'The main thread, with up to twice the CPU of the server; runs lie between 8 and 12 times BullMQ, the shortest lowest.',

@@ -1,4 +1,4 @@
-// How the table, the plots and the README write figures and names, and when a figure meets its target.
+// Formats figures and names for the table, plots and README, and checks figures against their targets.
 
 const NAMES = {
   redis: 'Redis',
@@ -13,7 +13,7 @@ const NAMES = {
 
 export const nameOf = (key) => NAMES[key] ?? key
 
-/** Three digits at most: no run repeats a fourth. */
+/** Rounds to three significant digits, because a fourth is not reproducible. */
 export function figure(value) {
   const rounded = Number(Number(value).toPrecision(Math.abs(value) < 1 ? 2 : 3))
   if (rounded >= 1e6) return `${rounded / 1e6} M`

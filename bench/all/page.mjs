@@ -1,4 +1,4 @@
-// What is made of a stored result: the table of docs/performance.md, its plots, and the figures of the README.
+// Renders a stored result as the table in docs/performance.md, its plots, and the figures in the README.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BOUNDS } from './bounds.mjs'
@@ -10,7 +10,7 @@ export const RESULT = 'bench/result.json'
 const BEGIN = '<!-- written by npm run bench -- --all -->'
 const END = '<!-- end of what it writes -->'
 
-/** The further figures of a scenario that the table shows, each in place of the #; the result has them all. */
+/** The extra figures that the table shows for each scenario. The value replaces the #. */
 const ALSO = {
   process: { nodeCpu: 'Node # µs', serverCpu: 'server # µs' },
   processes: { ofOne: '# × one process' },
@@ -39,7 +39,7 @@ function mostCommon(values) {
   return values.toSorted((a, b) => countOf(b) - countOf(a))[0]
 }
 
-/** Under what a row was measured. The caption tells what holds for most rows, and a row where it differs. */
+/** The conditions of a measurement. The caption states the most common ones, and rows state differences. */
 const circumstancesOf = ({ args, report: { commit, node, machine } }) => ({
   command: `\`npm run bench -- --all${args.includes('--quick') ? ' --quick' : ''}\``,
   commit: `commit ${commit}`,

@@ -1,6 +1,6 @@
-// The rows of --all. Each is one command of the benchmark: [name, options, sizes under --quick, more]. A name is the scenario, and after a
-// slash what tells it from other rows of that scenario. Under --quick a run of the slower side lasts one to seven seconds on two cores.
-// More: `ratio` (to the other side) and `rate` are targets, as is `least` for further figures; `full` are sizes without --quick.
+// The rows of --all. Each is one benchmark command: [name, options, sizes for --quick, more].
+// A name is the scenario plus an optional /variant. With --quick, the slower side takes 1 to 7 s on two cores.
+// In `more`, `ratio` (to the other side), `rate` and `least` (extra figures) are targets. `full` has the normal sizes.
 
 const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' : ` --peer ${peer}`}`
 /** For bytes, which do not vary. */
@@ -94,7 +94,7 @@ const ROWS = {
   ],
 }
 
-/** With --against: what an ordinary job costs in this build beside another. */
+/** With --against, these rows compare the cost of a plain job in two builds. */
 const AGAINST_JOBS = { redis: 60_000, postgres: 25_000, sqlite: 30_000, memory: 100_000 }
 const againstRow = (store) => ['process/against', slots(100), `--jobs ${AGAINST_JOBS[store]}`, { isAgainst: true }]
 
@@ -108,7 +108,7 @@ export const PLAN = Object.entries(ROWS).flatMap(([store, rows]) =>
 /** Enough to show that a row runs, and no more. */
 const TINY = `--jobs 64 --seconds 1 --minutes 2 --rate 50 --dead 100 --processes 2 ${ONCE}`
 
-/** What follows the store and the scenario in the command of a row. `size`: full, quick or tiny. */
+/** The arguments of a row after its store and scenario. `size` is full, quick or tiny. */
 export function argumentsOf({ scenario, options, quick, full }, size) {
   const tiny = /^(steps|resume)/.test(scenario) ? `${TINY} --steps 2` : TINY
   const sizes = { full, quick: `--quick ${quick}`, tiny }

@@ -1,5 +1,5 @@
-// The two plots, as SVG: a panel for each store, Holdfast beside its peer. They bring their own background, light or dark, so they can be
-// read on a page of either.
+// Draws the two SVG plots, with one panel per store comparing Holdfast with its peer. They have their own background,
+// so they are readable on light and dark pages.
 import { PERCENTILES, summary } from '../summary.mjs'
 import { figure, nameOf } from './figure.mjs'
 
@@ -65,7 +65,7 @@ export function ratePlot(reportOf) {
   })
 }
 
-/** Of each percentile the median over the runs. */
+/** The median of each percentile across runs. */
 const curveOf = ({ details }) =>
   PERCENTILES.map((_, index) => summary(details.map(({ percentiles }) => percentiles[index])).median)
 

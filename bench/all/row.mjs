@@ -1,4 +1,4 @@
-// Runs one row of the plan as a process group of its own, so that a row that fails or hangs takes nothing with it and leaves nothing behind.
+// Runs one plan row in its own process group, so a row that fails or hangs affects no other and leaves no process.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const ONE = fileURLToPath(new URL('../one.mjs', import.meta.url))
-/** For a server to stop by itself. */
+/** The time that a server gets to stop by itself. */
 const GRACE_MS = 2_000
 const TOLD_CHARACTERS = 1_500
 
@@ -18,7 +18,7 @@ function signalGroup({ pid }, signal) {
   }
 }
 
-/** Also that of a process that did not end after it had printed it. */
+/** Parses the report, even if the process hung after printing it. */
 function reportIn(output) {
   try {
     const report = JSON.parse(output.trim().split('\n').at(-1))
@@ -28,7 +28,7 @@ function reportIn(output) {
   }
 }
 
-/** Answers `{ report }`, or `{ error, log }`. `signal` ends it as the limit does. */
+/** Returns `{ report }` or `{ error, log }`. `signal` aborts the row like the time limit does. */
 export async function runRow(args, { limitSeconds, parentFolder, signal }) {
   const folder = mkdtempSync(join(parentFolder, '.bench-'))
   // PostgreSQL may run as another user.

@@ -79,7 +79,7 @@ function lineOf(row, { report, error }) {
   return `${figure(report.ours.median)} ${report.unit}${beside}${isBelowTarget(row, report) ? ', below its target' : ''}`
 }
 
-/** Answers the names of the rows that failed. */
+/** Returns the names of the rows that failed. */
 async function measureAll(rows) {
   const chosen = chosenRows(rows)
   if (chosen.some(({ options }) => options.includes('--peer'))) installPeers()
@@ -92,7 +92,7 @@ async function measureAll(rows) {
     if (stopping.signal.aborted) usage('stopped; the rows before are stored, and --missing does the others')
     console.error(`${outcome.seconds} s  ${lineOf(row, outcome)}${log ? `\n${log}` : ''}`)
     if (outcome.report === undefined) failed.push(row.id)
-    // A row that fails when it is done again keeps the figure that it had.
+    // A row that fails on a rerun keeps its previous figure.
     if (outcome.report !== undefined || rows[row.id]?.report === undefined) rows[row.id] = outcome
     const lines = Object.entries(rows).map(([id, each]) => `"${id}":${JSON.stringify(each)}`)
     write(RESULT, `{"rows":{\n${lines.join(',\n')}\n}}\n`)

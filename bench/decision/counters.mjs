@@ -1,5 +1,6 @@
-// What counters kept by triggers, and an index by type, would cost each job on SQLite and PostgreSQL: CPU time of this process and the server,
-// the least of some rounds. Needs a build: `node bench/decision/counters.mjs`.
+// Measures the per-job cost of trigger-maintained counters and of an index by type on SQLite and PostgreSQL. Reports
+// the lowest CPU time (client plus server) of several rounds.
+// Needs a build: `node bench/decision/counters.mjs`.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,7 +20,7 @@ function rowTrigger(table, [event, rows]) {
   return `CREATE TRIGGER ${table}_${event} AFTER ${event} ON holdfast_${table} BEGIN ${rows.map(add).join(' ')} END`
 }
 
-/** Rows are only added, so that no transaction holds a counter. To fold them would come on top. */
+/** Counter rows are append-only, so no transaction locks a counter. Compacting them would cost extra. */
 function statementTrigger([event, rows]) {
   const sum = (row) => `SELECT ns, lane, state, ${SIGN[row]} * count(*) FROM ${row}_rows GROUP BY 1, 2, 3`
   return `CREATE FUNCTION holdfast.on_${event}() RETURNS trigger LANGUAGE plpgsql AS

@@ -1,5 +1,6 @@
-// What a job's machine costs: a real XState actor for each job against steps in the derived table. Three events a job
-// (claim, retry or complete, and the start), alone and in a whole worker. Needs a build: `node bench/decision/machine-per-job.mjs`.
+// Compares one XState actor per job with lookups in the derived transition table, with three events per job, in
+// isolation and in a worker.
+// Needs a build: `node bench/decision/machine-per-job.mjs`.
 
 import { createLifecycle } from '../../dist/src/actors/attempt/lifecycle.js'
 import { connect, defineJob, handle } from '../holdfast.mjs'

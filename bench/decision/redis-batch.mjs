@@ -1,5 +1,6 @@
-// How long each script of the Redis store holds the server, by batch size and payload: the lower quartile of the times in SLOWLOG (what
-// else the machine does only ever adds), in a lane with 10,000 other jobs. Starts a server of its own. Needs a build: `node bench/decision/redis-batch.mjs [ROUNDS] [PATTERN]`.
+// Measures how long each Redis script blocks the server, by batch size and payload, in a queue with 10,000 other jobs.
+// Reports the lower quartile from SLOWLOG, because noise only adds time. Starts its own server.
+// Needs a build: `node bench/decision/redis-batch.mjs [ROUNDS] [PATTERN]`.
 import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -28,7 +29,7 @@ async function run(name, args) {
   return redis.evalsha(script.sha1, script.keys.length, ...keys.of(script), ...args)
 }
 
-/** Microseconds that the server says this call took. */
+/** The duration of this call in microseconds, as reported by the server. */
 async function timed(name, args) {
   await redis.slowlog('RESET')
   await run(name, args)
@@ -88,7 +89,7 @@ const otherArgs = (kind, [id, token], extra = '') => [
   extra,
 ]
 
-/** Each makes what it needs and gives the call to be timed. */
+/** Each case prepares its data and returns the call to time. */
 const CASES = {
   'job_enqueue: plain': async (n) => ['job_enqueue', jobs(newIds(n))],
   'job_enqueue: priority, delay, deadline, key': async (n) => {
@@ -193,7 +194,7 @@ const LARGEST = {
   'job_ack_and_claim: dead': () => BATCH.otherAcks,
   lease_renew: () => BATCH.leases,
   job_update: () => fitting(BATCH.notes),
-  // As note.ts reckons a log that is full.
+  // The size that the backend assumes for a full log.
   'job_update: a line to each log of 100': () => Math.floor(BATCH.bytes / (100 * (150 + 40))),
   job_states: () => BATCH.leases,
   'lease_reap: decisions': () => BATCH.otherAcks,

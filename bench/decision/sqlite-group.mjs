@@ -1,5 +1,6 @@
-// What the number of messages in one SQLite transaction is worth: single enqueues, 256 and 16 in flight, with the thread's group limit
-// set to 1, 8, 64 and 256 in copies of the built thread. Needs a build: `node bench/decision/sqlite-group.mjs`.
+// Measures the effect of grouping messages into one SQLite transaction. Runs single enqueues, with 256 and 16 in
+// flight, on copies of the build with group limits of 1, 8, 64 and 256.
+// Needs a build: `node bench/decision/sqlite-group.mjs`.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -1,5 +1,6 @@
-// What encoding and decoding a value costs, this build (A) against another one (B), in turns in one process: the lower quartile of the
-// rounds, because what else the machine does only ever adds. Needs builds of both: `node bench/decision/value-codec.mjs OTHER/dist [ROUNDS]`.
+// Compares the cost of encoding and decoding values in this build (A) and another (B), alternating in one process.
+// Reports the lower quartile, because noise only adds time.
+// Needs both builds: `node bench/decision/value-codec.mjs OTHER/dist [ROUNDS]`.
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 

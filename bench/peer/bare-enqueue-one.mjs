@@ -1,5 +1,5 @@
-// The floor of one awaited enqueue on SQLite: a row of the same payload inserted and committed by better-sqlite3 itself, in a
-// loop on the main thread, with the same journal mode and synchronous=FULL.
+// The baseline for one awaited enqueue on SQLite. better-sqlite3 inserts and commits a row with the same payload on the
+// main thread, with the same journal mode and synchronous=FULL.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'

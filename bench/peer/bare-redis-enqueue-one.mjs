@@ -1,4 +1,4 @@
-// The floor of one awaited enqueue on Redis: a script that does nothing, called by ioredis with the bytes of a job, one at a time.
+// The baseline for one awaited enqueue on Redis: ioredis calls a no-op script with the bytes of a job.
 import { readFileSync } from 'node:fs'
 import { Redis } from 'ioredis'
 import { inputOf, perSecond } from '../scenario/shared.mjs'

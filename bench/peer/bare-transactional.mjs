@@ -1,4 +1,4 @@
-// The floor of a transaction with one row of the user's: begin, the insert and the commit by the driver itself.
+// The baseline for a transaction with one application row: begin, insert and commit through the driver alone.
 import { prove, timed } from '../scenario/shared.mjs'
 import { transactions } from '../scenario/user-rows.mjs'
 

@@ -1,4 +1,4 @@
-// The rate of the first jobs of a long backlog, beside the rate of a short one; counted from the first handler on.
+// Compares the throughput at the start of a long backlog with that of a short one, timed from the first handler.
 import { perSecond, prove } from '../scenario/shared.mjs'
 import { fill, settled, workUntil } from './work-until.mjs'
 

@@ -1,4 +1,4 @@
-// A producer or a worker in a process of its own. It is told what to do by messages and says how far it is.
+// A producer or worker in its own process. It receives commands and reports progress through messages.
 import { inputOf, machineTime } from '../scenario/shared.mjs'
 
 const [role, moduleName, json] = process.argv.slice(2)
@@ -48,6 +48,6 @@ process.on('message', (message) => {
     process.exit(1)
   })
 })
-// Whoever started this process is gone when the channel closes.
+// The channel closes when the parent exits.
 process.on('disconnect', () => process.exit())
 process.send({ ready: true })

@@ -1,5 +1,5 @@
-// A producer and a worker of this process on one queue, for scenarios that last: the producer either keeps the worker saturated or adds
-// so many jobs a second. Counts what was added and done, and takes the time from before an enqueue to the start of its handler.
+// A producer and a worker on one queue, for timed scenarios. The producer either saturates the worker or enqueues at a
+// fixed rate. Counts enqueued and finished jobs, and measures the latency from enqueue to handler start.
 import { inputs } from '../scenario/shared.mjs'
 
 const BATCH = 1_000
@@ -31,7 +31,7 @@ export class Flow {
     return flow
   }
 
-  /** The ages at start since the last call, in milliseconds. */
+  /** The latencies since the last call, in milliseconds. */
   takeAges() {
     const ages = this.ages
     this.ages = []
@@ -46,7 +46,7 @@ export class Flow {
     })
   }
 
-  /** From now on `perSecond` jobs are added a second, twenty times a second; a late producer makes up for it. */
+  /** Enqueues `perSecond` jobs per second in 20 batches, and catches up if it falls behind. */
   pace(perSecond) {
     const startedAt = performance.now()
     let sent = 0
@@ -60,14 +60,14 @@ export class Flow {
     })
   }
 
-  /** Ends when the producer adds no more. */
+  /** Resolves when the producer has stopped. */
   async pause() {
     this.#isProducing = false
     await this.#producing
     this.#producing = null
   }
 
-  /** Adds no more, waits until all that was added is done, and stops the worker. */
+  /** Stops the producer, waits for all jobs to finish, and stops the worker. */
   async drain(deadlineMs) {
     await this.pause()
     const deadline = performance.now() + deadlineMs

@@ -1,4 +1,4 @@
-// Graphile Worker behind the calls that every queue here has. It deletes a job that is done.
+// Adapts Graphile Worker to the common queue interface. It deletes completed jobs.
 import { Logger, makeWorkerUtils, run } from 'graphile-worker'
 import pg from 'pg'
 import { peerVersion } from '../setup.mjs'

@@ -1,5 +1,5 @@
-// A transaction of REPEATABLE READ stays open while jobs flow, so that nothing that dies can be vacuumed: the first 20 s of a saturated
-// worker beside 20 s after so many rows have died (--dead). The worker has nothing to wait for in either.
+// Keeps a REPEATABLE READ transaction open so that dead rows cannot be vacuumed. Compares the first 20 s of a saturated
+// worker with 20 s after --dead rows have accumulated.
 import pg from 'pg'
 import { prove } from '../scenario/shared.mjs'
 import { quantile } from '../summary.mjs'
@@ -58,7 +58,7 @@ export async function heldXmin(module, options) {
   const diedBefore = await sumOf(options.server, 'died')
   const parts = { flow, claims, server: options.server }
   const first = await windowOf(options.seconds * 1_000, parts)
-  // Some queues rid themselves of what is dead.
+  // Some queues remove their dead rows themselves.
   while ((await sumOf(options.server, 'died')) - diedBefore < options.dead) await sleep(LOOK_MS)
   const last = await windowOf(options.seconds * 1_000, parts)
   const heldSeconds = (performance.now() - heldAt) / 1_000

@@ -1,4 +1,4 @@
-// Our side as the scenarios with several processes drive it: the same calls as a peer offers.
+// Adapts Holdfast to the common queue interface, for multi-process scenarios.
 import { createRequire } from 'node:module'
 import { handle } from '../holdfast.mjs'
 import { open as connectTo, noop } from '../scenario/shared.mjs'
@@ -8,7 +8,7 @@ export const name = 'holdfast'
 /** The driver that our build loads, which is another copy than that of the peers. */
 export const driver = () => createRequire(new URL('../../dist/src/index.js', import.meta.url))('pg')
 
-/** The same store whose enqueues wake nobody. */
+/** The same store with enqueue notifications disabled. */
 export function withoutNotifications(url) {
   const changed = new URL(url)
   changed.searchParams.set('notify', 'off')

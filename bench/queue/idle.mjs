@@ -1,5 +1,5 @@
-// Many idle worker processes and one enqueue at a time: how many commands the server gets for each, from the enqueue to the settlement.
-// What the idle workers send anyway is measured first and taken off for the same time.
+// Counts the server commands per job, from enqueue to ack, with many idle worker processes. The background traffic of
+// the idle workers is measured first and subtracted.
 import { prove } from '../scenario/shared.mjs'
 import { anyFailed, onTotal, startWorkers } from './processes.mjs'
 

@@ -1,6 +1,5 @@
-// plainjob behind the calls that every queue here has. A loop of it runs one job at a time and lets nothing else of the process run while
-// there are jobs, so more loops than one change little; there are as many as the other side has slots. It writes a line of log for each
-// step of a job unless it is given a logger.
+// Adapts plainjob to the common queue interface. Each of its loops runs one job at a time and blocks the process while
+// jobs remain, so extra loops change little. We start one per slot. It logs every job step unless given a logger.
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { better, defineQueue, defineWorker, JobStatus } from 'plainjob'

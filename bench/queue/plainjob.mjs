@@ -1,5 +1,5 @@
-// plainjob with `synchronous=FULL`, as our store has it, so that what it answers is on disk: its own setting is NORMAL, which loses
-// acknowledged jobs in a power cut (see plainjob-defaults.mjs). A completed job stays in its table.
+// plainjob with `synchronous=FULL`, like our store. Its default is NORMAL, which loses acknowledged jobs in a power cut
+// (see plainjob-defaults.mjs). A completed job stays in its table.
 import { version as installed, plainjob } from './plainjob-queue.mjs'
 
 export const name = 'plainjob'

@@ -42,7 +42,7 @@ export class Child {
   }
 }
 
-/** So many workers in a process each, a few at a time because starting takes CPU. */
+/** Starts one process per worker, a few at a time because startup is CPU-heavy. */
 export async function startWorkers(count, moduleName, options) {
   const workers = []
   while (workers.length < count) {
@@ -52,7 +52,7 @@ export async function startWorkers(count, moduleName, options) {
   return workers
 }
 
-/** Calls `listener` with the sum of the jobs done and when the last one was. */
+/** Calls `listener` with the total of finished jobs and the time of the last one. */
 export function onTotal(workers, listener) {
   const reports = workers.map(() => ({ done: 0, lastAt: 0 }))
   for (const [index, worker] of workers.entries()) {

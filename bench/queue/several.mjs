@@ -1,4 +1,4 @@
-// Jobs wait already; several worker processes run them to the last, beside one process.
+// Compares how fast several worker processes and a single one drain a backlog.
 import { machineTime, perSecond, prove } from '../scenario/shared.mjs'
 import { anyFailed, onTotal, startWorkers } from './processes.mjs'
 import { fill, settled } from './work-until.mjs'

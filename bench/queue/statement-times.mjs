@@ -1,5 +1,5 @@
-// How long the statements that claim jobs take, seen from this process: `query` of the driver's clients is wrapped, so that the same
-// figure can be had of every queue on PostgreSQL. The time ends with the answer and so holds the wait for a busy event loop.
+// Times claim statements by wrapping the driver's `query`, which works for every PostgreSQL queue. The time ends when
+// the reply is handled, so it includes event loop delay.
 
 const CLAIMS = /skip\s+locked/i
 

@@ -1,5 +1,5 @@
-// Jobs come at half the rate that this worker can do at most, for many minutes: what of it changes from the first minute to the worst.
-// The minutes begin on an empty database. One line a minute goes to standard error.
+// Runs at half of peak throughput for many minutes, from an empty database, and compares the worst minute with the
+// first. Prints one line per minute to standard error.
 import { prove } from '../scenario/shared.mjs'
 import { quantile } from '../summary.mjs'
 import { Flow } from './flow.mjs'
@@ -12,7 +12,7 @@ const DRAIN_MS = 60_000
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 const total = (tables, key) => tables.reduce((sum, table) => sum + table[key], 0)
 
-/** Jobs a second of a worker that always has work while a producer of the same process adds it. */
+/** The peak throughput of a saturated worker with a producer in the same process. */
 async function peakOf(module, options) {
   const queue = await module.open(options)
   const flow = await Flow.start(queue, options)

@@ -10,7 +10,7 @@ export async function fill(queue, count, payloadBytes) {
   }
 }
 
-/** Starts a worker and waits for its `goal`-th handler; answers how long that took from the start and from the first handler. */
+/** Waits for the `goal`-th handler of a new worker. Returns the time since its start and since its first handler. */
 export async function workUntil(queue, concurrency, goal) {
   let done = 0
   let firstAt = 0
@@ -29,7 +29,7 @@ export async function workUntil(queue, concurrency, goal) {
   return { worker, elapsed: endedAt - startedAt, fromFirst: endedAt - firstAt, done: () => done }
 }
 
-/** The last handler has run; a worker that stops at once may give its job back in place of completing it. */
+/** A worker that stops right after the last handler may release that job instead of completing it. */
 export async function settled(queue) {
   const deadline = performance.now() + SETTLE_MS
   while ((await queue.waiting()) > 0 && performance.now() < deadline) {

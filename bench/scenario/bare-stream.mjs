@@ -1,5 +1,5 @@
-// What the scenario `stream` is held against: events in partitions by the commands of the store alone, with values as JSON and the place of one group.
-// A cursor is where a read ended.
+// The baseline for `stream`: partitioned JSON events and one group offset, using only native store commands.
+// A cursor is the position where a read ended.
 
 const PAGE = 1_000
 
@@ -32,7 +32,7 @@ const SELECT = (prefix, [part, place]) =>
 const KEEP = (prefix, [part, place]) =>
   `INSERT INTO ${prefix}place (part, place) VALUES (${part}, ${place}) ON CONFLICT (part) DO UPDATE SET place = excluded.place`
 
-/** Rows with places of their own, for the only one who writes. */
+/** Rows with explicit offsets, assuming a single writer. */
 function places() {
   const last = new Map()
   return (partition, values) =>
@@ -78,7 +78,7 @@ async function onPostgres({ url, server }) {
   }
 }
 
-/** In the file of our own streams, so that both are written to one. */
+/** Uses the same file as the Holdfast streams. */
 async function onSqlite({ url }) {
   const { default: Database } = await import('better-sqlite3')
   const client = new Database(url.slice('sqlite:'.length))

@@ -1,5 +1,6 @@
-// What `dashboard` looks at: `jobs` that have ended, one in a hundred as a dead letter, and as many that wait, in 20 lanes. The SQL stores are
-// given the first 2,000 of each kind by a client and the rest as copies of these rows, and Redis one lane and copies of its keys, which takes a fraction of the time.
+// The data for `dashboard`: `jobs` finished jobs (1 % dead letters) and as many waiting jobs, in 20 queues. For speed,
+// SQL stores get 2,000 of each kind from a client and copies of those rows. Redis gets one queue and copies of its
+// keys.
 import Database from 'better-sqlite3'
 import { defineJob, handle, retry } from '../holdfast.mjs'
 import { inputs, prove } from './shared.mjs'
@@ -31,7 +32,7 @@ async function work(hf, count) {
   await worker.stop()
 }
 
-/** A copy has numbers of its own from `base` on, and its own digits at the beginning of the random part of its id. */
+/** A copy gets sequence numbers from `base`, and a distinct prefix in the random part of its id. */
 const copied = (columns, base) =>
   columns.map(
     (name) =>
@@ -58,7 +59,7 @@ const COPY = {
       SELECT rows.* FROM generate_series(1, ${copies}) AS copy,
         LATERAL (SELECT ${copied(columns, base)} FROM first OFFSET 0) AS rows`)
     if (table === 'archive') await server.query(`UPDATE holdfast.counter SET jobs = jobs * ${copies + 1}`)
-    // As the server would within a minute. Nothing is vacuumed: a backlog that has just come is not.
+    // Analyze as the server would within a minute. A fresh backlog would not have been vacuumed yet.
     await server.query(`ANALYZE holdfast.${table}`)
   },
 }
@@ -68,7 +69,7 @@ async function fillByLanes(hf, { server: { admin }, jobs, payloadBytes }) {
   await enqueue(hf, each, payloadBytes, types)
   await work(hf, each)
   await enqueue(hf, each, payloadBytes, types)
-  // Makes the other lanes known; the copies take the place of these jobs.
+  // Registers the other queues. The copies replace these jobs.
   await enqueue(hf, LANES.length - 1, payloadBytes, TYPES.slice(1))
   for (const key of await admin.keys(`*:${LANES[0]}}:*`))
     for (const lane of LANES.slice(1)) await admin.copy(key, key.replace(LANES[0], lane), 'REPLACE')

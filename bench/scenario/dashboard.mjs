@@ -1,6 +1,6 @@
-// How long each screen of the dashboard takes to its first data with --jobs waiting and as many ended, in the Chromium on PATH. For each screen
-// `holdfast dashboard` is started anew and the browser has nothing in its cache. The figure is the slowest screen, from the moment its address is opened
-// until the frame with its data is painted. A memory store ends with its process: there each screen has a new client in this one.
+// Measures the time from navigation to the first painted data of each dashboard screen in Chromium, with --jobs waiting
+// and as many finished jobs. The result is the slowest screen. Each screen gets a new `holdfast dashboard` process and
+// an empty browser cache. With the memory store it gets a new client in this process instead.
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -16,7 +16,7 @@ import { open } from './shared.mjs'
 
 const CLI = fileURLToPath(new URL('../../dist/src/cli/main.js', import.meta.url))
 
-/** Where each is, the route that gives its data, and what is drawn of that. */
+/** The path of each screen, its data route, and the element that shows the data. */
 const screensOf = ({ id, cause }) => ({
   overview: ['/', 'overview', '.figure'],
   lanes: ['/lanes', 'lanes', 'tbody tr'],
@@ -59,7 +59,7 @@ async function timeScreens(url, screens) {
     executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim(),
   })
   try {
-    // The first page of a browser pays for its fonts and processes; this one is of no screen.
+    // Warm up the browser, because its first page also loads fonts and starts processes.
     await (await browser.newPage()).setContent('<p>Holdfast')
     const shown = {}
     let answer = 0
@@ -120,7 +120,7 @@ async function timeScreen(browser, url, [place, route, selector]) {
   const page = await browser.newPage()
   const { link, stop } = await (url.startsWith('memory:') ? startHere : startCommand)(url)
   try {
-    // Takes the cookie of the command. The store is asked nothing for it.
+    // Get the login cookie. This does not query the store.
     await page.request.get(link, { maxRedirects: 0 })
     await page.addInitScript(watch, { selector, route })
     await untilAtRest(browser)

@@ -1,5 +1,5 @@
-// What the feed costs: the scenario `process` without it, with the ends and with all changes, each in a namespace of its own. The time lasts until
-// all events can be read.
+// Measures the cost of the job feed by running `process` without it, with outcomes only, and with all changes, each in
+// its own namespace. Timing ends when all events are readable.
 import { connect, handle } from '../holdfast.mjs'
 import { fill, noop, prove, timed } from './shared.mjs'
 
@@ -32,7 +32,7 @@ async function processWith(changes, options) {
   })
   const { value, extra } = await timed(options, async () => {
     await hf.runUntilEmpty({ handlers: [count], concurrency })
-    // A job that is given back and granted again has more.
+    // A job that is released and claimed again has more events.
     const least = jobs * EVENTS_A_JOB[changes]
     prove('feed', Math.min(await eventsIn(hf), least), least)
   })

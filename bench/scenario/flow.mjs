@@ -1,5 +1,5 @@
-// Flows of two levels: a job that waits for three others. All are enqueued, then one worker runs them to the last; the rate is over both. Beside
-// it, of a worker that is idle otherwise, how long after the end of the last of the three the job starts, as a share of a plain enqueue's latency.
+// Measures two-level flows, in which one job waits for three parents. Throughput covers both enqueueing and running.
+// Also measures the latency from the last parent to the child on an idle worker, relative to a plain enqueue.
 import { connect, defineJob, handle } from '../holdfast.mjs'
 import { inputOf, perSecond, prove } from './shared.mjs'
 
@@ -15,7 +15,7 @@ export const extra = {
   startMs: { name: 'ms from the end of the last to the start', higherIsBetter: false },
   ofEnqueue: { name: 'of the latency of a plain enqueue', higherIsBetter: false },
 }
-/** Of each flow, which waits for so many. */
+/** The number of parents in each flow. */
 export const PARTS = 3
 export const BATCH = 250
 const STARTS = 200

@@ -1,5 +1,5 @@
-// A long transaction holds back what PostgreSQL may remove: the rate after --dead rows (default 500,000) have died, as a share of the rate
-// at first; two windows of --seconds (default 20).
+// Measures throughput while a long transaction blocks vacuum: the rate after --dead dead rows (default 500,000),
+// relative to the initial rate. Each window lasts --seconds (default 20).
 import { heldXmin } from '../queue/held-xmin.mjs'
 import * as holdfast from '../queue/holdfast.mjs'
 

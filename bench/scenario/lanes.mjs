@@ -1,4 +1,4 @@
-// One worker on many lanes, of which one has a limit and few have work: its rate, how soon it starts a job, and what it costs while idle.
+// One worker on many queues, of which one has a limit and few have jobs. Measures throughput, latency and idle cost.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { handle } from '../holdfast.mjs'
 import { costs, inputs, measured, noop, open, prove, timed } from './shared.mjs'

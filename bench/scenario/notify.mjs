@@ -1,5 +1,5 @@
-// What NOTIFY costs (PostgreSQL): 16 producers (--concurrency) with a connection of their own each enqueue one job after another, with
-// notifications on and off, beside the same producers that insert a row each into a bare table; in turn, --seconds (default 30) for each.
+// Measures the cost of NOTIFY on PostgreSQL. 16 producers (--concurrency), each with its own connection, enqueue with
+// notifications on and off, and insert into a plain table. Each variant runs for --seconds (default 30).
 import pg from 'pg'
 import * as holdfast from '../queue/holdfast.mjs'
 import { inputOf, perSecond } from './shared.mjs'
@@ -14,7 +14,7 @@ export const extra = {
 }
 const ROUNDS = 3
 
-/** Each makes one producer: a call that stores one job, and how to end it. */
+/** Each function creates a producer with a call that stores one job and a way to close it. */
 const PRODUCERS = {
   async plain({ url }) {
     const client = new pg.Client({ connectionString: url })
@@ -53,7 +53,7 @@ export async function run(options) {
   await options.server.query(
     'CREATE TABLE bench.plain (seq bigserial PRIMARY KEY, id text NOT NULL, payload json NOT NULL)',
   )
-  // Notifications only cost when somebody listens: a worker of another lane does.
+  // Notifications only cost time if there is a listener, so a worker listens on another queue.
   const listener = await holdfast.open(options)
   const worker = await listener.work(1, async () => {}, ['elsewhere'])
   await worker.start()

@@ -1,5 +1,5 @@
-// Jobs of a topic wait already, as many in each of its partitions (--partitions, default 64); one worker runs them to the last. Beside that a
-// topic of one partition, and the rate of `process` with as many slots. Peers without topics have a queue for each partition, with one slot.
+// One worker drains a topic whose jobs are spread evenly over --partitions (default 64). This is compared with one
+// partition and with `process` at the same concurrency. Peers without topics use one single-slot queue per partition.
 import { hashOfKey, partitionOf } from '../../dist/src/partitions/partition.js'
 import { connect, handle } from '../holdfast.mjs'
 import { run as runUnordered } from './process.mjs'
@@ -17,7 +17,7 @@ export const extra = {
   ofUnordered: { name: 'rate, as a share of jobs without an order', higherIsBetter: true },
 }
 const BATCH = 5_000
-/** A single partition does so much less. */
+/** A single partition is slower by this factor. */
 export const ONE_OF = 10
 
 /** A key for each partition. */

@@ -1,4 +1,4 @@
-// Jobs wait already; how fast one worker runs them to the last, no-op handlers.
+// Measures how fast one worker drains a backlog with no-op handlers.
 import { handle } from '../holdfast.mjs'
 import { costs, fill, measured, noop, open, perSecond, prove } from './shared.mjs'
 
@@ -9,7 +9,7 @@ export const defaults = {
 }
 export const extra = costs
 
-/** Where round trips bind, fewer jobs take as long. */
+/** Fewer jobs are needed when round trips are the bottleneck. */
 function onRedis(concurrency) {
   if (concurrency >= 100) return 100_000
   return concurrency >= 10 ? 50_000 : 20_000

@@ -1,4 +1,4 @@
-// Many schedules, of which some are due each second: how late their handlers start, and what a worker asks of the store while none is due.
+// With many schedules, measures how late due handlers start, and the store calls of a worker while none is due.
 import { openBackend } from '../../dist/src/backends/open.js'
 import { connectWith } from '../../dist/src/client/client.js'
 import { systemClock, systemTimers } from '../../dist/src/core/clock.js'
@@ -16,14 +16,14 @@ export const extra = {
 }
 
 const AT_ONCE = 100
-/** How long an idle worker is looked at, at most, and the room around that. */
+/** The maximum time for which an idle worker is observed, and the margin around it. */
 const IDLE_MS = 10_000
 const ROOM_MS = 5_000
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)))
 const tick = defineJob('tick')
 
-/** A client that tells of every call to the store. */
+/** A client that reports every store call. */
 async function open({ url, keepCompleted }, onCall) {
   const platform = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
   const backend = await openBackend(url, { ...platform, namespace: 'default' })
@@ -46,7 +46,7 @@ async function makeAll(hf, { jobs: count, rate }, firstAt, name = 's') {
   }
 }
 
-/** How long it takes to make them all, by a few that go again. */
+/** Estimates the time to create all schedules from a few temporary ones. */
 async function makingMs(hf, options) {
   const some = { ...options, jobs: Math.min(options.jobs, 2 * AT_ONCE) }
   const startedAt = performance.now()

@@ -1,4 +1,4 @@
-// What the scenarios share: a client, payloads of a size, and the proof that every job was done.
+// Shared scenario helpers: a client, payloads of a given size, and the check that every job ran.
 import { connect, defineJob } from '../holdfast.mjs'
 
 export const noop = defineJob('noop')
@@ -34,7 +34,7 @@ export const machineTime = () => Number(process.hrtime.bigint()) / 1e6
 
 export const perSecond = (count, ms) => (count / ms) * 1_000
 
-/** Runs `body` and answers what a job cost this process and the server: CPU time in microseconds and what else the server watches. */
+/** Runs `body` and returns the cost per job: client and server CPU in microseconds, and other server figures. */
 export async function measured({ server, jobs }, body) {
   const costs = await server?.watch()
   const before = process.cpuUsage()
@@ -43,7 +43,7 @@ export async function measured({ server, jobs }, body) {
   return { nodeCpu: (user + system) / jobs, ...(await costs?.(jobs)) }
 }
 
-/** Jobs a second of `body`, and what a job cost. */
+/** The throughput of `body` and its cost per job. */
 export async function timed(options, body) {
   let elapsed = 0
   const extra = await measured(options, async () => {

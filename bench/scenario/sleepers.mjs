@@ -1,4 +1,4 @@
-// Jobs sleep until the same instant: from then until the end of the last one is stored.
+// Jobs sleep until the same instant. Measures the time from then until the last result is stored.
 import { areAsleep, startWorker } from '../step/ours.mjs'
 import { completed } from '../thread/ours.mjs'
 import { fill, perSecond, prove } from './shared.mjs'
@@ -12,7 +12,7 @@ export const extra = {
 const ROOM_MS = 300
 const TRIES = 6
 
-/** The instant is named before the first job sleeps, and must not come before the last one does: each round learns from the last. */
+/** The wake-up time is chosen up front and must be after the last job is suspended. Each round adjusts it. */
 let msToSleep = 0.3
 
 /** Null when the instant came too soon. */

@@ -1,5 +1,6 @@
-// A stream of 8 partitions: events are published in batches of 100, read by 1,000, and consumed by one group; where the store has transactions of the
-// user's, some are published in one each, one after the other, and all once more by 100 a transaction. Beside each the same by the bare commands of the store, in turn within the run.
+// Measures a stream with 8 partitions: publishing in batches of 100, reading in batches of 1,000, and consuming with
+// one group. Stores with application transactions also publish 1 and 100 events per transaction. Each action alternates
+// with the same action in native store commands.
 import { connect } from '../holdfast.mjs'
 import { bareStream } from './bare-stream.mjs'
 import { inputOf, perSecond, prove } from './shared.mjs'
@@ -31,7 +32,7 @@ export const extra = {
 const PARTITIONS = 8
 const BATCH = 100
 const PAGE = 1_000
-/** Of the events, those that have a transaction each. */
+/** The share of events that are published in their own transaction. */
 const IN_TRANSACTION = 1 / 50
 
 const partitions = Array.from({ length: PARTITIONS }, (_, partition) => partition)
@@ -136,7 +137,7 @@ async function inTransactions(bare, publishTx, { jobs, payloadBytes }) {
   })
 }
 
-/** With the look after them, which on PostgreSQL gives their offsets. */
+/** Includes the following poll, which assigns the offsets on PostgreSQL. */
 const inLargeTransactions = ({ bare, stream }, publishManyTx, options) =>
   rateOf(options.jobs, async () => {
     const done = await inBatches(options, async (values) => {

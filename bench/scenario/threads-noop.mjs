@@ -1,5 +1,5 @@
-// No-op jobs through handler threads: what a thread and the way there and back cost. The peers are a bare piscina with the same threads
-// and the same number in flight, and BullMQ's sandboxed processors in threads or processes.
+// Measures the overhead of handler threads with no-op jobs. The peers are bare piscina with the same threads and
+// concurrency, and BullMQ's sandboxed processors in threads or processes.
 import { runInThreads } from '../thread/ours.mjs'
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }

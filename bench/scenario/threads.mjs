@@ -1,4 +1,4 @@
-// Jobs that compute for 50 ms, on two threads: what is left of the machine for them. The peer is a bare piscina with the same threads.
+// Measures CPU-bound jobs of 50 ms on two threads. The peer is bare piscina with the same threads.
 import { runInThreads } from '../thread/ours.mjs'
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }

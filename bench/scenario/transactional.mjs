@@ -1,4 +1,4 @@
-// One transaction after another, each with one row of the user's and one job enqueued in it; the peer `bare` has only the row.
+// Sequential transactions that each insert one application row and enqueue one job. The `bare` peer only inserts.
 import { costs, inputOf, noop, open, prove, timed } from './shared.mjs'
 import { transactions } from './user-rows.mjs'
 

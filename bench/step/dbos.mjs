@@ -1,6 +1,6 @@
-// DBOS driven at its best: workflows are called in the process that runs them, which spares them the queue that our jobs go through, and
-// with it a claim and a poll. A workflow that waits for a message stays in memory, where our job is put away and claimed again.
-// Its pool has 20 connections: 5 were slower. Finished workflows and their steps stay in its tables.
+// DBOS in its fastest setup. Workflows are called in the process that runs them, so they skip the claim and poll that
+// our jobs need. A waiting workflow stays in memory, whereas our job is suspended and claimed again.
+// Its pool has 20 connections (5 were slower). Finished workflows and their steps stay in its tables.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DBOS } from '@dbos-inc/dbos-sdk'
 import { peerVersion } from '../setup.mjs'

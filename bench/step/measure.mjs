@@ -1,4 +1,4 @@
-// How steps and signals are measured, the same for our side and a peer: `start` brings a side up and answers its calls.
+// Measures steps and signals the same way for Holdfast and a peer. `start` starts a side and returns its API.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { costs, inputOf, prove, timed } from '../scenario/shared.mjs'
 import { distribution } from '../summary.mjs'
@@ -7,7 +7,7 @@ export const stepCosts = Object.fromEntries(
   Object.entries(costs).map(([key, cost]) => [key, { ...cost, name: cost.name.replace('/job', '/step') }]),
 )
 
-/** Steps a second, from handing in the first job until the end of the last one is stored. */
+/** Steps per second, from the first enqueue until the last result is stored. */
 export async function stepRate(options, start) {
   const { jobs, steps, concurrency, payloadBytes } = options
   let done = 0
@@ -21,7 +21,7 @@ export async function stepRate(options, start) {
   return result
 }
 
-/** All jobs wait; of one after another, the time from the call that signals it to the next line of its handler. */
+/** Signals waiting jobs one at a time, and measures the time until each handler continues. */
 export async function wakeTimes({ jobs, payloadBytes }, start) {
   let heard = () => {}
   const side = await start((value) => heard({ value, at: performance.now() }))

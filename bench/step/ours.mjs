@@ -23,7 +23,7 @@ export async function startWorker(options, handler) {
   return { hf, worker, close }
 }
 
-/** Whether so many jobs were put away before `deadline`. */
+/** Whether the given number of jobs were suspended before `deadline`. */
 export async function areAsleep(hf, count, deadline) {
   while (Date.now() < deadline) {
     if ((await hf.stats()).counts.scheduled === count) return Date.now() < deadline

@@ -15,12 +15,9 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-test.each([' memory:x ', '"memory:x"', "'memory:x'\r", 'memory:x\r\n', new URL('memory:x')])(
-  'trims %o',
-  (url) => {
-    expect(parseStoreUrl(url)).toEqual({ kind: 'memory', name: 'x' })
-  },
-)
+test.each([' memory:x ', '"memory:x"', "'memory:x'\r", 'memory:x\r\n', new URL('memory:x')])('trims %o', (url) => {
+  expect(parseStoreUrl(url)).toEqual({ kind: 'memory', name: 'x' })
+})
 
 test('accepts a URL object', () => {
   expect(parseStoreUrl(new URL('redis://u:p%40@h:1/2'))).toEqual(parseStoreUrl('redis://u:p%40@h:1/2'))
