@@ -1,7 +1,7 @@
 // A small HTTP shop that writes an order and its confirmation e-mail job in one transaction. After an error, a declined
 // order or `kill -9`, either both exist or neither does. A worker sends the mail after the commit.
+//
 // Install holdfast and either pg or better-sqlite3, then run:
-// Run, with npm install holdfast, and pg or better-sqlite3 beside it:
 //   DATABASE_URL=postgres://localhost/shop node examples/transactional-outbox/server.mjs
 //   DATABASE_URL=sqlite:shop.db            node examples/transactional-outbox/server.mjs
 // Then:

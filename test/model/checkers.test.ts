@@ -79,24 +79,21 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         'created although its caller was told that it failed',
         run({ facts: [enqueue(0, 'j', { ref: 'r' })], produced: [told('r', null, { status: 'failed' })] }),
       ],
-      ['created for a call that nobody made', facts(enqueue(0, 'j', { ref: 'r' }))],
+      ['created for a call that was never made', facts(enqueue(0, 'j', { ref: 'r' }))],
       ['a handler ran for a job that was never enqueued', run({ effects: [start(5, 'j', 5)] })],
     ],
   },
   'I2 one lease': {
     check: checkOneLease,
     good: [
-      ['granted again after a release', started(release(20, 'j', 10), grant(21, 'j'))],
-      ['granted again at the moment of expiry', over(again(110))],
-      [
-        'the same grant given again to a claim that was repeated',
-        started(grant(12, 'j', { token: token(10), resend: true })),
-      ],
+      ['claimed again after a release', started(release(20, 'j', 10), grant(21, 'j'))],
+      ['claimed again at the moment of expiry', over(again(110))],
+      ['the same lease returned to a resent claim', started(grant(12, 'j', { token: token(10), resend: true }))],
       ['reaped after the expiry that a renewal moved', started(renew(100, 'j', 10), reap(200, 'j', 10), again(201))],
     ],
     bad: [
-      ['granted twice at once', started(again(20))],
-      ['granted while a renewal keeps the lease', started(renew(100, 'j', 10), again(150))],
+      ['claimed twice at once', started(again(20))],
+      ['claimed while a renewal keeps the lease', started(renew(100, 'j', 10), again(150))],
       ['reaped one millisecond early', started(reap(109, 'j', 10))],
       ['reaped after the first expiry but before the renewed one', started(renew(60, 'j', 10), reap(110, 'j', 10))],
     ],
@@ -107,13 +104,13 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ['epochs grow', over(again(120))],
       ['two jobs share an epoch', facts(enqueue(0, 'a'), enqueue(0, 'b'), grant(10, 'a'), grant(10, 'b'))],
       ['a clock that went back raises the epoch by one', over(grant(50, 'j', { token: token(11), attempt: 2 }))],
-      ['a repeated claim gets its grant again', started(grant(12, 'j', { token: token(10), resend: true }))],
+      ['a repeated claim gets its lease again', started(grant(12, 'j', { token: token(10), resend: true }))],
     ],
     bad: [
       ['the same token after a reap', over(grant(120, 'j', { token: token(10) }))],
       ['the same epoch under another nonce', over(grant(120, 'j', { token: token(10, 'm') }))],
       ['a smaller epoch', over(grant(120, 'j', { token: token(9) }))],
-      ['a held grant given to a claim that was not repeated', started(grant(12, 'j', { token: token(10) }))],
+      ['a current lease returned to a claim that was not repeated', started(grant(12, 'j', { token: token(10) }))],
       ['a token without an epoch', facts(enqueue(0, 'j'), grant(10, 'j', { token: 'w:n.0' }))],
     ],
   },
@@ -122,12 +119,12 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     good: [
       ['the holder completes', started(complete(20, 'j', 10))],
       ['the holder completes after expiry, before the reaper', started(complete(500, 'j', 10))],
-      ['a stale holder is refused', over(again(120), complete(130, 'j', 10, { ackResult: 'leaseLost' }))],
+      ['a stale holder is rejected', over(again(120), complete(130, 'j', 10, { ackResult: 'leaseLost' }))],
       [
-        'a repeated settlement is recognised',
+        'a repeated ack is recognised',
         started(complete(20, 'j', 10), complete(25, 'j', 10, { ackResult: 'alreadyApplied' })),
       ],
-      ['an early reaper is refused', started(reap(50, 'j', 10, { ackResult: 'leaseLost' }))],
+      ['an early reaper is rejected', started(reap(50, 'j', 10, { ackResult: 'leaseLost' }))],
       [
         'forced cancellation ends the lease',
         started(cancel(20, 'j', { force: true }), renew(30, 'j', 10, { outcome: 'leaseLost' })),
@@ -138,13 +135,13 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ['a stale holder renews', over(again(120), renew(130, 'j', 10))],
       ['a stale holder writes progress', over(again(120), progress(130, 'j', 10))],
       ['a stale reaper takes a newer lease', over(again(120), reap(300, 'j', 10))],
-      ['a settlement after the release', started(release(20, 'j', 10), complete(30, 'j', 10))],
+      ['an ack after the release', started(release(20, 'j', 10), complete(30, 'j', 10))],
       ['alreadyApplied for what never was', started(complete(20, 'j', 10, { ackResult: 'alreadyApplied' }))],
       [
         'alreadyApplied for another kind',
         started(release(20, 'j', 10), dead(25, 'j', 10, { ackResult: 'alreadyApplied' })),
       ],
-      ['the holder is refused', started(complete(20, 'j', 10, { ackResult: 'leaseLost' }))],
+      ['the holder is rejected', started(complete(20, 'j', 10, { ackResult: 'leaseLost' }))],
       ['the holder is told that its job is gone', started(renew(20, 'j', 10, { outcome: 'gone' }))],
     ],
   },
@@ -153,14 +150,14 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     good: [
       ['queued, running, completed', run({ ...started(complete(20, 'j', 10)), dump: [stored('j', 'completed')] })],
       [
-        'a release is not charged',
+        'a release uses no attempt',
         run({
           ...started(release(20, 'j', 10), grant(30, 'j'), complete(40, 'j', 30)),
           dump: [stored('j', 'completed')],
         }),
       ],
       [
-        'buried by its deadline while it waited, without a message',
+        'dead-lettered by its deadline while it waited, without a message',
         run({ facts: [enqueue(0, 'j')], dump: [stored('j', 'dlq', { attempts: 0 })] }),
       ],
       [
@@ -168,22 +165,22 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         run({ ...started(retry(20, 'j', 10), cancel(30, 'j')), dump: [stored('j', 'cancelled')] }),
       ],
       [
-        'a repeated claim is not charged',
+        'a repeated claim uses no attempt',
         run({ ...started(grant(12, 'j', { token: token(10), resend: true })), dump: [stored('j', 'running')] }),
       ],
     ],
     bad: [
-      ['granted after it completed', started(complete(20, 'j', 10), again(30))],
+      ['claimed after it completed', started(complete(20, 'j', 10), again(30))],
       ['completed twice', started(complete(20, 'j', 10), complete(30, 'j', 10))],
       ['cancelled after it completed', started(complete(20, 'j', 10), cancel(30, 'j'))],
       [
-        'granted after its cancellation was requested',
+        'claimed after its cancellation was requested',
         started(cancel(20, 'j', { outcome: 'requested' }), reap(110, 'j', 10), again(120)),
       ],
       ['cancelled without force while it ran', started(cancel(20, 'j'))],
-      ['buried while it ran', started(bury(20, 'j'))],
+      ['dead-lettered while it ran', started(bury(20, 'j'))],
       ['promoted after it was cancelled', facts(enqueue(0, 'j'), cancel(5, 'j'), promote(6, 'j'))],
-      ['granted before it was enqueued', facts(grant(10, 'j'))],
+      ['claimed before it was enqueued', facts(grant(10, 'j'))],
       ['an attempt that was not counted', over(grant(120, 'j', { attempt: 1 }))],
       [
         'stored attempts that disagree',
@@ -194,7 +191,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         run({ ...started(complete(20, 'j', 10)), dump: [stored('j', 'queued')] }),
       ],
       [
-        'stored as completed with nobody to have done it',
+        'stored as completed without an ack',
         run({ facts: [enqueue(0, 'j')], dump: [stored('j', 'completed', { attempts: 0 })] }),
       ],
     ],
@@ -203,8 +200,8 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     check: (history) => checkPunctual(history, { calmFrom: 50, boundMs: 20 }),
     good: [
       ['started when it was due', facts(enqueue(0, 'j', { eligibleAt: 60 }), grant(60, 'j'))],
-      ['late, but before the calm', facts(enqueue(0, 'j'), grant(49, 'j'))],
-      ['due long before the calm, started soon after its beginning', facts(enqueue(0, 'j'), grant(70, 'j'))],
+      ['late, but before the faults ended', facts(enqueue(0, 'j'), grant(49, 'j'))],
+      ['due long before the faults ended, started soon afterwards', facts(enqueue(0, 'j'), grant(70, 'j'))],
       [
         'due before the clock of the store went back',
         facts(enqueue(0, 'j', { eligibleAt: 60 }), jump(61, 61), grant(62, 'j', { storeNow: 30 })),
@@ -220,7 +217,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         facts(enqueue(0, 'j', { eligibleAt: 60 }), jump(59, 59), grant(62, 'j', { storeNow: 30 })),
       ],
       ['later than the bound', facts(enqueue(60, 'j'), grant(81, 'j'))],
-      ['waiting since before the calm and still not taken', facts(enqueue(0, 'j'), grant(71, 'j'))],
+      ['waiting since before the faults ended and still not taken', facts(enqueue(0, 'j'), grant(71, 'j'))],
     ],
   },
   'I12 one job per key': {
@@ -245,11 +242,11 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ['two jobs created', facts(enqueue(0, 'a', { key: 'k' }), enqueue(1, 'b', { key: 'k' }))],
       ['two jobs stored', run({ dump: [stored('a', 'queued', { key: 'k' }), stored('b', 'queued', { key: 'k' })] })],
       [
-        'two callers told different ids',
+        'two callers received different ids',
         run({ produced: [told('1', 'a', { key: 'k' }), told('2', 'b', { key: 'k' })] }),
       ],
       [
-        'a caller told an id that the store does not have under the key',
+        'a caller received an id that the store does not have under the key',
         run({ facts: [enqueue(0, 'a', { key: 'k' })], produced: [told('1', 'b', { key: 'k' })] }),
       ],
     ],
@@ -266,30 +263,30 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     ],
     bad: [
       ['stuck in the queue', run({ dump: [stored('a', 'queued')] })],
-      ['running for ever', run({ dump: [stored('a', 'completed', { finishedAt: 5 }), stored('b', 'running')] })],
+      ['running forever', run({ dump: [stored('a', 'completed', { finishedAt: 5 }), stored('b', 'running')] })],
       ['ended after the deadline', run({ dump: [stored('a', 'completed', { finishedAt: 1_001 })] })],
     ],
   },
   'I19 runs explained': {
     check: (history) => checkRunsExplained(history, { faultFree: false }),
     good: [
-      ['one grant, one run', run({ ...started(complete(20, 'j', 10)), effects: [start(11, 'j', 10)] })],
+      ['one lease, one run', run({ ...started(complete(20, 'j', 10)), effects: [start(11, 'j', 10)] })],
       ['a run for each attempt', run({ ...over(again(120)), effects: [start(11, 'j', 10), start(121, 'j', 120, 2)] })],
       [
-        'a run of a grant that was given again later',
+        'a run of a lease that was returned again later',
         run({
           ...started(grant(12, 'j', { token: token(10), resend: true }), complete(20, 'j', 10)),
           effects: [start(11, 'j', 10)],
         }),
       ],
-      ['a grant whose worker died before it ran', started(reap(110, 'j', 10))],
+      ['a lease whose worker died before it ran', started(reap(110, 'j', 10))],
     ],
     bad: [
-      ['one grant, two runs', run({ ...started(), effects: [start(11, 'j', 10), start(12, 'j', 10)] })],
-      ['a run without a grant', run({ facts: [enqueue(0, 'j')], effects: [start(11, 'j', 10)] })],
-      ['a run before its grant', run({ ...started(), effects: [start(9, 'j', 10)] })],
+      ['one lease, two runs', run({ ...started(), effects: [start(11, 'j', 10), start(12, 'j', 10)] })],
+      ['a run without a lease', run({ facts: [enqueue(0, 'j')], effects: [start(11, 'j', 10)] })],
+      ['a run before its lease', run({ ...started(), effects: [start(9, 'j', 10)] })],
       ['a run under the wrong attempt', run({ ...started(), effects: [start(11, 'j', 10, 2)] })],
-      ['one attempt more than the budget', facts(enqueue(0, 'j'), grant(10, 'j', { attempt: 4, maxAttempts: 3 }))],
+      ['one attempt more than max attempts', facts(enqueue(0, 'j'), grant(10, 'j', { attempt: 4, maxAttempts: 3 }))],
     ],
   },
   'I19 without faults': {
@@ -309,7 +306,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
         run({ ...started(release(20, 'j', 10), grant(30, 'j')), effects: [start(11, 'j', 10), start(31, 'j', 30)] }),
       ],
       [
-        'two runs of one grant',
+        'two runs of one lease',
         run({ ...started(complete(20, 'j', 10)), effects: [start(11, 'j', 10), start(12, 'j', 10)] }),
       ],
     ],
@@ -318,18 +315,18 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     check: checkPauses,
     good: [
       [
-        'granted after the queue was resumed',
+        'claimed after the queue was resumed',
         facts(enqueue(0, 'j'), policy(1, true), policy(5, false), grant(10, 'j')),
       ],
       ['another queue is paused', facts(enqueue(0, 'j', { queue: 'm' }), policy(1, true), grant(10, 'j'))],
       [
-        'a grant from before the pause is given again',
+        'a lease from before the pause is returned again',
         started(policy(11, true), grant(12, 'j', { token: token(10), resend: true }), complete(20, 'j', 10)),
       ],
     ],
     bad: [
-      ['granted while paused', facts(enqueue(0, 'j'), policy(1, true), grant(10, 'j'))],
-      ['enqueued and granted while paused', facts(policy(1, true), enqueue(2, 'j'), grant(10, 'j'))],
+      ['claimed while paused', facts(enqueue(0, 'j'), policy(1, true), grant(10, 'j'))],
+      ['enqueued and claimed while paused', facts(policy(1, true), enqueue(2, 'j'), grant(10, 'j'))],
       [
         'paused, resumed and paused again',
         facts(enqueue(0, 'j'), policy(1, true), policy(2, false), policy(3, true), grant(10, 'j')),
@@ -340,13 +337,13 @@ const JUDGED: Readonly<Record<string, Judged>> = {
     check: checkNoneOrphaned,
     good: [
       ['run', run({ ...started(), effects: [start(11, 'j', 10)] })],
-      ['given back without being run', started(release(20, 'j', 10))],
-      ['settled before the handler was called', started(dead(20, 'j', 10))],
+      ['released without being run', started(release(20, 'j', 10))],
+      ['acked before the handler was called', started(dead(20, 'j', 10))],
     ],
     bad: [
       ['left to expire', over()],
-      ['never heard of again', started()],
-      ['run only under the next grant', run({ ...over(again(120)), effects: [start(121, 'j', 120, 2)] })],
+      ['never run or acked', started()],
+      ['run only under the next lease', run({ ...over(again(120)), effects: [start(121, 'j', 120, 2)] })],
     ],
   },
   'I19 none taken': {
@@ -379,7 +376,7 @@ const JUDGED: Readonly<Record<string, Judged>> = {
       ],
       ['completed by a run that never ended', started(complete(20, 'j', 10))],
       [
-        'completed by another grant than the one that returned',
+        'completed by another lease than the one that returned',
         run({ ...over(again(120), complete(130, 'j', 120)), effects: [ended(19, 'j', 10)] }),
       ],
     ],

@@ -26,7 +26,7 @@ const RELEASED: readonly (readonly [kind: string, value: unknown, stored: string
   ],
   ['half a surrogate pair', ['\ud800x', 1n], '92d60700d87800d40331'],
   [
-    'what stands beside them',
+    'values next to them',
     [
       1n,
       null,

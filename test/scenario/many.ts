@@ -43,7 +43,7 @@ const SOMETIMES: Readonly<Record<string, number>> = {
   'cancel requested': 20,
   'promote promoted': 5,
   'release applied': 50,
-  'buried by its deadline': 5,
+  'dead-lettered by its deadline': 5,
   'enqueue deduplicated': 50,
 }
 

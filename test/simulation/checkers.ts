@@ -124,7 +124,7 @@ function illegality(fact: Fact, { phase, charged, cancelRequested }: Readonly<Si
     case 'promote':
       return fact.outcome === 'promoted' && phase !== 'waiting' ? `promoted while ${phase}` : null
     case 'bury':
-      return phase === 'waiting' ? null : `buried while ${phase}`
+      return phase === 'waiting' ? null : `dead-lettered while ${phase}`
     default:
       return null
   }

@@ -18,7 +18,7 @@ function nameOf(fact: Fact): string | null {
     case 'enqueue':
       return fact.outcome === 'deduplicated' ? 'enqueue deduplicated' : null
     case 'bury':
-      return 'buried by its deadline'
+      return 'dead-lettered by its deadline'
     default:
       return null
   }

@@ -53,7 +53,7 @@ const SOMETIMES: Readonly<Record<string, number>> = {
   'cancel requested': 50,
   'promote promoted': 50,
   'release applied': 20,
-  'buried by its deadline': 50,
+  'dead-lettered by its deadline': 50,
   'enqueue deduplicated': 100,
 }
 

@@ -252,7 +252,7 @@ export class PostgresServer {
       if (performance.now() > until) throw new Error(`postgres on port ${this.port} is silent:\n${await this.log()}`)
       await setTimeout(LOOK_AGAIN_MS)
     }
-    // Another server that took the port meanwhile would have answered in its place.
+    // The reply may have come from another server that took the port.
     if (launched.hasExited) throw new Error(`postgres ended:\n${await this.log()}`)
   }
 

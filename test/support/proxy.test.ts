@@ -90,7 +90,7 @@ describe('the fault proxy', () => {
     await eventually(() => proxy.connections === 0, 'both sides are closed')
   })
 
-  it('stall: what was sent arrives late', async () => {
+  it('stall: delivers the data late', async () => {
     const socket = await open()
     proxy.set('stall')
     const answer = ask(socket, 'INCR n')

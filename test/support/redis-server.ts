@@ -166,7 +166,7 @@ export class RedisServer {
         throw new Error(`redis-server on port ${this.port} is silent:\n${await this.log()}`)
       await setTimeout(LOOK_AGAIN_MS)
     }
-    // Another server that took the port meanwhile would have answered in its place.
+    // The reply may have come from another server that took the port.
     if (launched.hasExited) throw new Error(`redis-server ended:\n${await this.log()}`)
   }
 
