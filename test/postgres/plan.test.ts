@@ -124,7 +124,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['child_set', (index) => ({ ...waiting(index), waits: '{}' }), undefined],
   ['child_release', (index) => ({ ...waiting(index), delay_ms: 1 }), undefined],
   ['child_drop', waiting, undefined],
-  ['child_ask', () => ({ limit: BATCH }), undefined],
+  ['child_poll', () => ({ limit: BATCH }), undefined],
   ['child_defer', (index) => ({ ...waiting(index), in_ms: 1 }), undefined],
   ['dependency_add', (index) => ({ parent: 'c/1', child: `e/${index}`, told: 0 }), undefined],
   ['dependency_count', over, undefined],
@@ -138,7 +138,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parent_pin', (index) => ({ id: `c/${JOBS - index}` }), undefined],
   ['parent_finish', (index) => ({ ...over(index), queue: 'c', state: 'dlq', keep_ms: 1, leave_ms: 1 }), undefined],
   ['parent_resolve', (index) => ({ ...over(index), by: 'a/1' }), undefined],
-  ['parent_telling', () => ({ limit: BATCH }), undefined],
+  ['parent_notifying', () => ({ limit: BATCH }), undefined],
   ['parent_notified', over, undefined],
   ['parent_drop', (index) => ({ id: `x/${JOBS - index}` }), undefined],
   ['parent_leaving', () => ({ limit: BATCH }), undefined],
@@ -152,7 +152,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
     { stream: 'wide', nonce: 'n', force: 0 },
   ],
   ['event_place', (index) => ({ part: index + 1 }), undefined],
-  ['step_write', () => ({}), { id: 'a/7', token: 't7', number: 1, head: '{}', value: '1' }],
+  ['step_add_in_transaction', () => ({}), { id: 'a/7', token: 't7', number: 1, head: '{}', value: '1' }],
   ['event_young', (index) => ({ part: index + 1, first: 9, limit: BATCH, older_ms: 1 }), undefined],
   ['event_drop', (index) => ({ part: index + 1, first: 9, until: 9 + BATCH }), undefined],
   ['part_list', (index) => ({ stream_id: index + 1 }), undefined],
@@ -166,7 +166,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ],
   ['sent_find', (index) => ({ stream_id: 1, nonce: `n${index + 1}` }), undefined],
   ['sent_trim', () => ({}), { keep_ms: 1, limit: BATCH }],
-  ['job_grant', () => ({}), { ...claim, seqs: numbers.map((index) => JOBS / 2 + index), ordinal: 0 }],
+  ['job_claim_selected', () => ({}), { ...claim, seqs: numbers.map((index) => JOBS / 2 + index), ordinal: 0 }],
 ]
 
 function literal(value: unknown): string {

@@ -76,7 +76,7 @@ it('serializes claims under a limit, so that each counts the jobs of the previou
     "SELECT seq FROM holdfast.job WHERE ns = $1 AND state = 'queued' ORDER BY seq LIMIT 1",
     [ns],
   )
-  await run('job_grant', { ...ASKED, seqs: [Number(first.rows[0].seq)] })
+  await run('job_claim_selected', { ...ASKED, seqs: [Number(first.rows[0].seq)] })
   await other.query('COMMIT')
   expect((await claims).flat()).toHaveLength(2)
 })

@@ -41,7 +41,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   group_keep: 'SEARCH held USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
   sent_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
   worker_heartbeat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
-  child_ask: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
+  child_poll: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   child_find: 'SEARCH child USING PRIMARY KEY (ns=? AND id=?)',
   dependency_pending: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
   dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
@@ -121,7 +121,7 @@ test('checks the full lease token in every write after a claim', () => {
     'lease_forget',
     'lease_renew',
     'log_add',
-    'step_write',
+    'step_add_in_transaction',
   ]
   for (const name of guarded) for (const text of textsOf(name)) expect(text, name).toMatch(/\btoken (=|IS) (:token|\?)/)
 })

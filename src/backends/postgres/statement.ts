@@ -48,7 +48,12 @@ function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
   })
 }
 
-const CLAIMING: ReadonlySet<StatementName> = new Set(['head_claim', 'job_claim', 'job_grant', 'job_ack_and_claim'])
+const CLAIMING: ReadonlySet<StatementName> = new Set([
+  'head_claim',
+  'job_claim',
+  'job_claim_selected',
+  'job_ack_and_claim',
+])
 
 const STATEMENT_TEXTS = statementsIn(TEXTS)
 

@@ -71,7 +71,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { statements, mark } = this.options
-    const statement = statements.get('step_write')
+    const statement = statements.get('step_add_in_transaction')
     const names = ['mark', ...statement.args.map(({ name }) => name)]
     return {
       dialect: this.dialect,

@@ -70,7 +70,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { namespace, clock } = this.options
     const values = { namespace, id, token, now: Math.floor(clock.now()) }
-    return { dialect: this.dialect, statements: partsOf('step_write').map(positional), values }
+    return { dialect: this.dialect, statements: partsOf('step_add_in_transaction').map(positional), values }
   }
 
   /** Throws if the store is read-only or the transaction is on a different file. */

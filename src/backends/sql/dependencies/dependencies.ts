@@ -105,7 +105,7 @@ function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[
 }
 
 function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
-  const parents = yield* read<ParentRow>('parent_telling', [{ limit }])
+  const parents = yield* read<ParentRow>('parent_notifying', [{ limit }])
   const pending = yield* withChildren(parents)
   const pendingIds = new Set(pending.map(({ parent }) => parent))
   yield* markNotified(parents.map(({ id }) => id).filter((id) => !pendingIds.has(id)))
@@ -120,7 +120,7 @@ interface PollingChildRow {
 }
 
 function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
-  const rows = yield* read<PollingChildRow>('child_ask', [{ limit }])
+  const rows = yield* read<PollingChildRow>('child_poll', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
   yield* change(

@@ -213,7 +213,7 @@ export function* leasePicked(
 ): Plan<readonly ClaimedJob[]> {
   const { workerId, nonce, leaseMs } = claim
   const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
-  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_grant', [row]))).result.jobs
+  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim_selected', [row]))).result.jobs
 }
 
 /** Blocks all claims until the transaction ends, so that later claims see its changes. */
