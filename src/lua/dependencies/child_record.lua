@@ -32,6 +32,7 @@ local function index_parents(id, text)
   local ids, open, pinned = {}, {}, ''
   for parent in string.gmatch(inline, '%S+') do ids[#ids + 1] = parent end
   for index, record in ipairs(read('HMGET', parents, ids)) do
+    -- In a parent record, C means completed, and the mark t means that its retention has expired.
     if not record or not string.find(record, '^C') then add(open, 0, id .. ' ' .. queue .. '/' .. ids[index])
     elseif string.find(record, '^C%l*t') then pinned = pinned .. ' ' .. ids[index] end
   end

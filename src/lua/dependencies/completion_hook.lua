@@ -9,6 +9,7 @@ local function complete_inline_parents(texts, is_retained)
   local child_ids, seen, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
   for id, text in pairs(texts) do
     -- Almost every parent with inline children has exactly this form.
+    -- It means unfinished (-), has children (n), no checks, and not a replay.
     local inline = string.match(text, '^%-n 0  (.+)$')
     if inline then inline_of[id] = inline else indexed[#indexed + 1] = id end
     for child in string.gmatch(inline or '', '%S+') do
@@ -39,6 +40,7 @@ local function after_jobs_completed(ids, texts, is_retained)
   local finished, gone, childless = {}, {}, {}
   for _, id in ipairs(ids) do
     local text = texts[id]
+    -- The third field of a parent record is the job that this one replays. The mark n means that it has children.
     local replayed = text and string.match(text, '^%S+ %S+ (%S+)')
     if replayed then resolve_by_replay(replayed, id) end
     if text and string.find(text, '^.%l*n') then finished[id] = text

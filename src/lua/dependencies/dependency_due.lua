@@ -37,6 +37,7 @@ for _, id in ipairs(redis.call('ZRANGEBYSCORE', leaving, '-inf', now, 'LIMIT', 0
   index_children(id, parent)
   local entry = children_of(id, '', CHILDREN_MAX)
   seen = seen + #entry
+  -- The number between the commas of a `run` record is its last update, which is a finished job's finish time.
   table.insert(entry, 1, string.match(redis.call('HGET', run, id) or '', ',(%d+),') or now_text)
   table.insert(entry, 1, id)
   pinned[#pinned + 1] = entry

@@ -40,6 +40,7 @@ end
 for index, id in ipairs(ids) do
   local text, at = known[id], args_read + index * 7 - 6
   local outcome = ARGV[at + 2]
+  -- The r in a `waits` entry is the policy to run the child even if a parent fails.
   if text and (outcome == 'w' or outcome == 'b' and string.find(text, '^%d+ r')) then
     satisfied[#satisfied + 1] = at
     members[#members + 1] = id .. ' ' .. ARGV[at + 1]

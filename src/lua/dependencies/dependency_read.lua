@@ -5,10 +5,12 @@
 -- Reads the parents and children of jobs.
 --@include dependencies/list_children
 local OPEN_MAX = 1000
+-- The queue name is the second part of the key's hash tag.
 local queue = string.match(parents, '{[^:]*:([^}]*)}')
 
 -- Dependencies within one batch are stored inline. See parent_record.lua and child_record.lua.
 local function inline_parents(id, open)
+  -- The inline parents follow the seventh field of a `waits` entry. A parent record starts with C once it completes.
   for parent in string.gmatch(string.match(redis.call('HGET', waits, id) or '', '^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$') or '', '%S+') do
     if not string.find(redis.call('HGET', parents, parent) or '', '^C') then open[#open + 1] = queue .. '/' .. parent end
   end
@@ -16,6 +18,7 @@ end
 
 local function inline_children(id)
   local found = {}
+  -- The inline children follow the third field of a parent record.
   for child in string.gmatch(string.match(redis.call('HGET', parents, id) or '', '^%S+ %S+ %S* (.+)$') or '', '%S+') do
     found[#found + 1] = queue .. '/' .. child
   end

@@ -33,9 +33,11 @@ end
 local function store_dependencies(text, reply, sequence)
   local at, only = string.match(text, '^(%d+)|(.+)$')
   -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
+  -- Its letter in the reply is q (queued) or s (scheduled).
   if not string.find(reply, '^[qs]', tonumber(string.match(text, '^%d+'))) then return end
   if at and is_stored[only] then
     is_inline[own[at * 3 - 2]] = true
+    -- The parent record: unfinished (-), has children (n), no checks, not a replay, and one inline child.
     return add(records, own[at * 3 - 2], '-n 0  ' .. only)
   end
   if at then text = at .. ' - 0 0 - ||' .. only end

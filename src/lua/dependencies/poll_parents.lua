@@ -14,6 +14,7 @@ local function is_waiting_normally(text)
   for parent in string.gmatch(inline or '', '%S+') do ids[#ids + 1] = parent end
   local runs = read('HMGET', run, ids)
   for index, record in ipairs(read('HMGET', parents, ids)) do
+    -- The parent record must say unfinished (-), and the run must not be completed, cancelled or dead (C, K, D).
     local is_unfinished = record and string.find(record, '^%-') and not string.find(runs[index] or '', '^[CKD]')
     if is_unfinished and not runs[index] then is_unfinished = redis.call('HEXISTS', defs, ids[index]) == 1 end
     if not is_unfinished and not string.find(record or '', '^C') then return false end
@@ -26,6 +27,7 @@ end
 -- maintenance has to check those parents.
 local function stop_polling(id)
   local text = redis.call('HGET', released, id)
+  -- R, X, Q and W are the unfinished states of a `run` record (see lib/job_record.lua).
   if text and string.find(redis.call('HGET', run, id) or '', '^[RXQW]') then
     redis.call('ZADD', questions, string.format('%.0f', now + RUNNING_MS), id)
     return
@@ -49,6 +51,7 @@ local function polling_children(limit)
   for index, id in ipairs(due) do
     if #polling >= limit or open >= OPEN_MAX then return polling, false end
     local text = redis.call('HGET', waits, id)
+    -- A blocked child has a valid `waits` entry, has no `run` record, and is in the index of waiting jobs (`aside`).
     if not text or not string.find(text, '^%d%d? ') or redis.call('HEXISTS', run, id) == 1 or not redis.call('ZSCORE', aside, id) then
       stop_polling(id)
     elseif is_waiting_normally(text) then

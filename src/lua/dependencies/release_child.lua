@@ -26,6 +26,7 @@ local function record_pinned_parents(ids, parent_ids)
   local before, texts, records = read('HMGET', released, ids), {}, {}
   for index, text in ipairs(read('HMGET', parents, parent_ids)) do
     local id = ids[index]
+    -- An uppercase state means that the parent has finished, and the mark t that its retention has expired.
     if text and string.find(text, '^%u%l*t') then
       texts[id] = (texts[id] or before[index] or queue .. '/' .. id) .. ' ' .. parent_ids[index]
     end

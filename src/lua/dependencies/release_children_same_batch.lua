@@ -41,6 +41,7 @@ local function pinned_parents(child, finished, texts, is_retained)
     local text = texts[parent] or ''
     -- @guard redis-child-waits-for-all-parents
     if not finished[parent] and not string.find(text, '^C') then return end
+    -- In a parent record, C means completed, and the mark t means that its retention has expired.
     if finished[parent] and not is_retained or string.find(text, '^C%l*t') then pinned = pinned .. ' ' .. parent end
   end
   return pinned

@@ -5,11 +5,13 @@ local REPLAYS_MAX = 100
 -- Returns the id of the replay that resolved the job (or nil), and the stored terms.
 local function resolved_by(id)
   local text = redis.call('HGET', terms, id)
+  -- `madeGoodBy` is the stored name for the replay that resolved the job.
   return string.match(text or '', '^{"madeGoodBy":"([^"]*)"'), text
 end
 
 local function resolve_by_replay(id, by)
   for _ = 1, REPLAYS_MAX do
+    -- Only a cancelled (K) or dead-lettered (D) job can be resolved.
     local def = string.find(redis.call('HGET', run, id) or '', '^[KD]') and redis.call('HGET', defs, id)
     if not def then return end
     local before, text = resolved_by(id)
@@ -21,6 +23,7 @@ local function resolve_by_replay(id, by)
       mark(parent, 'g')
       mark_for_notification(id, parent)
     end
+    -- The third line of a definition holds the job's options as JSON.
     local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
     id = string.match(options, '"replayOf":"[^"/]*/([^"]*)"}$') or string.match(options, '"replayOf":"[^"/]*/([^"]*)","keyHash":%d+}$')
     if not id then return end

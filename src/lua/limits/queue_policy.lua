@@ -12,6 +12,7 @@
 --@include lib/permissions
 local before = redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused')
 local is_valid = not before[3] or (#before[3] <= 16 and string.find(before[3], '^%-?%d+$'))
+-- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty.
 local old_in_flight, old_rate, old_per_key = string.match(before[1] or '    ', '^(%d*) (%d* %d* %d*) (%d*)$')
 if not old_in_flight or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
 local is_parked = redis.call('ZCARD', parked) > 0

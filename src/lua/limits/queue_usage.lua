@@ -8,6 +8,7 @@
 --@include limits/token_bucket
 local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
 local limit_, per, burst, per_key = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) (%d*)$')
+-- `gate` is the enqueue rate limit, stored as `<limit> <period>`.
 local gate_limit, gate_per = string.match(state[3] or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
   if not rate.limit or rate.limit == '' then return '' end

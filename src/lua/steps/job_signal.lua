@@ -13,6 +13,7 @@ check_permissions(defs, MOVE_COMMANDS)
 
 -- A first claim reads only the definition, so the definition must say that there are signals to load.
 local function mark_resumed(id, def)
+  -- A definition has a header line, a type line and an options line, followed by the payload.
   local front, options, payload_at = string.match(def, '^([^\n]*\n[^\n]*\n)([^\n]*)()')
   if not front then return end
   local rest = #options > 2 and ',' .. string.sub(options, 2) or '}'
@@ -25,6 +26,7 @@ local function send(id, signal_key, name, value)
   if not def then return 'n' end
   local header, job = parse_header(def), text and parse_run(text)
   if not header or (text and not job) then return 'x' end
+  -- A completed (C), cancelled (K) or dead-lettered (D) job has finished and takes no more signals.
   if job and string.find(job.state, '[CKD]') then return 't' end
   local stored, digest = checkpoint_store().open(id), redis.sha1hex(signal_key)
   if stored.is_corrupt then return 'x' end

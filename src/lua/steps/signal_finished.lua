@@ -5,6 +5,7 @@
 -- Finds where to forward a signal that was sent to a finished job.
 --@include steps/checkpoint_header
 local reply = { redis.call('HEXISTS', steps, 'k' .. redis.sha1hex(signal_key) .. ' ' .. id) }
+-- `signal_forward` stores each replay after the awaited signal names, as a line `><replay id>`.
 for replay in string.gmatch(parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id)).awaits, '\n>([^\n]+)') do
   reply[#reply + 1] = replay
 end

@@ -14,6 +14,7 @@ function feed_writer.flush_moves()
   if #feed_writer.moves == 0 then return end
   for at = 1, #feed_writer.moves, 2 do
     local id = feed_writer.moves[at]
+    -- The attempt count is the second field of a `run` record.
     feed_writer.add_event(id, feed_writer.moves[at + 1], string.match(redis.call('HGET', run, id) or '', '^[^|]*|(%d+)') or 0, '')
   end
   feed_writer.moves = {}

@@ -17,6 +17,7 @@ end
 
 -- Buffers an event. This reads the job's type, so call it before the job is deleted.
 function feed_writer.add_event(id, state, attempts, code)
+  -- The job type is the second line of the definition.
   local type_ = string.match(redis.call('HGET', defs, id) or '', '^[^\n]*\n([^\n]*)')
   if type_ then add(feed_writer.buffer, id, state .. attempts .. '\n' .. code .. '\n' .. type_) end
 end

@@ -37,6 +37,7 @@ local function leases_of(ids, definitions, types)
   local records, expiries, expires = {}, {}, string.format('%.0f', now + lease_ms)
   local holder, times = 'R' .. string.format('%.0f', now_us) .. ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
   for index, id in ipairs(ids) do
+    -- Matches only a definition with priority 0, no deadline and no run time (see lib/job_record.lua).
     local created, sequence, type_ = string.match(definitions[index] or '', '^(%d+) (%d+) 0  \n([^\n]*\n)')
     if not created or types ~= '\n' and not string.find(types, '\n' .. type_, 1, true) then return end
     local pair = index * 2

@@ -57,6 +57,7 @@ local function fill_heads()
   if #ids == 0 then return end
   local runs, may_wait = read('HMGET', run, ids), is_any_delayed()
   for index, place in ipairs(read('HMGET', places, ids)) do
+    -- A `run` record starts with its state: R is running, and X is running with a cancellation request.
     local is_running = runs[index] and string.find(runs[index], '^[RX]')
     if place and not is_running and not (may_wait and is_delayed(place, ids[index])) then
       add(fresh, string.sub(place, 32, 44), head_member(place, ids[index]))

@@ -34,6 +34,7 @@ local function make_way(partition, member)
   local text, place = redis.call('HGET', run, id), redis.call('HGET', places, id)
   if not place then return end
   redis.call('ZREM', heads, head_member(place, id))
+  -- A `run` record with no token after its state letter belongs to a job that was never claimed.
   if not text or string.find(text, '^.|') then return end
   redis.call('ZREM', line, first)
   redis.call('ZADD', line, 0, partition .. AHEAD .. id)

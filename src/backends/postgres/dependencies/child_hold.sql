@@ -1,4 +1,5 @@
 -- Blocks newly inserted jobs until their parents finish. Overwrites any stale `child` row that 0.1.0 left for the id.
+-- `ask_at` is the time at which the child first polls its parents, and `linked` marks a job with dependencies.
 --! rows: id text, queue text, in_ms bigint, waits json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 blocked AS (

@@ -1,5 +1,5 @@
 -- Locks the children that are due to poll their parents. `is_waiting` is 0 for a stale row, which 0.1.0 left behind if
--- it finished the job.
+-- it finished the job. `ask_at` is the time of the next poll, and `asked` counts the polls so far.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (

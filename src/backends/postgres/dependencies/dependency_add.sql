@@ -1,3 +1,5 @@
+-- Adds a dependency (`link`) between a parent and a child. `told` is the version of the parent's outcome that the child
+-- has been notified of, or 0 for none.
 --! rows: parent text, child text, told integer
 INSERT INTO holdfast.link (ns, parent, child, told)
 SELECT $1, input.* FROM unnest($2::text[], $3::text[], $4::integer[]) AS input

@@ -1,3 +1,4 @@
+-- Counts the children of a parent. Each `link` row is one dependency.
 --! rows: id text
 SELECT (
   SELECT count(*) FROM holdfast.link AS link WHERE true

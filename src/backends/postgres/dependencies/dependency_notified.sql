@@ -1,3 +1,5 @@
+-- Records that a child has been notified, by copying the version of the parent's outcome (`news`) to the dependency
+-- (`link.told`).
 --! rows: parent text, child text
 UPDATE holdfast.link AS link SET told = parent.news
 FROM unnest($2::text[], $3::text[]) AS input (id, child) JOIN holdfast.parent AS parent ON true

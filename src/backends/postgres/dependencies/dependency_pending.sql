@@ -1,4 +1,5 @@
--- Lists the children that have not been notified of the parent's latest outcome.
+-- Lists the children that have not been notified of a parent's latest outcome. `news` is the version of that outcome,
+-- and `told` is the last version that the child was notified of.
 --! rows: id text, news integer, limit bigint
 SELECT found.* FROM unnest($2::text[], $3::integer[], $4::bigint[]) AS input (id, news, "limit") CROSS JOIN LATERAL (
   SELECT link.parent, link.child FROM holdfast.link AS link WHERE link.told < input.news

@@ -1,5 +1,5 @@
 -- Returns the state of parent jobs. `is_noted` is 1 if an unfinished job is registered as a parent, or if a finished
--- job's outcome is recorded in `parent`.
+-- job's outcome is recorded in `parent`. `made_good_by` is the replay that resolved a failed job.
 --! rows: id text
 SELECT found.id, found.state, found.replay_of, found.made_good_by,
   (CASE WHEN found.is_live THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_noted

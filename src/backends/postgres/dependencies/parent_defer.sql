@@ -1,3 +1,4 @@
+-- Postpones the next retention check of a pinned parent (`look_at`), and increments the check count (`looks`).
 --! rows: id text, in_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.parent AS parent SET look_at = clock.now + input.in_ms, looks = parent.looks + 1

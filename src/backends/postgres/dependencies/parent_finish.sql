@@ -1,4 +1,5 @@
--- Records a finished parent's outcome, whether it has children to notify, and when its record and output would expire.
+-- Records a finished parent's outcome as version 1 (`news`), and whether it has children to notify (`telling`). It also
+-- stores when the job and its output would expire, and the time of the first retention check (`look_at`).
 --! rows: id text, queue text, state text, keep_ms bigint, keep_output_ms bigint, leave_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 INSERT INTO holdfast.parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)

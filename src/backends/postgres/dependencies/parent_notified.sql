@@ -1,5 +1,6 @@
--- Clears the pending flag of parents whose children have all been notified. The cast stops the planner from scanning
--- the index of all pending parents.
+-- Clears a parent's pending flag (`telling`) if every child has been notified of its latest outcome, that is, if no
+-- dependency's `told` is below the parent's `news`. The cast stops the planner from scanning the index of all pending
+-- parents.
 --! rows: id text
 UPDATE holdfast.parent AS parent SET telling = false FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)
 WHERE parent.telling::integer = 1 AND (

@@ -1,5 +1,6 @@
 -- Pins the archive record of an already finished parent, so that retention and partition drops skip it. It may have
--- children to notify, because 0.1.0 finished jobs without notifying any.
+-- children to notify, because 0.1.0 finished jobs without notifying any. `news` is the version of the outcome (2 if a
+-- replay resolved it), and `telling` marks pending notifications.
 --! rows: id text
 WITH old AS MATERIALIZED (
   SELECT archive.*, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.archive AS archive ON true

@@ -1,5 +1,6 @@
--- Records that a replay resolved a failed parent, so that its children are notified again. `|| ''` stops the planner
--- from scanning the index of all unsuccessful jobs.
+-- Records the completed replay that resolved a failed parent (`made_good_by`). The version of the parent's outcome
+-- (`news`) becomes 2 and its pending flag (`telling`) is set, so that its children are notified again. `|| ''` stops
+-- the planner from scanning the index of all unsuccessful jobs.
 --! rows: id text, by text
 WITH resolved AS (
   UPDATE holdfast.archive AS archive SET made_good_by = input.by FROM unnest($2::text[], $3::text[]) AS input (id, by)

@@ -1,3 +1,4 @@
+-- Stores a queue's enqueue rate limiter (`gate`). `rate_debt` and `rate_at` are the state of its token bucket.
 --! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
 INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at)
 SELECT $1, lane, rate_limit, rate_per_ms, rate_debt, rate_at

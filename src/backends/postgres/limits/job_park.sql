@@ -1,4 +1,5 @@
--- Parks jobs under their concurrency key, or under `label` if one is given.
+-- Parks a job under its concurrency key, or under a type `label` if one is given. A label sorts below character 2 and
+-- replaces `concurrency_key`, so the job's real key moves to `own_key`.
 --! rows: seq bigint, label text
 UPDATE holdfast.job AS job SET
   parked = true, concurrency_key = coalesce(input.label, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END),

@@ -1,3 +1,5 @@
+-- Lists the first jobs parked under a concurrency key or type label, in claim order. `place` is that key or label, and
+-- `key` is the job's real concurrency key.
 --! rows: queue text, key text, limit bigint
 SELECT first.* FROM unnest($2::text[], $3::text[], $4::bigint[]) AS input (lane, key, "limit")
 CROSS JOIN LATERAL (

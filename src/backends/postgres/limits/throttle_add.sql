@@ -1,3 +1,4 @@
+-- Adds to the count of how often a limit (`reason`) has throttled a queue.
 --! rows: queue text, reason text, count bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 INSERT INTO holdfast.throttle AS throttle (ns, lane, reason, count, first_at, last_at)

@@ -1,3 +1,4 @@
+-- Lists a queue's jobs that are past their deadline and not running, earliest deadline first.
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT late.* FROM clock, unnest($2::text[], $3::bigint[]) AS input (lane, "limit")

@@ -1,3 +1,4 @@
+-- Records that a worker reported a job type as unknown. `since` is the first report and `said_at` the latest.
 --! rows: queue text, type text, since bigint, said_at bigint
 INSERT INTO holdfast.unknown_type (ns, lane, type, since, said_at)
 SELECT $1, lane, type, since, said_at

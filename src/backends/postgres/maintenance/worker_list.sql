@@ -1,3 +1,5 @@
+-- Lists the workers with a recent heartbeat (`beat_at`), latest first. If there are none, it returns one row with only
+-- the store's time.
 --! args: forget_ms bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT seen.id, seen.info, seen.beat_at, clock.now FROM clock LEFT JOIN LATERAL (

@@ -1,4 +1,5 @@
--- Inserts in id order, so that concurrent calls cannot deadlock.
+-- Inserts the schedules whose ids are new. `look_at` is the time at which a schedule must next be checked. The id order
+-- prevents deadlocks between concurrent calls.
 --! rows: id text, revision text, look_at bigint, body value
 WITH input AS MATERIALIZED (
   SELECT * FROM unnest($2::text[], $3::text[], $4::bigint[], $5::text[]) WITH ORDINALITY AS input (id, revision, look_at, body, i)

@@ -1,3 +1,5 @@
+-- Lists the schedules whose check time (`look_at`) has come. It always returns at least one row, which carries the
+-- store's time and the earliest check time of any schedule (`next_at`).
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT page.id, page.revision, page.look_at, page.body, clock.now,

@@ -1,3 +1,5 @@
+-- Lists one page of schedules by id. It always returns at least one row, which carries the store's time and the
+-- earliest check time (`look_at`) of any schedule as `next_at`.
 --! args: after text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT page.id, page.revision, page.look_at, page.body, clock.now,

@@ -1,3 +1,5 @@
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
+-- in other tables.
 --! rows: seq bigint, number integer, key text, name text, value value, wakes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 sent AS MATERIALIZED (

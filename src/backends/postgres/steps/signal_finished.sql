@@ -1,4 +1,5 @@
--- The replays that continue a finished job, oldest first, and the given signal key if the job has seen it.
+-- Lists the replays that continue a finished job, oldest first. It also returns the given signal key if the job has
+-- already received it. Replays are stored in `steps` under keys that start with `>`.
 --! rows: id text, key text
 SELECT entry.key
 FROM unnest($2::text[], $3::text[]) AS input (id, key) CROSS JOIN LATERAL (

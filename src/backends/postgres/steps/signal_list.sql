@@ -1,4 +1,4 @@
--- The unconsumed signals of a job. Those of a finished job are in its archive row.
+-- Lists a job's unconsumed signals in arrival order. A finished job's signals are in the `steps` column of the archive.
 --! rows: query integer, seq bigint, id text
 SELECT input.query, sent.*
 FROM unnest($2::integer[], $3::bigint[], $4::text[]) AS input (query, seq, id) CROSS JOIN LATERAL (

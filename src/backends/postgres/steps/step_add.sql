@@ -1,4 +1,5 @@
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
+-- `takes` is the number of the signal that the step consumes, if any.
 --! rows: id text, token text, number integer, head text, value value, takes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 leased AS MATERIALIZED (

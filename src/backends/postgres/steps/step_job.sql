@@ -1,3 +1,4 @@
+-- Returns the sequence number and signal count of a live or archived job, before its checkpoints are read.
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT input.id, found.seq, found.signals, clock.now

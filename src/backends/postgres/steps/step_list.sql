@@ -1,3 +1,5 @@
+-- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one. A finished job's
+-- checkpoints are in the `steps` column of the archive.
 --! rows: query integer, seq bigint, id text, after integer, bytes bigint, limit bigint
 SELECT input.query, page.number, page.at, page.head, page.value, page.last
 FROM unnest($2::integer[], $3::bigint[], $4::text[], $5::integer[], $6::bigint[], $7::bigint[]) AS input (query, seq, id, after, bytes, "limit")

@@ -1,3 +1,4 @@
+-- Lists a stream's partitions with their first and last offsets. `waiting` is 1 if events still need offsets.
 --! rows: stream_id integer
 SELECT part.stream_id, part.part, part.partition, part.first, part.last,
   EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.part = part.part)::integer AS waiting

@@ -1,4 +1,5 @@
--- Returns each partition's head: its started job, or else its first job by position.
+-- Returns the head of each partition queue (`line`): the job that has already started, or else the first by position
+-- (`place`).
 --! rows: queue text, line integer
 SELECT head.*, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
 FROM unnest($2::text[], $3::integer[]) AS input (lane, line) CROSS JOIN LATERAL (

@@ -1,4 +1,4 @@
--- Lists the partition queues that have jobs, with one index lookup each.
+-- Lists a topic's non-empty partition queues (`line`) with one index lookup each, however many jobs they have.
 --! args: queue text
 WITH RECURSIVE lines (line) AS (
   (SELECT line FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND line IS NOT NULL ORDER BY line LIMIT 1)

@@ -1,6 +1,6 @@
 -- Inserts topic jobs (see job_enqueue). A replay takes the position of its `source`. After repartitioning, it also goes
 -- to the source's old partition queue, unless that is empty. If the source is not retained, the replay goes before all
--- waiting jobs.
+-- waiting jobs. `line` is the job's partition queue, and `place` is its position there.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (

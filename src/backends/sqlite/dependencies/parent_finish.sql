@@ -1,4 +1,5 @@
--- Records that a parent has finished, whether it has children to notify, and when its record and output would expire.
+-- Records a finished parent's outcome as version 1 (`news`), and whether it has children to notify (`telling`). It also
+-- stores when the job and its output would expire, and the time of the first retention check (`look_at`).
 INSERT INTO holdfast_parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
 SELECT :ns, :id, :queue, :state, (SELECT seq FROM holdfast_archive AS archive WHERE archive.ns = :ns AND archive.id = :id), 1,
   EXISTS (SELECT 1 FROM holdfast_link AS link WHERE link.ns = :ns AND link.parent = :id), :now, :now + :keep_ms, :now + :keep_output_ms,

@@ -1,1 +1,2 @@
+-- Deletes a queue's enqueue rate limiter (`gate`).
 DELETE FROM holdfast_gate WHERE ns = :ns AND lane = :queue

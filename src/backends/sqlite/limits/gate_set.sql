@@ -1,3 +1,4 @@
+-- Stores a queue's enqueue rate limiter (`gate`). `rate_debt` and `rate_at` are the state of its token bucket.
 INSERT INTO holdfast_gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at)
 VALUES (:ns, :queue, :rate_limit, :rate_per_ms, :rate_debt, :rate_at)
 ON CONFLICT (ns, lane) DO UPDATE SET

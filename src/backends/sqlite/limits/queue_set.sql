@@ -1,4 +1,4 @@
--- A `pause_since` of 0 means the store's current time.
+-- Stores a queue's policy in the `lane` table. A `pause_since` of 0 means the store's current time.
 INSERT INTO holdfast_lane (
   ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
   pause_since, pause_by, pause_reason

@@ -1,3 +1,4 @@
+-- Promotes a queue's due jobs and retries to `queued`, earliest first.
 UPDATE holdfast_job SET state = 'queued', updated_at = :now
 WHERE seq IN (
   SELECT seq FROM holdfast_job INDEXED BY holdfast_job_due

@@ -1,5 +1,5 @@
--- The first row of each resolution also deletes expired buckets. It deletes more rows than one heartbeat adds, so they
--- do not accumulate.
+-- Adds metrics to their time bucket, summing the JSON arrays in `numbers` element by element. The first row of each
+-- resolution also deletes expired buckets. It deletes more rows than one heartbeat adds, so they do not accumulate.
 --! when: keep_ms
 DELETE FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND (at, lane, type) IN (
   SELECT at, lane, type FROM holdfast_series WHERE ns = :ns AND every_ms = :every_ms AND at < :now - :keep_ms ORDER BY at LIMIT 1000

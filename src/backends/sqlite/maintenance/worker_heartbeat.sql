@@ -1,3 +1,5 @@
+-- Records a worker's heartbeat (`beat_at`) and deletes expired workers. It returns the store's time and the time of the
+-- next schedule check (`look_at`).
 DELETE FROM holdfast_worker WHERE ns = :ns AND abs(:now - beat_at) > :forget_ms;
 
 INSERT INTO holdfast_worker (ns, id, beat_at, info) VALUES (:ns, :id, :now, :info)

@@ -1,3 +1,5 @@
+-- Stores a signal for a job. If `wakes` is set, the suspended job is also queued. `recorded` marks a job that has rows
+-- in other tables.
 INSERT INTO holdfast_job_signal (job_seq, number, at, key, name, value) VALUES (:seq, :number, :now, :key, :name, :value);
 
 UPDATE holdfast_job SET

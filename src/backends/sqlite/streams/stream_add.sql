@@ -1,3 +1,4 @@
+-- Creates a stream and its partitions, unless the stream already exists.
 INSERT INTO holdfast_stream (ns, stream, partitions, keep_ms, keep_events) VALUES (:ns, :stream, :partitions, :keep_ms, :keep_events)
 ON CONFLICT DO NOTHING;
 

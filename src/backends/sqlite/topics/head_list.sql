@@ -1,5 +1,5 @@
--- Returns the head of a partition queue: the job that has already started, otherwise the first by `place`. Hot path, so
--- parameters are bound by position.
+-- Returns the head of a partition queue (`line`): the job that has already started, or else the first by position
+-- (`place`). Hot path, so parameters are bound by position.
 --! bind: now, ns, ns, queue, line, ns, queue, line
 SELECT line, seq, id, type, own_key AS key, priority, run_at, octet_length(payload) AS bytes, state, token, created_at, updated_at,
   worker_id, lease_epoch, ? AS now

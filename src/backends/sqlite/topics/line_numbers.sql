@@ -1,4 +1,4 @@
--- Lists the non-empty partition queues with one index lookup each, however many jobs they have.
+-- Lists a topic's non-empty partition queues (`line`) with one index lookup each, however many jobs they have.
 WITH RECURSIVE lines (line) AS (
   SELECT min(line) FROM holdfast_job INDEXED BY holdfast_job_line WHERE ns = :ns AND lane = :queue AND line IS NOT NULL
   UNION ALL

@@ -1,5 +1,6 @@
 -- Like `job_enqueue`, for a topic. A replay takes the position of its `source`, even in a partition queue from before a
--- repartition if that is not empty yet. If the source was not retained, the replay goes before all waiting jobs.
+-- repartition if that is not empty yet. If the source was not retained, the replay goes before all waiting jobs. `line`
+-- is the job's partition queue, and `place` is its position there.
 INSERT INTO holdfast_job (
   seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
   max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, own_key, payload,

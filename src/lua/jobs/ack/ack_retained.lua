@@ -28,6 +28,7 @@ local function ack_retained()
       done[#done + 1] = id
       local is_stored = true
 --@if dependencies
+      -- The mark n after the state letter of a parent record means that the job has children.
       local has_children = string.find(parent_texts[id] or '', '^.%l*n')
       is_stored = is_retained or has_children
       -- With keepResult: 0 the output is stored only for children to read.

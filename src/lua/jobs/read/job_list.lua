@@ -15,6 +15,7 @@ local SETS = { a = aside, c = completed, k = cancelled, d = dlq }
 before, since, limit, scan_max = tonumber(before), tonumber(since), tonumber(limit), tonumber(scan_max)
 
 local function is_wanted(job, def)
+  -- The job type is the second line of the definition.
   if type ~= '' and string.match(def, '^[^\n]*\n([^\n]*)') ~= type then return false end
   if states == '' or not job.is_aside then return true end
   local member = string.format('%014.0f', job.sequence) .. (string.match(def, '^%d+ %d+ (%-?%d+) ') or '') .. ':' .. job.id

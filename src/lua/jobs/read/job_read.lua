@@ -18,10 +18,12 @@ for at = args_read + 1, #ARGV do
   local id = ARGV[at]
   local def = redis.call('HGET', defs, id)
   if def then
+    -- The definition starts with `<created 13> <sequence 14> <priority>`.
     local sequence, priority = string.sub(def, 15, 28), string.match(def, '^(%-?%d+) ', 30) or ''
     local member = sequence .. priority .. ':' .. id
     local due = redis.call('ZSCORE', scheduled, member)
     local retry = not due and redis.call('ZSCORE', retrying, member)
+    -- The payload follows the first three lines of the definition.
     if values ~= '1' then def = string.match(def, '^[^\n]*\n[^\n]*\n[^\n]*\n') end
     local attempts, count = '', 0
     if values == 'h' then attempts, count = attempts_of(id) end

@@ -8,6 +8,7 @@ local FEW = 1000
 local function list_rare_states(states, before)
   local later, retries = redis.call('ZCARD', scheduled), redis.call('ZCARD', retrying)
   local queued, found, flat = redis.call('ZCARD', aside) - later - retries, {}, {}
+  -- The state letters are s scheduled, h blocked by parents, w waiting for a retry, and q queued.
   local is_later, is_retry, is_queued = string.find(states, '[sh]'), string.find(states, 'w'), string.find(states, 'q')
   if (is_later and later or 0) + (is_retry and retries or 0) + (is_queued and queued or 0) > FEW then return nil end
   local function take(sequence, id)
@@ -19,6 +20,7 @@ local function list_rare_states(states, before)
     for _, entry in ipairs(redis.call('ZRANGE', ready, 0, FEW)) do take(string.sub(entry, 14, 27), string.sub(entry, 28)) end
     for _, member in ipairs(redis.call('ZRANGE', parked, 0, FEW)) do take(string.sub(member, 64, 77), string.sub(member, 78)) end
   end
+  -- A member of `retrying` or `scheduled` is `<sequence 14><priority>:<id>`.
   for _, member in ipairs(is_retry and redis.call('ZRANGE', retrying, 0, FEW) or {}) do
     take(string.match(member, '^(..............)%-?%d+:(.*)$'))
   end

@@ -6,6 +6,7 @@ local RUNNING_MAX = 10000
 local function running_before(set, hash, before)
   local ids, found, flat = redis.call('ZRANGE', set, -RUNNING_MAX, -1), {}, {}
   for index, text in ipairs(read('HMGET', hash, ids)) do
+    -- The sequence precedes the three times at the end of an unfinished job's `run` record.
     local sequence = tonumber(text and string.match(text, '|(%d+)|%d*,%d+,%-?%d+$') or nil)
     if sequence and sequence < before then found[#found + 1] = { ids[index], sequence } end
   end

@@ -22,6 +22,7 @@ local function promote_due(set, limit)
   local due = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
   local moved, added = {}, {}
   for index = 1, #due, 2 do
+    -- A member is `<sequence 14><priority>:<id>`.
     local sequence, priority, id = string.match(due[index], '^(..............)(%-?%d+):(.*)$')
     moved[#moved + 1] = due[index]
     if sequence and #priority <= 16 then

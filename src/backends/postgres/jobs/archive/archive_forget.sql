@@ -1,3 +1,4 @@
+-- Clears the token of a reaped lease on an archived job, so that a late ack is not mistaken for a resend.
 --! rows: id text, token text
 UPDATE holdfast.archive AS archive SET token = NULL
 FROM unnest($2::text[], $3::text[]) AS input (id, token)

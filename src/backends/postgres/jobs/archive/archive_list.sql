@@ -1,4 +1,5 @@
--- Skips from queue to queue in the index and merges the newest records of each, which avoids sorting the whole archive.
+-- Lists one page of archived jobs from all queues, newest first, without payloads or outputs. Skips from queue to queue
+-- in the index and merges the newest records of each, which avoids sorting the whole archive.
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 WITH RECURSIVE lanes AS (
   (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)

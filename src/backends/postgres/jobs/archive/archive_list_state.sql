@@ -1,3 +1,5 @@
+-- Lists one page of cancelled or dead-lettered jobs from all queues, newest first. The redundant test against
+-- `completed` lets the planner use the partial index of unsuccessful jobs.
 --! rows: before bigint, type text, limit bigint, state text, floor bigint
 SELECT page.* FROM unnest($2::bigint[], $3::text[], $4::bigint[], $5::text[], $6::bigint[]) AS input (before, type, "limit", state, floor)
 CROSS JOIN LATERAL (

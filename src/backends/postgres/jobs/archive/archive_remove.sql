@@ -1,3 +1,4 @@
+-- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
 --! rows: id text
 WITH gone AS (
   DELETE FROM holdfast.archive AS archive USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)

@@ -1,4 +1,5 @@
--- Finds the newest record that exceeds the retention count. The counters avoid the scan if there is no surplus.
+-- Returns the sequence number of the newest archived job that is over the retention count of its queue and state. The
+-- counters avoid the scan if the count is not exceeded.
 --! args: queue text, state text, count bigint
 SELECT archived.seq FROM holdfast.archive AS archived
 WHERE archived.ns = $1 AND archived.lane = $2::text AND archived.state = $3::text

@@ -1,5 +1,5 @@
--- Deletes surplus records up to `last`. Concurrent runs are safe, because each deletes only records older than all
--- retained ones.
+-- Deletes the archived jobs that are over the retention count, up to sequence number `last`. Concurrent runs are safe,
+-- because each deletes only jobs older than all retained ones.
 --! args: queue text, state text, last bigint, limit bigint, after bigint
 -- Pinned parents are not deleted here. They are marked as due for their next retention check.
 WITH parent AS (

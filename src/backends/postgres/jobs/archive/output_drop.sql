@@ -1,3 +1,4 @@
+-- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.archive AS archive SET output = NULL, output_bytes = NULL, output_until = NULL

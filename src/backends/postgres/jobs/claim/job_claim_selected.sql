@@ -1,5 +1,5 @@
--- Leases the jobs that were selected under their queue's limits. The columns match `job_claim` and are read by
--- position.
+-- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
+-- `job_claim`, and is read by position.
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 WITH clock AS MATERIALIZED (

@@ -1,3 +1,4 @@
+-- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
 UPDATE holdfast.job AS job SET cancel_requested = true

@@ -1,4 +1,5 @@
--- Reads the running or completing attempt, which is stored in the job's own row.
+-- Reads the running or completing attempt, which is stored in the job's own row. `left_out` counts the attempts that
+-- `attempt_trim` deleted.
 --! rows: id text
 SELECT id, state, attempts AS attempt, worker_id, lease_epoch, started_at, updated_at, NULL::bigint AS finished_at,
   NULL::float8 AS duration_ms, left_out

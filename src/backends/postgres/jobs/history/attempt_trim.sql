@@ -1,5 +1,6 @@
--- Deletes the attempts between the `first` and the `newest` ones. That is usually one, but an earlier release may have
--- stored more. A locked job is skipped until its next attempt.
+-- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
+-- `left_out`. That is usually one row, but an earlier release may have stored more. A locked job is skipped until its
+-- next attempt.
 --! args: first bigint, newest bigint
 --! rows: id text
 WITH locked AS MATERIALIZED (

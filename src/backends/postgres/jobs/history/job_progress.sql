@@ -1,3 +1,4 @@
+-- Returns the progress of a live or archived job, or no row if it has reported none.
 --! rows: id text
 SELECT job.id, CASE WHEN job.progress_bytes IS NULL THEN job.progress::text ELSE E'\\x' || encode(job.progress_bytes, 'hex') END AS progress
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)

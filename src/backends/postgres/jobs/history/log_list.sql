@@ -1,3 +1,4 @@
+-- Lists one page of a job's log lines, starting after the given lease epoch and line number.
 --! args: id text, lease_epoch bigint, number integer, limit bigint
 SELECT $2::text AS id, lease_epoch, number, line FROM (
   SELECT log.lease_epoch, log.number, log.line

@@ -1,3 +1,4 @@
+-- Lists the running jobs whose leases have expired, for the reaper.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT id, token, worker_id, attempts, max_attempts, crashes, max_crashes, cancel_requested::integer, started_at,

@@ -1,3 +1,4 @@
+-- Returns the state, lease token and cancellation flag of a live or archived job.
 --! rows: id text
 SELECT job.id, job.state, job.token, job.cancel_requested::integer
 FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON true

@@ -1,3 +1,5 @@
+-- Reads a live or archived job in full. A `concurrency_key` that sorts below character 2 is a type label. For such jobs
+-- and for topic jobs, the real key is in `own_key`. `line` is a topic job's partition queue.
 --! rows: id text
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,

@@ -1,3 +1,4 @@
+-- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 --! args: before bigint, type text, queue text, states text, limit bigint, floor bigint
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,

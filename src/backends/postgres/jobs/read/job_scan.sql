@@ -1,3 +1,4 @@
+-- Reads one page of unfinished jobs from all queues, oldest first, with their ages.
 --! args: after bigint, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 scanned AS (

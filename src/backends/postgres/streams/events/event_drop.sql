@@ -1,3 +1,4 @@
+-- Deletes a partition's events from offset `first` up to, but not including, `until`. `place` is an event's offset.
 --! rows: part integer, first bigint, until bigint
 DELETE FROM holdfast.event AS event
 USING unnest($2::integer[], $3::bigint[], $4::bigint[]) AS input (part, first, until)

@@ -1,3 +1,5 @@
+-- Finds the deduplication record (`sent`) of an earlier publish with the same nonce. `firsts` holds the first offset
+-- that the publish used in each partition.
 --! rows: stream_id integer, nonce text
 SELECT sent.firsts FROM unnest($2::integer[], $3::text[]) AS input (stream_id, nonce)
 CROSS JOIN LATERAL (

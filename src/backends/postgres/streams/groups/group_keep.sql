@@ -1,4 +1,5 @@
--- Acknowledges an offset, renews a lease, or both. Without an epoch, it applies only to a partition that is not leased.
+-- Acknowledges a consumer group's offset (`place`), renews its partition lease (`held_until`), or both. A request
+-- without an epoch applies only to a partition that is not leased.
 --! rows: stream text, name text, partition integer, epoch bigint, place bigint, holder text, lease_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 wanted AS MATERIALIZED (

@@ -1,3 +1,5 @@
+-- Stores a consumer group's state in one partition: its last acknowledged offset (`place`), the consumer that leases
+-- the partition (`holder`) and the expiry of that lease (`held_until`).
 --! rows: stream_id integer, name text, partition integer, place bigint, epoch bigint, holder text, held_until bigint, crash_record text
 INSERT INTO holdfast.stream_group (ns, stream_id, name, partition, place, epoch, holder, held_until, crash_record)
 SELECT $1, stream_id, name, partition, place, epoch, holder, held_until, crash_record

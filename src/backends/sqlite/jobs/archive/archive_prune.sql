@@ -1,3 +1,5 @@
+-- Deletes the archived jobs whose retention has expired, with their attempts, logs, checkpoints and signals. Only jobs
+-- marked `recorded` have such rows. A checkpoint's key is the job's `seq << 14` plus the checkpoint number.
 DELETE FROM holdfast_attempt WHERE job_seq IN (
   SELECT seq FROM (
     SELECT seq, recorded FROM holdfast_archive INDEXED BY holdfast_archive_keep

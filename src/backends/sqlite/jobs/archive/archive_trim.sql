@@ -1,4 +1,6 @@
--- Pinned parents are not deleted. They are marked as expired and become due for a retention check.
+-- Deletes the archived jobs that are over the retention count, up to sequence number `last`, with their attempts, logs,
+-- checkpoints and signals. A checkpoint's key is the job's `seq << 14` plus the checkpoint number. Pinned parents are
+-- not deleted. They are marked as expired and become due for a retention check (`look_at`).
 UPDATE holdfast_parent SET keep_until = :now, look_at = :now WHERE ns = :ns AND id IN (
   SELECT id FROM holdfast_parent INDEXED BY holdfast_parent_record
   WHERE ns = :ns AND lane = :queue AND state = :state AND (keep_until IS NULL OR keep_until > :now) AND seq <= :last

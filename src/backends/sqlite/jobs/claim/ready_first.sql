@@ -1,3 +1,4 @@
+-- Returns the run time of the job that would be claimed next from a queue, ignoring parked jobs.
 SELECT run_at FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq LIMIT 1

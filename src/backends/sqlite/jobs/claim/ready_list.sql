@@ -1,4 +1,4 @@
--- Hot path. `row.ts` reads the columns by position.
+-- Lists a queue's ready jobs in claim order. Hot path. `row.ts` reads the columns by position.
 --! bind: ns, queue, limit
 --! arrays
 SELECT seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,

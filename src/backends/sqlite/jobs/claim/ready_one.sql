@@ -1,6 +1,7 @@
+-- Reads a job that a claim has selected, by sequence number. Selects the same columns as `ready_list`. `row.ts` reads
+-- them by position.
 --! bind: seq
 --! arrays
--- Selects the same columns as `ready_list`. `row.ts` reads them by position.
 SELECT seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
   deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded
 FROM holdfast_job WHERE seq = ?

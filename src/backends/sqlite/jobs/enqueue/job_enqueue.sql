@@ -1,6 +1,7 @@
--- Hot path, so parameters are bound by position. The new `seq` is higher than that of every live or archived job.
--- Nothing is inserted if a live or archived job has the same id or idempotency key, if the queue is a topic, or if the
--- queue has an enqueue rate limit and the job was not `admitted`.
+-- Inserts a job. The `gate` table holds the enqueue rate limiters and marks the topics. Hot path, so parameters are
+-- bound by position. The new `seq` is higher than that of every live or archived job. Nothing is inserted if a live or
+-- archived job has the same id or idempotency key, if the queue is a topic, or if the queue has an enqueue rate limit
+-- and the job was not `admitted`.
 --! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now, ns, id, ns, queue, key, ns, queue, admitted
 INSERT INTO holdfast_job (
   seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,

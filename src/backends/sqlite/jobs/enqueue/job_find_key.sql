@@ -1,3 +1,4 @@
+-- Finds the live or archived job that owns an idempotency key, and reports whether its queue is a topic.
 SELECT lane, idempotency_key AS key, id, state, is_topic FROM (
   SELECT lane, idempotency_key, id, state FROM holdfast_job
   WHERE ns = :ns AND lane = :queue AND idempotency_key = :key

@@ -1,4 +1,8 @@
--- `:linked` is 1 if the caller handles the job's children and the job that it replays. Otherwise such jobs are skipped.
+-- Finishes a job. A retained job (`kept`) moves to the archive. Any other job (`dropped`) is deleted with its attempts,
+-- logs, checkpoints and signals. Only jobs marked `recorded` have such rows, and a checkpoint's key is the job's
+-- `seq << 14` plus the checkpoint number.
+-- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
+-- dependencies and completed replays are skipped.
 --! when: outcome kept
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure

@@ -1,3 +1,5 @@
+-- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
+-- attempt history. `recorded` marks a job that has rows in other tables.
 --! when: started
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure

@@ -1,3 +1,4 @@
+-- Schedules a retry and stores the failed attempt. `recorded` marks a job that has rows in other tables.
 INSERT INTO holdfast_attempt (
   job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
 )

@@ -1,3 +1,4 @@
+-- Lists the stored attempts of a live or archived job, oldest first.
 SELECT :id AS id, attempt, outcome, worker_id, lease_epoch, started_at, finished_at, duration_ms, failure
 FROM holdfast_attempt
 WHERE job_seq = coalesce(

@@ -1,5 +1,5 @@
--- Deletes the attempts between the `first` and the `newest` ones. That is usually one row, but release 0.1.0 may have
--- stored many.
+-- Trims a job's attempt history to the `first` oldest and the `newest` latest attempts, and adds the number deleted to
+-- `left_out`. That is usually one row, but release 0.1.0 may have stored many.
 DELETE FROM holdfast_attempt
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
   AND lease_epoch > (

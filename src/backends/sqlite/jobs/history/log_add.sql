@@ -1,4 +1,5 @@
--- Skips a line whose number is not above the last one of this lease. It was already stored, or was dropped.
+-- Appends a log line to a running job. A line whose number is not above the lease's last line is skipped, because it is
+-- already stored or was trimmed.
 INSERT OR IGNORE INTO holdfast_job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, :number, :line FROM holdfast_job AS job
 WHERE job.ns = :ns AND job.id = :id AND job.state = 'running' AND job.token = :token

@@ -1,3 +1,5 @@
+-- Reads a live or archived job in full. A `concurrency_key` that sorts below character 2 is a type label. For such jobs
+-- and for topic jobs, the real key is in `own_key`. `line` is a topic job's partition queue.
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata, trace_id, replay_of, keep_result_ms,

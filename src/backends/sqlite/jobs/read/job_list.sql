@@ -1,3 +1,4 @@
+-- Lists one page of unfinished jobs, newest first, without payloads. The queue, type and state filters are optional.
 -- NOT INDEXED makes SQLite scan by descending `seq` and stop at the limit, instead of sorting the whole namespace.
 SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,

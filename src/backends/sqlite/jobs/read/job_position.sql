@@ -1,3 +1,5 @@
+-- Counts the ready jobs before a job in its queue, up to the limit. It returns no row for a job that has a concurrency
+-- key or belongs to a topic (`line`).
 SELECT me.id, (
   SELECT count(*) FROM (
     SELECT priority, run_at, seq FROM holdfast_job INDEXED BY holdfast_job_ready

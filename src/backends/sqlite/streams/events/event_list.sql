@@ -1,5 +1,7 @@
--- The first row has no event and carries the partition's bounds. If `bytes` is set, the last event returned is the one
--- that reaches that total. Finding it takes half the time of a read, so this is done only if the page is too large.
+-- Reads one page of a partition's events. An event's key is the partition's id (`part`) shifted left by 40 bits, plus
+-- its offset (`place`). The first row has no event and carries the partition's bounds. If `bytes` is set, the last
+-- event returned is the one that reaches that total. Finding it takes half the time of a read, so this is done only if
+-- the page is too large.
 --! arrays
 WITH part AS MATERIALIZED (
   SELECT part.part << 40 AS base, part.first, part.last, (part.part << 40) | min(max(:after, part.first - 1), part.last) AS seq

@@ -1,5 +1,6 @@
--- Runs in a caller's transaction, which holds the write lock from here on. Each statement returns rows with a single
--- column, because libraries expect rows and some of their plugins rename columns.
+-- Publishes an event. Its key is the partition's id (`part`) shifted left by 40 bits, plus its offset. Runs in a
+-- caller's transaction, which holds the write lock from here on. Each statement returns rows with a single column,
+-- because libraries expect rows and some of their plugins rename columns.
 UPDATE holdfast_part SET last = last + 1 WHERE (stream_id, partition) = (
   SELECT stream_id, :hash % partitions FROM holdfast_stream WHERE ns = :ns AND stream = :stream
 ) RETURNING 1 AS written;

@@ -1,4 +1,5 @@
--- Acknowledges an offset, renews the lease, or both. A request without an epoch applies only to an unleased partition.
+-- Acknowledges a consumer group's offset (`place`), renews its partition lease (`held_until`), or both. A request
+-- without an epoch applies only to a partition that is not leased.
 UPDATE holdfast_stream_group AS held SET
   place = max(held.place, coalesce(:place, 0)), held_until = coalesce(:now + :lease_ms, held.held_until)
 FROM holdfast_stream AS stream JOIN holdfast_part AS part ON part.stream_id = stream.stream_id
