@@ -29,7 +29,7 @@ export const BOUNDS = {
     'The server, where a job of a flow costs 2.3 times a plain one: nearly three quarters of that when it is worked off, of which two thirds are Lua and not its commands.',
   'redis/stream': 'The server: bare `XADD` in a pipeline is no faster in the same run.',
   'redis/feed':
-    'The server, where a no-op job costs twice as much: its end is written in the slot of its lane, read back and appended to its partition, and four fifths of the time of the scripts are Lua and not its commands.',
+    'The server, where a no-op job costs twice as much: its end is written in the slot of its queue, read back and appended to its partition, and four fifths of the time of the scripts are Lua and not its commands.',
   'redis/steps':
     'The main thread, with twice the CPU of the server: a third of it is the calls of a step and their promises, 14 % the hooks that carry the async context, and 4 % the hash of the key.',
   'postgres/process/10':

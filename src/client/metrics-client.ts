@@ -17,6 +17,7 @@ export interface MetricsClient {
   /**
    * Returns metrics in the Prometheus text format. If `connect` was given a registry, the text has all of its metrics,
    * and otherwise only Holdfast's. Resolves within a second, even if the store is unavailable.
+   * Without the `metrics` option of `connect`, enqueues are counted from the first call on.
    */
   metrics(): Promise<string>
 }

@@ -30,9 +30,11 @@ const STATE_ALIASES: Readonly<Record<string, JobState>> = {
   succeeded: 'completed',
   canceled: 'cancelled',
   failed: 'dlq',
+  ready: 'queued',
+  retrying: 'retry_wait',
 }
 
-/** Parses a state name, including the aliases `succeeded`, `canceled` and `failed`. Returns null if it is unknown. */
+/** Parses a state name, or an alias such as `failed` or the dashboard's `ready`. Returns null if it is unknown. */
 export function parseJobState(text: string): JobState | null {
   const alias = Object.hasOwn(STATE_ALIASES, text) ? STATE_ALIASES[text] : undefined
   return alias ?? JOB_STATES.find((state) => state === text) ?? null

@@ -342,7 +342,7 @@ function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): s
   if (children === 0 || state === 'completed') return ''
   const many = `${children} job${children === 1 ? '' : 's'}`
   if (!isTerminal(state)) return `; ${many} ${children === 1 ? 'is' : 'are'} waiting for it`
-  return `; ${many} depended on it, and cancelled children can be replayed with it`
+  return `; ${many} depended on it. Children that were cancelled for this reason can be replayed with it`
 }
 
 const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''

@@ -85,7 +85,7 @@ describe('Redis', () => {
     try {
       expect(await found(20_000)).toMatchObject({
         status: 'note',
-        found: expect.stringMatching(/to fire nightly, overdue/),
+        found: expect.stringMatching(/these schedules are overdue by up to .*: nightly/),
       })
       expect(await found(120_000)).toMatchObject({ status: 'wrong', advice: 'start a worker for any queue' })
       await hf.pauseSchedule('nightly')

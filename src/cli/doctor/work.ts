@@ -79,7 +79,7 @@ function checkSchedules(all: readonly ScheduleInfo[], workers: readonly WorkerIn
     return ok('schedules', `${showNumber(all.length)}, none waiting for a worker`)
   const longestMs = Math.max(...late.map(({ nextAt }) => now - (nextAt ?? now)))
   const make = longestMs > WAITED_LONG_MS ? wrong : note
-  const text = `no live worker to fire ${names(late.map(({ id }) => id))}, overdue by ${showSpan(longestMs)}`
+  const text = `no worker is running, so these schedules are overdue by up to ${showSpan(longestMs)}: ${names(late.map(({ id }) => id))}`
   return make('schedules', text, 'start a worker for any queue')
 }
 

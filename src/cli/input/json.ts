@@ -52,7 +52,7 @@ function adviceOn(json: string): string {
   if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json)) return `; a string needs its own quotes: '${JSON.stringify(json)}'`
   if (/^[{[]\s*'/.test(json)) return '; JSON needs double quotes'
   return /^'|^[{[]\s*[\p{L}_]/u.test(json)
-    ? '; the shell removed the quotes: put the JSON in a file and pass @FILE'
+    ? '; the shell may have removed the quotes: put the JSON in a file and pass @FILE'
     : ''
 }
 
