@@ -16,18 +16,16 @@ test('generated pages are up to date', () => {
   expect(status).toBe(0)
 })
 
-test('every guarantee of docs/semantics.md names a test that exists', () => {
+test('every guarantee in docs/semantics.md cites test files and titles that exist', () => {
   const text = readFileSync(join(root, 'docs/semantics.md'), 'utf8')
-  const named = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?: \(([^)]+)\))?/g)]
-  expect(named.length).toBeGreaterThan(20)
-  const missing = named.filter(([, file = '', titles]) => {
-    if (!existsSync(join(root, file))) return true
-    const source = readFileSync(join(root, file), 'utf8')
-    return (titles ?? '')
-      .split(', ')
-      .some((title) => /^\d+$/.test(title) && !new RegExp(`['"\`]${title} `).test(source))
+  const cited = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?:: ("[^"]+"(?:, "[^"]+")*))?/g)]
+  expect(cited.filter(([, , titles]) => titles !== undefined).length).toBeGreaterThan(20)
+  const missing = cited.flatMap(([, file = '', titles = '']) => {
+    if (!existsSync(join(root, file))) return [file]
+    const source = readFileSync(join(root, file), 'utf8').replaceAll("\\'", "'")
+    return (titles.match(/"[^"]+"/g) ?? []).filter((title) => !source.includes(title.slice(1, -1)))
   })
-  expect(missing.map(([whole]) => whole)).toEqual([])
+  expect(missing).toEqual([])
 })
 
 /** The headings of a page as links name them. */

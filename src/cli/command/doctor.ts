@@ -22,6 +22,7 @@ const NAME_WIDTH = 20
 const LABELS: Readonly<Record<string, string>> = {
   lanes: 'queues',
   'clock of the store': 'store clock',
+  freeBytes: 'reusable space',
   rights: 'permissions',
   'rights for streams': 'stream permissions',
 }
