@@ -43,6 +43,16 @@ export interface Capabilities {
   readonly rateLimits: boolean
 }
 
+/** The feature flags of a backend that supports every feature. */
+export const ALL_FEATURES = {
+  schedules: true,
+  continuations: true,
+  partitions: true,
+  streams: true,
+  steps: true,
+  rateLimits: true,
+} satisfies Partial<Capabilities>
+
 export type CapabilityName = keyof Capabilities
 
 /** Throws CAPABILITY_MISSING naming every requirement that is not met. */
@@ -67,9 +77,7 @@ export function requireCapabilities(have: Capabilities, want: Partial<Capabiliti
   throw new HoldfastError(
     'CAPABILITY_MISSING',
     `this store lacks the required capabilities: ${missing.map(([name, value]) => `${name}: ${String(value)}`).join(', ')}`,
-    {
-      details: { missing: names },
-    },
+    { details: { missing: names } },
   )
 }
 
@@ -80,13 +88,11 @@ export function requireFeature(
   feature: string,
 ): void {
   if (store.capabilities[name]) return
-  throw unsupported(name, `the store ${store.name} does not support ${feature}`)
+  const problem = `the store ${store.name} does not support ${feature}`
+  throw new HoldfastError('UNSUPPORTED', problem, { details: { capability: name } })
 }
 
 interface Store {
   readonly name: string
   readonly capabilities: Capabilities
 }
-
-const unsupported = (capability: CapabilityName, problem: string): HoldfastError =>
-  new HoldfastError('UNSUPPORTED', problem, { details: { capability } })

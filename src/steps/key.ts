@@ -1,6 +1,54 @@
-/** The idempotency key of a step. It must never change between releases, because external systems have stored it. */
-import { hash } from 'node:crypto'
+/**
+ * The idempotency keys of a step and of the jobs that it enqueues. The key of a step must never change between
+ * releases, because external systems have stored it.
+ */
+import { createHash, hash } from 'node:crypto'
+import { encodeValue, sizeOf } from '../backends/codec.ts'
 import type { JobId } from '../core/job.ts'
+import { parseAfter } from '../definitions/dependencies.ts'
+import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 
 /** The SHA-256 of the job ID and the step name, as 43 base64url characters. A job ID never contains a line break. */
 export const stepKey = (id: JobId, name: string): string => hash('sha256', `${id}\n${name}`, 'base64url')
+
+// Identifies the jobs that one call of a step enqueues. A retried step may enqueue other jobs, or the same jobs in
+// another order, so a job is identified by its content and by how many equal jobs came before it. A position would
+// match a different job and drop it.
+
+export interface StepEnqueue {
+  readonly job: JobContract | string
+  readonly input: unknown
+  readonly options: EnqueueOptions
+}
+
+/** 132 bits in base64url. */
+const DIGEST_CHARS = 22
+
+export class EnqueueKeys {
+  readonly #occurrences = new Map<string, number>()
+
+  /** Returns a key that is unique within this call of the step, or null if the job is invalid. The enqueue then reports why. */
+  next(enqueue: StepEnqueue, payloadBytesMax: number): string | null {
+    let digest: string
+    try {
+      digest = digestOf(enqueue, payloadBytesMax)
+    } catch {
+      return null
+    }
+    const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
+    this.#occurrences.set(digest, occurrence)
+    return `${digest}:${occurrence}`
+  }
+}
+
+/** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
+function digestOf({ job, input, options }: StepEnqueue, payloadBytesMax: number): string {
+  const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
+  const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
+  const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
+  const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
+  const hash = createHash('sha256')
+  for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])
+    hash.update(`${sizeOf(part)}:`).update(part)
+  return hash.digest('base64url').slice(0, DIGEST_CHARS)
+}

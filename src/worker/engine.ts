@@ -1,6 +1,6 @@
 /** The inputs of a worker: its own settings, and the services that it shares with its client. */
 
-import type { ParentsReader } from '../actors/attempt/attempt.ts'
+import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
@@ -13,8 +13,7 @@ import type { Clock, Timers } from '../core/clock.ts'
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../core/telemetry.ts'
-import type { ParentJob } from '../definitions/dependencies.ts'
-import type { EnqueueOptions, Handler, JobContract, RetryOption } from '../definitions/job-definition.ts'
+import type { Handler, RetryOption } from '../definitions/job-definition.ts'
 import type { Retention } from '../definitions/retention.ts'
 import type { PublishEvent } from '../definitions/stream.ts'
 import type { OpenTransaction } from '../transactions/caller-transaction.ts'
@@ -74,14 +73,10 @@ export interface Engine {
   /** The application's release name, or null if it is not set. */
   readonly release: string | null
   readonly spans: SpanSwitch
-  readonly enqueue: (
-    job: JobContract | string,
-    input: unknown,
-    options: EnqueueOptions,
-  ) => Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
+  readonly enqueue: AttemptEnvironment['enqueue']
   readonly publish: PublishEvent
   readonly dependencyResolver: DependencyResolver
-  readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
+  readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */
   readonly onEnded: (id: JobId) => void
 }

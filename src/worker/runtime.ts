@@ -18,7 +18,7 @@ import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
 import type { HeartbeatOptions, HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
 import { type Reaped, Reaper } from '../actors/maintenance/reaper.ts'
 import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
-import type { PoolActor } from '../actors/pool/pool-actor.ts'
+import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedules/scheduler.ts'
 import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
 import { PartitionAssignment } from '../actors/topics/partition-assignment.ts'
@@ -31,13 +31,12 @@ import type { JobId, JobState } from '../core/job.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
 import { logAttempt } from '../core/telemetry.ts'
+import type { ThreadHandler } from '../definitions/job-definition.ts'
 import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
-import { untilEmpty } from './until-empty.ts'
 import { attemptFields, WorkerListeners } from './worker-events.ts'
 import { judgeWorker, type WorkerHealth } from './worker-health.ts'
-import { newPool } from './worker-pool.ts'
 
 /**
  * A worker with a free slot is stuck if it has not claimed for this many polls, plus the call deadline and any
@@ -369,4 +368,44 @@ export class Runtime {
     this.events.emit('error', this.fatalError)
     void this.stop(0)
   }
+}
+
+// Creates the pool of threads and processes for a worker's `inThread` handlers.
+
+/** Returns null if all handlers run inline. */
+function newPool(
+  { timers, logger }: Pick<Engine, 'timers' | 'logger'>,
+  { handlers, concurrency: threads }: WorkerSettings,
+  hooks: Pick<PoolOptions, 'lost' | 'onRetry'>,
+): PoolActor | null {
+  const modules = [...handlers.values()].filter((handler): handler is ThreadHandler => handler.kind === 'thread')
+  if (modules.length === 0) return null
+  const onIdleCrash = (error: unknown): void => logger.warn({ err: error }, 'an idle handler thread crashed')
+  return new PoolActor({ threads, timers, modules, onIdleCrash, ...hooks })
+}
+
+// Decides when `runUntilEmpty()` is done.
+
+interface UntilEmptyOptions {
+  readonly dispatcher: Dispatcher
+  /** Releases the children of finished jobs and fires due schedules. Returns true if that made any job ready. */
+  readonly release: () => Promise<boolean>
+  /** True once the worker is stopping or has failed. */
+  readonly isOver: () => boolean
+}
+
+/** The dispatcher claims nothing afterwards. */
+async function untilEmpty({ dispatcher, release, isOver }: UntilEmptyOptions): Promise<void> {
+  await dispatcher.until(({ isIdle }) => isIdle || isOver())
+  while (!isOver()) {
+    const { started } = dispatcher.counts
+    const isMore = await release()
+    const answered = dispatcher.counts.answered + (isMore ? 1 : 0)
+    if (isMore) dispatcher.wake()
+    // A notification may have triggered a claim in the meantime. The claimed jobs must run here, because another
+    // `runUntilEmpty` may have seen an empty queue and returned.
+    await dispatcher.until(({ isIdle, counts }) => (isIdle && counts.answered >= answered) || isOver())
+    if (!isMore && dispatcher.isIdle && dispatcher.counts.started === started) break
+  }
+  dispatcher.drain()
 }

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { grantsFor } from '#dist/src/backends/postgres/migration-text.js'
+import { grantsFor } from '#dist/src/backends/postgres/migrate.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { ENDING, endRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { eventually } from '../support/event.ts'

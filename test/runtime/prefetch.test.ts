@@ -4,7 +4,7 @@
 import { connect, defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { JobActor } from '#dist/src/actors/attempt/job-actor.js'
-import { ClaimLoad } from '#dist/src/actors/dispatch/claim-size.js'
+import { ClaimLoad } from '#dist/src/actors/dispatch/claim-request.js'
 import { Prefetch } from '#dist/src/actors/dispatch/prefetch.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { eventually, type Gate, gate } from '../support/event.ts'

@@ -1,7 +1,7 @@
 /** Checks that the reaper recovers expired leases batch by batch, and stops when a batch makes no progress. */
 import { expect, it } from 'vitest'
 import type { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
-import { OutageTracker } from '#dist/src/actors/kernel/outage-tracker.js'
+import { OutageTracker } from '#dist/src/actors/kernel/store-call.js'
 import { reapExpired } from '#dist/src/actors/maintenance/reaper.js'
 import type { ExpiredLease } from '#dist/src/backends/protocol/index.js'
 import { systemClock } from '#dist/src/core/clock.js'

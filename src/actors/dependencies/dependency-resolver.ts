@@ -25,8 +25,7 @@ import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { readStates } from '../kernel/job-states.ts'
-import { childrenAfter } from '../kernel/read-children.ts'
+import { childrenAfter, readStates } from '../kernel/store-reads.ts'
 
 export interface DependencyResolverOptions {
   readonly backend: BackendActor

@@ -5,14 +5,14 @@
  * for as many claims as there are queues. Otherwise the worker would release and reclaim the job for as long as other
  * jobs occupy all slots.
  */
-import type { Claim, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
 import { nonce } from '../../core/random.ts'
 import { keepDeadOf } from '../maintenance/retention-request.ts'
-import { ClaimLoad } from './claim-size.ts'
+import type { TopicPartitions } from '../topics/partition-assignment.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { isSuspect } from './quarantine.ts'
 import { QueueOrder } from './queue-order.ts'
-import { WorkStealing } from './work-stealing.ts'
 
 export class ClaimRequests {
   private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions'>
@@ -75,5 +75,134 @@ export class ClaimRequests {
       (inMs) => inMs !== null,
     )
     return times.length === 0 ? null : Math.min(...times)
+  }
+}
+
+// Decides whether a claim asks for the worker's own topic partitions or for all of them. The owner of a partition may
+// have no free slot, have no handler for the first job, or be dead. So a claim for the worker's own partitions is
+// followed by a claim for all partitions once the owners have had a head start. Stealing cannot break the order of a
+// partition: the store leases only its first job, and only to one worker at a time.
+
+/** What the last claim for the worker's own partitions found: nothing, some jobs, or more jobs than it had room for. */
+type OwnLoad = 'idle' | 'busy' | 'saturated'
+
+/**
+ * Time for owners to claim their ready jobs first. A saturated worker has no spare slots and steals only to prevent
+ * starvation.
+ */
+const HEAD_START_MS: Readonly<Record<OwnLoad, number>> = { idle: 50, busy: 50, saturated: 1_000 }
+/** Stealing stops after this long even if it keeps finding jobs, so that owners get their partitions back. */
+const STEAL_MAX_MS = 1_000
+
+type Phase =
+  | { readonly kind: 'own'; readonly since: number }
+  | { readonly kind: 'stealing'; readonly since: number; readonly topics: readonly string[]; claims: number }
+
+class WorkStealing {
+  private readonly clock: Clock
+  /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
+  private readonly claimsPerRound: number
+  /** Null if the next claim begins a new head start. */
+  private phase: Phase | null = null
+  private ownLoad: OwnLoad = 'idle'
+
+  constructor(clock: Clock, queueCount: number) {
+    this.clock = clock
+    this.claimsPerRound = queueCount
+  }
+
+  /** The topic fields of the next claim. */
+  next(partitions: TopicPartitions | undefined): Pick<Claim, 'partitions' | 'sharedTopics'> | undefined {
+    if (partitions === undefined) return undefined
+    const { all, own, shared } = partitions
+    if (shared.length === 0) {
+      this.phase = null
+      return { partitions: all }
+    }
+    const { phase } = this
+    const now = this.clock.monotonic()
+    const hasStolenEnough =
+      phase?.kind === 'stealing' && phase.claims >= this.claimsPerRound && now - phase.since >= STEAL_MAX_MS
+    if (phase === null || hasStolenEnough) this.phase = { kind: 'own', since: now }
+    else if (this.dueInMs === 0) this.phase = { kind: 'stealing', since: now, topics: shared, claims: 0 }
+    return { partitions: this.phase?.kind === 'own' ? own : all, sharedTopics: shared }
+  }
+
+  /**
+   * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every
+   * partition from starving, and more would make busy workers compete for the same rows.
+   */
+  answered({ jobs, more }: ClaimResult): void {
+    const { phase } = this
+    if (phase?.kind !== 'stealing') {
+      if (more) this.ownLoad = 'saturated'
+      else this.ownLoad = jobs.length > 0 ? 'busy' : 'idle'
+      return
+    }
+    phase.claims += 1
+    if (more && phase.claims < this.claimsPerRound) return
+    if (this.ownLoad !== 'idle' || !jobs.some(({ queue }) => phase.topics.includes(queue))) this.phase = null
+  }
+
+  /** Time until a claim for all partitions is due. Null if none is pending. */
+  get dueInMs(): number | null {
+    if (this.phase?.kind !== 'own') return null
+    return Math.max(0, Math.ceil(this.phase.since + HEAD_START_MS[this.ownLoad] - this.clock.monotonic()))
+  }
+}
+
+// Limits the input bytes of one claim, so that the jobs arrive long before their leases expire. The limit starts at a
+// size that a slow disk can handle. A slow reply halves the limit, and a fast reply doubles it again.
+
+/** Assumes 4 MB per second. SQLite rewrites a job's input when it writes the lease. */
+const BYTES_PER_MS = 4_096
+/** A larger claim is no faster, because the next claim is sent while these jobs run. */
+const BYTES_MAX = 32 * 1024 * 1024
+/** Below this size, a slow reply is not caused by the inputs. */
+const BYTES_MIN = 64 * 1024
+/** A reply counts as slow if it takes more than this fraction of the lease duration. */
+const SLOW_FRACTION = 0.25
+
+const describeSlowInput = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs: number): string =>
+  `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(tookMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
+
+export class ClaimLoad {
+  private readonly leaseMs: number
+  private readonly maxBytes: number
+  private bytes: number
+  /** The average input size in the last claim result. */
+  private average = 0
+  /** A warning if a single input took so long to load that its lease may expire before the job starts, else null. */
+  slowInputWarning: string | null = null
+
+  constructor(leaseMs: number) {
+    this.leaseMs = leaseMs
+    this.maxBytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, leaseMs * BYTES_PER_MS))
+    this.bytes = this.maxBytes
+  }
+
+  /**
+   * Asks for fewer jobs than `wanted` if recent inputs were large, because a store may have to read or lock every job
+   * that the claim asks for.
+   */
+  next(wanted: number): Pick<Claim, 'limit' | 'bytes'> {
+    const { average, bytes } = this
+    const exceedsLimit = average * wanted > bytes
+    return { limit: exceedsLimit ? Math.max(1, Math.floor(bytes / average)) : wanted, bytes }
+  }
+
+  /** Adjusts the limit from the jobs in a reply and the time that the reply took. */
+  answered(jobs: readonly ClaimedJob[], tookMs: number): void {
+    const [first] = jobs
+    this.slowInputWarning = null
+    if (first === undefined) return
+    let totalBytes = 0
+    for (const { payload } of jobs) totalBytes += payload.length
+    this.average = totalBytes / jobs.length
+    const isSlow = totalBytes > BYTES_MIN && tookMs > SLOW_FRACTION * this.leaseMs
+    if (isSlow) this.bytes = Math.max(BYTES_MIN, Math.min(this.bytes, totalBytes) / 2)
+    else this.bytes = Math.min(this.maxBytes, this.bytes * 2)
+    if (isSlow && jobs.length === 1 && tookMs > this.leaseMs / 2)
+      this.slowInputWarning = describeSlowInput(first, tookMs, this.leaseMs)
   }
 }

@@ -6,9 +6,11 @@
  * a hint names it. Stores send no hints to a busy worker, so a claim that omitted queues is soon followed by one that
  * lists all of them. Every poll also lists all queues.
  */
+
 import type { ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import type { DispatcherOptions } from './dispatcher-options.ts'
 
 /** Up to this many queues, checking all of them costs little more than the round trip. */
 const FEW_QUEUES = 32
@@ -17,11 +19,7 @@ const PAUSE_MS_PER_QUEUE = 0.1
 const PAUSE_MIN_MS = 50
 const NEVER = Number.POSITIVE_INFINITY
 
-interface QueueOrderOptions {
-  readonly queues: readonly string[]
-  readonly pollMs?: number
-  readonly namesAllQueues?: boolean
-}
+type QueueOrderOptions = Pick<DispatcherOptions, 'queues' | 'pollMs' | 'namesAllQueues'>
 
 export class QueueOrder {
   private all: readonly string[]

@@ -8,8 +8,7 @@
  * - `stopping`: finishes its outstanding work and starts nothing new.
  * - `stopped`: rejects all messages.
  */
-import type { Timers } from '../../core/clock.ts'
-import { queueMicrotask, withDeadline } from '../../core/clock.ts'
+import { queueMicrotask, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 
 export type TellOutcome = 'accepted' | 'full' | 'stopped'

@@ -15,8 +15,7 @@ import type { Random } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
-import type { OutageTracker } from './outage-tracker.ts'
-import { closed, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
+import { closed, type OutageTracker, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
 
 /**
  * The number of concurrent calls of each kind. Two enqueues overlap so that the next batch forms while one commits.

@@ -3,11 +3,12 @@
  * outages that this process saw. The job is not charged with a crash if its worker is alive, or if an outage may have
  * prevented the renewal.
  */
-import type { ExpiredLease, Reply, StoredWorker } from '../../backends/protocol/index.ts'
+
+import type { ExpiredLease, StoredWorker } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { listWorkers } from '../kernel/store-reads.ts'
 
 /**
  * Leases are renewed after a third of their duration. A worker that sent a heartbeat after half of it was alive when
@@ -25,7 +26,8 @@ export interface CrashDetector {
 
 /** Reads the worker list. `leaseMs` is assumed for workers that do not report their lease duration. */
 export async function loadCrashDetector(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
-  const { workers, nowMs } = await listWorkers(backend)
+  // If the list cannot be read, no worker counts as alive.
+  const { workers, nowMs } = await listWorkers(backend, DEFAULTS.workerForgetMs)
   const byId = new Map(workers.map((worker) => [worker.id, worker]))
   const now = clock.monotonic()
   return {
@@ -43,15 +45,4 @@ export async function loadCrashDetector(backend: BackendActor, clock: Clock, lea
 /** Returns true if a new worker with the same id started after the lease was claimed. */
 function isReplaced({ heartbeatAgoMs, upMs }: StoredWorker, leasedAgoMs: number): boolean {
   return leasedAgoMs > heartbeatAgoMs + upMs + HEARTBEAT_LATENCY_MS
-}
-
-/** Returns an empty list on a non-retryable error, such as a missing permission. No worker then counts as alive. */
-async function listWorkers(backend: BackendActor): Promise<Reply<'worker.list'>> {
-  const request = { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax }
-  try {
-    return await backend.ask('worker.list', request)
-  } catch (error) {
-    if ((error as HoldfastError).retryable) throw error
-    return { workers: [], nowMs: 0 }
-  }
 }

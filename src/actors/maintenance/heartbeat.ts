@@ -19,17 +19,9 @@ const JITTER = 0.1
 const NAMES_MAX = 200
 
 /** The heartbeat fields that never change during a worker's life. */
-export interface WorkerIdentity {
-  readonly id: string
-  readonly queues: readonly string[]
-  readonly types: readonly string[]
-  readonly host: string
-  readonly pid: number
-  readonly nodeVersion: string
-  readonly version: string
+export interface WorkerIdentity
+  extends Pick<Heartbeat, 'id' | 'queues' | 'types' | 'host' | 'pid' | 'nodeVersion' | 'version' | 'release'> {
   readonly leaseMs: number
-  /** The application's release name. */
-  readonly release?: string
 }
 
 export interface HeartbeatOptions {

@@ -3,8 +3,7 @@
  * options, created and loaded before the first claim. Handler calls use `run`, and the runtime calls the other methods.
  */
 
-import type { Timers } from '../../core/clock.ts'
-import { withDeadline } from '../../core/clock.ts'
+import { type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Isolation } from '../../definitions/isolation.ts'

@@ -4,7 +4,7 @@ import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/jo
 import { originOf } from '../../core/origin.ts'
 import type { Schedule } from '../../schedules/schedule.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { childrenOf } from '../kernel/read-children.ts'
+import { childrenOf } from '../kernel/store-reads.ts'
 
 /** The maximum chain depth to follow. A longer chain counts as finished if it has finished up to this depth. */
 const DEPTH_MAX = 1_000

@@ -2,12 +2,12 @@
  * Computes which stream partitions a consumer takes, by rendezvous hashing over the live consumers of its group. The
  * assignment is only a preference. Leases ensure that no two consumers work on the same partition.
  */
-import type { StoredWorker } from '../../backends/protocol/index.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+
 import { DEFAULTS } from '../../core/options/config.ts'
 import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
+import { listWorkers } from '../kernel/store-reads.ts'
 
 export interface GroupAssignmentOptions {
   readonly backend: BackendActor
@@ -33,20 +33,11 @@ export class GroupAssignment {
   async assigned(): Promise<readonly number[]> {
     const { group, partitions, status } = this.options
     this.owners ??= new PartitionOwners(group, await loadRendezvous())
-    const others = (await this.workers()).filter((worker) => worker.groups?.includes(group) === true)
+    // If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide.
+    const { workers } = await listWorkers(this.options.backend, DEFAULTS.ownerSilentMs)
+    const others = workers.filter((worker) => worker.groups?.includes(group) === true)
     const self = status()
     const members = [self, ...others.filter(({ id }) => id !== self.id)]
     return this.owners.among(members, partitions).flatMap((id, partition) => (id === self.id ? [partition] : []))
-  }
-
-  /** If the worker list cannot be read, each consumer assumes that it is alone, and the leases decide. */
-  private async workers(): Promise<readonly StoredWorker[]> {
-    const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
-    try {
-      return (await this.options.backend.ask('worker.list', request)).workers
-    } catch (error) {
-      if ((error as HoldfastError).retryable) throw error
-      return []
-    }
   }
 }

@@ -23,8 +23,7 @@ import {
 } from './crash-record.ts'
 import { EVENTS_MAX, type GroupCalls } from './group-calls.ts'
 import { stoppedHolder } from './holder.ts'
-import { Lease } from './lease.ts'
-import type { LeaseGuard } from './lease-guard.ts'
+import { Lease, type LeaseGuard } from './lease.ts'
 import { Pause } from './partition-wait.ts'
 
 /** Reading pauses above this many unacknowledged events. A crash redelivers at most this many events plus one read. */

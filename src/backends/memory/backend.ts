@@ -3,7 +3,7 @@
  * client.
  */
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
-import type { Capabilities } from '../capabilities.ts'
+import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { FinishListeners, queuesEnded } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
@@ -20,12 +20,7 @@ export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
   ordering: Object.freeze(['fifo'] as const),
   retention: 'process',
   leaseKeeper: 'main',
-  schedules: true,
-  continuations: true,
-  partitions: true,
-  streams: true,
-  steps: true,
-  rateLimits: true,
+  ...ALL_FEATURES,
 })
 
 /** The messages that may make jobs ready. */

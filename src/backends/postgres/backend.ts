@@ -11,7 +11,7 @@ import type {
   HintSubscription,
   LeaseKeeping,
 } from '../backend.ts'
-import type { Capabilities } from '../capabilities.ts'
+import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
 import { queuesEnded } from '../shared/finish-listeners.ts'
@@ -50,12 +50,7 @@ export const POSTGRES_CAPABILITIES: Capabilities = Object.freeze({
   ordering: Object.freeze(['fifo'] as const),
   retention: 'stored',
   leaseKeeper: 'thread',
-  schedules: true,
-  continuations: true,
-  partitions: true,
-  streams: true,
-  steps: true,
-  rateLimits: true,
+  ...ALL_FEATURES,
 })
 
 export interface PostgresBackendOptions extends BackendOptions {

@@ -17,7 +17,7 @@ import { type OpenOptions, openDatabase } from './connection/connect.ts'
 import type { Database, PostgresDatabase, Prepared } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
-import { createLedger, createSchema, grantsFor, ledgerOf, recordOf, textOf } from './migration-text.ts'
+import { inSchema, quoted } from './statement.ts'
 import { TEXTS } from './texts.js'
 
 /** The migrations of this release, in order. */
@@ -194,4 +194,47 @@ async function readLedger(query: Database['query'], target: Target): Promise<rea
   const { hasLedger } = await inspectSchema(query, target)
   if (!hasLedger) return []
   return (await query(once('ledger', ledgerOf(target.schema)), [])).rows as readonly LedgerRow[]
+}
+
+// Builds the SQL that surrounds migrations: creating the schema and ledger, recording a migration, and granting
+// privileges.
+
+const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`
+
+const createSchema = (schema: string): string => `CREATE SCHEMA ${quoted(schema)};`
+
+function createLedger(schema: string): string {
+  return `CREATE TABLE ${quoted(schema)}.migration (
+  version integer PRIMARY KEY,
+  name text NOT NULL,
+  checksum text NOT NULL,
+  breaking boolean NOT NULL,
+  applied_at timestamptz NOT NULL DEFAULT clock_timestamp()
+);`
+}
+
+const ledgerOf = (schema: string): string =>
+  `SELECT version, name, checksum, breaking AS "isBreaking" FROM ${quoted(schema)}.migration ORDER BY version`
+
+/** Returns the migration's SQL for the store's schema. */
+const textOf = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
+
+function recordOf({ version, name, checksum, isBreaking }: Migration, schema: string): string {
+  const values = [version, literal(name), literal(checksum), isBreaking].join(', ')
+  return `INSERT INTO ${quoted(schema)}.migration (version, name, checksum, breaking) VALUES (${values});`
+}
+
+/**
+ * Builds the grants for a role that runs or enqueues jobs but does not migrate. They also cover tables that the same
+ * owner creates later.
+ */
+export function grantsFor(schema: string, role: string): string {
+  const [where, who] = [quoted(schema), quoted(role)]
+  const rights = 'SELECT, INSERT, UPDATE, DELETE'
+  return [
+    `GRANT USAGE ON SCHEMA ${where} TO ${who};`,
+    `GRANT ${rights} ON ALL TABLES IN SCHEMA ${where} TO ${who};`,
+    `REVOKE INSERT, UPDATE, DELETE ON ${where}.migration FROM ${who};`,
+    `ALTER DEFAULT PRIVILEGES IN SCHEMA ${where} GRANT ${rights} ON TABLES TO ${who};`,
+  ].join('\n')
 }

@@ -5,7 +5,7 @@
 import { systemTimers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Backend, BackendOptions, HintListener, HintSubscription, LeaseKeeping } from '../backend.ts'
-import type { Capabilities } from '../capabilities.ts'
+import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type LeaseThread, openLeaseThread } from '../lease/lease-thread.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
@@ -29,12 +29,7 @@ export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
   ordering: Object.freeze(['fifo'] as const),
   retention: 'stored',
   leaseKeeper: 'thread',
-  schedules: true,
-  continuations: true,
-  partitions: true,
-  streams: true,
-  steps: true,
-  rateLimits: true,
+  ...ALL_FEATURES,
 })
 
 /**

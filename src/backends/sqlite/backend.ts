@@ -12,7 +12,7 @@ import type {
   HintSubscription,
   LeaseKeeping,
 } from '../backend.ts'
-import type { Capabilities } from '../capabilities.ts'
+import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
@@ -38,12 +38,7 @@ export const SQLITE_CAPABILITIES: Capabilities = Object.freeze({
   ordering: Object.freeze(['fifo'] as const),
   retention: 'stored',
   leaseKeeper: 'thread',
-  schedules: true,
-  continuations: true,
-  partitions: true,
-  streams: true,
-  steps: true,
-  rateLimits: true,
+  ...ALL_FEATURES,
 })
 
 /** The capabilities of an in-memory database. */

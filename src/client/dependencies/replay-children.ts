@@ -9,8 +9,7 @@
  *    `onParentFailure: 'wait'`. The store releases it when a replay of each has completed, so callers need not coordinate.
  */
 
-import { readStates } from '../../actors/kernel/job-states.ts'
-import { childrenOf } from '../../actors/kernel/read-children.ts'
+import { childrenOf, readStates } from '../../actors/kernel/store-reads.ts'
 import type { Dependency, EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'

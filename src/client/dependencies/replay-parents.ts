@@ -1,6 +1,6 @@
 /** A replay reads the same parents as its source, so it is accepted only while their outputs are still stored. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readStates } from '../../actors/kernel/job-states.ts'
+import { readStates } from '../../actors/kernel/store-reads.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'

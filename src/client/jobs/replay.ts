@@ -1,5 +1,5 @@
 /** Builds the replay of a finished job. `replay-children.ts` adds the replays of its descendants. */
-import { childrenOf } from '../../actors/kernel/read-children.ts'
+import { childrenOf } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'

@@ -1,6 +1,6 @@
 /** Selects the checkpoints and signals that a replay inherits from its source. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
+import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'

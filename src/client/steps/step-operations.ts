@@ -1,6 +1,6 @@
 /** Client operations on durable steps: sending signals to jobs and reading their checkpoints. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readSteps } from '../../actors/kernel/read-checkpoints.ts'
+import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'

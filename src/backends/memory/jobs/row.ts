@@ -17,7 +17,7 @@ import type {
 import { nextState } from '../../../core/job-machine.ts'
 import type { JobEventType } from '../../../core/machine-shape.ts'
 import type { StoredLine } from '../../protocol/index.ts'
-import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/history.ts'
+import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Page } from './job-index.ts'
 

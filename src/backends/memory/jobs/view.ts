@@ -15,7 +15,7 @@ import type {
   StoredLine,
 } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
-import { abridged } from '../../shared/history.ts'
+import { abridged } from '../../shared/retention.ts'
 import { TopicRow } from '../topics/topic.ts'
 import type { Queue } from './queue.ts'
 import type { JobRow } from './row.ts'

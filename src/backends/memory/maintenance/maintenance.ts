@@ -2,16 +2,16 @@
  * Maintenance for the memory store: applies retention, promotes due jobs, and dead-letters jobs that are past their
  * deadline or whose type no worker handles.
  */
-import type { JobId } from '../../../core/job.ts'
-import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
+import { isTerminal, type JobId, type TerminalState } from '../../../core/job.ts'
+import { DEFERRED_TYPES_MAX, type KeepCounts, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
-import { keepDeadIn } from '../../shared/retention.ts'
+import { cursorAt, placeAt } from '../../shared/cursor.ts'
+import { countsIn, keepDeadIn } from '../../shared/retention.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
 import { deadLetter } from '../jobs/ack.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import type { Streams } from '../streams/streams.ts'
-import { surplusOf } from './retention-by-count.ts'
 
 /** The parts of the store that maintenance uses. */
 export interface MaintainedStore {
@@ -105,3 +105,55 @@ function deadLetterUnknown(
   }
   return dead
 }
+
+// Removes old jobs from a queue in bounded batches. It scans every row, which is acceptable for a store meant for
+// tests and small workloads.
+
+interface Purging {
+  readonly now: number
+  readonly remove: (row: JobRow) => unknown
+}
+
+export function purge(
+  rows: Iterable<JobRow>,
+  { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
+  { now, remove }: Purging,
+): Reply<'queue.purge'> {
+  const { after } = placeAt(cursor)
+  const isOld = ({ state, updatedAt, createdAt }: JobRow): boolean =>
+    now - (isTerminal(state) ? updatedAt : createdAt) >= olderThanMs
+  let removed = 0
+  for (const row of rows) {
+    const { definition, sequence, state } = row
+    if (sequence <= after || definition.queue !== queue || state === 'running' || !states.includes(state)) continue
+    if (!isOld(row)) continue
+    if (removed >= limit) return { removed, cursor: cursorAt({ order: 0, after: sequence - 1 }) }
+    remove(row)
+    removed += 1
+  }
+  return { removed, cursor: null }
+}
+
+// Finds the finished jobs that exceed the retention count for their queue and state. It scans every row, which is
+// acceptable for a store meant for tests and small workloads.
+
+/** Returns the excess rows, which are the oldest of each queue and state. */
+function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly JobRow[] {
+  const groups = new Map<string, JobRow[]>()
+  for (const row of rows) {
+    if (!isTerminal(row.state)) continue
+    const key = `${row.state}\n${row.definition.queue}`
+    const group = groups.get(key) ?? []
+    groups.set(key, group)
+    group.push(row)
+  }
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group
+    const most = first === undefined ? null : mostOf(first, counts)
+    if (most === null) return []
+    return group.sort((a, b) => a.sequence - b.sequence).slice(0, Math.max(0, group.length - most))
+  })
+}
+
+const mostOf = ({ state, definition }: JobRow, counts: KeepCounts): number | null =>
+  countsIn(counts, definition.queue)?.[state as TerminalState] ?? null

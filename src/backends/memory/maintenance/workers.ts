@@ -1,5 +1,7 @@
-/** The last heartbeat of each worker in the memory store. */
-import type { Heartbeat, Reply, Request } from '../../protocol/index.ts'
+/** The data that heartbeats write to the memory store: worker records and time series of finished attempts. */
+
+import { addNumbers } from '../../../core/series.ts'
+import { type Heartbeat, type Reply, type Request, SERIES_BUCKETS, type SeriesPoint } from '../../protocol/index.ts'
 import type { Schedules } from '../schedules/schedules.ts'
 
 interface LastHeartbeat {
@@ -32,5 +34,44 @@ export class Workers {
       .filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= forgetAfterMs)
       .sort((a, b) => a.heartbeatAgoMs - b.heartbeatAgoMs)
     return { workers: workers.slice(0, limit), nowMs: now }
+  }
+}
+
+interface Summed {
+  readonly queue: string
+  readonly type: string
+  readonly numbers: number[]
+}
+
+export class Series {
+  /** The retained buckets of each size, keyed by their start time. */
+  private readonly kinds = SERIES_BUCKETS.map((kind) => ({ ...kind, buckets: new Map<number, Map<string, Summed>>() }))
+
+  add(points: readonly SeriesPoint[], now: number): void {
+    for (const { everyMs, keepMs, buckets } of this.kinds) {
+      for (const at of buckets.keys()) if (at < now - keepMs) buckets.delete(at)
+      const at = now - (now % everyMs)
+      const bucket = buckets.get(at) ?? new Map<string, Summed>()
+      buckets.set(at, bucket)
+      for (const { queue, type, numbers } of points) {
+        const name = `${queue}\n${type}`
+        const sum = bucket.get(name) ?? { queue, type, numbers: [] }
+        bucket.set(name, sum)
+        addNumbers(sum.numbers, numbers)
+      }
+    }
+  }
+
+  read({ everyMs, since }: Request<'store.series'>, now: number): Reply<'store.series'> {
+    const buckets =
+      this.kinds.find((kind) => kind.everyMs === everyMs)?.buckets ?? new Map<number, Map<string, Summed>>()
+    const found = [...buckets].filter(([at]) => at >= since).sort(([a], [b]) => a - b)
+    return {
+      buckets: found.map(([at, points]) => ({
+        at,
+        points: [...points.values()].map((point) => ({ ...point, numbers: [...point.numbers] })),
+      })),
+      nowMs: now,
+    }
   }
 }

@@ -1,8 +1,10 @@
 /** Connects to PostgreSQL. Retries until a primary is available, then checks that the server is supported. */
+
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
-import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
+import { isHoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
 import type { BackendOptions } from '../../backend.ts'
+import { connectTimeout } from '../../shared/connection-errors.ts'
 import { CallerPool } from './caller-pool.ts'
 import { PostgresDatabase } from './database.ts'
 import { isFinal } from './errors.ts'
@@ -110,11 +112,4 @@ async function untilConnected(
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }
   }
-}
-
-function connectTimeout(timeoutMs: number, last: Error): HoldfastError {
-  return new HoldfastError('STORE_UNAVAILABLE', `no connection within ${timeoutMs} ms: ${last.message}`, {
-    details: { ...(last instanceof HoldfastError ? last.details : {}), outcome: 'notDone' },
-    cause: last,
-  })
 }

@@ -5,7 +5,7 @@
  */
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
-import { type CertificateProblem, certificateProblem } from '../../shared/certificate.ts'
+import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
 /**
  * When the error occurred.
@@ -322,11 +322,6 @@ export function closed(server: string): HoldfastError {
   return new HoldfastError('CLOSED', `the connections to PostgreSQL at ${server} were closed`, {
     details: { outcome: 'notDone', server },
   })
-}
-
-/** The error for a server that is reachable but does not meet Holdfast's requirements. */
-export function unsupported(code: string, message: string, server: string): HoldfastError {
-  return new HoldfastError('UNSUPPORTED', message, { details: { outcome: 'refused', code, server } })
 }
 
 /** Whether retrying cannot help, because the credentials, version or settings are wrong. */

@@ -2,7 +2,7 @@
  * Reads a server's version, identity and settings. This is the first query on each connection and needs no privileges.
  */
 import type { Capabilities } from '../../capabilities.ts'
-import { unsupported } from './errors.ts'
+import { unsupported } from '../../shared/connection-errors.ts'
 
 export interface ServerFacts {
   readonly version: string

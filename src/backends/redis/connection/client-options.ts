@@ -21,10 +21,9 @@ export interface ClientOptions {
 
 const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability'])
 
-export interface ClientSettings {
+export interface ClientSettings extends ClientOptions {
   readonly waitReplicas: number
   readonly allowEviction: boolean
-  readonly durability?: HostDurability
 }
 
 /** Throws INVALID_ARGUMENT naming the option. */

@@ -2,10 +2,12 @@
  * Opens the connections of a Redis store. Retries until the server is reachable, then checks that its settings are
  * safe.
  */
+
 import { readFile } from 'node:fs/promises'
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import type { BackendOptions } from '../../backend.ts'
+import { connectTimeout } from '../../shared/connection-errors.ts'
 import { Cluster } from './cluster.ts'
 import { isFinal, NO_TLS_HINT } from './errors.ts'
 import type { RedisLocation } from './location.ts'
@@ -69,16 +71,9 @@ async function untilConnected(
     } catch (error) {
       if (isFinal(error)) throw error
       if (error !== late && error instanceof Error) last = error
-      if (error === late || clock.monotonic() >= untilMs) throw notInTime(timeoutMs, last)
+      if (error === late || clock.monotonic() >= untilMs) throw connectTimeout(timeoutMs, last)
     }
   }
-}
-
-function notInTime(timeoutMs: number, last: Error): HoldfastError {
-  return new HoldfastError('STORE_UNAVAILABLE', `no connection within ${timeoutMs} ms: ${last.message}`, {
-    details: { ...(last instanceof HoldfastError ? last.details : {}), outcome: 'notDone' },
-    cause: last,
-  })
 }
 
 async function withCertificates(location: RedisLocation): Promise<RedisLocation> {

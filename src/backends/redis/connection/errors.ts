@@ -5,7 +5,7 @@
  */
 import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
-import { type CertificateProblem, certificateProblem } from '../../shared/certificate.ts'
+import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
 interface ReplyRule {
   readonly code: ErrorCode
@@ -170,11 +170,6 @@ export function closed(server: string): HoldfastError {
   return new HoldfastError('CLOSED', `the connection to ${server} was closed`, {
     details: { outcome: 'notDone', server },
   })
-}
-
-/** The error for a server that is reachable but unusable with its current version or configuration. */
-export function unsupported(code: string, message: string, server: string): HoldfastError {
-  return new HoldfastError('UNSUPPORTED', message, { details: { outcome: 'refused', code, server } })
 }
 
 /** Returns the server's error prefix, such as `NOSCRIPT`, from an error that this module created. */

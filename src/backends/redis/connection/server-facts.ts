@@ -1,6 +1,6 @@
 /** Parses a server's INFO and CONFIG GET replies, which each connection reads once during its handshake. */
 
-import { unsupported } from './errors.ts'
+import { unsupported } from '../../shared/connection-errors.ts'
 import type { RedisReply, ServerFacts } from './servers.ts'
 
 export interface ServerReport {

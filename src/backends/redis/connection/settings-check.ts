@@ -3,7 +3,7 @@
  * Settings that may lose jobs, or that turn out to be unsafe on a later connection, produce one warning per server. The
  * warning is repeated if the setting is fixed and then becomes unsafe again.
  */
-import { unsupported } from './errors.ts'
+import { unsupported } from '../../shared/connection-errors.ts'
 import { addressOf, type RedisLocation } from './location.ts'
 import type { ServerReport } from './server-facts.ts'
 

@@ -12,7 +12,7 @@ import type {
   Request,
 } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
-import type { QueueListener } from '../notify/queue-listener.ts'
+import type { QueueListener } from '../notify/wake.ts'
 import { hasGone, listOf, meaningOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'

@@ -30,8 +30,7 @@ import {
   NO_CLAIM,
   sendOtherAcks,
 } from './ack.ts'
-import { type ClaimReply, readClaimReply, readLeasedJob } from './claim.ts'
-import { ClaimState, type QueueView } from './claim-state.ts'
+import { type ClaimReply, ClaimState, type QueueView, readClaimReply, readLeasedJob } from './claim.ts'
 import { probe } from './lease.ts'
 import { type MixedQueues, releaseJobs, unhandledIn } from './mixed-queues.ts'
 import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'

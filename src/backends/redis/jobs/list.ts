@@ -5,7 +5,6 @@
 import type { Clock } from '../../../core/clock.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
-import { readCursor, writeCursor } from './list-cursor.ts'
 import {
   type Candidate,
   continueScan,
@@ -14,6 +13,8 @@ import {
   isFiltering,
   openScans,
   type QueueScan,
+  readCursor,
+  writeCursor,
 } from './list-queue.ts'
 import { readJobs } from './read.ts'
 

@@ -12,7 +12,6 @@ import type { HintListener, HintSubscription } from '../../backend.ts'
 import { nudgeKey, queueOfWakeKey, wakeKey } from '../key.ts'
 import { numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import type { QueueListener } from './queue-listener.ts'
 
 /**
  * The timeout of one blocking pop. It is long enough to be cheap, and short enough to replace a pop that died silently.
@@ -240,4 +239,24 @@ export class Wake implements QueueListener {
     this.isClosed = true
     this.options.timers.clear(this.timer)
   }
+}
+
+// Receives events about queues that have work, in order to wake workers.
+
+export interface QueueListener {
+  /**
+   * Returns the wake list that the enqueue script may push to directly. If null, the caller must call `ready`
+   * afterwards.
+   */
+  listFor(queue: string): string | null
+  /** A job in the queue can start sooner than before. */
+  ready(queue: string): void
+  /**
+   * A call that may make a job ready was sent. An idle local worker can pipeline a claim without waiting for the reply.
+   */
+  soon(queue: string): void
+  /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
+  left(queue: string, isClaimed: boolean): void
+  /** The worker that was woken cannot run the job, but other workers may be able to. */
+  wakeOthers(queue: string): void
 }

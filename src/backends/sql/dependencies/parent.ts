@@ -95,7 +95,7 @@ interface Notified {
 
 function* release(parents: readonly JobId[]): Plan<Notified> {
   const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
-  const dependencies = yield* read<DependencyRow>(
+  const dependencies = yield* read<Dependency>(
     'dependency_pending',
     parents.map((id) => ({ id, news: ENDED, limit })),
   )
@@ -153,14 +153,9 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
   return resolved
 }
 
-interface DependencyRow {
-  readonly parent: JobId
-  readonly child: JobId
-}
-
 /** Returns the parents that have pending notifications, each with the children to notify. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
-  const dependencies = yield* read<DependencyRow>(
+  const dependencies = yield* read<Dependency>(
     'dependency_pending',
     parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),
   )
@@ -173,7 +168,7 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Ende
 }
 
 /** Groups children by parent. */
-export function childrenIn(dependencies: readonly DependencyRow[]): ReadonlyMap<JobId, readonly JobId[]> {
+export function childrenIn(dependencies: readonly Dependency[]): ReadonlyMap<JobId, readonly JobId[]> {
   const children = new Map<JobId, JobId[]>()
   for (const { parent, child } of dependencies) {
     const known = children.get(parent)

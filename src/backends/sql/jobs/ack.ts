@@ -5,7 +5,7 @@
 
 import type { Ack, AckResult, EndedParent } from '../../protocol/index.ts'
 import { STATES_AFTER } from '../../rules.ts'
-import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/history.ts'
+import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
 import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'

@@ -7,8 +7,7 @@ import { end } from '../dependencies/parent.ts'
 import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
 import { ENDING, type Ending } from './finish.ts'
-import type { FoundRow } from './row.ts'
-import { readState } from './row.ts'
+import { type FoundRow, readState } from './row.ts'
 
 /** How often an operation starts over because a job changed between the read and the write. */
 export const CONFLICT_RETRIES_MAX = 10

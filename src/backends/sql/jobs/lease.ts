@@ -1,9 +1,10 @@
-/** Renews leases and reaps expired ones. */
-import type { ExpiredLease, Reply, Request } from '../../protocol/index.ts'
+/** Renews leases, reaps expired ones, and recovers the leases of a resent claim. */
+import type { Claim, ClaimedJob, ExpiredLease, Reply, Request } from '../../protocol/index.ts'
 import { endedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, missed, type Plan, read, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
+import { readClaimed, type TimedRow } from './row.ts'
 import { knownIds, leaseName } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
@@ -69,3 +70,18 @@ const readExpired = (row: ExpiredRow): ExpiredLease => ({
   startedAt: row.started_at ?? row.now,
   expiredForMs: row.now - row.lease_expires_at,
 })
+
+// Recovers the result of a resent claim. The reply to the first send was lost, but its leases are in the store.
+
+/** Returns the jobs that are leased under the claim's nonce, in the order in which they were claimed. */
+export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
+  const mark = `:${workerId}:${nonce}.`
+  const jobs: ClaimedJob[] = []
+  for (const row of yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])) {
+    const token = row[17]
+    if (token?.includes(mark)) jobs.push(readClaimed(row, { token, attempt: row[5], now: row[20] }))
+  }
+  return jobs.sort((a, b) => ordinalOf(a.token) - ordinalOf(b.token))
+}
+
+const ordinalOf = (token: string): number => Number(token.slice(token.lastIndexOf('.') + 1))

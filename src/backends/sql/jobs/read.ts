@@ -2,7 +2,7 @@
 
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
-import { abridged } from '../../shared/history.ts'
+import { abridged } from '../../shared/retention.ts'
 import { openParentsIn } from '../dependencies/child.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'

@@ -22,7 +22,7 @@ import { applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
-import { alreadyClaimedBy } from '../../../sql/jobs/resent-claim.ts'
+import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
 import { readClaimed, type TimedRow } from '../../../sql/jobs/row.ts'
 import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'

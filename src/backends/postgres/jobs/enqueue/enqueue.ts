@@ -4,13 +4,12 @@
  * the shared plan.
  */
 import { HoldfastError } from '../../../../core/errors.ts'
-import type { JobDefinition } from '../../../../core/job.ts'
+import type { JobDefinition, Payload } from '../../../../core/job.ts'
 import { JOB_FIELD_LIST, type Reply, type Request } from '../../../protocol/index.ts'
 import { createdAs, enqueue, enqueueRow } from '../../../sql/jobs/enqueue.ts'
 import { type Plan, read } from '../../../sql/plan.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
 import type { Runner } from '../../runner.ts'
-import { asBytes, isInvalidJson } from '../claim/invalid-json.ts'
 
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
@@ -70,4 +69,29 @@ function areAlike(jobs: readonly JobDefinition[]): boolean {
   const expected = [...SHARED.map((name) => first[name]), ...UNSET.map(() => null)]
   const names = [...SHARED, ...UNSET]
   return jobs.every((job) => names.every((name, index) => (job[name] ?? null) === expected[index]))
+}
+
+// Handles a payload that should be JSON but is not, which only external corruption can cause. PostgreSQL rejects the
+// whole batch in that case. The payload is stored as bytes instead, so that the other jobs are accepted and the error
+// surfaces when this job is read.
+
+/** 22P02 is invalid_text_representation. */
+const isInvalidJson = (error: unknown): boolean => sqlStateOf(error) === '22P02'
+
+/** Returns the request with its invalid JSON payloads converted to bytes, or null if all payloads are valid. */
+function asBytes({ jobs, ...rest }: Request<'job.enqueue'>): Request<'job.enqueue'> | null {
+  const converted = jobs.map((job) =>
+    isJson(job.payload) ? job : { ...job, payload: Buffer.from(String(job.payload)) },
+  )
+  return converted.every((job, index) => job === jobs[index]) ? null : { ...rest, jobs: converted }
+}
+
+function isJson(payload: Payload): boolean {
+  if (typeof payload !== 'string' || payload === '') return true
+  try {
+    JSON.parse(payload)
+    return true
+  } catch {
+    return false
+  }
 }

@@ -1,0 +1,64 @@
+/** Store reads that several actors share: the children of a job, job states, step checkpoints and the worker list. */
+
+import type { Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { JobId, JobState } from '../../core/job.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import type { BackendActor } from './backend-actor.ts'
+
+/** Returns the page of child ids that follows `after`. An empty page means that there are no more children. */
+export async function childrenAfter(parent: JobId, after: JobId, backend: BackendActor): Promise<readonly JobId[]> {
+  const { jobs } = await backend.ask('job.get', { ids: [parent], childrenAfter: after })
+  return jobs[0]?.children?.ids ?? []
+}
+
+export async function childrenOf({ id, children }: StoredJob, backend: BackendActor): Promise<readonly JobId[]> {
+  const { count = 0, ids: first = [] } = children ?? {}
+  if (first.length >= count) return first
+  const ids: JobId[] = []
+  for (;;) {
+    const page = await childrenAfter(id, ids.at(-1) ?? '', backend)
+    if (page.length === 0) return ids
+    ids.push(...page)
+  }
+}
+
+const BATCH_SIZE = 500
+
+/** Reads the states of any number of jobs, in batches. The state of a job that does not exist is null. */
+export async function readStates(
+  ids: readonly JobId[],
+  backend: BackendActor,
+): Promise<ReadonlyMap<JobId, JobState | null>> {
+  const found = new Map<JobId, JobState | null>()
+  for (const some of chunksOf([...new Set(ids)], () => 1, { size: BATCH_SIZE })) {
+    const { states } = await backend.ask('job.states', { ids: some })
+    some.forEach((id, index) => {
+      found.set(id, states[index] ?? null)
+    })
+  }
+  return found
+}
+
+/** Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. */
+export async function readSteps(id: JobId, backend: BackendActor): Promise<readonly StoredCheckpoint[]> {
+  const steps: StoredCheckpoint[] = []
+  for (let more = true; more; ) {
+    const { jobs } = await backend.ask('job.steps', { queries: [{ id, after: steps.at(-1)?.number ?? 0 }] })
+    const [page] = jobs
+    steps.push(...(page?.steps ?? []))
+    more = page?.more === true
+  }
+  return steps
+}
+
+/** Returns an empty list on a non-retryable error, such as a missing permission. */
+export async function listWorkers(backend: BackendActor, forgetAfterMs: number): Promise<Reply<'worker.list'>> {
+  try {
+    return await backend.ask('worker.list', { forgetAfterMs, limit: DEFAULTS.workerListMax })
+  } catch (error) {
+    if ((error as HoldfastError).retryable) throw error
+    return { workers: [], nowMs: 0 }
+  }
+}
