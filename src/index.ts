@@ -15,28 +15,21 @@ export type { Holdfast } from './client/client.ts'
 export { connect } from './client/client.ts'
 export type { ConnectOptions, StoreClient, StorePool } from './client/connect-options.ts'
 export type { JobHandle, ResultOptions } from './client/jobs/job-handle.ts'
-export type { LogLine, LogOptions } from './client/jobs/job-logs.ts'
+export type { LogOptions } from './client/jobs/job-logs.ts'
 export type { PurgeOptions } from './client/jobs/removal.ts'
 export type { MetricsClient } from './client/metrics-client.ts'
 export type { Migrated, MigrateOptions } from './client/migrate.ts'
 export { migrate } from './client/migrate.ts'
 export type { ProgressFeed } from './client/results/progress-feed.ts'
 export type { ScheduleClient } from './client/schedules/schedule-client.ts'
-export type { ScheduleInfo } from './client/schedules/schedule-info.ts'
 export type { Scheduled, ScheduleListOptions } from './client/schedules/schedule-operations.ts'
 export type { SignalOptions, StepClient } from './client/steps/step-operations.ts'
 export type { Health, HealthOptions, Maintained, QueueStats, Stats } from './client/store-operations.ts'
-export type {
-  EventStream,
-  PruneOptions,
-  ReadOptions,
-  StreamClient,
-  StreamInfo,
-} from './client/streams/stream-client.ts'
-export type { EventBatch, GroupInfo, GroupPartition } from './client/streams/stream-groups.ts'
+export type { EventStream, PruneOptions, ReadOptions, StreamClient } from './client/streams/stream-client.ts'
+export type { EventBatch } from './client/streams/stream-groups.ts'
 export type { PruneResult } from './client/streams/stream-log.ts'
 export type { EventLoop } from './client/streams/stream-loop.ts'
-export type { FailHeadOptions, PartitionInfo, TopicClient, TopicInfo } from './client/topics/topic-operations.ts'
+export type { FailHeadOptions, TopicClient } from './client/topics/topic-operations.ts'
 export type { ErrorCategory, ErrorCode } from './core/errors.ts'
 export { ERROR_CODES, HoldfastError, isHoldfastError, PermanentError, RetryAfter } from './core/errors.ts'
 export type {
@@ -91,6 +84,7 @@ export type {
   EnqueueRequests,
   JobPage,
   ListOptions,
+  LogLine,
   ReplayOptions,
 } from './definitions/job-requests.ts'
 export type {
@@ -123,12 +117,15 @@ export type {
   EventPlace,
   EventSchemas,
   EventsOf,
+  GroupInfo,
+  GroupPartition,
   NewStreamEvent,
   PublishOptions,
   StreamEvent,
+  StreamInfo,
   StreamOptions,
 } from './definitions/stream.ts'
-export type { TopicKey, TopicOptions } from './definitions/topic.ts'
+export type { PartitionInfo, TopicInfo, TopicKey, TopicOptions } from './definitions/topic.ts'
 export type {
   LanePolicy,
   LanePolicyOptions,
@@ -143,6 +140,7 @@ export type { OpenWait, StepStanding } from './explain/step-status.ts'
 export type { MetricsRegistry } from './observe/registry.ts'
 export type { ScheduleOptions } from './schedules/options.ts'
 export type { CatchUp, Overlap } from './schedules/schedule.ts'
+export type { ScheduleInfo } from './schedules/schedule-info.ts'
 export type { OpenTransaction, Transaction } from './transactions/caller-transaction.ts'
 export type { Consumer } from './worker/consumer.ts'
 export type { ConsumerEvents } from './worker/consumer-events.ts'

@@ -6,7 +6,14 @@
 import { currentName } from '../core/lane-aliases.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { VERSION } from '../index.ts'
-import { cancelCommand, replayCommand, retryCommand, signalCommand } from './command/change.ts'
+import {
+  cancelCommand,
+  purgeCommand,
+  removeCommand,
+  replayCommand,
+  retryCommand,
+  signalCommand,
+} from './command/change.ts'
 import { dashboardCommand } from './command/dashboard.ts'
 import { demoCommand } from './command/demo.ts'
 import { doctorCommand } from './command/doctor.ts'
@@ -18,7 +25,6 @@ import { machineCommand } from './command/machine.ts'
 import { benchCommand, maintainCommand, migrateCommand } from './command/maintenance.ts'
 import { pauseCommand, queuesCommand, resumeCommand, statsCommand } from './command/queue.ts'
 import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
-import { purgeCommand, removeCommand } from './command/remove.ts'
 import { scheduleCommand, schedulesCommand } from './command/schedule.ts'
 import { streamCommand, streamsCommand } from './command/stream.ts'
 import { tailCommand } from './command/tail.ts'

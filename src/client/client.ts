@@ -23,6 +23,7 @@ import type {
   EnqueueRequests,
   JobPage,
   ListOptions,
+  LogLine,
   ReplayOptions,
 } from '../definitions/job-requests.ts'
 import type { PauseOptions, QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from '../definitions/queue-policy.ts'
@@ -49,7 +50,7 @@ import { parentsOf } from './dependencies/parent-outputs.ts'
 import { definitionContext } from './jobs/definition-context.ts'
 import type { DefinitionContext } from './jobs/enqueue.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
-import type { LogLine, LogOptions } from './jobs/job-logs.ts'
+import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, Removal } from './jobs/removal.ts'
 import { type MetricsClient, metricsOf } from './metrics-client.ts'

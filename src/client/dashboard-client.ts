@@ -1,30 +1,22 @@
-/** Adapts a client to the interface that the dashboard server uses. */
-import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { Clock } from '../core/clock.ts'
-import type { Logger } from '../core/telemetry.ts'
 import { VERSION } from '../core/version.ts'
 import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.ts'
 import type { ClientMethods, DataSource } from '../dashboard/server/data-source.ts'
 import { readHeads } from '../explain/step-summaries.ts'
 import { toRecords } from '../steps/checkpoint.ts'
+import type { Engine } from '../worker/engine.ts'
 import { polledCounts } from './cached-counts.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './jobs/replay-once.ts'
 
-interface Engine {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly payloadBytesMax: number
-}
+type Parts = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
-export const finalizeClient = <Calls extends ClientMethods>(engine: Engine, calls: Calls): Calls & DashboardClient =>
+export const finalizeClient = <Calls extends ClientMethods>(engine: Parts, calls: Calls): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(dataSourceOf(calls, engine), engine.logger) }))
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, payloadBytesMax }: Omit<Engine, 'logger'>,
+  { backend, clock, payloadBytesMax }: Omit<Parts, 'logger'>,
 ): DataSource => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),

@@ -1,12 +1,7 @@
-/** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
-import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { MeterSwitch } from '../actors/kernel/meter.ts'
-import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
-import type { Clock, Timers } from '../core/clock.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/registry.ts'
-import type { WorkerSettings } from '../worker/engine.ts'
+import type { Engine, WorkerSettings } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { listWorkers } from '../worker/worker-list.ts'
 import { polledCounts } from './cached-counts.ts'
@@ -22,16 +17,11 @@ export interface MetricsClient {
   metrics(): Promise<string>
 }
 
-interface Parts {
+interface Parts extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 'ends'> {
   readonly namespace: string
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
   readonly topics: TopicOperations
   readonly streams: StreamOperations
   readonly runtimes: ReadonlySet<Runtime>
-  readonly meter: MeterSwitch
-  readonly ends: AttemptCounts
   /** Null if the application did not pass a registry. */
   readonly registry: MetricsRegistry | null
 }

@@ -2,14 +2,12 @@
 
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
-import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
 import type { QueuePolicy, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
-import type { Clock } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
@@ -21,7 +19,7 @@ import {
   type QueuePolicyOptions,
   type QueuePolicyReport,
 } from '../definitions/queue-policy.ts'
-import type { Retention } from '../definitions/retention.ts'
+import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
 import { listWorkers, type WorkerInfo } from '../worker/worker-list.ts'
@@ -100,14 +98,10 @@ export interface HealthOptions {
 
 const HEALTH_OPTIONS = new Set(['rights'])
 
-export interface StoreOperationsContext {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly retention: Retention
-  readonly unknownTypeMs: number | null
+export interface StoreOperationsContext
+  extends Pick<Engine, 'backend' | 'clock' | 'retention' | 'unknownTypeMs' | 'onEnded'> {
   /** The workers of this client, including those that stopped with a fatal error. */
   readonly workers: () => readonly LocalWorker[]
-  readonly onEnded: (id: JobId) => void
   readonly dependencyResolver: DependencyResolver
   /** Fires due schedules and returns the number of jobs created. */
   readonly fireSchedules: () => Promise<number>

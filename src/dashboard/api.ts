@@ -4,9 +4,9 @@
  */
 import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
 import type { JobId, JobState } from '../core/job.ts'
+import type { GroupInfo, StreamInfo } from '../definitions/stream.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
-import type { GroupData, StreamData } from './server/stream-types.ts'
 
 /** The permissions that `authorize` can grant. Every authorized user can read. */
 export const ABILITIES = [
@@ -216,7 +216,7 @@ export interface Topics extends ApiResponse {
   }[]
 }
 
-export interface StreamGroupRow extends GroupData {
+export interface StreamGroupRow extends GroupInfo {
   /**
    * A stopped partition if there is one, otherwise the partition with the highest lag. Null if the group is caught up.
    */
@@ -227,5 +227,5 @@ export interface StreamGroupRow extends GroupData {
 
 /** `GET streams` */
 export interface Streams extends ApiResponse {
-  readonly streams: readonly (Omit<StreamData, 'groups'> & { readonly groups: readonly StreamGroupRow[] })[]
+  readonly streams: readonly (Omit<StreamInfo, 'groups'> & { readonly groups: readonly StreamGroupRow[] })[]
 }

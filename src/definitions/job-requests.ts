@@ -87,3 +87,17 @@ export interface ReplayOptions {
    */
   readonly once?: boolean
 }
+
+/** A stored line from `ctx.log`. */
+export interface LogLine {
+  /** The position of this line. Pass it as `after` to read the following lines. */
+  readonly cursor: string
+  /** When the line was written, in epoch milliseconds on the worker's clock. */
+  readonly at: number
+  readonly level: 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
+  readonly msg: string
+  readonly fields: Readonly<Record<string, unknown>>
+  readonly attempt: number
+  /** True if the line was shortened to the limit of 2 kB. */
+  readonly truncated: boolean
+}

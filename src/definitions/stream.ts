@@ -144,3 +144,41 @@ export function toStreamEvent(
   const change = value as LaneAlias
   return { partition, offset, type, key, at, value: { ...change, queue: change.lane } }
 }
+
+/** The position of a group in one partition. */
+export interface GroupPartition {
+  /** The partition number, starting at 0. */
+  readonly partition: number
+  /** Offset of the last acknowledged event, or 0 if there is none. */
+  readonly offset: number
+  /** Number of retained events that the group has not acknowledged. */
+  readonly lag: number
+  /** Number of events that were deleted before the group acknowledged them. */
+  readonly missed: number
+  /** The consumer that holds the partition. If null, the partition can be read and acknowledged manually. */
+  readonly consumer: string | null
+  /**
+   * True if the consumer stopped this partition because the next event keeps failing. The consumer's log has the error.
+   * Call `seek` to continue.
+   */
+  readonly isStopped: boolean
+}
+
+export interface GroupInfo {
+  readonly group: string
+  /** Total lag across all partitions. */
+  readonly lag: number
+  readonly partitions: readonly GroupPartition[]
+}
+
+/** A stream in `streams()`. */
+export interface StreamInfo {
+  readonly stream: string
+  /** Retention: the maximum age in milliseconds and the maximum number of events per partition. Null means no limit. */
+  readonly keep: { readonly ageMs: number | null; readonly events: number | null }
+  /**
+   * The offsets of the first and last retained event in each partition. In an empty partition, `first` is `end` + 1.
+   */
+  readonly partitions: readonly { readonly partition: number; readonly first: number; readonly end: number }[]
+  readonly groups: readonly GroupInfo[]
+}

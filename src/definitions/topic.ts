@@ -4,6 +4,7 @@
  */
 
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import type { JobId, JobState } from '../core/job.ts'
 import { parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
 
@@ -85,4 +86,28 @@ export function parseTopics(topics: Readonly<Record<string, TopicOptions>> | und
       return [name, parseInteger(options.partitions, `${field}.partitions`, 1, PARTITIONS_MAX)]
     }),
   )
+}
+
+/** A partition of a topic. Its jobs run one at a time, in order. */
+export interface PartitionInfo {
+  /** The partition number, starting at 0. */
+  readonly partition: number
+  /** Number of unfinished jobs, including the head. */
+  readonly depth: number
+  /** The job that is running or runs next, or null if the partition is empty. */
+  readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
+  /** The worker that claimed the head, or else the worker that gets the first chance to. Null if the topic has no live worker. */
+  readonly owner: string | null
+  /** The lease epoch of the head, or null if it has not been claimed yet. */
+  readonly epoch: number | null
+}
+
+export interface TopicInfo {
+  readonly topic: string
+  readonly partitions: readonly PartitionInfo[]
+  /**
+   * The old partitions that still have jobs after `repartition`. A new partition starts when the old partitions that
+   * share its keys are empty.
+   */
+  readonly draining: readonly PartitionInfo[]
 }

@@ -45,13 +45,8 @@ export interface FileDigest {
   readonly brotliBytes: number
 }
 
-export interface Sums {
+export interface Sums extends Omit<FileDigest, 'sha256'> {
   readonly files: number
-  readonly bytes: number
-  readonly lines: number
-  readonly words: number
-  readonly gzipBytes: number
-  readonly brotliBytes: number
 }
 
 export interface LargeFile {

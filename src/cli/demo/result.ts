@@ -22,7 +22,7 @@ export interface Session {
 }
 
 /** Everything `holdfast demo --json` prints, documented in docs/cli.md. */
-export interface DemoResult {
+export interface DemoResult extends Omit<RunReport, 'found' | 'spanMs'> {
   readonly url: string
   readonly folder: string
   readonly run: number
@@ -30,24 +30,12 @@ export interface DemoResult {
   /** True if the run already existed, because another process was stopped or is still working on it. */
   readonly resumed: boolean
   readonly doneBefore: number
-  readonly files: number
-  readonly completed: number
   readonly failed: number
-  readonly retried: number
-  readonly dlq: number
-  readonly crashes: number
-  /** How many worker processes shared the run. */
-  readonly workers: number
-  readonly accepted: number
   /** Accepted jobs that the store no longer has. Anything but 0 is a bug in Holdfast. */
   readonly lost: number
   readonly jobsPerSecond: number
   readonly durationMs: number
   readonly elapsedMs: number
-  readonly totals: Sums
-  readonly extensions: RunReport['extensions']
-  readonly largest: RunReport['largest']
-  readonly extras: RunReport['extras']
 }
 
 interface ResultParts {

@@ -5,6 +5,7 @@
 import { types } from 'node:util'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
   DEFAULTS,
@@ -12,6 +13,7 @@ import {
   LIMITS,
   parseInteger,
   parseJobType,
+  parseName,
   parseShortText,
   parseText,
   refuseUnknown,
@@ -23,7 +25,8 @@ import { extended } from '../../core/values/extended.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import { type EnqueueOptions, type JobContract, parseRetryPolicy } from '../../definitions/job-definition.ts'
-import { placeOf } from './job-routing.ts'
+import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
+import { hashOfKey } from '../../partitions/partition.ts'
 
 export interface DefinitionContext {
   readonly ulid: () => string
@@ -219,4 +222,35 @@ function traceIdIn(place: unknown): string | null {
 /** Finds the default trace id in the job's metadata, its input or the input's `metadata` property. */
 function findTraceId(metadata: Readonly<Record<string, unknown>> | null, input: unknown): string | null {
   return traceIdIn(metadata) ?? traceIdIn(input) ?? (isRecord(input) ? traceIdIn(input.metadata) : null)
+}
+
+type JobPlace = Pick<JobDefinition, 'queue' | 'keyHash'>
+
+type Target = Pick<JobContract, 'type' | 'queue' | 'topic' | 'key'>
+
+/** Determines a job's queue and, for a topic, the hash of its ordering key. The store checks that the topic exists. */
+function placeOf(target: Target, input: unknown, options: EnqueueOptions): JobPlace {
+  const { queue, priority, key } = options
+  const topic = options.topic ?? target.topic
+  if (topic === undefined) {
+    if (key !== undefined)
+      throw invalidArgument('key', 'requires the option topic. For a concurrency limit, use concurrencyKey')
+    return { queue: queue === undefined ? target.queue : parseName(queue, 'queue') }
+  }
+  if (queue !== undefined) throw conflictsWithTopic('queue')
+  if (priority !== undefined && priority !== 0) throw conflictsWithTopic('priority')
+  return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
+}
+
+function keyFrom({ type, key }: Target, input: unknown): unknown {
+  if (key === undefined)
+    throw invalidArgument(
+      'key',
+      `is required for a job in a topic. Set it in the enqueue options or in the definition of '${type}'`,
+    )
+  try {
+    return (key as (input: unknown) => unknown)(input)
+  } catch (cause) {
+    throw invalidArgument('key', `the key function of '${type}' failed: ${toFailure(cause).message}`)
+  }
 }

@@ -3,20 +3,7 @@ import type { LinePosition, LogQuery, StoredLine } from '../../backends/protocol
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, refuseUnknown } from '../../core/options/config.ts'
-
-/** A stored line from `ctx.log`. */
-export interface LogLine {
-  /** The position of this line. Pass it as `after` to read the following lines. */
-  readonly cursor: string
-  /** When the line was written, in epoch milliseconds on the worker's clock. */
-  readonly at: number
-  readonly level: 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
-  readonly msg: string
-  readonly fields: Readonly<Record<string, unknown>>
-  readonly attempt: number
-  /** True if the line was shortened to the limit of 2 kB. */
-  readonly truncated: boolean
-}
+import type { LogLine } from '../../definitions/job-requests.ts'
 
 export interface LogOptions {
   /** Returns only the lines after the line with this `cursor`. */

@@ -5,11 +5,11 @@
  */
 import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
-import type { Clock } from '../../core/clock.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
 import { replayUlid, SHARED_SALT } from '../../core/replay-id.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/data-source.ts'
+import type { Engine } from '../../worker/engine.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
@@ -17,11 +17,7 @@ import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { replayOf } from './replay.ts'
 
-interface Context {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly payloadBytesMax: number
-}
+type Context = Pick<Engine, 'backend' | 'clock' | 'payloadBytesMax'>
 
 /** The batch is small because job records include their inputs and outputs. */
 const SOURCES_AT_ONCE = 50

@@ -1,17 +1,12 @@
-/**
- * Delivers job progress to all iterators of a client through shared polls. Progress is stored about every 250 ms, so
- * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
- * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
- */
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { closed } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState, type Payload } from '../../core/job.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { ResultHints } from './result-hints.ts'
 import { notFound } from './result-outcome.ts'
+import type { ResultWaitersOptions, Wait } from './result-waiters.ts'
 
 const PAUSE_FIRST_MS = 100
 const PAUSE_MAX_MS = 1_000
@@ -31,13 +26,7 @@ export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Val
   [Symbol.asyncIterator](): ProgressFeed<Value>
 }
 
-export interface Followed {
-  readonly id: JobId
-  /** True if the job may be in a transaction that has not committed yet. */
-  readonly mayAppear: boolean
-  /** True if the job is known to have existed. If it is missing later, it has finished. */
-  readonly wasSeen: boolean
-}
+export type Followed = Omit<Wait, 'timeoutMs'>
 
 type Next = IteratorResult<unknown, void>
 
@@ -125,15 +114,8 @@ function isSame(a: Payload, b: Payload | null): boolean {
   return Buffer.compare(a, b) === 0
 }
 
-export interface ProgressFeedsOptions {
-  readonly namespace: string
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
-}
-
 export class ProgressFeeds {
-  private readonly options: ProgressFeedsOptions
+  private readonly options: ResultWaitersOptions
   /** The feeds with a pending `next()`. */
   private readonly waiting = new Set<Feed>()
   private readonly hints: ResultHints
@@ -142,7 +124,7 @@ export class ProgressFeeds {
   private isPolling = false
   private isClosed = false
 
-  constructor(options: ProgressFeedsOptions) {
+  constructor(options: ResultWaitersOptions) {
     this.options = options
     const { backend, clock } = options
     this.hints = new ResultHints({

@@ -1,8 +1,8 @@
 /** The schedule methods of a client. */
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { ScheduleOptions } from '../../schedules/options.ts'
+import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
-import type { ScheduleInfo } from './schedule-info.ts'
 import type { Scheduled, ScheduleListOptions, ScheduleOperations } from './schedule-operations.ts'
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>

@@ -1,5 +1,3 @@
-/** Creates, updates, lists, pauses, runs and removes schedules. Workers fire their ticks. */
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
@@ -9,8 +7,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../../core/options/config.ts'
-import { nonce, type Random } from '../../core/random.ts'
-import type { Logger, Warn } from '../../core/telemetry.ts'
+import { nonce } from '../../core/random.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import { parseCron } from '../../schedules/cron.ts'
 import { cronText, cronWarning } from '../../schedules/cron-dialect.ts'
@@ -26,11 +23,12 @@ import {
   type Schedule,
   toRecord,
 } from '../../schedules/schedule.ts'
+import { infoOf, type ScheduleInfo } from '../../schedules/schedule-info.ts'
 import { type Timing, tickAfter } from '../../schedules/tick.ts'
+import type { Engine } from '../../worker/engine.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import { createHandle, type JobHandle, type Waiters } from '../jobs/job-handle.ts'
-import { infoOf, type ScheduleInfo } from './schedule-info.ts'
 
 /** The result of `hf.schedule()`. */
 export interface Scheduled {
@@ -46,11 +44,7 @@ export interface ScheduleListOptions {
   readonly next?: number
 }
 
-export interface ScheduleOperationsContext {
-  readonly backend: BackendActor
-  readonly random: Random
-  readonly logger: Logger
-  readonly warn: Warn
+export interface ScheduleOperationsContext extends Pick<Engine, 'backend' | 'random' | 'logger' | 'warn'> {
   readonly definition: DefinitionContext
   readonly waiters: Waiters
   /** Rejects if a topic job targets an ordinary queue, or an ordinary job targets a topic. */

@@ -4,14 +4,14 @@ import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import { type NewSignal, SIGNALS_MAX, type SignalOutcome } from '../../backends/protocol/index.ts'
-import type { Clock } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
-import { createUlidFactory, type Random } from '../../core/random.ts'
+import { createUlidFactory } from '../../core/random.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import { toRecords } from '../../steps/checkpoint.ts'
 import { parseStepName } from '../../steps/options.ts'
+import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
 
@@ -40,12 +40,8 @@ export interface StepClient {
   steps(id: JobId): Promise<readonly StepRecord[]>
 }
 
-export interface StepOperationsContext {
+export interface StepOperationsContext extends Pick<Engine, 'backend' | 'clock' | 'random' | 'payloadBytesMax'> {
   readonly namespace: string
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly random: Random
-  readonly payloadBytesMax: number
 }
 
 const SIGNAL_OPTIONS = new Set(['key'])

@@ -8,14 +8,16 @@ import type {
   EventPlace,
   EventSchemas,
   EventsOf,
+  GroupInfo,
   NewStreamEvent,
   PublishOptions,
   StreamEvent,
+  StreamInfo,
   StreamOptions,
 } from '../../definitions/stream.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import type { Consumer } from '../../worker/consumer.ts'
-import type { EventBatch, GroupInfo } from './stream-groups.ts'
+import type { EventBatch } from './stream-groups.ts'
 import type { PruneResult } from './stream-log.ts'
 import type { EventLoop } from './stream-loop.ts'
 
@@ -101,18 +103,6 @@ export interface EventStream<Events = Record<string, unknown>> {
   dropGroup(group: string): Promise<boolean>
   /** Deletes the oldest events. Events that a group has not acknowledged are deleted only with `force`. */
   prune(options?: PruneOptions): Promise<PruneResult>
-}
-
-/** A stream in `streams()`. */
-export interface StreamInfo {
-  readonly stream: string
-  /** Retention: the maximum age in milliseconds and the maximum number of events per partition. Null means no limit. */
-  readonly keep: { readonly ageMs: number | null; readonly events: number | null }
-  /**
-   * The offsets of the first and last retained event in each partition. In an empty partition, `first` is `end` + 1.
-   */
-  readonly partitions: readonly { readonly partition: number; readonly first: number; readonly end: number }[]
-  readonly groups: readonly GroupInfo[]
 }
 
 /** The stream methods of a client. */

@@ -11,34 +11,14 @@ import type {
 } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { parseInteger, parseName, show } from '../../core/options/config.ts'
-import { type EventPlace, type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
+import {
+  type EventPlace,
+  type GroupInfo,
+  type GroupPartition,
+  type StreamEvent,
+  toStreamEvent,
+} from '../../definitions/stream.ts'
 import type { StreamLog } from './stream-log.ts'
-
-/** The position of a group in one partition. */
-export interface GroupPartition {
-  /** The partition number, starting at 0. */
-  readonly partition: number
-  /** Offset of the last acknowledged event, or 0 if there is none. */
-  readonly offset: number
-  /** Number of retained events that the group has not acknowledged. */
-  readonly lag: number
-  /** Number of events that were deleted before the group acknowledged them. */
-  readonly missed: number
-  /** The consumer that holds the partition. If null, the partition can be read and acknowledged manually. */
-  readonly consumer: string | null
-  /**
-   * True if the consumer stopped this partition because the next event keeps failing. The consumer's log has the error.
-   * Call `seek` to continue.
-   */
-  readonly isStopped: boolean
-}
-
-export interface GroupInfo {
-  readonly group: string
-  /** Total lag across all partitions. */
-  readonly lag: number
-  readonly partitions: readonly GroupPartition[]
-}
 
 /** The events that `readNext()` returns. */
 export interface EventBatch<Events = Record<string, unknown>> extends ReadonlyArray<StreamEvent<Events>> {

@@ -2,25 +2,16 @@
  * The client's access to one stream. It registers the stream on first use and writes events in publish order.
  * Publishers and consumers also trigger retention, at most once a minute.
  */
-import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
-import type { SpanSwitch } from '../../actors/kernel/spans.ts'
+import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { FEED, type NewEvent, type Request, type Stream } from '../../backends/protocol/index.ts'
-import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { nonce, type Random } from '../../core/random.ts'
-import type { Warn } from '../../core/telemetry.ts'
+import { nonce } from '../../core/random.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { EventPlace, ParsedStream, UnplacedEvent } from '../../definitions/stream.ts'
 import { hashOfKey, partitionOf } from '../../partitions/partition.ts'
+import type { Engine } from '../../worker/engine.ts'
 
-export interface StreamContext {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly random: Random
-  readonly warn: Warn
-  readonly spans: SpanSwitch
-  readonly payloadBytesMax: number
-}
+export type StreamContext = Pick<Engine, 'backend' | 'clock' | 'random' | 'warn' | 'spans' | 'payloadBytesMax'>
 
 export interface PruneResult {
   /** Number of deleted events. */

@@ -18,6 +18,7 @@ import {
   parseStream,
   prepareEvent,
   type StreamEvent,
+  type StreamInfo,
   type StreamOptions,
   toStreamEvent,
   type UnplacedEvent,
@@ -25,7 +26,7 @@ import {
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { publishTx } from './publish-tx.ts'
-import type { EventStream, PruneOptions, ReadOptions, StreamClient, StreamInfo } from './stream-client.ts'
+import type { EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
 import { infoOf, parseLimit, READ_DEFAULT, StreamGroups, toPlaces } from './stream-groups.ts'
 import { type PruneResult, type StreamContext, StreamLog } from './stream-log.ts'

@@ -5,37 +5,14 @@ import { requireFeature } from '../../backends/capabilities.ts'
 import type { PartitionBacklog, Topic, TopicChange } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import type { JobDefinition, JobId, JobState } from '../../core/job.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
 import { DEFAULTS, parseInteger, parseName, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
+import type { PartitionInfo, TopicInfo } from '../../definitions/topic.ts'
 import { PartitionOwners } from '../../partitions/owners.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import { misplaced } from '../jobs/enqueue-errors.ts'
-
-/** A partition of a topic. Its jobs run one at a time, in order. */
-export interface PartitionInfo {
-  /** The partition number, starting at 0. */
-  readonly partition: number
-  /** Number of unfinished jobs, including the head. */
-  readonly depth: number
-  /** The job that is running or runs next, or null if the partition is empty. */
-  readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
-  /** The worker that claimed the head, or else the worker that gets the first chance to. Null if the topic has no live worker. */
-  readonly owner: string | null
-  /** The lease epoch of the head, or null if it has not been claimed yet. */
-  readonly epoch: number | null
-}
-
-export interface TopicInfo {
-  readonly topic: string
-  readonly partitions: readonly PartitionInfo[]
-  /**
-   * The old partitions that still have jobs after `repartition`. A new partition starts when the old partitions that
-   * share its keys are empty.
-   */
-  readonly draining: readonly PartitionInfo[]
-}
 
 export interface FailHeadOptions {
   /** Stored as the job's last error message. */

@@ -4,51 +4,17 @@
  */
 import type { Capabilities } from '../../backends/capabilities.ts'
 import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
-import type { AttemptRecord, JobDetail, JobId, JobState } from '../../core/job.ts'
+import type { AttemptRecord, JobDetail, JobId } from '../../core/job.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
-import type { JobPage, ListOptions, ReplayOptions } from '../../definitions/job-requests.ts'
+import type { JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import type { QueuePolicyOptions } from '../../definitions/queue-policy.ts'
 import type { StepRecord } from '../../definitions/step.ts'
+import type { StreamInfo } from '../../definitions/stream.ts'
+import type { TopicInfo } from '../../definitions/topic.ts'
 import type { Explanation } from '../../explain/explain.ts'
+import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
-import type { StreamData } from './stream-types.ts'
-
-export interface ScheduleData {
-  readonly id: string
-  readonly type: string
-  readonly queue: string
-  readonly cron: string | null
-  readonly timeZone: string | null
-  readonly everyMs: number | null
-  readonly overlap: string
-  readonly catchUp: string
-  readonly isPaused: boolean
-  readonly nextAt: number | null
-  readonly next: readonly number[]
-  readonly lastAt: number | null
-  readonly lastJobId: JobId | null
-  readonly skipped: number
-  readonly lastSkippedAt: number | null
-  readonly missed: number
-}
-
-export interface PartitionData {
-  readonly partition: number
-  readonly depth: number
-  readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
-  readonly owner: string | null
-  readonly epoch: number | null
-}
-
-export interface LogLineData {
-  readonly cursor: string
-  readonly at: number
-  readonly level: string
-  readonly msg: string
-  readonly fields: Readonly<Record<string, unknown>>
-  readonly attempt: number
-}
 
 /** The methods that the public client provides unchanged. */
 export interface ClientMethods {
@@ -64,10 +30,7 @@ export interface ClientMethods {
   get(id: JobId): Promise<JobDetail | null>
   attempts(id: JobId): Promise<readonly AttemptRecord[]>
   explain(id: JobId): Promise<Explanation | null>
-  logs(
-    id: JobId,
-    options?: { readonly after?: string | null; readonly limit?: number },
-  ): Promise<readonly LogLineData[]>
+  logs(id: JobId, options?: { readonly after?: string | null; readonly limit?: number }): Promise<readonly LogLine[]>
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<string>
   remove(id: JobId): Promise<void>
   replay(id: JobId, options?: ReplayOptions): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
@@ -80,12 +43,12 @@ export interface ClientMethods {
   policies(): Promise<readonly QueuePolicy[]>
   workers(): Promise<readonly WorkerInfo[]>
   health(): Promise<{ readonly ok: boolean }>
-  schedules(options?: { readonly next?: number }): Promise<readonly ScheduleData[]>
+  schedules(options?: { readonly next?: number }): Promise<readonly ScheduleInfo[]>
   pauseSchedule(id: string): Promise<void>
   resumeSchedule(id: string): Promise<void>
   runSchedule(id: string): Promise<{ readonly id: JobId }>
-  topics(): Promise<readonly { readonly topic: string; readonly partitions: readonly PartitionData[] }[]>
-  streams(): Promise<readonly StreamData[]>
+  topics(): Promise<readonly TopicInfo[]>
+  streams(): Promise<readonly StreamInfo[]>
   failHead(
     topic: string,
     partition: number,

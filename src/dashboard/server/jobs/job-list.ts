@@ -11,9 +11,12 @@ import type { RouteContext } from '../context.ts'
 import { countsOf } from '../queues/queue-rows.ts'
 import { sharedPage } from '../shared-pages.ts'
 import { canView, numberIn, OPERATIONS_QUEUE } from './job-access.ts'
-import { jobsById } from './job-by-id.ts'
 import { filterOf, listOptionsOf, matches } from './job-filter.ts'
 import { redactRecord, rowOf } from './job-view.ts'
+
+const ID = /^(?:([A-Za-z0-9_.-]{1,128})\/)?([0-9A-Z]{26})$/i
+/** Limits the number of lookups that one search can cause. */
+const QUEUES_MAX = 200
 
 const PAGE = { min: 1, max: 200, fallback: 50 }
 const WITHIN_MS = 200
@@ -105,4 +108,21 @@ async function countOf({ source, access }: RouteContext, filter: JobFilter): Pro
   const counts = countsOf(queues)
   const wanted = (states ?? JOB_STATES).map((state) => counts[state])
   return { count: wanted.reduce((sum, { count }) => sum + count, 0), isMore: wanted.some(({ isMore }) => isMore) }
+}
+
+/**
+ * Looks up a job ID directly, without a scan. An ID without its queue is looked up in every queue.
+ * Returns the jobs with this ID, usually one. Returns an empty list if the text is not the ID of a job.
+ */
+async function jobsById(
+  { source, access }: RouteContext,
+  { text = '', queue }: JobFilter,
+): Promise<readonly JobRecord[]> {
+  const [, named, ulid] = ID.exec(text.trim()) ?? []
+  if (ulid === undefined) return []
+  const only = named ?? queue
+  const queues = only === undefined ? (await source.stats({ atMost: 1 })).map((each) => each.queue) : [only]
+  const visible = queues.filter((each) => canView(access, each)).slice(0, QUEUES_MAX)
+  const found = await Promise.all(visible.map((each) => source.get(`${each}/${ulid.toUpperCase()}`)))
+  return found.filter((job) => job !== null)
 }

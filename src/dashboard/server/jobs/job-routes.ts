@@ -4,9 +4,8 @@ import type { Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
 import { OPERATION_ROUTES } from '../operations/operations.ts'
 import { ACTION_ROUTES } from './job-actions.ts'
-import { showJob, showLogs, showValues } from './job-detail.ts'
+import { showJob, showLogs, showSteps, showStepValue, showValues } from './job-detail.ts'
 import { listJobs } from './job-list.ts'
-import { showSteps, showStepValue } from './job-steps.ts'
 
 export const JOB_ROUTES: Routes = {
   'GET jobs': listJobs,

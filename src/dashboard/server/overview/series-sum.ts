@@ -93,15 +93,9 @@ export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, r
   return queues
 }
 
-export interface TypeSum {
-  readonly queue: string
-  readonly type: string
-  readonly numbers: SeriesNumbers
-}
-
 /** Sums the buckets by queue and job type. Points without a type are skipped. */
-export function typesIn(buckets: readonly SeriesBucket[]): readonly TypeSum[] {
-  const sums = new Map<string, TypeSum & { readonly numbers: number[] }>()
+export function typesIn(buckets: readonly SeriesBucket[]): readonly SeriesPoint[] {
+  const sums = new Map<string, SeriesPoint & { readonly numbers: number[] }>()
   for (const { points } of buckets) {
     for (const { queue, type, numbers } of points) {
       if (type === '') continue

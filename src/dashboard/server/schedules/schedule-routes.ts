@@ -3,10 +3,10 @@
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId, JobRecord } from '../../../core/job.ts'
 import { refuseUnknown } from '../../../core/options/config.ts'
+import type { ScheduleInfo } from '../../../schedules/schedule-info.ts'
 import type { Schedules, Topics } from '../../api.ts'
 import type { DashboardCache } from '../cache.ts'
 import type { Route, RouteContext, Routes } from '../context.ts'
-import type { ScheduleData } from '../data-source.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, requireAbility } from '../jobs/job-access.ts'
 import { redactRecord, rowOf } from '../jobs/job-view.ts'
@@ -32,7 +32,7 @@ async function showSchedules({ source, access, redact }: RouteContext): Promise<
 }
 
 /** Picks fields explicitly, so that the schedule's input is never sent. */
-const publicFields = (schedule: ScheduleData) => {
+const publicFields = (schedule: ScheduleInfo) => {
   const { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed } =
     schedule
   return { id, type, queue, cron, everyMs, timeZone, overlap, catchUp, isPaused, nextAt, next, skipped, missed }

@@ -1,10 +1,11 @@
 /** `GET streams`, backed by a query that all viewers share. */
+
+import type { GroupInfo } from '../../../definitions/stream.ts'
 import type { Streams } from '../../api.ts'
 import type { Routes } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
 import { canView } from '../jobs/job-access.ts'
 import { SharedQuery } from '../shared-query.ts'
-import type { GroupData } from '../stream-types.ts'
 
 const EVERY_MS = 5_000
 /**
@@ -15,7 +16,7 @@ const NEXT_MAX = 20
 type StreamRows = Streams['streams']
 
 /** Returns a group's most urgent partition: a stopped one if there is one, otherwise the one with the highest lag. */
-const worstOf = ({ partitions }: GroupData) =>
+const worstOf = ({ partitions }: GroupInfo) =>
   partitions
     .filter(({ lag }) => lag > 0)
     .sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)[0]

@@ -1,14 +1,17 @@
 /** The header: the namespace and store, the search box, the live-update toggle, and the time zone and theme menus. */
 
+import { useSignal } from '@preact/signals'
+import type { Jobs } from '../../job-api.ts'
 import { storeTime } from '../clock.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
-import { isLive, session } from '../requests.ts'
-import { to } from '../routes.ts'
+import { fetchOnce, isLive, session } from '../requests.ts'
+import { go, jobPath, to } from '../routes.ts'
 import { theme, zone } from '../settings.ts'
 import { showShortcuts } from './help.tsx'
-import { Search } from './search.tsx'
+
+const JOB_ID = /^\S.*\/[0-9A-HJKMNP-TV-Z]{26}$/i
 
 const THEMES = { system: 'System theme', light: 'Light theme', dark: 'Dark theme' } as const
 const THEME_ICONS = { system: 'system', light: 'sun', dark: 'moon' } as const
@@ -67,5 +70,45 @@ export function Header() {
         />
       </div>
     </header>
+  )
+}
+
+async function find(text: string): Promise<void> {
+  if (JOB_ID.test(text)) return go(jobPath(text))
+  const query = `text=${encodeURIComponent(text)}`
+  const found = await fetchOnce<Jobs>(`jobs?${query}&limit=2`).catch(() => null)
+  const [only, other] = found?.jobs ?? []
+  if (only !== undefined && other === undefined && found?.cursor === null) go(jobPath(only.id))
+  else go(`/jobs?${query}`)
+}
+
+/** Searches job IDs, keys, types and metadata. A full ID or a single match opens the job, and anything else the list. */
+function Search() {
+  const isBusy = useSignal(false)
+  const submit = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault()
+    const input = (event.currentTarget as HTMLFormElement).querySelector('input')
+    const text = input?.value.trim() ?? ''
+    if (text === '' || isBusy.peek()) return
+    isBusy.value = true
+    await find(text)
+    isBusy.value = false
+    if (input) input.value = ''
+    input?.blur()
+  }
+  return (
+    <search class="search">
+      <form onSubmit={(event) => void submit(event)} aria-busy={isBusy.value}>
+        <Icon name="search" />
+        <input
+          type="search"
+          aria-label="Search jobs by ID, key, type or metadata"
+          placeholder="Search jobs: ID, key, type, metadata"
+          autocomplete="off"
+          onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
+        />
+        <kbd>/</kbd>
+      </form>
+    </search>
   )
 }

@@ -4,6 +4,7 @@
  */
 import { type ComponentChildren, Fragment } from 'preact'
 import type { Blocker } from '../../../explain/blockers.ts'
+import type { Explanation } from '../../../explain/explain.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { fullTime } from '../parts/format.ts'
@@ -13,7 +14,9 @@ import { isAllowed } from '../requests.ts'
 import { jobPath, path, to } from '../routes.ts'
 import { zone } from '../settings.ts'
 import { retryNow } from './job-actions.tsx'
-import { blockerText, summaryWithout } from './summary.ts'
+
+/** The clause of a summary that the `not_due` blocker repeats in other words. */
+const DUE_IN = /^(?:becomes ready|retries) in /
 
 const LINKS_MAX = 5
 /** Matches the CLI hints in explanations. They are removed, because the page offers buttons instead. */
@@ -123,3 +126,17 @@ function jobLinks(ids: readonly string[]): ComponentChildren {
     </>
   )
 }
+
+/** Removes the clauses that repeat one of `blockers`. */
+function summaryWithout({ state, summary, blockers }: Pick<Explanation, 'state' | 'summary' | 'blockers'>): string {
+  const listed = new Set(blockers.flatMap(({ text }) => text.split('; ')))
+  const isRepeated = (clause: string): boolean =>
+    listed.has(clause) || listed.has(`it is ${clause}`) || (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
+  const clauses = summary.split('; ').filter((clause) => !isRepeated(clause))
+  const text = (state === 'waiting' ? ['blocked by its dependencies', ...clauses] : clauses).join('; ')
+  return text === 'ready' ? 'ready, but cannot start yet' : text
+}
+
+/** Capitalizes the text, unless it starts with a worker ID, and uses the UI's name for the `dlq` state. */
+const blockerText = ({ kind, text }: Blocker): string =>
+  kind === 'owner_silent' ? text : text.charAt(0).toUpperCase() + text.slice(1).replaceAll(' (dlq)', ' (dead letter)')

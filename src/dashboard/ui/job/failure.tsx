@@ -4,7 +4,9 @@ import type { Job } from '../../job-api.ts'
 import { Copy } from '../parts/copy.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
-import { framesOf } from './stack-frames.ts'
+
+const FRAME = /^\s*at\s/
+const LIBRARY_FRAME = /node_modules[\\/]|\bnode:|<anonymous>|\(native\)|\binternal\//
 
 type Failed = AttemptRecord & { readonly failure: Failure }
 
@@ -80,3 +82,17 @@ const Inner = ({ title, failure }: { title: string; failure: Failure }) => (
     <FailureText failure={failure} />
   </div>
 )
+
+interface Frame {
+  readonly text: string
+  readonly isOwn: boolean
+}
+
+/** Splits a stack trace into frames. Skips the leading lines, which repeat the error message. */
+function framesOf(stack: string | undefined): readonly Frame[] {
+  if (stack === undefined) return []
+  return stack
+    .split('\n')
+    .filter((line) => FRAME.test(line))
+    .map((line) => ({ text: line.trim(), isOwn: !LIBRARY_FRAME.test(line) }))
+}

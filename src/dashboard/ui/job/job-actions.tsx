@@ -109,9 +109,7 @@ const JsonField = ({ label, rows, text }: { label: string; rows: number; text: S
       rows={rows}
       spellcheck={false}
       value={text.value}
-      onInput={(event) => {
-        text.value = event.currentTarget.value
-      }}
+      onInput={(event) => (text.value = event.currentTarget.value)}
     />
   </label>
 )

@@ -1,12 +1,17 @@
 /** The "Logs" tab. It scrolls to new lines until the user scrolls up. */
 import { useSignal } from '@preact/signals'
-import { useLayoutEffect, useRef } from 'preact/hooks'
-import { isTerminal } from '../../../core/job.ts'
-import type { Job } from '../../job-api.ts'
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { isTerminal, type JobId } from '../../../core/job.ts'
+import type { Job, JobLogs } from '../../job-api.ts'
 import { plural } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { Clock } from '../parts/time.tsx'
-import { type LogLine, useLogLines } from './log-lines.ts'
+import { fetchOnce, isLive } from '../requests.ts'
+import { jobPath } from '../routes.ts'
+
+const EVERY_MS = 1_000
+/** The page keeps at most this many lines, and drops the oldest first. */
+const LINES_MAX = 2_000
 
 const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal']
 const CHOICES = { trace: 'All levels', info: 'Info and above', warn: 'Warnings and errors', error: 'Errors' } as const
@@ -122,4 +127,45 @@ function Line({ line: { at, level, text, fields } }: { line: LogLine }) {
       </span>
     </p>
   )
+}
+
+type LogLine = JobLogs['lines'][number]
+
+/** Loads the logs, then polls until the job finishes. `lines` is null until the first response arrives. */
+function useLogLines(id: JobId, hasFinished: boolean) {
+  const lines = useSignal<readonly LogLine[] | null>(null)
+  const problem = useSignal<string | null>(null)
+  const isFinished = useRef(hasFinished)
+  isFinished.current = hasFinished
+  useEffect(() => {
+    let isUnmounted = false
+    let timer = 0
+    let after: string | null = null
+    const poll = async (): Promise<void> => {
+      // The last lines are stored when the job finishes, so poll once more after that.
+      const wasFinished = isFinished.current
+      const query: string = after === null ? '' : `?after=${encodeURIComponent(after)}`
+      const response = await fetchOnce<JobLogs>(`${jobPath(id).slice(1)}/logs${query}`).catch((error: Error) => error)
+      if (isUnmounted) return
+      const isError = response instanceof Error
+      problem.value = isError ? response.message : null
+      if (!isError) {
+        after = response.after
+        if (lines.peek() === null || response.lines.length > 0)
+          lines.value = [...(lines.peek() ?? []), ...response.lines].slice(-LINES_MAX)
+        if (response.lines.length > 0) return poll()
+        if (wasFinished) return
+      }
+      wait()
+    }
+    const wait = (): void => {
+      timer = window.setTimeout(() => (document.hidden || !isLive.peek() ? wait() : void poll()), EVERY_MS)
+    }
+    void poll()
+    return () => {
+      isUnmounted = true
+      clearTimeout(timer)
+    }
+  }, [id])
+  return { lines: lines.value, problem: problem.value }
 }

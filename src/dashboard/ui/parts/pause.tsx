@@ -37,9 +37,7 @@ export function confirmPause(queue: string): void {
             value={reason.value}
             placeholder="The mail provider is down"
             maxLength={200}
-            onInput={(event) => {
-              reason.value = event.currentTarget.value
-            }}
+            onInput={(event) => (reason.value = event.currentTarget.value)}
           />
         </label>
       </>

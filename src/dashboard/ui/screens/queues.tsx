@@ -41,9 +41,7 @@ export function QueuesScreen() {
                   aria-label="Filter queues by name"
                   placeholder="Filter by name"
                   value={filter.value}
-                  onInput={(event) => {
-                    filter.value = event.currentTarget.value
-                  }}
+                  onInput={(event) => (filter.value = event.currentTarget.value)}
                 />
               )}
             </ScreenHeader>

@@ -4,6 +4,7 @@ import { isOverdue } from '../../health.ts'
 import type { JobActionResult } from '../../job-api.ts'
 import { cronWords } from '../cron-words.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { Fact } from '../parts/fact.tsx'
 import { dayTime, fullTime, listed, number, plural, span, subjectOf } from '../parts/format.ts'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -156,30 +157,18 @@ function Details({ schedule }: { schedule: Row }) {
       <section>
         <h2>Settings</h2>
         <dl class="facts">
-          <div>
-            <dt>Enqueues</dt>
-            <dd>
-              <span>
-                {type} in <a href={to(path('queues', queue))}>{queue}</a>
-              </span>
-            </dd>
-          </div>
+          <Fact name="Enqueues">
+            <span>
+              {type} in <a href={to(path('queues', queue))}>{queue}</a>
+            </span>
+          </Fact>
           {cron !== null && (
-            <div>
-              <dt>Cron</dt>
-              <dd>
-                <code>{cron}</code>
-              </dd>
-            </div>
+            <Fact name="Cron">
+              <code>{cron}</code>
+            </Fact>
           )}
-          <div>
-            <dt>On overlap</dt>
-            <dd>{OVERLAPS[overlap] ?? overlap}</dd>
-          </div>
-          <div>
-            <dt>Missed runs</dt>
-            <dd>{CATCH_UPS[catchUp] ?? catchUp}</dd>
-          </div>
+          <Fact name="On overlap">{OVERLAPS[overlap] ?? overlap}</Fact>
+          <Fact name="Missed runs">{CATCH_UPS[catchUp] ?? catchUp}</Fact>
           {last?.failure && (
             <div>
               <dt>Last error</dt>

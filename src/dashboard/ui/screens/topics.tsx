@@ -141,13 +141,7 @@ function confirmFailHead({ topic, partition, head, depth }: Row): void {
         </p>
         <label class="field">
           <span>Reason (optional, stored with the job)</span>
-          <input
-            value={reason.value}
-            maxLength={200}
-            onInput={(event) => {
-              reason.value = event.currentTarget.value
-            }}
-          />
+          <input value={reason.value} maxLength={200} onInput={(event) => (reason.value = event.currentTarget.value)} />
         </label>
       </>
     ),

@@ -1,5 +1,6 @@
 /** The workers screen: workers grouped by release, with their heartbeats, queues and running jobs. */
 import type { Workers } from '../../api.ts'
+import { Fact } from '../parts/fact.tsx'
 import { age, listed, number, plural } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
@@ -10,7 +11,6 @@ import { Since } from '../parts/time.tsx'
 import { Slots, WorkerState } from '../parts/worker-rows.tsx'
 import { useResource } from '../requests.ts'
 import { jobPath } from '../routes.ts'
-import { byRelease, type ReleaseGroup, typesLosingHandlers, type WorkerRow, workersHeadline } from '../worker-groups.ts'
 
 const EVERY_MS = 3_000
 const TYPES_SHOWN = 40
@@ -141,31 +141,71 @@ function Details({ worker }: { worker: WorkerRow }) {
       <section>
         <h2>Details</h2>
         <dl class="facts">
-          <div>
-            <dt>Queues</dt>
-            <dd>{queues.join(', ') || 'none'}</dd>
-          </div>
-          <div>
-            <dt>Job types</dt>
-            <dd>
-              {types.slice(0, TYPES_SHOWN).join(', ')}
-              {types.length + moreTypes > TYPES_SHOWN && ` and ${types.length + moreTypes - TYPES_SHOWN} more`}
-            </dd>
-          </div>
-          <div>
-            <dt>Process</dt>
-            <dd>
-              {pid} on {host}
-            </dd>
-          </div>
-          <div>
-            <dt>Versions</dt>
-            <dd>
-              Node {nodeVersion.replace(/^v/, '')}, Holdfast {version}
-            </dd>
-          </div>
+          <Fact name="Queues">{queues.join(', ') || 'none'}</Fact>
+          <Fact name="Job types">
+            {types.slice(0, TYPES_SHOWN).join(', ')}
+            {types.length + moreTypes > TYPES_SHOWN && ` and ${types.length + moreTypes - TYPES_SHOWN} more`}
+          </Fact>
+          <Fact name="Process">
+            {pid} on {host}
+          </Fact>
+          <Fact name="Versions">
+            Node {nodeVersion.replace(/^v/, '')}, Holdfast {version}
+          </Fact>
         </dl>
       </section>
     </div>
   )
+}
+
+type WorkerRow = Workers['workers'][number]
+
+interface ReleaseGroup {
+  /** Null for workers that report no release. */
+  readonly release: string | null
+  readonly workers: readonly WorkerRow[]
+}
+
+/**
+ * The most recently started release comes first. Within a release, unresponsive workers come first, then the busiest.
+ */
+function byRelease(workers: readonly WorkerRow[]): readonly ReleaseGroup[] {
+  const groups = new Map<string | null, WorkerRow[]>()
+  for (const worker of workers) {
+    const release = worker.release ?? null
+    groups.set(release, [...(groups.get(release) ?? []), worker])
+  }
+  const latest = (group: ReleaseGroup): number => Math.max(...group.workers.map(({ startedAt }) => startedAt))
+  return [...groups]
+    .map(([release, all]) => ({ release, workers: all.sort(byUrgency) }))
+    .sort((one, other) => latest(other) - latest(one))
+}
+
+const byUrgency = (one: WorkerRow, other: WorkerRow): number =>
+  Number(one.isAlive) - Number(other.isAlive) || other.running - one.running || one.id.localeCompare(other.id)
+
+/** Returns the job types that will have no handler once the stopping workers have exited. */
+function typesLosingHandlers(workers: readonly WorkerRow[]): readonly string[] {
+  const alive = workers.filter(({ isAlive }) => isAlive)
+  const staying = alive.filter(({ isStopping }) => !isStopping)
+  if (staying.some(({ moreTypes }) => moreTypes > 0)) return []
+  const stillHandled = new Set(staying.flatMap(({ types }) => types))
+  const leaving = alive.filter(({ isStopping }) => isStopping).flatMap(({ types }) => types)
+  return [...new Set(leaving)].filter((type) => !stillHandled.has(type)).sort()
+}
+
+/** Returns the headline of the workers screen, which names the most important problem if there is one. */
+function workersHeadline(workers: readonly WorkerRow[]): string {
+  if (workers.length === 0) return 'No workers'
+  const unresponsive = workers.filter(({ isAlive }) => !isAlive)
+  const [first] = unresponsive
+  if (first !== undefined)
+    return unresponsive.length === 1
+      ? `${first.id} has not sent a heartbeat for ${age(first.lastBeatMs)}`
+      : `${plural(unresponsive.length, 'worker')} are unresponsive: ${listed(unresponsive.slice(0, 3).map(({ id }) => id))}${unresponsive.length > 3 ? ' …' : ''}`
+  const stopping = workers.filter(({ isStopping }) => isStopping).length
+  if (stopping === workers.length) return 'All workers are stopping'
+  return stopping === 0
+    ? `${plural(workers.length, 'worker')} online`
+    : `${stopping} of ${workers.length} workers ${stopping === 1 ? 'is' : 'are'} stopping`
 }

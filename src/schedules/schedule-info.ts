@@ -1,10 +1,10 @@
 /** Converts a stored schedule to an entry of `hf.schedules()`. */
 
-import { decodeValue } from '../../backends/codec.ts'
-import type { JobId } from '../../core/job.ts'
-import type { LaneAlias } from '../../core/lane-aliases.ts'
-import type { CatchUp, Overlap, Schedule } from '../../schedules/schedule.ts'
-import { tickAfter } from '../../schedules/tick.ts'
+import { decodeValue } from '../backends/codec.ts'
+import type { JobId } from '../core/job.ts'
+import type { LaneAlias } from '../core/lane-aliases.ts'
+import type { CatchUp, Overlap, Schedule } from './schedule.ts'
+import { tickAfter } from './tick.ts'
 
 /** A schedule and its status. Times are in epoch milliseconds. */
 export interface ScheduleInfo extends LaneAlias {
