@@ -163,7 +163,7 @@ function lookUp(typed: string): Command {
 }
 
 function help(output: Output, rest: readonly string[]): void {
-  const { words } = parseArguments(rest, { usage: 'help [COMMAND]', options: {}, words: [0, 1] })
+  const { words } = parseArguments(rest, { usage: 'help [COMMAND]', words: [0, 1] })
   const [topic] = words
   if (topic === undefined) showHelp(output, COMMANDS)
   else showCommandHelp(output, lookUp(topic))

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
 import { apiParamsOf, filterIn, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
 import { dependencyGraphOf, layOutGraph } from '../../src/dashboard/ui/job/dependencies-graph.ts'
-import { piecesOf, withPlaceholders } from '../../src/dashboard/ui/job/invisible-characters.ts'
+import { piecesOf } from '../../src/dashboard/ui/job/invisible-characters.ts'
 import { linesFor, type Place } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
 import { waterfallOf } from '../../src/dashboard/ui/job/waterfall.ts'
 
@@ -75,7 +75,8 @@ test('the dependency graph contains each job once, with edges from parents to ch
 
 describe('invisible characters', () => {
   test('are replaced with placeholders, and other text is unchanged', () => {
-    expect(withPlaceholders('a\u202egnp.exe\u001b[31m\u0000\r')).toBe('a‹RLO›gnp.exe‹ESC›[31m‹NUL›‹CR›')
+    const pieces = piecesOf('a\u202egnp.exe\u001b[31m\u0000\r')
+    expect(pieces.map(({ text }) => text).join('')).toBe('a‹RLO›gnp.exe‹ESC›[31m‹NUL›‹CR›')
     const plain = 'Grüße, שלום 👩‍👧\n\tتشكر'
     expect(piecesOf(plain)).toEqual([{ text: plain, odd: null }])
   })

@@ -80,7 +80,6 @@ export const retryCommand: Command = {
   name: 'retry',
   usage: 'retry ID',
   summary: 'make a scheduled or retrying job ready now, or end its sleep or wait',
-  options: {},
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
@@ -129,7 +128,6 @@ export const removeCommand: Command = {
   name: 'remove',
   usage: 'remove ID',
   summary: 'delete a job that is not running, with all its data',
-  options: {},
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {

@@ -28,7 +28,6 @@ export const dashboardCommand: Command = {
     port: { type: 'string', meaning: `default: ${PORT} or the next free port; 0 picks any free port` },
     host: { type: 'string', meaning: 'address to listen on; default 127.0.0.1' },
   },
-  words: [0, 0],
   async run(context) {
     const port = portFlag(context.flags, 'port')
     return withStore(context, (store) => show(context, store, port))

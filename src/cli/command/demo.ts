@@ -36,7 +36,6 @@ export const demoCommand: Command = {
   runsHandlers: true,
   usage: 'demo [FOLDER]',
   summary: 'hash the files in a folder as durable jobs; kill it and run it again to resume',
-  options: {},
   words: [0, 1],
   async run(context) {
     // Some demo jobs fail on purpose, and their log lines would break up the progress bar.

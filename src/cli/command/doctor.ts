@@ -31,8 +31,6 @@ export const doctorCommand: Command = {
   name: 'doctor',
   usage: 'doctor',
   summary: 'check the installation and the store, and suggest fixes',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const url = storeUrl(context)
     const checks = [

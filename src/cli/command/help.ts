@@ -26,7 +26,7 @@ export function showHelp(output: Output, commands: readonly Command[]): void {
   })
 }
 
-export function showCommandHelp(output: Output, { name, usage, summary, options }: Command): void {
+export function showCommandHelp(output: Output, { name, usage, summary, options = {} }: Command): void {
   const flags = Object.keys(options)
     .flatMap(withAlias)
     .map((flag) => `--${flag}`)

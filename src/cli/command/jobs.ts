@@ -55,7 +55,6 @@ export const jobsCommand: Command = {
     state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
     ...FLAGS,
   },
-  words: [0, 0],
   async run(context) {
     showPage(context, await readPage(context, statesFlag(context.flags, 'state')))
     return 0
@@ -75,7 +74,6 @@ export const dlqCommand: Command = {
       meaning: 'with --replay: also replay the children that were cancelled because these jobs failed',
     },
   },
-  words: [0, 0],
   async run(context) {
     if (context.flags.replay === true) return replay(context)
     if (context.flags.over !== undefined) throw new UsageError('--over requires --replay')

@@ -18,8 +18,6 @@ export const maintainCommand: Command = {
   name: 'maintain',
   usage: 'maintain',
   summary: 'run maintenance once: recover expired leases, fire due schedules, apply retention',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const done = await withStore(context, (store) => store.maintain())
     context.output.result(done, () => {
@@ -39,7 +37,6 @@ export const migrateCommand: Command = {
     'dry-run': { type: 'boolean', meaning: 'print the SQL without running it' },
     role: { type: 'string', meaning: 'PostgreSQL role to grant the permissions needed to run jobs' },
   },
-  words: [0, 0],
   async run(context) {
     const { flags, output } = context
     const address = storeUrl(context)
@@ -68,8 +65,6 @@ export const benchCommand: Command = {
   isHidden: true,
   usage: 'bench',
   summary: 'run the benchmarks (only in a checkout of the repository: npm run bench)',
-  options: {},
-  words: [0, 0],
   run: () =>
     Promise.reject(
       new UsageError('benchmarks are not part of the package; run npm run bench in a checkout of the repository'),

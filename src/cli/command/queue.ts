@@ -15,8 +15,6 @@ export const queuesCommand: Command = {
   name: 'queues',
   usage: 'queues',
   summary: 'list queues with the number of jobs in each state',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const [queues, policies] = await withStore(context, (store) => Promise.all([store.queues(), store.policies()]))
     context.output.result({ queues, policies }, () => showQueues(context.output, queues, policies))
@@ -53,7 +51,6 @@ export const statsCommand: Command = {
   name: 'stats',
   usage: 'stats [QUEUE]',
   summary: 'count jobs by state, in one queue or in all',
-  options: {},
   words: [0, 1],
   wordFlag: 'queue',
   async run(context) {

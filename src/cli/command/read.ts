@@ -93,7 +93,6 @@ export const stepsCommand: Command = {
   name: 'steps',
   usage: 'steps ID',
   summary: 'show all steps of a job, and what it is waiting for',
-  options: {},
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
@@ -147,7 +146,6 @@ export const explainCommand: Command = {
   name: 'explain',
   usage: 'explain ID',
   summary: 'explain what happened to a job, why, and what happens next',
-  options: {},
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {

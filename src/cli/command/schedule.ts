@@ -37,8 +37,6 @@ export const schedulesCommand: Command = {
   name: 'schedules',
   usage: 'schedules',
   summary: `list schedules with their next ${NEXT} runs, in their time zone and in yours`,
-  options: {},
-  words: [0, 0],
   async run(context) {
     const schedules = await withStore(context, async (store) => {
       const all = await store.schedules({ next: NEXT })
@@ -136,7 +134,6 @@ export const scheduleCommand: Command = {
   name: 'schedule',
   usage: `schedule ${[...ACTIONS.keys()].join('|')} ID`,
   summary: 'run a schedule now, or pause, resume or remove it',
-  options: {},
   words: [1, 2],
   async run(context) {
     const [name = '', typed] = context.words

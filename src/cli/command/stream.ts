@@ -25,8 +25,6 @@ export const streamsCommand: Command = {
   name: 'streams',
   usage: 'streams',
   summary: 'list streams with their event counts and the lag of each consumer group',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const streams = await withStore(context, (store) => store.streams())
     context.output.result({ streams }, () => showStreams(context.output, streams))
@@ -127,7 +125,7 @@ export const streamCommand: Command = {
       throw new UsageError(`unknown action '${name}'${hint}; usage: holdfast ${streamCommand.usage}`)
     }
     if (typed === undefined) throw missing(streamCommand)
-    const stray = Object.keys(streamCommand.options).find(
+    const stray = Object.keys(streamCommand.options ?? {}).find(
       (flag) => context.flags[flag] !== undefined && !action.flags.includes(flag),
     )
     if (stray !== undefined) throw new UsageError(`stream ${name} does not accept --${stray}`)

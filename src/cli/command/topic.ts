@@ -15,8 +15,6 @@ export const topicsCommand: Command = {
   name: 'topics',
   usage: 'topics',
   summary: 'list the partitions of each topic with their depth, head job and owner',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const topics = await withStore(context, (store) => store.topics())
     context.output.result({ topics }, () => showTopics(context.output, topics))

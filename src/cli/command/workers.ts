@@ -10,8 +10,6 @@ export const workersCommand: Command = {
   name: 'workers',
   usage: 'workers',
   summary: 'list workers with their queues, job types and last heartbeat',
-  options: {},
-  words: [0, 0],
   async run(context) {
     const workers = await withStore(context, (store) => store.workers())
     context.output.result({ workers }, () => showWorkers(context.output, workers))

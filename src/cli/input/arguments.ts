@@ -59,9 +59,9 @@ export function findCommand(argv: readonly string[]): FoundCommand {
 
 export interface ArgumentRule {
   readonly usage: string
-  readonly options: Readonly<Record<string, FlagRule>>
-  /** The allowed number of positional arguments. */
-  readonly words: readonly [min: number, max: number]
+  readonly options?: Readonly<Record<string, FlagRule>>
+  /** The allowed number of positional arguments. The default is none. */
+  readonly words?: readonly [min: number, max: number]
   /** A flag that can replace the single positional argument, for consistency with other commands. */
   readonly wordFlag?: 'queue' | 'id'
 }
@@ -82,7 +82,7 @@ export function parseArguments(args: readonly string[], rule: ArgumentRule): Par
   const flagged = wordFlag === undefined ? undefined : flags[wordFlag]
   if (typeof flagged === 'string') positionals.push(flagged)
   if (flags.help === true) return { flags, words: positionals }
-  const [min, max] = rule.words
+  const [min, max] = rule.words ?? [0, 0]
   if (positionals.length < min) throw missing(rule)
   if (positionals.length > max) {
     const advice = positionals.some((word) => /^[{[]/.test(word)) ? "; put JSON in quotes: '{…}'" : ''

@@ -49,12 +49,6 @@ export function piecesOf(text: string): readonly Piece[] {
   return pieces
 }
 
-/** Like `piecesOf`, but returns one string, for titles and labels. */
-export const withPlaceholders = (text: string): string =>
-  piecesOf(text)
-    .map((piece) => piece.text)
-    .join('')
-
 function placeholderOf(char: string): Piece {
   const point = `U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
   const [placeholder, name] = NAMES[char] ?? []

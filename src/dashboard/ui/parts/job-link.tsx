@@ -1,5 +1,9 @@
 /** A link to a job that shows only the last characters of its ID. The tooltip has the full ID. */
+
+import type { JobRecord } from '../../../core/job.ts'
 import { jobPath, to } from '../routes.ts'
+import type { Column } from './table.tsx'
+import { Since } from './time.tsx'
 
 const SHOWN = 6
 
@@ -10,3 +14,9 @@ export const JobLink = ({ id }: { id: string }) => (
     <code>{shortId(id)}</code>
   </a>
 )
+
+export const RUNNING_JOB_COLUMNS: readonly Column<Pick<JobRecord, 'id' | 'type' | 'startedAt'>>[] = [
+  { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
+  { head: 'Type', isWide: true, cell: ({ type }) => type },
+  { head: 'Running for', isNumber: true, cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} /> },
+]

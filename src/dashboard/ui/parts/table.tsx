@@ -34,6 +34,8 @@ export interface TableProps<Row> {
   readonly opens?: (row: Row) => string | null
   /** Returns the content that appears below the row when it is expanded. */
   readonly details?: (row: Row) => ComponentChildren
+  /** The text that replaces the table when there are no rows. */
+  readonly empty?: string
   /** Disables folding on phones, for tables with two or three short columns. */
   readonly isNarrow?: boolean
 }
@@ -73,7 +75,8 @@ const ROW_PX = 40
 /** Computed before the first render, when reading `innerHeight` does not force a layout. */
 const WINDOW_ROWS = Math.ceil(innerHeight / ROW_PX)
 
-export function Table<Row>({ name, columns, rows, isNarrow = false, ...row }: TableProps<Row>) {
+export function Table<Row>({ name, columns, rows, empty, isNarrow = false, ...row }: TableProps<Row>) {
+  if (rows.length === 0 && empty !== undefined) return <p class="muted">{empty}</p>
   const visibleRows = rows.length > WINDOW_ROWS && isOpening.value ? rows.slice(0, WINDOW_ROWS) : rows
   return (
     <table aria-label={name} class={isNarrow ? undefined : 'is-folding'}>

@@ -4,11 +4,10 @@ import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/charts.tsx'
 import { Findings } from '../parts/findings.tsx'
 import { count, number, rate, short, span } from '../parts/format.ts'
-import { JobLink } from '../parts/job-link.tsx'
+import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
-import { Since } from '../parts/time.tsx'
 import { useResource } from '../requests.ts'
 import { path, type ScreenProps, to } from '../routes.ts'
 
@@ -188,24 +187,13 @@ const Slowest = ({ types }: { types: Overview['slowest'] }) => (
 const Longest = ({ jobs }: { jobs: readonly JobRow[] }) => (
   <section>
     <h2>Longest-running jobs</h2>
-    {jobs.length === 0 ? (
-      <p class="muted">No jobs are running.</p>
-    ) : (
-      <Table
-        isNarrow
-        name="Longest-running jobs"
-        rows={jobs}
-        keyOf={({ id }) => id}
-        columns={[
-          { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
-          { head: 'Type', isWide: true, cell: ({ type }) => type },
-          {
-            head: 'Running for',
-            isNumber: true,
-            cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} />,
-          },
-        ]}
-      />
-    )}
+    <Table
+      empty="No jobs are running."
+      isNarrow
+      name="Longest-running jobs"
+      rows={jobs}
+      keyOf={({ id }) => id}
+      columns={RUNNING_JOB_COLUMNS}
+    />
   </section>
 )

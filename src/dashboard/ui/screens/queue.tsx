@@ -144,23 +144,20 @@ const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
 const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
   <section>
     <h2>Job types (last hour)</h2>
-    {types.length === 0 ? (
-      <p class="muted">No jobs finished in the last hour.</p>
-    ) : (
-      <Table
-        isNarrow
-        name="Job types"
-        rows={types}
-        keyOf={({ type }) => type}
-        opens={({ type }) => `/jobs?queue=${encodeURIComponent(queue.queue)}&type=${encodeURIComponent(type)}`}
-        columns={[
-          { head: 'Type', isWide: true, cell: ({ type }) => type },
-          { head: 'Jobs/s', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
-          { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : span(p95Ms)) },
-          { head: 'Failed', isNumber: true, cell: ({ failed }) => number(failed) },
-        ]}
-      />
-    )}
+    <Table
+      empty="No jobs finished in the last hour."
+      isNarrow
+      name="Job types"
+      rows={types}
+      keyOf={({ type }) => type}
+      opens={({ type }) => `/jobs?queue=${encodeURIComponent(queue.queue)}&type=${encodeURIComponent(type)}`}
+      columns={[
+        { head: 'Type', isWide: true, cell: ({ type }) => type },
+        { head: 'Jobs/s', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
+        { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : span(p95Ms)) },
+        { head: 'Failed', isNumber: true, cell: ({ failed }) => number(failed) },
+      ]}
+    />
   </section>
 )
 
@@ -174,24 +171,21 @@ function Newest({ queue }: { queue: string }) {
         <a href={to(`/jobs?queue=${encodeURIComponent(queue)}`)}>Newest jobs</a>
       </h2>
       <Loaded resource={resource}>
-        {({ jobs }) =>
-          jobs.length === 0 ? (
-            <p class="muted">No jobs are stored.</p>
-          ) : (
-            <Table
-              isNarrow
-              name="Newest jobs"
-              rows={jobs}
-              keyOf={({ id }) => id}
-              opens={({ id }) => jobPath(id)}
-              columns={[
-                { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
-                { head: 'State', isWide: true, cell: ({ state }) => <State state={state} /> },
-                { head: 'Enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
-              ]}
-            />
-          )
-        }
+        {({ jobs }) => (
+          <Table
+            empty="No jobs are stored."
+            isNarrow
+            name="Newest jobs"
+            rows={jobs}
+            keyOf={({ id }) => id}
+            opens={({ id }) => jobPath(id)}
+            columns={[
+              { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
+              { head: 'State', isWide: true, cell: ({ state }) => <State state={state} /> },
+              { head: 'Enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
+            ]}
+          />
+        )}
       </Loaded>
     </section>
   )

@@ -3,7 +3,7 @@ import type { Workers } from '../../api.ts'
 import { Fact } from '../parts/fact.tsx'
 import { age, listed, number, plural } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
-import { JobLink } from '../parts/job-link.tsx'
+import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
@@ -114,26 +114,15 @@ function Details({ worker }: { worker: WorkerRow }) {
     <div class="columns is-two">
       <section>
         <h2>Running jobs</h2>
-        {jobs.length === 0 ? (
-          <p class="muted">No jobs are running.</p>
-        ) : (
-          <Table
-            isNarrow
-            name={`Jobs of ${worker.id}`}
-            rows={jobs}
-            keyOf={({ id }) => id}
-            opens={({ id }) => jobPath(id)}
-            columns={[
-              { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
-              { head: 'Type', isWide: true, cell: ({ type }) => type },
-              {
-                head: 'Running for',
-                isNumber: true,
-                cell: ({ startedAt }) => startedAt !== null && <Since at={startedAt} />,
-              },
-            ]}
-          />
-        )}
+        <Table
+          empty="No jobs are running."
+          isNarrow
+          name={`Jobs of ${worker.id}`}
+          rows={jobs}
+          keyOf={({ id }) => id}
+          opens={({ id }) => jobPath(id)}
+          columns={RUNNING_JOB_COLUMNS}
+        />
         {running > jobs.length && jobs.length > 0 && (
           <p class="muted">and {plural(running - jobs.length, 'more job')}</p>
         )}
