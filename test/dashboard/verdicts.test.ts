@@ -80,6 +80,11 @@ const schedule = (given: object): Facts['schedules'][number] => ({
     timeZone: 'UTC',
     everyMs: null,
     overlap: 'skip',
+    lane: 'mail',
+    input: null,
+    startAt: null,
+    endAt: null,
+    jitterMs: 0,
   },
   ...{ catchUp: 'latest', isPaused: false, nextAt: NOW + MINUTE, next: [], lastJobId: null, skipped: 0, missed: 0 },
   ...{ lastAt: null, lastSkippedAt: null },
@@ -89,6 +94,7 @@ const schedule = (given: object): Facts['schedules'][number] => ({
 const head = (given: object): Facts['topics'] => [
   {
     topic: 'orders',
+    draining: [],
     partitions: [
       {
         partition: 3,
