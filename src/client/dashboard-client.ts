@@ -1,3 +1,4 @@
+/** Adapts a client to the interface that the dashboard server uses. */
 import { VERSION } from '../core/version.ts'
 import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.ts'
 import type { ClientMethods, DataSource } from '../dashboard/server/data-source.ts'

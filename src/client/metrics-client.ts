@@ -1,3 +1,4 @@
+/** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/registry.ts'

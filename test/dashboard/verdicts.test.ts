@@ -86,7 +86,7 @@ const schedule = (given: object): Facts['schedules'][number] => ({
     endAt: null,
     jitterMs: 0,
   },
-  ...{ catchUp: 'latest', isPaused: false, nextAt: NOW + MINUTE, next: [], lastJobId: null, skipped: 0, missed: 0 },
+  ...{ catchUp: 'last', isPaused: false, nextAt: NOW + MINUTE, next: [], lastJobId: null, skipped: 0, missed: 0 },
   ...{ lastAt: null, lastSkippedAt: null },
   ...given,
 })

@@ -1,3 +1,4 @@
+/** Builds the context that an enqueue needs: the id generator, the payload size limit and the capability checks. */
 import { createUlidFactory } from '../../core/random.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { requireContinuations } from '../dependencies/parents.ts'

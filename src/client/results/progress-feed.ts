@@ -1,3 +1,8 @@
+/**
+ * Delivers job progress to all iterators of a client through shared polls. Progress is stored about every 250 ms, so
+ * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
+ * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
+ */
 import { closed } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { TimerHandle } from '../../core/clock.ts'

@@ -1,3 +1,4 @@
+/** Creates, updates, lists, pauses, runs and removes schedules. Workers fire their ticks. */
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
