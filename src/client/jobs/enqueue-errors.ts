@@ -13,11 +13,9 @@ export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused
 /** `isTopic` is true if an ordinary job targeted a topic, and false if a topic job targeted an ordinary queue. */
 export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
   isTopic
-    ? invalidArgument(
-        'queue',
-        `${queue} is a topic. Set topic and key in the enqueue options or the job definition`,
-        { ...withLane({ queue }) },
-      )
+    ? invalidArgument('queue', `${queue} is a topic. Set topic and key in the enqueue options or the job definition`, {
+        ...withLane({ queue }),
+      })
     : invalidArgument(
         'topic',
         `the topic ${queue} is not registered. Register it with connect(url, { topics: { '${queue}': { partitions: 8 } } })`,
