@@ -10,7 +10,7 @@ const textsOf = (folder, ending) =>
 
 const IN_SCRIPTS = /\b(?:redis\.call|write|read|check_each)\('([A-Z]+)'/g
 const IN_STORE =
-  /\b(?:send|command|execute)\((?:link, )?(?:\w+ \? )?'([A-Z]+|subscribe)'(?: : '([A-Z]+)')?(?:, \[\s*'([A-Z]+)')?/g
+  /\b(?:send|command|execute)\((?:[a-z]\w*, )?(?:\w+ \? )?'([A-Z]+|subscribe)'(?: : '([A-Z]+)')?(?:, \[\s*'([A-Z]+)')?/g
 /** Commands of which only specific subcommands are sent. */
 const CONTAINERS = ['CONFIG', 'CLUSTER']
 /** HELLO needs no permission, and CONFIG GET is optional. */
