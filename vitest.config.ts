@@ -32,8 +32,13 @@ const ROUNDS = [
   ['chaos/services', 'chaos/streams'],
   ['chaos/graph', 'chaos/steps'],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
+/** Slow tests of packaging, memory and process faults, in two groups of similar cost. A slice runs one group. */
+const HALVES = [
+  ['package/install', 'redis/presence', 'runtime/heap'],
+  ['cli/stop', 'bundle/bundle', 'redis/fault-process', 'redis/cluster-load'],
+].map((names) => names.map((name) => `test/${name}.test.ts`))
 const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
-const waiting = [...IN_TURN.flatMap(notInTurn), ...notInTurn(ROUNDS).flat()]
+const waiting = [...IN_TURN.flatMap(notInTurn), ...[ROUNDS, HALVES].flatMap(notInTurn).flat()]
 
 const rankOf = ({ moduleId }: TestSpecification): number => {
   const rank = LONG.findIndex((pattern) => pattern.test(moduleId))

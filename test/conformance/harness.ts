@@ -165,6 +165,15 @@ const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
 const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
 const PARTS = 3
 
+/**
+ * A slice runs each remaining suite on memory, on one of the SQL stores and on one of the Redis stores. All five would not
+ * fit in the time limit of `npm test`.
+ */
+function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
+  const turn = STORES.indexOf(store) + SUITES.indexOf(suite)
+  return OF_WORKERS.has(suite) ? hasTurn(turn, PARTS) : store === 'memory' || hasTurn(turn, 2)
+}
+
 /** The optional monitoring data that a store can record. */
 export type SeeingPart = 'pauses' | 'series' | 'waits'
 
@@ -338,9 +347,7 @@ export function describeBackend({ name, column = name, capabilities, sees = [], 
       if (current === null) throw new Error('the harness is there inside tests only')
       return current
     }
-    SUITES.forEach((suite, index) => {
-      const isInSlice = !OF_WORKERS.has(suite) || hasTurn(STORES.indexOf(name) + index, PARTS)
-      if (selected?.includes(suite) ?? isInSlice) suite({ column, capabilities, sees, harness })
-    })
+    for (const suite of SUITES)
+      if (selected?.includes(suite) ?? isInSlice(suite, name)) suite({ column, capabilities, sees, harness })
   })
 }

@@ -80,7 +80,11 @@ export function contextSuite({ harness }: SuiteContext): void {
       )
       const handlers = [handler, inThread(logs, LOGS_MODULE)]
       const worker = await tenant.run('worker', () => harness().worker(hf, { handlers }))
-      worker.on('cancelled', () => seen.note('cancelled'))
+      const emitted = gate()
+      worker.on('cancelled', () => {
+        seen.note('cancelled')
+        emitted.open()
+      })
       await within(
         asTenant(1, async () => (await hf.enqueue(logs, 1)).result()),
         'the thread logs',
@@ -90,6 +94,8 @@ export function contextSuite({ harness }: SuiteContext): void {
       await within(begun.passed, 'the handler begins')
       await asTenant(2, () => hf.cancel(running.id))
       expect(await within(ended, 'the job ends')).toBe('JOB_CANCELLED')
+      // The client can read the result before the worker receives the reply to its ack.
+      await within(emitted.passed, 'the cancelled event')
       expect(seen.all).toEqual({ logger: ['worker'], signal: ['worker'], cancelled: ['worker'] })
     })
   })
