@@ -1,5 +1,5 @@
-// Generates documentation from the code: docs/lifecycle.md, docs/errors.md and docs/options.md, and sections of
-// docs/keyspace.md (script keys and Redis ACL), docs/schedules.md (clock changes) and docs/metrics.md (series). Run the
+// Generates documentation from the code: docs/reference/lifecycle.md, docs/reference/errors.md and docs/reference/api.md, and sections of
+// docs/reference/redis-keys.md (script keys and Redis ACL), docs/guides/schedules.md (clock changes) and docs/reference/metrics.md (series). Run the
 // build first. With `--check`, it writes nothing and fails if a page is out of date.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -112,7 +112,7 @@ ${failures.join('\n')}
 | permanent, deadline | Dead-lettered immediately |
 | cancelled | Cancelled |
 
-\`PARENT_FAILED\` and \`PARENT_LOST\` apply to jobs with [dependencies](graphs.md) that never ran. \`PARENT_FAILED\` names
+\`PARENT_FAILED\` and \`PARENT_LOST\` apply to jobs with [dependencies](../guides/dependencies.md) that never ran. \`PARENT_FAILED\` names
 the parent that failed, and \`PARENT_LOST\` names a parent that no longer exists.
 `
 }
@@ -176,18 +176,22 @@ function withSection(text, name, section) {
 }
 
 const keyspace = withSection(
-  withSection(readFileSync(`${docs}keyspace.md`, 'utf8'), 'keys', keysOfScripts()),
+  withSection(readFileSync(`${docs}reference/redis-keys.md`, 'utf8'), 'keys', keysOfScripts()),
   'acl',
   permissions(),
 )
 
 export const PAGES = {
-  'lifecycle.md': lifecycle(),
-  'errors.md': errors(),
-  'options.md': optionsPage(),
-  'keyspace.md': keyspace,
-  'metrics.md': withSection(readFileSync(`${docs}metrics.md`, 'utf8'), 'series', series()),
-  'schedules.md': withSection(readFileSync(`${docs}schedules.md`, 'utf8'), 'clock-changes', clockChangesTable()),
+  'reference/lifecycle.md': lifecycle(),
+  'reference/errors.md': errors(),
+  'reference/api.md': optionsPage(),
+  'reference/redis-keys.md': keyspace,
+  'reference/metrics.md': withSection(readFileSync(`${docs}reference/metrics.md`, 'utf8'), 'series', series()),
+  'guides/schedules.md': withSection(
+    readFileSync(`${docs}guides/schedules.md`, 'utf8'),
+    'clock-changes',
+    clockChangesTable(),
+  ),
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

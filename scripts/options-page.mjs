@@ -1,4 +1,4 @@
-// Generates docs/options.md from the public interfaces in src/ and their JSDoc, so that the page always matches the code.
+// Generates docs/reference/api.md from the public interfaces in src/ and their JSDoc, so that the page always matches the code.
 import { readFileSync } from 'node:fs'
 
 const source = (file) => readFileSync(new URL(`../src/${file}`, import.meta.url), 'utf8')

@@ -1,4 +1,4 @@
-// Takes the dashboard screenshots for README.md and docs/dashboard.md, in both themes: node scripts/picture.mjs
+// Takes the dashboard screenshots for README.md and docs/guides/dashboard.md, in both themes: node scripts/picture.mjs
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -50,7 +50,7 @@ async function takePictures(name, scene) {
       const packed = await toWebp(await page.screenshot())
       if (packed.length > BYTES_MAX)
         throw new Error(`the ${colorScheme} picture has ${packed.length} bytes; the limit is ${BYTES_MAX}`)
-      writeFileSync(`${root}docs/${name}-${colorScheme}.webp`, packed)
+      writeFileSync(`${root}docs/images/${name}-${colorScheme}.webp`, packed)
     }
   } finally {
     server.closeAllConnections()

@@ -28,7 +28,7 @@ export function workerFile(): string {
   }
   throw new HoldfastError(
     'DEPENDENCY_MISSING',
-    `${path} does not exist. Holdfast needs it to start threads and processes. If you use a bundler, add 'holdfast/worker' as an entry point named 'holdfast-worker'; see docs/bundling.md`,
+    `${path} does not exist. Holdfast needs it to start threads and processes. If you use a bundler, add 'holdfast/worker' as an entry point named 'holdfast-worker'; see docs/operations/bundling.md`,
     { details: { dependency: 'holdfast/worker', path, outcome: 'refused' } },
   )
 }

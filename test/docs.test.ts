@@ -16,8 +16,8 @@ test('generated pages are up to date', () => {
   expect(status).toBe(0)
 })
 
-test('every guarantee in docs/semantics.md cites test files and titles that exist', () => {
-  const text = readFileSync(join(root, 'docs/semantics.md'), 'utf8')
+test('every guarantee in docs/reference/guarantees.md cites test files and titles that exist', () => {
+  const text = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
   const cited = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?:: ("[^"]+"(?:, "[^"]+")*))?/g)]
   expect(cited.filter(([, , titles]) => titles !== undefined).length).toBeGreaterThan(20)
   const missing = cited.flatMap(([, file = '', titles = '']) => {
@@ -41,6 +41,7 @@ test('links between pages lead somewhere', () => {
   const pages = [
     'README.md',
     'CHANGELOG.md',
+    'CONTRIBUTING.md',
     ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.md'))
       .map((name) => join('docs', name)),
@@ -56,8 +57,8 @@ test('links between pages lead somewhere', () => {
   expect(broken).toEqual([])
 })
 
-test('docs/keyspace.md describes every key that the scripts are given, and no other', () => {
-  const text = readFileSync(join(root, 'docs/keyspace.md'), 'utf8')
+test('docs/reference/redis-keys.md describes every key that the scripts are given, and no other', () => {
+  const text = readFileSync(join(root, 'docs/reference/redis-keys.md'), 'utf8')
   const table = text.slice(text.indexOf('## Keys of a queue'), text.indexOf('<!-- keys'))
   const described = [...table.matchAll(/^\| `(\w+)` \| (hash|list|sorted set|stream) \|/gm)].map(([, role]) => role)
   const ofSchedules = ['schedules', 'schedule_ids', 'schedule_looks', 'schedule_jobs']

@@ -1,4 +1,4 @@
-# Prometheus alert rules. docs/operations.md explains each alert and what to do first.
+# Prometheus alert rules. docs/operations/runbooks.md explains each alert and what to do first.
 # The thresholds are starting points: adjust them to the latency your users can accept.
 #
 # `hf_namespace` is the Holdfast namespace. On Kubernetes, `namespace` is the namespace of the pod, and grouping by

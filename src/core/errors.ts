@@ -1,5 +1,5 @@
 /**
- * The error class of the public API and its table of codes. The types and `docs/errors.md` are derived from the table.
+ * The error class of the public API and its table of codes. The types and `docs/reference/errors.md` are derived from the table.
  * Driver and platform errors reach the user only as the `cause` of a `HoldfastError`.
  */
 import { types } from 'node:util'
@@ -106,7 +106,7 @@ export interface HoldfastErrorOptions {
 }
 
 /**
- * The error that every Holdfast API throws. `code` identifies the problem (see `docs/errors.md`) and `category` says
+ * The error that every Holdfast API throws. `code` identifies the problem (see `docs/reference/errors.md`) and `category` says
  * who can fix it. `retryable` is true if the same call may succeed later. `details` names the field, limit or id
  * involved.
  */

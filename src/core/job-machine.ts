@@ -1,6 +1,6 @@
 /**
  * The job lifecycle as an XState machine. This is the only place that defines state transitions. The table used by the
- * hot path and the memory store is derived from it at load time, and `docs/lifecycle.md` is generated from it. No
+ * hot path and the memory store is derived from it at load time, and `docs/reference/lifecycle.md` is generated from it. No
  * stored job has the state `new`: it represents a job that the store has not accepted yet.
  */
 import { setup } from 'xstate'

@@ -43,7 +43,7 @@ export function parseJobState(text: string): JobState | null {
 /** A job id of the form `<queue>/<ulid>`. Treat it as opaque. Stores use the queue prefix to locate the job. */
 export type JobId = string
 
-/** A fencing token of the form `epoch:worker:nonce`, always compared as a whole. See `docs/semantics.md`. */
+/** A fencing token of the form `epoch:worker:nonce`, always compared as a whole. See `docs/reference/guarantees.md`. */
 export type LeaseToken = string
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Defines every Prometheus metric: its name, type, labels and help text. docs/metrics.md is generated from this table.
+ * Defines every Prometheus metric: its name, type, labels and help text. docs/reference/metrics.md is generated from this table.
  * To bound cardinality, no label contains a job ID, an error message or a worker ID, and each label has at most 200
  * values.
  */

@@ -1,4 +1,4 @@
-/** Runs the examples in docs/dashboard.md against the packed package. Only the login check is replaced. */
+/** Runs the examples in docs/guides/dashboard.md against the packed package. Only the login check is replaced. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { eventually } from '../support/event.ts'
 import { freePort } from '../support/free-port.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-const page = readFileSync(join(ROOT, 'docs/dashboard.md'), 'utf8')
+const page = readFileSync(join(ROOT, 'docs/guides/dashboard.md'), 'utf8')
 const examples = [...page.matchAll(/^## (.+)\n\n```js\n([\s\S]*?)^```$/gm)].map(([, name = '', code = '']) => [
   name,
   code,

@@ -73,8 +73,8 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
   }, 60_000)
 })
 
-it('uses the recipes in docs/bundling.md', () => {
-  const page = readFileSync(join(ROOT, 'docs/bundling.md'), 'utf8')
+it('uses the recipes in docs/operations/bundling.md', () => {
+  const page = readFileSync(join(ROOT, 'docs/operations/bundling.md'), 'utf8')
   const { esm, cjs } = RECIPES
   for (const { banner, format, outExtension } of [esm, cjs]) {
     expect(page).toContain(`banner: { js: ${JSON.stringify(banner.js)} }`)

@@ -197,7 +197,7 @@ export interface OpenedStore {
 
 export interface StoreUnderTest {
   readonly name: string
-  /** The store's column in docs/backends.md, if it differs from `name`. */
+  /** The store's column in docs/reference/backends.md, if it differs from `name`. */
   readonly column?: string
   /** The capabilities that the store must declare. Suites select their tests by these flags. */
   readonly capabilities: Capabilities
@@ -322,7 +322,7 @@ export class Harness {
  * The argument of each suite. The flags are available while tests are registered, and `harness()` only inside a test.
  */
 export interface SuiteContext {
-  /** The store's column in docs/backends.md. */
+  /** The store's column in docs/reference/backends.md. */
   readonly column: string
   readonly capabilities: Capabilities
   readonly sees: readonly SeeingPart[]

@@ -138,7 +138,7 @@ describe('the data API', () => {
   })
 
   test('has every route documented', () => {
-    const page = readFileSync(new URL('../../docs/dashboard-api.md', import.meta.url), 'utf8')
+    const page = readFileSync(new URL('../../docs/reference/dashboard-api.md', import.meta.url), 'utf8')
     const named = [...page.matchAll(/`((?:GET|POST|DELETE) [a-z][\w/:-]*)`/g)].map(([, route]) => route)
     expect(named.sort()).toEqual(Object.keys(routesOf(createFixture().source)).sort())
   })

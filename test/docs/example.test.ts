@@ -47,21 +47,21 @@ test('README: the first job runs, and runs again', async () => {
 
 test('streams: the example delivers each event once across runs', async () => {
   for (const offset of [1, 2]) {
-    const child = await start('docs/streams.md', 'shop.mjs')
+    const child = await start('docs/guides/streams.md', 'shop.mjs')
     const [printed, [code]] = await Promise.all([text(child.stdout), once(child, 'exit')])
     expect([printed, code]).toEqual([`${offset} order_created { orderId: 17 }\n`, 0])
   }
 })
 
 test('testing your jobs: the example is a test that passes', async () => {
-  const child = await start('docs/testing.md', 'remind.test.mjs')
+  const child = await start('docs/guides/testing.md', 'remind.test.mjs')
   const [printed, [code]] = await Promise.all([text(child.stdout), once(child, 'exit')])
   expect(printed).toMatch(/^(# |ℹ )pass 1$/m)
   expect(code).toBe(0)
 })
 
 test('stopping a service: the worker finishes its job before it exits', async () => {
-  const child = await start('docs/stopping.md', 'worker.mjs')
+  const child = await start('docs/operations/graceful-shutdown.md', 'worker.mjs')
   const exit = once(child, 'exit')
   await once(child.stdout, 'data')
   const hf = await connect(`sqlite:${join(folder, 'jobs.db')}`)

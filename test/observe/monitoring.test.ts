@@ -50,7 +50,9 @@ it('never identifies a Holdfast namespace by the label that Kubernetes overwrite
 
 it('the operations page documents exactly the alerts that exist', () => {
   const named = [...alerts.matchAll(/- alert: (\w+)/g)].map(([, name]) => name)
-  const documented = [...read('docs/operations.md').matchAll(/^- \*\*(Holdfast\w+)\*\*: /gm)].map(([, name]) => name)
+  const documented = [...read('docs/operations/runbooks.md').matchAll(/^- \*\*(Holdfast\w+)\*\*: /gm)].map(
+    ([, name]) => name,
+  )
   expect(documented.sort()).toEqual(named.sort())
 })
 

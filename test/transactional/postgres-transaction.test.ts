@@ -306,7 +306,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await pooler.close()
   })
 
-  it('reports STORE_DENIED without privileges, and needs only those in docs/transactions.md', async () => {
+  it('reports STORE_DENIED without privileges, and needs only those in docs/guides/transactions.md', async () => {
     const { client: admin } = fixture
     await admin.query("DROP ROLE IF EXISTS guest; CREATE ROLE guest LOGIN PASSWORD 'guest'")
     await admin.query('GRANT USAGE ON SCHEMA holdfast TO guest')

@@ -1,5 +1,5 @@
 /**
- * Builds the names of all Redis keys, which `docs/keyspace.md` describes. The keys of a queue share the hash tag
+ * Builds the names of all Redis keys, which `docs/reference/redis-keys.md` describes. The keys of a queue share the hash tag
  * `{namespace:queue}`, so Redis Cluster stores them in one slot. Queue and namespace names cannot contain braces or
  * colons, so keys cannot collide.
  */

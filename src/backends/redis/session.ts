@@ -17,7 +17,7 @@ import { DependencyQueues } from './dependencies/dependency-queues.ts'
 import { namespaceKeys, QueueKeys, registryKey } from './key.ts'
 import { listOf, numberOf } from './reply.ts'
 
-/** The maximum jobs and bytes per script call. See `docs/decisions/0007-redis-batches.md` for the measurements. */
+/** The maximum jobs and bytes per script call. See `docs/internals/decisions/0007-redis-batches.md` for the measurements. */
 export const BATCH = {
   enqueueJobs: 250,
   acks: 200,

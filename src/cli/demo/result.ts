@@ -21,7 +21,7 @@ export interface Session {
   readonly doneBefore: number
 }
 
-/** Everything `holdfast demo --json` prints, documented in docs/cli.md. */
+/** Everything `holdfast demo --json` prints, documented in docs/reference/cli.md. */
 export interface DemoResult extends Omit<RunReport, 'found' | 'spanMs'> {
   readonly url: string
   readonly folder: string

@@ -70,7 +70,7 @@ export default {
       const jobs = jobIdsOf(handled.filter((other) => other.item === item)).length
       // A replay has its own idempotency keys, so it may enqueue the item once more.
       const enqueuers = jobIdsOf(calls).length
-      // docs/steps.md allows a duplicate if a crash lost the receipt and retention has removed the first job.
+      // docs/guides/steps.md allows a duplicate if a crash lost the receipt and retention has removed the first job.
       const hasShortRetention = run.connectOptions.retention !== undefined
       const allowed = enqueuers + (hasShortRetention ? calls.filter(({ process }) => process.wasKilled).length : 0)
       if (calls.some(({ isAccepted }) => isAccepted))

@@ -25,7 +25,7 @@ export const ALL_FORMS: readonly string[] = [...FORMS, ...STREAM_FORMS]
 const nameOf = (form: string): string => form.replace(/ .*/, '')
 
 /**
- * The required commands. A test compares this list and `docs/keyspace.md` with the commands that the code sends.
+ * The required commands. A test compares this list and `docs/reference/redis-keys.md` with the commands that the code sends.
  * PUBLISH and SUBSCRIBE are optional: without them, results are polled.
  */
 export const NEEDED_COMMANDS: readonly string[] = FORMS.map(nameOf)

@@ -1,6 +1,6 @@
 /**
  * Reads the checkpoints of jobs, delivers signals, and copies the checkpoints of a job to its replay.
- * `docs/keyspace.md` describes the storage layout.
+ * `docs/reference/redis-keys.md` describes the storage layout.
  */
 import type { JobDefinition, Payload } from '../../../core/job.ts'
 import {
