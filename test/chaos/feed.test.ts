@@ -9,7 +9,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
 import { someOf } from '../../scripts/slice.mjs'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { FIELDS } from './fields.ts'
 
 const ROUNDS = 20

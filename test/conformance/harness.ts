@@ -17,7 +17,7 @@ import type { AppContext } from '#dist/src/definitions/job-definition.js'
 import type { Transaction } from '#dist/src/transactions/caller-transaction.js'
 import type { NeedsContext, Worker, WorkerOptions } from '#dist/src/worker/worker.js'
 import { hasTurn } from '../../scripts/slice.mjs'
-import { boardSuite } from '../dashboard/board.suite.ts'
+import { dashboardSuite } from '../dashboard/backends.suite.ts'
 import { casesSuite } from '../hostile/cases.suite.ts'
 import { hostileCodeSuite } from '../hostile/code.suite.ts'
 import { contextSuite } from '../hostile/context.suite.ts'
@@ -27,11 +27,11 @@ import { slotsSuite } from '../hostile/slots.suite.ts'
 import { startsSuite } from '../hostile/starts.suite.ts'
 import { typeLeaseSuite } from '../hostile/type-lease.suite.ts'
 import { logSuite } from '../results/log.suite.ts'
-import { momentSuite } from '../results/moment.suite.ts'
 import { outputSuite } from '../results/output.suite.ts'
 import { payloadSuite } from '../results/payload.suite.ts'
 import { progressSuite } from '../results/progress.suite.ts'
 import { resultSuite } from '../results/result.suite.ts'
+import { snapshotSuite } from '../results/snapshot.suite.ts'
 import { Child } from '../support/child.ts'
 import { withoutHints } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
@@ -40,6 +40,7 @@ import { consumeSuite } from './consume.suite.ts'
 import { consumerProtectionSuite } from './consumer-protection.suite.ts'
 import { crashSuite } from './crash.suite.ts'
 import { deadLetterSuite } from './dead-letter.suite.ts'
+import { dependenciesSuite } from './dependencies.suite.ts'
 import { explainSuite } from './explain.suite.ts'
 import { failureSuite } from './failure.suite.ts'
 import { feedSuite } from './feed.suite.ts'
@@ -53,8 +54,8 @@ import { leaseKeeperSuite } from './lease-keeper.suite.ts'
 import { leaseLossSuite } from './lease-loss.suite.ts'
 import { lifecycleSuite } from './lifecycle.suite.ts'
 import { limitSuite } from './limit.suite.ts'
-import { linkSuite } from './link.suite.ts'
 import { listSuite } from './list.suite.ts'
+import { monitoringSuite } from './monitoring.suite.ts'
 import { parentRetentionSuite } from './parent-retention.suite.ts'
 import { policySuite } from './policy.suite.ts'
 import { policyWorkerSuite } from './policy-worker.suite.ts'
@@ -67,7 +68,6 @@ import { retryPolicySuite } from './retry-policy.suite.ts'
 import { scheduleSuite } from './schedule.suite.ts'
 import { scheduleClientSuite } from './schedule-client.suite.ts'
 import { scheduleFireSuite } from './schedule-fire.suite.ts'
-import { seeingSuite } from './seeing.suite.ts'
 import { stepSuite } from './step.suite.ts'
 import { stepTransactionSuite } from './step-transaction.suite.ts'
 import { stepWaitSuite } from './step-wait.suite.ts'
@@ -101,12 +101,12 @@ const SUITES = [
   workerSuite,
   stopSuite,
   workerListSuite,
-  seeingSuite,
+  monitoringSuite,
   listSuite,
   shutdownSuite,
   hostileCodeSuite,
   logSuite,
-  momentSuite,
+  snapshotSuite,
   outputSuite,
   payloadSuite,
   resultSuite,
@@ -131,13 +131,13 @@ const SUITES = [
   stepTransactionSuite,
   scheduleSuite,
   scheduleFireSuite,
-  linkSuite,
+  dependenciesSuite,
   scheduleClientSuite,
   graphSuite,
   replayJoinSuite,
   parentRetentionSuite,
   explainSuite,
-  boardSuite,
+  dashboardSuite,
   casesSuite,
   contextSuite,
   poisonSuite,

@@ -44,7 +44,7 @@ export const MUTANTS = [
     test: 'test/conformance/memory.test.ts',
     suite: 'test/hostile/shutdown.suite.ts',
   },
-  { guard: 'failed-job-update-keeps-logs', change: 'drop', test: 'test/runtime/notes.test.ts' },
+  { guard: 'failed-job-update-keeps-logs', change: 'drop', test: 'test/runtime/job-updates.test.ts' },
 
   // Leases
   { guard: 'reaper-runs-periodically', change: 'drop', test: 'test/simulation/simulation.test.ts' },
@@ -68,7 +68,7 @@ export const MUTANTS = [
   { guard: 'sqlite-release-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
   { guard: 'sqlite-finish-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
   { guard: 'sqlite-renew-checks-token', change: 'drop', test: 'test/sqlite/model.test.ts' },
-  { guard: 'sql-enqueue-withdraws-duplicate', change: 'drop', test: 'test/postgres/enqueue-again.test.ts' },
+  { guard: 'sql-enqueue-withdraws-duplicate', change: 'drop', test: 'test/postgres/enqueue-resend.test.ts' },
 
   // PostgreSQL
   { guard: 'postgres-ack-checks-token', change: 'drop', test: 'test/postgres/statement.test.ts' },
@@ -89,8 +89,8 @@ export const MUTANTS = [
   { guard: 'postgres-limited-claim-locks-queue', change: 'drop', test: 'test/postgres/policy.test.ts' },
   { guard: 'postgres-reports-partial-write', change: 'false', test: 'test/postgres/runner.test.ts' },
   { guard: 'postgres-batch-deduplicates-id', change: 'false', test: 'test/postgres/enqueue.test.ts' },
-  { guard: 'postgres-detects-rolled-back-commit', change: 'false', test: 'test/postgres/link.test.ts' },
-  { guard: 'postgres-finished-transaction-rejects-queries', change: 'false', test: 'test/postgres/link.test.ts' },
+  { guard: 'postgres-detects-rolled-back-commit', change: 'false', test: 'test/postgres/database.test.ts' },
+  { guard: 'postgres-finished-transaction-rejects-queries', change: 'false', test: 'test/postgres/database.test.ts' },
   { guard: 'postgres-lost-reply-is-unknown', change: 'true', test: 'test/postgres/errors.test.ts' },
   { guard: 'postgres-late-reply-is-unknown', change: 'false', test: 'test/postgres/errors.test.ts' },
 
@@ -174,13 +174,13 @@ export const MUTANTS = [
     guard: 'memory-child-waits-for-all-parents',
     change: 'false',
     test: 'test/conformance/memory.test.ts',
-    suite: 'test/conformance/link.suite.ts',
+    suite: 'test/conformance/dependencies.suite.ts',
   },
   {
     guard: 'sql-retention-keeps-needed-parent',
     change: 'false',
     test: 'test/conformance/sqlite.test.ts',
-    suite: 'test/conformance/link.suite.ts',
+    suite: 'test/conformance/dependencies.suite.ts',
   },
   { guard: 'redis-child-waits-for-all-parents', change: 'false', test: 'test/redis/graph-model.test.ts' },
 

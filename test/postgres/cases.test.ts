@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { channelOf } from '#dist/src/backends/postgres/notify/channel.js'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOne, history, put, release, settle } from '../support/protocol.ts'
 import { miscounts } from './dump.ts'

@@ -6,7 +6,7 @@ import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { miscounts } from './dump.ts'
 import { PostgresStage } from './stage.ts'
 

@@ -12,7 +12,7 @@ import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool
 import { Child } from '../support/child.ts'
 import { FullPooler } from '../support/full-pooler.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { silent } from '../support/silent.ts'
 

@@ -3,7 +3,7 @@ import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
 import type { Limits } from '#dist/src/backends/postgres/connection/wiring.js'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { open, statement } from './opening.ts'
 

@@ -2,7 +2,7 @@
 import { type Capabilities, connect } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import type { Settings } from '../support/postgres-cluster.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { type Acknowledged, acknowledgedBy, missing } from '../support/power/acknowledged.ts'

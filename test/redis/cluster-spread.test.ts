@@ -5,7 +5,7 @@
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { eventsOf } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { RedisCluster } from '../support/redis-cluster.ts'
 import { dumpOf, slotOfQueue } from './cluster-scene.ts'
 import { recount } from './recount.ts'

@@ -3,7 +3,7 @@ import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import type { ServerClock } from '../support/clock/server-clock.ts'
 import { gate } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { QUICK, RedisStage, unexplained } from './stage.ts'
 
 const stage = new RedisStage()

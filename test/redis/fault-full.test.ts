@@ -6,7 +6,7 @@ import { defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import type { RedisServer } from '../support/redis-server.ts'
 import { miscounts, QUICK, RedisStage } from './stage.ts'
 

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { type Ledger, readLedger, violations } from '../chaos/ledger.ts'
 import { Child } from '../support/child.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import type { FaultProxy } from '../support/proxy.ts'
 import { miscounts, QUICK, RedisStage } from './stage.ts'
 

@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { eventsOf, rejection } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import type { RedisServer } from '../support/redis-server.ts'
 import { miscounts, QUICK, RedisStage, unexplained } from './stage.ts'
 

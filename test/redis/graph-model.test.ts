@@ -17,7 +17,7 @@ import type {
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#dist/src/core/job.js'
 import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store-commands.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { LOST_AFTER_MS, newsFrom, newsOf } from '../support/links.ts'
+import { LOST_AFTER_MS, newsFrom, newsOf } from '../support/dependencies.ts'
 import { claimOf, definition } from '../support/protocol.ts'
 import { RedisServer } from '../support/redis-server.ts'
 import { Dumper } from './dump.ts'

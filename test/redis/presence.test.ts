@@ -7,7 +7,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
 import { freePort } from '../support/free-port.ts'
 import { LINGER_MS, lingeredMs, stopsWhileAway, WAYS_AWAY } from '../support/leaver.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import type { RedisServer } from '../support/redis-server.ts'
 import { QUICK, RedisStage } from './stage.ts'
 

@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from './dump.ts'
-import { LINK_TYPES, linkFaults } from './recount-links.ts'
+import { LINK_TYPES, linkFaults } from './recount-dependencies.ts'
 import { scheduleFaults } from './recount-schedules.ts'
 import { stepFaults } from './recount-steps.ts'
 import { streamFaults, streamKeyOf } from './recount-streams.ts'

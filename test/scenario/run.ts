@@ -21,7 +21,7 @@ import {
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
 import { LEASE_MS, MAX_ATTEMPTS, QUEUES, ScenarioClient } from './client.ts'
-import { factsOfUnheard, type Glimpse, sameGlimpse } from './glimpse.ts'
+import { factsOfUnheard, type Glimpse, sameGlimpse } from './snapshot.ts'
 import type { ScenarioBackend, ScenarioStore } from './store.ts'
 
 export interface ScenarioOutcome {

@@ -4,7 +4,7 @@
  */
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { SeededRandom } from '../simulation/random.ts'
-import type { Glimpse } from './glimpse.ts'
+import type { Glimpse } from './snapshot.ts'
 
 export interface ScenarioBackend {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>

@@ -11,7 +11,7 @@ import { parseLedger, violations } from '../chaos/ledger.ts'
 import { Child } from '../support/child.ts'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { miscounts } from './dump.ts'
 import { freshPath, job, quiet } from './support.ts'
 

@@ -10,7 +10,7 @@ import { write } from '#dist/src/backends/sql/plan.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { SqliteTransactional } from '#dist/src/backends/sqlite/transactional.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
-import { newsOf } from '../support/links.ts'
+import { newsOf } from '../support/dependencies.ts'
 import { freshPath, job, ManualClock, openStore } from './support.ts'
 
 const clock = new ManualClock()

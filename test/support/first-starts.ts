@@ -1,7 +1,7 @@
 /** Starts several processes that open one store simultaneously. Each enqueues a job and runs a worker. */
 import { expect } from 'vitest'
 import type { Child } from './child.ts'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import type { Stage } from './stage.ts'
 
 /** Returns when every job has run exactly once. The processes keep running. */

@@ -2,7 +2,7 @@
 import { Client, type ClientConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, gate, rejection, within } from './event.ts'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import { TransactionPooler } from './pooler.ts'
 import { PostgresServer } from './postgres-server.ts'
 

@@ -2,7 +2,7 @@
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { eventually, rejection } from './event.ts'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import { PostgresServer } from './postgres-server.ts'
 import { isAnswered, isQuery, isQueryOf } from './postgres-traffic.ts'
 import { FaultProxy } from './proxy.ts'

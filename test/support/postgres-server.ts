@@ -11,7 +11,7 @@ import { Client, type ClientConfig } from 'pg'
 import { launchInContainer } from './container.ts'
 import { within } from './event.ts'
 import { freePort } from './free-port.ts'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import {
   admit,
   type ClusterFiles,

@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { promisify } from 'node:util'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 
 export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'
 

@@ -3,7 +3,7 @@
  * one by one, with a stop half way, so that clients meet MOVED, ASK and TRYAGAIN.
  */
 import keySlot from 'cluster-key-slot'
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 export interface RedisClusterOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {

@@ -2,7 +2,7 @@
  * A private Redis master with replicas and Sentinels. The master can be killed, frozen or demoted, so that clients must
  * find the new one. The old master returns as a replica, or still acts as master for a while.
  */
-import { lookFor } from './look.ts'
+import { lookFor } from './poll.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 export interface RedisSentinelsOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {

@@ -12,7 +12,7 @@ import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js
 import type { Move } from '#dist/src/dashboard/job-api.js'
 import { transitionsOf } from '#dist/src/dashboard/server/jobs/job-path.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { putAfter, tell } from '../support/links.ts'
+import { putAfter, tell } from '../support/dependencies.ts'
 import * as protocol from '../support/protocol.ts'
 
 type Trail = readonly JobEventType[]

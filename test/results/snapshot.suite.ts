@@ -33,7 +33,7 @@ const SCHEMAS = [
 
 const FIRST = [{ list: [1] }, { at: { n: 1 } }]
 
-export function momentSuite({ harness }: SuiteContext): void {
+export function snapshotSuite({ harness }: SuiteContext): void {
   describe('value snapshots', () => {
     it.each(SCHEMAS)('enqueue and enqueueMany copy inputs, metadata and options at the call: %s', async (_, job) => {
       const hf = await harness().connect()

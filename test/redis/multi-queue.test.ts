@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { QUICK, RedisStage } from './stage.ts'
 
 const stage = new RedisStage()

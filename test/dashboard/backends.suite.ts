@@ -7,7 +7,7 @@ import { eventually } from '../support/event.ts'
 
 const send = defineJob<{ isBad: boolean }>('send', { queue: 'mail' })
 
-export function boardSuite({ harness }: SuiteContext): void {
+export function dashboardSuite({ harness }: SuiteContext): void {
   describe('dashboard', () => {
     it('reports job counts, throughput and findings', async () => {
       const hf = await harness().connect()

@@ -10,7 +10,17 @@ import {
 } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { due, FAILURES, LOST_AFTER_MS, newsFrom, newsOf, note, putAfter, tell, tellAll } from '../support/links.ts'
+import {
+  due,
+  FAILURES,
+  LOST_AFTER_MS,
+  newsFrom,
+  newsOf,
+  note,
+  putAfter,
+  tell,
+  tellAll,
+} from '../support/dependencies.ts'
 import {
   cancelled,
   claim,
@@ -44,7 +54,7 @@ const maintain = (raw: Backend, overrides: Partial<Request<'store.maintain'>> = 
 const dependenciesDue = async (raw: Backend): Promise<boolean> =>
   (await raw.call('lease.reap', { decisions: [], limit: 10 })).dependenciesDue === true
 
-export function linkSuite({ capabilities, harness }: SuiteContext): void {
+export function dependenciesSuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.continuations) return
 
   describe('dependency protocol', () => {

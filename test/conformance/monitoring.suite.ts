@@ -183,7 +183,7 @@ function waits({ harness }: SuiteContext): void {
 
 const PARTS: Readonly<Record<SeeingPart, (context: SuiteContext) => void>> = { pauses, series, waits }
 
-export function seeingSuite(context: SuiteContext): void {
+export function monitoringSuite(context: SuiteContext): void {
   const { harness, sees } = context
   describe('monitoring', () => {
     for (const part of sees) PARTS[part](context)

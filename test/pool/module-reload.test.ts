@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { connect, defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 
 let folder: string
 let hf: Holdfast

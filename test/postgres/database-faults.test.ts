@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
-import { lookFor } from '../support/look.ts'
+import { lookFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { FaultProxy } from '../support/proxy.ts'
 import { open, statement } from './opening.ts'
