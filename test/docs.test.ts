@@ -1,7 +1,7 @@
-/** Pages that are made from the code are up to date; pages that name tests name ones that exist. */
+/** Checks that generated pages are up to date, and that links and cited tests exist. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
@@ -28,33 +28,50 @@ test('every guarantee in docs/reference/guarantees.md cites test files and title
   expect(missing).toEqual([])
 })
 
-/** The headings of a page as links name them. */
+const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => join(root, 'docs', name))
+
+const proseOf = (path: string): string => readFileSync(path, 'utf8').replace(/^ *```[\s\S]*?^ *```/gm, '')
+
+/** Returns the anchors that GitHub gives to the headings of a page. */
 const anchors = (path: string): string[] =>
-  [...readFileSync(path, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
+  [...proseOf(path).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
     heading
       .toLowerCase()
       .replace(/[^\p{L}\p{N}_ -]/gu, '')
       .replaceAll(' ', '-'),
   )
 
-test('links between pages lead somewhere', () => {
-  const pages = [
-    'README.md',
-    'CHANGELOG.md',
-    'CONTRIBUTING.md',
-    ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.md'))
-      .map((name) => join('docs', name)),
-  ]
+/** Returns the local targets of a page's Markdown links and of its `href`, `src` and `srcset` attributes. */
+const linksOf = (page: string) =>
+  [...proseOf(page).matchAll(/\]\(([^)\s]+)\)|<[^<>`]*?\b(?:href|src|srcset)="([^"\s]+)/g)]
+    .map(([, markdown, html]) => markdown ?? html ?? '')
+    .filter((link) => !/^[a-z]+:/.test(link))
+    .map((link) => {
+      const [target = '', heading] = link.split('#')
+      return { link, heading, path: target === '' ? page : join(page, '..', target) }
+    })
+
+test('every link leads to a file and a heading that exist', () => {
+  const pages = [...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].map((name) => join(root, name)), ...DOCS]
   const broken = pages.flatMap((page) =>
-    [...readFileSync(join(root, page), 'utf8').matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)]*))?\)/g)]
-      .filter(([, target = '', heading]) => {
-        const path = target === '' ? join(root, page) : join(root, page, '..', target)
-        return !existsSync(path) || (heading !== undefined && !anchors(path).includes(heading))
-      })
-      .map(([link]) => `${page}: ${link}`),
+    linksOf(page)
+      .filter(({ path, heading }) => !existsSync(path) || (heading !== undefined && !anchors(path).includes(heading)))
+      .map(({ link }) => `${relative(root, page)}: ${link}`),
   )
   expect(broken).toEqual([])
+})
+
+test('docs/README.md links to every page, directly or through the index of the decisions or of the API', () => {
+  const index = join(root, 'docs/README.md')
+  const targetsOf = (page: string): string[] => linksOf(page).map(({ path }) => path)
+  const nested = Object.entries({
+    'docs/internals/decisions/README.md': 'docs/internals/decisions/',
+    'docs/reference/api.md': 'docs/reference/api/',
+  }).flatMap(([page, folder]) => targetsOf(join(root, page)).filter((path) => path.startsWith(join(root, folder))))
+  const linked = new Set([index, ...targetsOf(index), ...nested])
+  expect(DOCS.filter((page) => !linked.has(page)).map((page) => relative(root, page))).toEqual([])
 })
 
 test('docs/reference/redis-keys.md describes every key that the scripts are given, and no other', () => {
