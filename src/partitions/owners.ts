@@ -21,15 +21,13 @@ function sharesOf({ id, concurrency }: Member): readonly string[] {
 
 /** The owners of the partitions of one topic. They are cached, so that a membership change needs little hashing. */
 export class PartitionOwners {
-  private readonly topic: string
-  private readonly choose: Choose
   private shares: ReadonlySet<string> = new Set()
   private readonly best: (string | null)[] = []
 
-  constructor(topic: string, choose: Choose) {
-    this.topic = topic
-    this.choose = choose
-  }
+  constructor(
+    private readonly topic: string,
+    private readonly choose: Choose,
+  ) {}
 
   /** Returns the owner's id for each partition, or null if there are no members. */
   among(members: readonly Member[], count: number): readonly (string | null)[] {

@@ -47,7 +47,6 @@ export class ConsumerRuntime {
   readonly events: ConsumerListeners
   readonly group: string
   private readonly engine: WorkerEngine
-  private readonly config: ConsumerConfig
   private readonly calls: GroupCalls
   private readonly slots: Slots
   private readonly shares: GroupAssignment
@@ -69,12 +68,14 @@ export class ConsumerRuntime {
   private isKnown = false
   private isReady = false
 
-  constructor(shared: Engine, config: ConsumerConfig) {
+  constructor(
+    shared: Engine,
+    private readonly config: ConsumerConfig,
+  ) {
     const engine = bindEngine(shared)
     const { backend, clock, logger, random, timers, inContext } = engine
     const { id, stream, group, settings, partitions } = config
     this.engine = engine
-    this.config = config
     this.group = `${stream}/${group}`
     this.events = new ConsumerListeners((event, error) =>
       logger.error({ event, err: toFailure(error) }, 'a consumer event listener threw an error'),

@@ -7,13 +7,15 @@ type Listener<E extends keyof ConsumerEvents> = (...args: ConsumerEvents[E]) => 
 
 /** A running consumer of a stream. */
 export class Consumer {
-  /** The consumer id, as shown in `groups()`. */
-  readonly id: string
   readonly #runtime: ConsumerRuntime
   readonly #stop: (deadlineMs: number) => Promise<void>
 
-  constructor(id: string, runtime: ConsumerRuntime, stop: (deadlineMs: number) => Promise<void>) {
-    this.id = id
+  constructor(
+    /** The consumer id, as shown in `groups()`. */
+    readonly id: string,
+    runtime: ConsumerRuntime,
+    stop: (deadlineMs: number) => Promise<void>,
+  ) {
     this.#runtime = runtime
     this.#stop = stop
   }

@@ -12,13 +12,11 @@ type Listener = (...args: never[]) => void
 export class Listeners<Events extends Record<keyof Events, unknown[]>> {
   private readonly emitter = new EventEmitter()
   private readonly inContext = captureContext()
-  private readonly known: ReadonlySet<string>
-  private readonly onThrow: (event: string, error: unknown) => void
 
-  constructor(known: ReadonlySet<string>, onThrow: (event: string, error: unknown) => void) {
-    this.known = known
-    this.onThrow = onThrow
-  }
+  constructor(
+    private readonly known: ReadonlySet<string>,
+    private readonly onThrow: (event: string, error: unknown) => void,
+  ) {}
 
   has(event: keyof Events & string): boolean {
     return this.emitter.listenerCount(event) > 0

@@ -49,7 +49,6 @@ export class Runtime {
     this.engine.logger.error({ event, err: toFailure(error) }, 'a worker event listener threw an error')
   })
   private readonly engine: WorkerEngine
-  readonly settings: WorkerSettings
   private readonly supervisor: Supervisor
   private readonly dispatcher: Dispatcher
   readonly keeper: Keeper
@@ -66,10 +65,12 @@ export class Runtime {
   private readonly shutdown: Shutdown
   private readonly slotsLost = new LostSlots((slot, change) => this.slotChanged(slot, change))
 
-  constructor(shared: Engine, settings: WorkerSettings) {
+  constructor(
+    shared: Engine,
+    readonly settings: WorkerSettings,
+  ) {
     const engine = bindEngine(shared)
     this.engine = engine
-    this.settings = settings
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings

@@ -33,15 +33,11 @@ export const UNKNOWN_TYPE: Failure = {
 const AFTER = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
 
 export class UnattendedEvents {
-  private readonly engine: WorkerEngine
-  private readonly events: WorkerListeners
-  private readonly workerId: string
-
-  constructor(engine: WorkerEngine, events: WorkerListeners, workerId: string) {
-    this.engine = engine
-    this.events = events
-    this.workerId = workerId
-  }
+  constructor(
+    private readonly engine: WorkerEngine,
+    private readonly events: WorkerListeners,
+    private readonly workerId: string,
+  ) {}
 
   reaped({ lease, ack }: Reaped): void {
     const { kind } = ack

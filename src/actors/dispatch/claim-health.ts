@@ -19,16 +19,13 @@ export interface ClaimHealthReading {
 }
 
 export class ClaimHealth {
-  private readonly monotonic: () => number
   private lastActivityAt: number | null = null
   private answeredAt: number | null = null
   private failures = 0
   private error: HoldfastError | null = null
   private blocked: { readonly at: number; readonly ms: number } | null = null
 
-  constructor(monotonic: () => number) {
-    this.monotonic = monotonic
-  }
+  constructor(private readonly monotonic: () => number) {}
 
   /** Records that a claim was sent. */
   sent(): void {

@@ -99,15 +99,16 @@ type Phase =
   | { readonly kind: 'stealing'; readonly since: number; readonly topics: readonly string[]; claims: number }
 
 class WorkStealing {
-  private readonly clock: Clock
   /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
   private readonly claimsPerRound: number
   /** Null if the next claim begins a new head start. */
   private phase: Phase | null = null
   private ownLoad: OwnLoad = 'idle'
 
-  constructor(clock: Clock, queueCount: number) {
-    this.clock = clock
+  constructor(
+    private readonly clock: Clock,
+    queueCount: number,
+  ) {
     this.claimsPerRound = queueCount
   }
 
@@ -167,7 +168,6 @@ const describeSlowInput = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs:
   `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(tookMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
 
 export class ClaimLoad {
-  private readonly leaseMs: number
   private readonly maxBytes: number
   private bytes: number
   /** The average input size in the last claim result. */
@@ -175,8 +175,7 @@ export class ClaimLoad {
   /** A warning if a single input took so long to load that its lease may expire before the job starts, else null. */
   slowInputWarning: string | null = null
 
-  constructor(leaseMs: number) {
-    this.leaseMs = leaseMs
+  constructor(private readonly leaseMs: number) {
     this.maxBytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, leaseMs * BYTES_PER_MS))
     this.bytes = this.maxBytes
   }

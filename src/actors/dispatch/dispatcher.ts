@@ -29,7 +29,6 @@ import { isSuspect, Quarantine } from './quarantine.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
-  private readonly options: DispatcherOptions
   private running = 0
   private readonly ackQueue = new AckQueue()
   /** The maximum number of handlers that run at once. Change it with `resize`. */
@@ -51,9 +50,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** The total number of handlers started and of replies received. */
   readonly counts = { started: 0, answered: 0 }
 
-  constructor(options: DispatcherOptions) {
+  constructor(private readonly options: DispatcherOptions) {
     super('dispatcher')
-    this.options = options
     this.concurrency = options.concurrency
     this.prefetch = new Prefetch(options.prefetch)
     this.claims = new ClaimRequests(options)

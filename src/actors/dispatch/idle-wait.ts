@@ -21,12 +21,9 @@ export interface IdleWaitOptions {
 }
 
 export class IdleWait {
-  private readonly options: IdleWaitOptions
   private timer: TimerHandle = null
 
-  constructor(options: IdleWaitOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: IdleWaitOptions) {}
 
   /** Restarts the wait. `isIdle` means that slots are free and the store had no more jobs for them. */
   begin(dueInMs: number | null, isIdle: boolean): void {

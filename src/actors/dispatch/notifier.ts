@@ -14,8 +14,6 @@ export interface WakeUps {
 }
 
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
-  private readonly backend: Backend
-  private readonly queues: readonly string[]
   private readonly own: ReadonlySet<string>
   private readonly wake: HintListener
   private readonly onCancel: CancelListener
@@ -23,13 +21,11 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   private isWanted = false
 
   constructor(
-    backend: Backend,
-    queues: readonly string[],
+    private readonly backend: Backend,
+    private readonly queues: readonly string[],
     { wake, onCancel }: { readonly wake: HintListener; readonly onCancel: CancelListener },
   ) {
     super('notifier')
-    this.backend = backend
-    this.queues = queues
     this.own = new Set(queues)
     this.wake = wake
     this.onCancel = onCancel

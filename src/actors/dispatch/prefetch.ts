@@ -26,7 +26,6 @@ interface BufferedJob {
 }
 
 export class Prefetch {
-  private readonly limit: number
   /** Entries before `head` were already taken. `shift` would move the whole array for each job. */
   private buffer: (BufferedJob | undefined)[] = []
   private head = 0
@@ -36,9 +35,7 @@ export class Prefetch {
   private restAboveSize = 0
 
   /** A `limit` of 0 disables prefetching. */
-  constructor(limit: number) {
-    this.limit = limit
-  }
+  constructor(private readonly limit: number) {}
 
   get size(): number {
     return this.buffer.length - this.head

@@ -34,17 +34,15 @@ export function isSuspect({
 }
 
 export class Quarantine {
-  private readonly timers: Timers
-  private readonly onElapsed: () => void
   private waiting: JobActor | null = null
   private running: JobActor | null = null
   private timer: TimerHandle = null
 
   /** `onElapsed` is called when a suspect has run for `QUARANTINE_MS`. */
-  constructor(timers: Timers, onElapsed: () => void) {
-    this.timers = timers
-    this.onElapsed = onElapsed
-  }
+  constructor(
+    private readonly timers: Timers,
+    private readonly onElapsed: () => void,
+  ) {}
 
   /** True while a suspect is waiting or running. The dispatcher must not claim during that time. */
   get isActive(): boolean {

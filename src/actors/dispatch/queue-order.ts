@@ -23,7 +23,6 @@ type QueueOrderOptions = Pick<DispatcherOptions, 'queues' | 'pollMs' | 'namesAll
 
 export class QueueOrder {
   private all: readonly string[]
-  private readonly clock: Clock
   private readonly isFew: boolean
   private readonly namesAll: boolean
   private readonly pauseMs: number
@@ -40,9 +39,11 @@ export class QueueOrder {
   /** The time from which the next claim lists all queues. */
   private fullScanAt = -NEVER
 
-  constructor({ queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions, clock: Clock) {
+  constructor(
+    { queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions,
+    private readonly clock: Clock,
+  ) {
     this.all = queues
-    this.clock = clock
     this.isFew = queues.length <= FEW_QUEUES
     this.namesAll = namesAllQueues
     this.pauseMs = Math.min(pollMs, Math.max(PAUSE_MIN_MS, queues.length * PAUSE_MS_PER_QUEUE))

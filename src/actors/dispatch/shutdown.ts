@@ -21,15 +21,12 @@ export interface ShutdownOptions {
 }
 
 export class Shutdown {
-  private readonly options: ShutdownOptions
   /** One timer for each call to `drain`. The first timer to fire ends the wait for handlers. */
   private readonly deadlineTimers: TimerHandle[] = []
   private onDeadline: () => void = () => {}
   private draining: Promise<void> | null = null
 
-  constructor(options: ShutdownOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: ShutdownOptions) {}
 
   /**
    * Resolves when all jobs are acknowledged or the store stops responding. The reaper recovers unacknowledged jobs when

@@ -22,11 +22,8 @@ const MAILBOX_CAPACITY = 100_000
 /** A bounded queue of messages. A full mailbox rejects new messages instead of growing or dropping them silently. */
 class Mailbox<M> {
   private items: M[] = []
-  private readonly capacity: number
 
-  constructor(capacity: number) {
-    this.capacity = capacity
-  }
+  constructor(private readonly capacity: number) {}
 
   /** Adds a message. Returns false if the mailbox is full. */
   put(message: M): boolean {
@@ -44,15 +41,12 @@ class Mailbox<M> {
 }
 
 export abstract class Actor<M extends { readonly type: string }> {
-  readonly name: string
   readonly #mailbox = new Mailbox<M>(MAILBOX_CAPACITY)
   #isScheduled = false
   #current: ActorState = 'idle'
   #onFailure: FailureListener | null = null
 
-  constructor(name: string) {
-    this.name = name
-  }
+  constructor(readonly name: string) {}
 
   get state(): ActorState {
     return this.#current

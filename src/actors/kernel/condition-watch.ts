@@ -1,11 +1,8 @@
 /** Lets callers wait for a condition on a mutable object. Code that changes the object must call `check`. */
 export class Watch<T> {
-  private readonly subject: T
   private waiters: (() => void)[] = []
 
-  constructor(subject: T) {
-    this.subject = subject
-  }
+  constructor(private readonly subject: T) {}
 
   /** Resolves as soon as `condition` is true. The condition is checked now and after every change. */
   until(condition: (subject: T) => boolean): Promise<void> {

@@ -61,11 +61,8 @@ export class Merger<Q, R> {
   private isGathering = false
   private isRefusing = false
   private round: Round<Q, R> | null = null
-  private readonly options: MergerOptions<Q, R>
 
-  constructor(options: MergerOptions<Q, R>) {
-    this.options = options
-  }
+  constructor(private readonly options: MergerOptions<Q, R>) {}
 
   send(request: Q): Promise<R> {
     const { size, waitingMax, defer } = this.options

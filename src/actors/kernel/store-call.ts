@@ -57,15 +57,13 @@ const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
 
 export class StoreCaller {
   readonly outages = new OutageTracker()
-  private readonly options: StoreCallOptions
   private readonly contacts = new Map<MessageType, StoreContact>()
   private readonly locked = new Map<MessageType, Locked>()
   private readonly pending = new InFlightSet<PendingCall>()
   private readonly deadlines: Deadlines
   private isClosed = false
 
-  constructor(options: StoreCallOptions) {
-    this.options = options
+  constructor(private readonly options: StoreCallOptions) {
     this.deadlines = new Deadlines(options.clock, options.timers)
   }
 

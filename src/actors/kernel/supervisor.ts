@@ -25,13 +25,10 @@ export interface SupervisorOptions {
 
 export class Supervisor {
   private readonly children: Child[] = []
-  private readonly options: SupervisorOptions
   private readonly failures = new Map<string, number[]>()
   private isEscalated = false
 
-  constructor(options: SupervisorOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: SupervisorOptions) {}
 
   /** Starts a child. If that fails, stops the children that were started earlier and rethrows the error. */
   async start(child: Child): Promise<void> {

@@ -25,14 +25,12 @@ export interface CancelWatchOptions {
 }
 
 export class CancelWatch extends Actor<CancelWatchMessage> {
-  private readonly options: CancelWatchOptions
   private debounceTimer: TimerHandle = null
   private isArmed = false
   private pollTimer: TimerHandle = null
 
-  constructor(options: CancelWatchOptions) {
+  constructor(private readonly options: CancelWatchOptions) {
     super('cancel-watch')
-    this.options = options
   }
 
   /** Reports that a running job may have been cancelled. */

@@ -58,7 +58,6 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   /** The number of times that the event loop was blocked for more than `BLOCKED_MS`. */
   blocks = 0
   longestBlockMs = 0
-  private readonly options: LeaseKeeperOptions
   private readonly leased = new InFlightSet<JobActor>()
   /** Adopted leases that have not been renewed yet, and so still have the duration that the claim asked for. */
   private readonly adopted = new Set<JobActor>()
@@ -75,9 +74,8 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private gapEndedAt = Number.NEGATIVE_INFINITY
   private catchingUp: Promise<void> | null = null
 
-  constructor(options: LeaseKeeperOptions) {
+  constructor(private readonly options: LeaseKeeperOptions) {
     super('lease-keeper')
-    this.options = options
   }
 
   /** Starts renewing the job's lease, even while the event loop is blocked. */

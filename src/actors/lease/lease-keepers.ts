@@ -51,16 +51,15 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
 }
 
 class TypeKeepers implements Keeper {
-  private readonly defaultKeeper: LeaseKeeper
-  private readonly byType: ReadonlyMap<string, LeaseKeeper>
   private readonly all: readonly LeaseKeeper[]
   /** The jobs claimed since the last `verifyClaim`, grouped by the keeper that must change their lease duration. */
   private readonly adopted: ReadonlyMap<LeaseKeeper, JobActor[]>
 
-  constructor(defaultKeeper: LeaseKeeper, byType: ReadonlyMap<string, LeaseKeeper>) {
+  constructor(
+    private readonly defaultKeeper: LeaseKeeper,
+    private readonly byType: ReadonlyMap<string, LeaseKeeper>,
+  ) {
     const others = [...new Set(byType.values())]
-    this.defaultKeeper = defaultKeeper
-    this.byType = byType
     this.all = [defaultKeeper, ...others]
     this.adopted = new Map(others.map((keeper) => [keeper, []]))
   }

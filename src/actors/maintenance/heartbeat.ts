@@ -44,16 +44,14 @@ type HeartbeatMessage =
   | { readonly type: 'finished'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
 
 export class HeartbeatSender extends Actor<HeartbeatMessage> {
-  private readonly options: HeartbeatOptions
   private readonly startedAt: number
   private timer: TimerHandle = null
   private inFlight: Promise<void> | null = null
   private hasFailed = false
   private isStoreUnresponsive = false
 
-  constructor(options: HeartbeatOptions) {
+  constructor(private readonly options: HeartbeatOptions) {
     super('heartbeat')
-    this.options = options
     this.startedAt = options.clock.monotonic()
   }
 

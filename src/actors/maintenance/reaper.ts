@@ -58,12 +58,10 @@ const BATCH = 100
 const JITTER = 0.25
 
 export class Reaper extends Actor<ReaperMessage> {
-  private readonly options: ReaperOptions
   private readonly timerOf = new Map<ReaperMessage['type'], TimerHandle>()
 
-  constructor(options: ReaperOptions) {
+  constructor(private readonly options: ReaperOptions) {
     super('reaper')
-    this.options = options
   }
 
   protected override onStart(): void {

@@ -17,11 +17,8 @@ export type LostSlotListener = (slot: LostSlot, change: 'lost' | 'recovered') =>
 export class LostSlots {
   private readonly slots = new Set<LostSlot>()
   private heavy = 0
-  private readonly listener: LostSlotListener
 
-  constructor(listener: LostSlotListener = () => undefined) {
-    this.listener = listener
-  }
+  constructor(private readonly listener: LostSlotListener = () => undefined) {}
 
   get count(): number {
     return this.slots.size

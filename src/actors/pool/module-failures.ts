@@ -19,14 +19,12 @@ interface Backoff {
 
 export class ModuleFailures {
   private readonly byType = new Map<string, Backoff>()
-  private readonly timers: Timers
-  private readonly onRetry: () => void
 
   /** `onRetry` is called when the backoff of a type ends. */
-  constructor(timers: Timers, onRetry: () => void) {
-    this.timers = timers
-    this.onRetry = onRetry
-  }
+  constructor(
+    private readonly timers: Timers,
+    private readonly onRetry: () => void,
+  ) {}
 
   failed(type: string, failure: Failure): void {
     const before = this.byType.get(type)

@@ -44,7 +44,6 @@ export interface HostOptions {
 }
 
 export abstract class ModuleHost implements RunOwner {
-  protected readonly options: HostOptions
   /** All queued and running runs, by number. */
   protected readonly runs = new Map<number, PoolRun>()
   protected slots: number
@@ -52,8 +51,7 @@ export abstract class ModuleHost implements RunOwner {
   private running = 0
   private lastRun = 0
 
-  constructor(options: HostOptions) {
-    this.options = options
+  constructor(protected readonly options: HostOptions) {
     this.slots = options.slots
   }
 

@@ -106,7 +106,6 @@ export interface RunParts {
 
 export class PoolRun implements ThreadRun {
   readonly outcome: Promise<ThreadOutcome>
-  readonly parts: RunParts
   state: 'waiting' | 'sent' | 'killed' | 'lost' | 'settled' = 'waiting'
   abortReason: AbortReason | null = null
   /**
@@ -122,8 +121,7 @@ export class PoolRun implements ThreadRun {
   #settle: (outcome: ThreadOutcome) => void = () => undefined
   #endThread: (() => void) | null = null
 
-  constructor(parts: RunParts) {
-    this.parts = parts
+  constructor(readonly parts: RunParts) {
     this.outcome = new Promise((resolve) => {
       this.#settle = resolve
     })

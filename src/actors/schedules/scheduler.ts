@@ -35,7 +35,6 @@ type SchedulerMessage =
   | { readonly type: 'finished'; readonly inMs: number | null }
 
 export class Scheduler extends Actor<SchedulerMessage> {
-  private readonly options: SchedulerOptions
   private timer: TimerHandle = null
   /** The monotonic time at which `timer` fires. */
   private firesAt = 0
@@ -48,9 +47,8 @@ export class Scheduler extends Actor<SchedulerMessage> {
   private readonly blocked: string[] = []
   private jobs = 0
 
-  constructor(options: SchedulerOptions) {
+  constructor(private readonly options: SchedulerOptions) {
     super('scheduler')
-    this.options = options
   }
 
   /** Reports that a tick is due in `inMs` milliseconds. */

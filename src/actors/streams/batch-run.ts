@@ -74,7 +74,6 @@ class BatchContext implements ConsumeContext {
   readonly stream: string
   readonly group: string
   readonly partition: number
-  readonly attempt: number
   readonly isLastAttempt: boolean
   readonly epoch: number
   readonly missed: number
@@ -82,11 +81,14 @@ class BatchContext implements ConsumeContext {
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
 
-  constructor({ stream, group, logger, settings }: BatchEnvironment, batch: Batch, attempt: number) {
+  constructor(
+    { stream, group, logger, settings }: BatchEnvironment,
+    batch: Batch,
+    readonly attempt: number,
+  ) {
     this.stream = stream
     this.group = group
     this.partition = batch.partition
-    this.attempt = attempt
     this.isLastAttempt = attempt >= settings.retry.attempts
     this.epoch = batch.epoch
     this.missed = batch.missed
@@ -116,8 +118,6 @@ class BatchContext implements ConsumeContext {
 type Attempted = { readonly error: unknown } | 'interrupted' | null
 
 export class BatchRun {
-  private readonly env: BatchEnvironment
-  private readonly batch: Batch
   private context: BatchContext | null = null
   private isAborted = false
   private abandon: () => void = () => {}
@@ -126,10 +126,10 @@ export class BatchRun {
   })
   private stopWaiting: () => void = () => {}
 
-  constructor(env: BatchEnvironment, batch: Batch) {
-    this.env = env
-    this.batch = batch
-  }
+  constructor(
+    private readonly env: BatchEnvironment,
+    private readonly batch: Batch,
+  ) {}
 
   /** Aborts the signal of the running handler. */
   abort(reason: HoldfastError): void {

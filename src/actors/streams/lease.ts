@@ -35,7 +35,6 @@ interface LeaseOptions {
 }
 
 export class Lease {
-  readonly info: LeaseInfo
   isLost = false
   private until: number
   /** The slot in the lease table, or -1 if the lease is not in the table. */
@@ -43,14 +42,14 @@ export class Lease {
   private acknowledged: number
   private done: number
   private inFlight: Promise<void> | null = null
-  private readonly options: LeaseOptions
 
-  constructor(info: LeaseInfo, options: LeaseOptions) {
-    this.info = info
+  constructor(
+    readonly info: LeaseInfo,
+    private readonly options: LeaseOptions,
+  ) {
     this.until = info.until
     this.acknowledged = info.offset
     this.done = info.offset
-    this.options = options
     this.slot = options.table?.put(toLeaseRef(info), info.until - info.leaseMs) ?? -1
   }
 
@@ -138,15 +137,13 @@ export class Lease {
 export class LeaseGuard {
   /** Null if no thread renews the leases. */
   table: LeaseTable | null = null
-  private readonly clock: Clock
-  private readonly timers: Timers
   private registration: LeaseKeeping | null = null
   private timer: TimerHandle = null
 
-  constructor(clock: Clock, timers: Timers) {
-    this.clock = clock
-    this.timers = timers
-  }
+  constructor(
+    private readonly clock: Clock,
+    private readonly timers: Timers,
+  ) {}
 
   start(backend: Backend, terms: LeaseTerms): void {
     const registration = terms.maxBlockedMs === 0 ? null : backend.keepLeases(terms)

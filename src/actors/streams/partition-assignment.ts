@@ -19,12 +19,9 @@ export interface GroupAssignmentOptions {
 }
 
 export class GroupAssignment {
-  private readonly options: GroupAssignmentOptions
   private owners: PartitionOwners | null = null
 
-  constructor(options: GroupAssignmentOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: GroupAssignmentOptions) {}
 
   /**
    * Returns the partitions assigned to this consumer. Rejects if the store is unavailable, and the caller then keeps

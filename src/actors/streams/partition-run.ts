@@ -47,13 +47,11 @@ export interface PartitionEnvironment extends BatchEnvironment {
 }
 
 export class PartitionRun {
-  readonly partition: number
   lease: Lease | null = null
   /** Resolves when the last handler has finished and no further handler will start. */
   readonly idle: Promise<void>
   /** Resolves when the partition is released. Never rejects. */
   readonly over: Promise<void>
-  private readonly env: PartitionEnvironment
   private readonly pause: Pause
   private readonly buffer: StoredEvent[] = []
   /** The next read, which is in flight while the handler processes the events of the previous read. */
@@ -67,9 +65,10 @@ export class PartitionRun {
   /** The crash record that came with the lease. Null once this run has replaced it with its own. */
   private inherited: CrashRecord | null = null
 
-  constructor(partition: number, env: PartitionEnvironment) {
-    this.partition = partition
-    this.env = env
+  constructor(
+    readonly partition: number,
+    private readonly env: PartitionEnvironment,
+  ) {
     this.pause = new Pause(env.timers)
     this.idle = this.run()
     this.over = this.idle.then(() => this.release()).catch(env.onError)

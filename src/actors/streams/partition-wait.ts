@@ -4,15 +4,12 @@
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 
 export class Pause {
-  private readonly timers: Timers
   private timer: TimerHandle = null
   private resolve: (() => void) | null = null
   private isListening = false
   private isHinted = false
 
-  constructor(timers: Timers) {
-    this.timers = timers
-  }
+  constructor(private readonly timers: Timers) {}
 
   /** Waits up to `ms`. With `isListening`, a hint ends the wait, including a hint since the last `clearHint`. */
   take(ms: number, isListening = false): Promise<void> {

@@ -9,14 +9,12 @@ import { Pause } from './partition-wait.ts'
 const WAIT_MS = 10_000
 
 export class Quarantine {
-  private readonly timers: Timers
   private readonly drained: Pause
   private running = 0
   /** Resolves when the current quarantine ends. Null if there is no quarantine. */
   private closed: Promise<void> | null = null
 
-  constructor(timers: Timers) {
-    this.timers = timers
+  constructor(private readonly timers: Timers) {
     this.drained = new Pause(timers)
   }
 

@@ -1,13 +1,10 @@
 /** A first-in, first-out semaphore that limits how many handlers of a consumer run at once. */
 
 export class Slots {
-  private readonly count: number
   private readonly waiting: (() => void)[] = []
   private taken = 0
 
-  constructor(count: number) {
-    this.count = count
-  }
+  constructor(private readonly count: number) {}
 
   get running(): number {
     return this.taken

@@ -44,7 +44,6 @@ const REFRESH_MS = 1_000
 const REFRESH_MS_PER_WORKER = 50
 
 export class PartitionAssignment {
-  private readonly options: PartitionAssignmentOptions
   private readonly owners = new Map<string, PartitionOwners>()
   private choose: Choose | null = null
   private topics: readonly string[]
@@ -55,8 +54,7 @@ export class PartitionAssignment {
   private inFlight: Promise<void> | null = null
   private isKnown = false
 
-  constructor(options: PartitionAssignmentOptions) {
-    this.options = options
+  constructor(private readonly options: PartitionAssignmentOptions) {
     this.topics = options.declared
   }
 

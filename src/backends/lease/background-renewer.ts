@@ -41,12 +41,9 @@ interface Watched {
 type Due = readonly { readonly page: LeasePage; readonly place: string; readonly lease: TableLease }[]
 
 export class BackgroundRenewer {
-  private readonly options: BackgroundRenewerOptions
   private readonly tables = new Map<number, Watched>()
 
-  constructor(options: BackgroundRenewerOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: BackgroundRenewerOptions) {}
 
   /** Starts watching a lease table, which may already have pages. */
   add(id: number, terms: LeaseTerms, pages: readonly SharedArrayBuffer[], scope = 0): void {

@@ -157,10 +157,11 @@ export class LeasePage {
 export class LeaseTable {
   private readonly pages: LeasePage[] = []
   private readonly free: number[] = []
-  private readonly onPage: (memory: SharedArrayBuffer) => void
 
-  constructor(now: number, onPage: (memory: SharedArrayBuffer) => void) {
-    this.onPage = onPage
+  constructor(
+    now: number,
+    private readonly onPage: (memory: SharedArrayBuffer) => void,
+  ) {
     this.addPage(now)
   }
 

@@ -12,13 +12,10 @@ export interface LeaseTablesOptions {
 }
 
 export class LeaseTables {
-  private readonly options: LeaseTablesOptions
   private readonly tables = new Map<number, LeaseTableMessage & { readonly pages: SharedArrayBuffer[] }>()
   private lastId = 0
 
-  constructor(options: LeaseTablesOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: LeaseTablesOptions) {}
 
   get size(): number {
     return this.tables.size

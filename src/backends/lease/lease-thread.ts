@@ -38,7 +38,6 @@ export interface LeaseThreadOptions {
 }
 
 export class LeaseThread {
-  private readonly options: LeaseThreadOptions
   private readonly tables: LeaseTables
   private worker: Worker | null = null
   private isReady = false
@@ -47,8 +46,7 @@ export class LeaseThread {
   private failures = 0
   private timer: TimerHandle = null
 
-  constructor(options: LeaseThreadOptions) {
-    this.options = options
+  constructor(private readonly options: LeaseThreadOptions) {
     this.tables = new LeaseTables({
       post: (message) => this.post(message),
       isReady: () => this.isReady,

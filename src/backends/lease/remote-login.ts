@@ -9,15 +9,13 @@ import type { Login } from '../shared/login.ts'
 const ANSWER_MS = 250
 
 export class RemoteLogin {
-  private readonly ask: () => void
-  private readonly timers: Timers
   private last: Login | null = null
   private waiting: ((login: Login) => void)[] = []
 
-  constructor(ask: () => void, timers: Timers) {
-    this.ask = ask
-    this.timers = timers
-  }
+  constructor(
+    private readonly ask: () => void,
+    private readonly timers: Timers,
+  ) {}
 
   async read(): Promise<Login> {
     const answer = new Promise<Login>((resolve) => {

@@ -36,7 +36,6 @@ import { Streams } from './streams/streams.ts'
 import { describeTopics } from './topics/topics.ts'
 
 export class MemoryStore {
-  private readonly clock: Clock
   private readonly jobs = new Map<JobId, JobRow>()
   private readonly running = new InFlightSet<JobRow>()
   /** Finished jobs whose record or output has an expiry time. */
@@ -69,9 +68,7 @@ export class MemoryStore {
     deadLetterExpired: (queue: Queue, now: number, keepMs: number | null) => this.deadLetterExpired(queue, now, keepMs),
   }
 
-  constructor(clock: Clock) {
-    this.clock = clock
-  }
+  constructor(private readonly clock: Clock) {}
 
   readonly handlers = {
     'job.enqueue': (request) => this.enqueue(request),

@@ -77,15 +77,13 @@ export class PostgresBackend implements Backend {
   readonly transactional: PostgresTransactional
   readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly overlapsAcks = false
-  private readonly parts: Parts
   private readonly plans: Planned
   private readonly limited = new LimitedQueues()
   private isClosed = false
   /** Set once the schema is too new for this release. Every later call throws it. */
   private refusal: HoldfastError | null = null
 
-  private constructor(parts: Parts) {
-    this.parts = parts
+  private constructor(private readonly parts: Parts) {
     const { clock } = parts.options
     this.plans = plansOf({ ackAndClaim: ackAndClaim, fence, publish: publishing(clock), clock })
     this.transactional = parts.transactional

@@ -10,15 +10,11 @@ import { type Statements, valuesFor } from './statement.ts'
 const FOR_COUNTS = { name: 'count', text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT', isOnce: true }
 
 export class Runner {
-  private readonly db: Database
-  private readonly statements: Statements
-  private readonly ns: number
-
-  constructor(db: Database, statements: Statements, ns: number) {
-    this.db = db
-    this.statements = statements
-    this.ns = ns
-  }
+  constructor(
+    private readonly db: Database,
+    private readonly statements: Statements,
+    private readonly ns: number,
+  ) {}
 
   /** `plan` is a factory, because a transaction restarts from the beginning after a conflict. */
   run<T>(plan: () => Plan<T>, isAtomic = false): Promise<T> {

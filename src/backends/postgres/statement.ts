@@ -82,12 +82,9 @@ export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"
 export const inSchema = (text: string, schema: string): string => text.replace(SCHEMA, `${quoted(schema)}.`)
 
 export class Statements {
-  readonly schema: string
   private readonly made = new Map<StatementName, Statement>()
 
-  constructor(schema: string) {
-    this.schema = schema
-  }
+  constructor(readonly schema: string) {}
 
   get(name: StatementName): Statement {
     let statement = this.made.get(name)

@@ -40,14 +40,11 @@ export interface PostgresTransactionalOptions {
 
 export class PostgresTransactional implements TransactionalEnqueue {
   readonly dialect = 'postgres'
-  private readonly options: PostgresTransactionalOptions
   /** SQL text by statement name. A statement always has the same step kind, so its name is a sufficient key. */
   private readonly texts = new Map<string, string>()
   private readonly notifiers = new Map<string, () => void>()
 
-  constructor(options: PostgresTransactionalOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: PostgresTransactionalOptions) {}
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
     const { results } = yield* this.execute(enqueue({ jobs: [job], resend: false }, true))

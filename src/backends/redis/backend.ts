@@ -79,11 +79,9 @@ export class RedisBackend implements Backend {
     acksPerCall: BATCH.acks,
     claimJobs: BATCH.claimJobs,
   }
-  private readonly parts: Parts
   private isClosed = false
 
-  private constructor(parts: Parts) {
-    this.parts = parts
+  private constructor(private readonly parts: Parts) {
     this.capabilities = Object.freeze({
       ...capabilitiesOf(parts.servers.facts(), parts.location.durability),
       leaseKeeper: parts.leases === null ? 'main' : 'thread',

@@ -48,13 +48,15 @@ export const keyPatterns = (namespace: string): readonly string[] => [
  * tag, so a release without topic support sees an empty queue.
  */
 export class QueueKeys {
-  readonly queue: string
   readonly isTopic: boolean
   private readonly tag: string
   private readonly lists = new Map<LuaScript, readonly string[]>()
 
-  constructor(namespace: string, queue: string, isTopic = false) {
-    this.queue = queue
+  constructor(
+    namespace: string,
+    readonly queue: string,
+    isTopic = false,
+  ) {
     this.isTopic = isTopic
     this.tag = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
   }

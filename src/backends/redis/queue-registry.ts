@@ -22,8 +22,6 @@ const FEED_MOVES = 'moves'
 const isName = (_: string, index: number): boolean => index % 2 === 0
 
 export class QueueRegistry {
-  private readonly session: RedisSession
-  private readonly clock: Clock
   private readonly key: string
   /** When this process registered each queue, on the monotonic clock. */
   private readonly registeredAt = new Map<string, number>()
@@ -37,9 +35,10 @@ export class QueueRegistry {
   /** When this process registered each queue that has job dependencies. */
   private readonly dependenciesRegisteredAt = new Map<string, number>()
 
-  constructor(session: RedisSession, clock: Clock) {
-    this.session = session
-    this.clock = clock
+  constructor(
+    private readonly session: RedisSession,
+    private readonly clock: Clock,
+  ) {
     this.key = registryKey(session.namespace)
   }
 

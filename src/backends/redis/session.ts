@@ -36,16 +36,14 @@ export const BATCH = {
 } as const
 
 export class RedisSession {
-  readonly servers: RedisServers
-  readonly namespace: string
   readonly scripts: LuaCatalog = loadCatalog()
   readonly dependencyQueues = new DependencyQueues()
   private readonly queues = new Map<string, QueueKeys>()
 
-  constructor(servers: RedisServers, namespace: string) {
-    this.servers = servers
-    this.namespace = namespace
-  }
+  constructor(
+    readonly servers: RedisServers,
+    readonly namespace: string,
+  ) {}
 
   keys(queue: string): QueueKeys {
     let keys = this.queues.get(queue)

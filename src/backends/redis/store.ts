@@ -38,7 +38,6 @@ export interface RedisStoreOptions {
 }
 
 export class RedisStore {
-  readonly session: RedisSession
   readonly registry: QueueRegistry
   readonly streams: Streams
   private readonly queues: QueueListener
@@ -46,8 +45,10 @@ export class RedisStore {
   private readonly enqueuing: ScheduleContext
   private readonly claimListener: ClaimListener
 
-  constructor(session: RedisSession, { clock, timers, queues, onEnded }: RedisStoreOptions) {
-    this.session = session
+  constructor(
+    readonly session: RedisSession,
+    { clock, timers, queues, onEnded }: RedisStoreOptions,
+  ) {
     this.registry = new QueueRegistry(session, clock)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onEnded })
     this.queues = queues

@@ -8,13 +8,10 @@ export type ChangeListener = () => Promise<void>
 
 export class Changes {
   private readonly listeners = new Set<ChangeListener>()
-  private readonly timers: Timers
   private last: Promise<unknown> = Promise.resolve()
   private unsettled = 0
 
-  constructor(timers: Timers) {
-    this.timers = timers
-  }
+  constructor(private readonly timers: Timers) {}
 
   add(listener: ChangeListener): () => void {
     this.listeners.add(listener)

@@ -21,14 +21,11 @@ export interface PrunedPart extends StreamPartition {
 }
 
 export class Pruning {
-  private readonly request: StreamPrune
   private readonly missed = new Map<string, number>()
   private removed = 0
   private more = false
 
-  constructor(request: StreamPrune) {
-    this.request = request
-  }
+  constructor(private readonly request: StreamPrune) {}
 
   /** Returns how many of the partition's oldest events to remove, and adds them to the totals. */
   take({ partition, first, end, firstYoung, groups }: PrunedPart): number {

@@ -60,7 +60,6 @@ export class SqliteBackend implements Backend {
   readonly transactional: SqliteTransactional | null
   readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly onChange = neverChanges
-  private readonly options: SqliteBackendOptions
   private readonly limited = new LimitedQueues()
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
@@ -73,8 +72,7 @@ export class SqliteBackend implements Backend {
   })
   private isClosed = false
 
-  private constructor(options: SqliteBackendOptions) {
-    this.options = options
+  private constructor(private readonly options: SqliteBackendOptions) {
     const isMemory = options.path === MEMORY_PATH
     this.capabilities = isMemory ? SQLITE_MEMORY_CAPABILITIES : SQLITE_CAPABILITIES
     const { path, namespace, clock, readonly = false } = options

@@ -65,12 +65,9 @@ const ENDING: ReadonlySet<StatementName> = new Set(['job_delete', 'job_finish'])
 
 /** Runs plans on one connection, inside the open transaction. */
 export class Statements {
-  private readonly database: Database.Database
   private readonly prepared = new Map<StatementName, readonly Prepared[]>()
 
-  constructor(database: Database.Database) {
-    this.database = database
-  }
+  constructor(private readonly database: Database.Database) {}
 
   run<T>(plan: Plan<T>, scope: Scope): T {
     let next = plan.next()

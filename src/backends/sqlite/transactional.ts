@@ -41,11 +41,9 @@ const MAIN_FILE = "SELECT file FROM pragma_database_list WHERE name = 'main'"
 export class SqliteTransactional implements TransactionalEnqueue {
   readonly dialect = 'sqlite'
   private readonly path: string
-  private readonly options: SqliteTransactionalOptions
 
-  constructor(options: SqliteTransactionalOptions) {
+  constructor(private readonly options: SqliteTransactionalOptions) {
     this.path = resolve(options.path)
-    this.options = options
   }
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {

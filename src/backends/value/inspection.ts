@@ -40,12 +40,11 @@ export class Inspection {
    * value is still encoded and the error can report its exact size.
    */
   private textLeft: number
-  private readonly root: string
-  private readonly limitBytes: number
 
-  constructor(root: string, limitBytes: number) {
-    this.root = root
-    this.limitBytes = limitBytes
+  constructor(
+    private readonly root: string,
+    private readonly limitBytes: number,
+  ) {
     this.left = limitBytes
     this.textLeft = limitBytes * 2
   }

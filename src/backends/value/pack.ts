@@ -94,15 +94,17 @@ const SHORT_RUN_BYTES = 48
 /** Builds the final bytes by replacing each placeholder in the packed skeleton with its extension. */
 class Assembly {
   readonly whole: Uint8Array
-  private readonly packed: Buffer
   private from = 0
   private to: number
 
-  constructor(packed: Buffer, leaves: readonly Leaf[], room: number) {
+  constructor(
+    private readonly packed: Buffer,
+    leaves: readonly Leaf[],
+    room: number,
+  ) {
     let size = room + packed.length - leaves.length * PLACEHOLDER_BYTES.length
     for (const { data } of leaves) size += headSize(data.length) + data.length
     this.whole = new Uint8Array(size)
-    this.packed = packed
     this.to = room
     for (const leaf of leaves) {
       const offset = this.nextPlaceholder()

@@ -49,10 +49,12 @@ class Feed implements ProgressFeed {
   private last: Promise<unknown> = Promise.resolve()
   private seen: Payload | null = null
   private hasEnded = false
-  private readonly owner: ProgressFeeds
 
-  constructor(owner: ProgressFeeds, { id, mayAppear, wasSeen }: Followed, now: number) {
-    this.owner = owner
+  constructor(
+    private readonly owner: ProgressFeeds,
+    { id, mayAppear, wasSeen }: Followed,
+    now: number,
+  ) {
     this.id = id
     this.wasSeen = wasSeen
     this.dueAt = now
@@ -120,7 +122,6 @@ function isSame(a: Payload, b: Payload | null): boolean {
 }
 
 export class ProgressFeeds {
-  private readonly options: ResultWaitersOptions
   /** The feeds with a pending `next()`. */
   private readonly waiting = new Set<Feed>()
   private readonly hints: ResultHints
@@ -129,8 +130,7 @@ export class ProgressFeeds {
   private isPolling = false
   private isClosed = false
 
-  constructor(options: ResultWaitersOptions) {
-    this.options = options
+  constructor(private readonly options: ResultWaitersOptions) {
     const { backend, clock } = options
     this.hints = new ResultHints({
       backend: backend.backend,

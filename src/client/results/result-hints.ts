@@ -28,12 +28,9 @@ export interface ResultHintsOptions {
 const queueOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
 
 export class ResultHints {
-  private readonly options: ResultHintsOptions
   private readonly queues = new Map<string, QueueHints>()
 
-  constructor(options: ResultHintsOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: ResultHintsOptions) {}
 
   add(id: JobId): void {
     const queue = queueOf(id)

@@ -58,7 +58,6 @@ export interface ResultWaitersOptions {
 }
 
 export class ResultWaiters {
-  private readonly options: ResultWaitersOptions
   private readonly waiters = new Map<JobId, Set<Waiter>>()
   private readonly ended = new Set<JobId>()
   private readonly hints: ResultHints
@@ -69,8 +68,7 @@ export class ResultWaiters {
   private isFetching = false
   private isClosed = false
 
-  constructor(options: ResultWaitersOptions) {
-    this.options = options
+  constructor(private readonly options: ResultWaitersOptions) {
     const { clock } = options
     this.hints = new ResultHints({
       backend: options.backend.backend,

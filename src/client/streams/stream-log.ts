@@ -27,7 +27,6 @@ const KEEP_EVERY_MS = 60_000
 const PRUNE_STEP = 10_000
 
 export class StreamLog {
-  readonly name: string
   readonly #options: ParsedStream
   readonly #context: StreamContext
   #opening: Promise<number> | null = null
@@ -35,8 +34,11 @@ export class StreamLog {
   /** Counts publish calls, to distribute events without a key round-robin across the partitions. */
   #keylessHash: number
 
-  constructor(name: string, options: ParsedStream, context: StreamContext) {
-    this.name = name
+  constructor(
+    readonly name: string,
+    options: ParsedStream,
+    context: StreamContext,
+  ) {
     this.#options = options
     this.#context = context
     this.#keylessHash = Math.floor(context.random.next() * 256)

@@ -11,16 +11,14 @@ export interface Deadline extends Member {
 }
 
 export class Deadlines {
-  private readonly clock: Pick<Clock, 'monotonic'>
-  private readonly timers: Timers
   private readonly pending = new InFlightSet<Deadline>()
   private timer: TimerHandle = null
   private firesAt = Number.POSITIVE_INFINITY
 
-  constructor(clock: Pick<Clock, 'monotonic'>, timers: Timers) {
-    this.clock = clock
-    this.timers = timers
-  }
+  constructor(
+    private readonly clock: Pick<Clock, 'monotonic'>,
+    private readonly timers: Timers,
+  ) {}
 
   /** Calls `expire` after `timeoutMs`, unless the returned deadline is passed to `delete` first. */
   add(timeoutMs: number, expire: () => void): Deadline {

@@ -73,15 +73,14 @@ export function measuredPlain(
 }
 
 class Copy {
-  private readonly limits: PlainLimits
-  private readonly errors: ((error: Error) => unknown) | null
   private left: number
   /** UTF-16 units copied so far. */
   chars = 0
 
-  constructor(limits: PlainLimits, errors: ((error: Error) => unknown) | null) {
-    this.limits = limits
-    this.errors = errors
+  constructor(
+    private readonly limits: PlainLimits,
+    private readonly errors: ((error: Error) => unknown) | null,
+  ) {
     this.left = limits.parts
   }
 

@@ -50,12 +50,9 @@ export function toCloneable(value: unknown): unknown {
 /** Copies plain data and replaces selected objects in it. Shared references stay shared in the copy. */
 class Replacer {
   count = 0
-  private readonly other: (value: object) => unknown
   private readonly copies = new Map<object, unknown>()
 
-  constructor(other: (value: object) => unknown) {
-    this.other = other
-  }
+  constructor(private readonly other: (value: object) => unknown) {}
 
   of(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value

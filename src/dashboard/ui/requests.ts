@@ -23,15 +23,16 @@ const CACHE_SIZE = 40
 export class ApiError extends Error {
   readonly code: string
   readonly isRetryable: boolean
-  /** The HTTP status, or 0 if there was no response. */
-  readonly status: number
   readonly details: Readonly<Record<string, unknown>>
 
-  constructor({ error }: Problem, status: number) {
+  constructor(
+    { error }: Problem,
+    /** The HTTP status, or 0 if there was no response. */
+    readonly status: number,
+  ) {
     super(error.message)
     this.code = error.code
     this.isRetryable = error.retryable
-    this.status = status
     this.details = error.details ?? {}
   }
 }

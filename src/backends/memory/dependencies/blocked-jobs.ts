@@ -15,11 +15,8 @@ interface BlockedJob {
 export class BlockedJobs {
   private readonly blocked = new Map<JobId, BlockedJob>()
   private readonly polls = new BackoffSchedule()
-  private readonly onMoved: (row: JobRow) => void
 
-  constructor(onMoved: (row: JobRow) => void) {
-    this.onMoved = onMoved
-  }
+  constructor(private readonly onMoved: (row: JobRow) => void) {}
 
   add(row: JobRow, now: number): void {
     const { id, after } = row.definition

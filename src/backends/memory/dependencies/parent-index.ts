@@ -18,7 +18,6 @@ interface ParentEntry {
 const NO_PARENTS: readonly EndedParent[] = []
 
 export class ParentIndex {
-  private readonly jobs: ReadonlyMap<JobId, JobRow>
   private readonly entries = new Map<JobId, ParentEntry>()
   /** Finished parents with pending notifications. */
   private readonly withPending = new Set<JobId>()
@@ -29,9 +28,7 @@ export class ParentIndex {
   /** Parents that have finished since the last reply that reported finished parents. */
   private fresh: JobId[] = []
 
-  constructor(jobs: ReadonlyMap<JobId, JobRow>) {
-    this.jobs = jobs
-  }
+  constructor(private readonly jobs: ReadonlyMap<JobId, JobRow>) {}
 
   /** Registers the children that were enqueued together with a job. */
   add(id: JobId, children: readonly JobId[]): void {

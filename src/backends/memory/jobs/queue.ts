@@ -16,7 +16,6 @@ import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-hea
 export type Pause = PauseInfo & { readonly since: number }
 
 export class Queue {
-  readonly name: string
   /** Null if the queue is not paused. */
   pause = null as Pause | null
   /** Null if the queue has no limits. The limiter outlives the last limit for as long as it has parked jobs. */
@@ -33,12 +32,10 @@ export class Queue {
       row.state === 'queued' || row.state === 'scheduled' || row.state === 'retry_wait' || row.state === 'waiting',
   )
 
-  private readonly feed: Pick<Streams, 'moved'>
-
-  constructor(name: string, feed: Pick<Streams, 'moved'>) {
-    this.feed = feed
-    this.name = name
-  }
+  constructor(
+    readonly name: string,
+    private readonly feed: Pick<Streams, 'moved'>,
+  ) {}
 
   /** Adds a row that has just entered a waiting state to the matching order. */
   add(row: JobRow): void {

@@ -28,13 +28,12 @@ export class RowQueue {
   private run: (Entry | undefined)[] = []
   private head = 0
   private heap: TinyQueue<Entry>
-  private readonly order: Order
-  private readonly isLive: (entry: Entry) => boolean
   private staleHint = 0
 
-  constructor(order: Order, isLive: (entry: Entry) => boolean) {
-    this.order = order
-    this.isLive = isLive
+  constructor(
+    private readonly order: Order,
+    private readonly isLive: (entry: Entry) => boolean,
+  ) {
     this.heap = new TinyQueue<Entry>([], order)
   }
 

@@ -70,8 +70,6 @@ const ANYTHING = /^/
 
 /** A mutable job record, referenced by the store's map and by its queue's orders. */
 export class JobRow implements Member {
-  readonly definition: JobDefinition
-  readonly sequence: number
   readonly createdAt: number
   state: JobState
   updatedAt: number
@@ -84,11 +82,13 @@ export class JobRow implements Member {
   page: Page<this> | null = null
   private ran: Run | null = null
 
-  constructor(definition: JobDefinition, sequence: number, now: number) {
+  constructor(
+    readonly definition: JobDefinition,
+    readonly sequence: number,
+    now: number,
+  ) {
     flatten(definition.id)
     flatten(definition.payload)
-    this.definition = definition
-    this.sequence = sequence
     this.createdAt = now
     this.updatedAt = now
     this.runAt = definition.runAt ?? now + definition.delayMs

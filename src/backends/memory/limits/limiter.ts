@@ -49,15 +49,12 @@ function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly
 }
 
 export class Limiter {
-  limits: QueueLimits
   private starts: Bucket = FULL_BUCKET
   private arrivals: Bucket = FULL_BUCKET
   private readonly parked = new Map<string, RowQueue>()
   private readonly counts = new Map<ThrottleReason, ThrottleCount>()
 
-  constructor(limits: QueueLimits) {
-    this.limits = limits
-  }
+  constructor(public limits: QueueLimits) {}
 
   change(
     limits: QueueLimits,

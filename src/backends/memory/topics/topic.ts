@@ -34,14 +34,11 @@ const byPlace: Order = (a, b) => placeOf(a.row) - placeOf(b.row) || a.row.sequen
 
 /** The unfinished jobs of one partition, in order. */
 class PartitionQueue {
-  readonly partition: number
   private readonly rows = new RowQueue(byPlace, ({ row }) => !isTerminal(row.state))
   /** A job that has been claimed remains the head until it finishes, even if a replay is inserted before it. */
   private started: JobRow | null = null
 
-  constructor(partition: number) {
-    this.partition = partition
-  }
+  constructor(readonly partition: number) {}
 
   get head(): JobRow | undefined {
     if (this.started !== null && !isTerminal(this.started.state)) return this.started
@@ -73,15 +70,16 @@ interface Arrival {
 }
 
 export class TopicPartitions {
-  private readonly topic: string
   private lines: readonly PartitionQueue[]
   /**
    * The partitions from before a repartition. A new partition opens once the old ones that can have its keys are empty.
    */
   private oldLines: readonly PartitionQueue[] = []
 
-  constructor(topic: string, partitions: number) {
-    this.topic = topic
+  constructor(
+    private readonly topic: string,
+    partitions: number,
+  ) {
     this.lines = linesOf(partitions)
   }
 

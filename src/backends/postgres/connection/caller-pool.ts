@@ -114,15 +114,12 @@ type ErrorListener = (error: Error) => void
 /** Shares one error listener per pool among all stores, because Node warns of a leak above ten listeners. */
 class IdleErrors {
   private static readonly byPool = new WeakMap<Pool, IdleErrors>()
-  private readonly pool: Pool
   private readonly listeners = new Set<ErrorListener>()
   private readonly dispatch: ErrorListener = (error) => {
     for (const listener of [...this.listeners]) listener(error)
   }
 
-  private constructor(pool: Pool) {
-    this.pool = pool
-  }
+  private constructor(private readonly pool: Pool) {}
 
   static of(pool: Pool): IdleErrors {
     const known = IdleErrors.byPool.get(pool) ?? new IdleErrors(pool)
@@ -144,12 +141,14 @@ export class CallerPool implements ClientSource {
   readonly server: string
   readonly isRefusingSettings = false
   readonly hasSettings = false
-  private readonly pool: Pool
   private readonly borrowing: Borrowing
   private readonly listeners = new Set<ErrorListener>()
 
-  constructor(pool: Pool, wiring: Wiring, deadlines: Deadlines) {
-    this.pool = pool
+  constructor(
+    private readonly pool: Pool,
+    wiring: Wiring,
+    deadlines: Deadlines,
+  ) {
     this.server = serverOfPool(pool)
     this.borrowing = new Borrowing(pool, this.server, wiring, deadlines)
   }

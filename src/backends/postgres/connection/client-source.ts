@@ -32,17 +32,16 @@ export function release(client: PoolClient, isDiscarded = false): void {
 
 /** Borrows connections from a pool, with a timeout. */
 export class Borrowing {
-  private readonly pool: Pool
-  private readonly server: string
   private readonly waitMs: number
-  private readonly deadlines: Deadlines
   private readonly waiting = new Set<(error: Error) => void>()
 
-  constructor(pool: Pool, server: string, { limits }: Wiring, deadlines: Deadlines) {
-    this.pool = pool
-    this.server = server
+  constructor(
+    private readonly pool: Pool,
+    private readonly server: string,
+    { limits }: Wiring,
+    private readonly deadlines: Deadlines,
+  ) {
     this.waitMs = limits.connectMs
-    this.deadlines = deadlines
   }
 
   /** A connection that arrives after the timeout is returned to the pool. */

@@ -26,11 +26,8 @@ export interface Prepared {
 
 /** Carries a classified error up to the code that decides whether to retry or discard the connection. */
 export class StatementFailure extends Error {
-  readonly classified: ClassifiedError
-
-  constructor(classified: ClassifiedError) {
+  constructor(readonly classified: ClassifiedError) {
     super(classified.error.message)
-    this.classified = classified
   }
 }
 
@@ -58,11 +55,7 @@ export function preparedName({ text }: Prepared): string {
 }
 
 export class Exchange {
-  private readonly options: ExchangeOptions
-
-  constructor(options: ExchangeOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: ExchangeOptions) {}
 
   /** Rejects with StatementFailure. */
   send(client: PoolClient, query: QueryConfig | QueryArrayConfig, stage: Stage): Promise<QueryResult> {

@@ -76,7 +76,6 @@ export const hasOurPlans = (planCacheMode: string): boolean => planCacheMode ===
 
 export class OwnPool implements ClientSource {
   readonly server: string
-  private readonly options: OwnPoolOptions
   private readonly limits: Limits
   private readonly pool: Pool
   private readonly borrowing: Borrowing
@@ -88,9 +87,12 @@ export class OwnPool implements ClientSource {
   /** The index of the current endpoint. */
   private at = 0
 
-  constructor(options: OwnPoolOptions, wiring: Wiring, deadlines: Deadlines) {
+  constructor(
+    private readonly options: OwnPoolOptions,
+    wiring: Wiring,
+    deadlines: Deadlines,
+  ) {
     const { target, connections } = options
-    this.options = options
     this.limits = wiring.limits
     this.timers = wiring.timers
     this.isPlain = options.isPlain

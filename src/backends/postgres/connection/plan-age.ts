@@ -13,14 +13,11 @@ const SLOW_MS = 25
 const BETWEEN_MS = 1000
 
 export class PlanAge {
-  private readonly clock: Pick<Clock, 'monotonic'>
   private readonly madeAt = new WeakMap<PoolClient, number>()
   /** Plans made before this time are stale. */
   private oldBefore = Number.NEGATIVE_INFINITY
 
-  constructor(clock: Pick<Clock, 'monotonic'>) {
-    this.clock = clock
-  }
+  constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
 
   isOld(client: PoolClient): boolean {
     const madeAt = this.madeAt.get(client)

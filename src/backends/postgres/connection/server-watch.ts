@@ -36,7 +36,6 @@ export interface ServerWatchOptions {
 }
 
 export class ServerWatch {
-  private readonly options: ServerWatchOptions
   private readonly reports = new WeakMap<PoolClient, ServerReport>()
   private report: ServerReport | undefined
   private reportedAt = 0
@@ -44,9 +43,7 @@ export class ServerWatch {
   private isCrashSuspected = false
   private changesSeen = 0
 
-  constructor(options: ServerWatchOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: ServerWatchOptions) {}
 
   get facts(): ServerFacts {
     return this.report?.facts ?? DEFAULT_FACTS

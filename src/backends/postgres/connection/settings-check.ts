@@ -11,14 +11,12 @@ interface Problem {
 }
 
 export class SettingsCheck {
-  private readonly server: string
-  private readonly warn: Warn
   private known: ReadonlySet<string> = new Set()
 
-  constructor(server: string, warn: Warn) {
-    this.server = server
-    this.warn = warn
-  }
+  constructor(
+    private readonly server: string,
+    private readonly warn: Warn,
+  ) {}
 
   /** Warns about problems that the previous check did not find. */
   check(facts: ServerFacts): void {

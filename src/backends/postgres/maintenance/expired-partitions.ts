@@ -66,12 +66,13 @@ interface DayProgress {
 }
 
 export class ExpiredPartitions {
-  private readonly parts: MaintenanceParts
   private readonly terms: ExpiryLimits
   private readonly known = new Map<number, DayProgress>()
 
-  constructor(parts: MaintenanceParts, terms: Partial<ExpiryLimits> = {}) {
-    this.parts = parts
+  constructor(
+    private readonly parts: MaintenanceParts,
+    terms: Partial<ExpiryLimits> = {},
+  ) {
     this.terms = { ...TERMS, ...terms }
   }
 

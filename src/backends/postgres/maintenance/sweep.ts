@@ -49,16 +49,13 @@ interface Measure {
 }
 
 export class Sweep {
-  private readonly db: Database
-  private readonly schema: string
-  private readonly clock: Pick<Clock, 'monotonic'>
   private restUntil = Number.NEGATIVE_INFINITY
 
-  constructor(db: Database, schema: string, clock: Pick<Clock, 'monotonic'>) {
-    this.db = db
-    this.schema = schema
-    this.clock = clock
-  }
+  constructor(
+    private readonly db: Database,
+    private readonly schema: string,
+    private readonly clock: Pick<Clock, 'monotonic'>,
+  ) {}
 
   /** Records a claim's duration. A slow claim starts a sweep in the background. */
   claimTook(durationMs: number): void {

@@ -39,17 +39,14 @@ const once = (text: string): Prepared => ({ name: 'undated', text, isOnce: true 
 export const isLarge = ({ rest_bytes }: RestState): boolean => rest_bytes > SMALL_BYTES
 
 export class Undated {
-  private readonly db: Database
-  private readonly schema: string
-  private readonly clock: Pick<Clock, 'monotonic'>
   /** The last id that was moved. */
   private after = ''
 
-  constructor(db: Database, schema: string, clock: Pick<Clock, 'monotonic'>) {
-    this.db = db
-    this.schema = schema
-    this.clock = clock
-  }
+  constructor(
+    private readonly db: Database,
+    private readonly schema: string,
+    private readonly clock: Pick<Clock, 'monotonic'>,
+  ) {}
 
   /** Creates the partition if that does not require a long scan. */
   async prepare(state: RestState): Promise<void> {

@@ -25,16 +25,13 @@ export interface FinishNotificationsOptions {
 }
 
 export class FinishNotifications {
-  private readonly options: FinishNotificationsOptions
   /** Keyed by queue mark. */
   private readonly listeners = new FinishListeners()
   private readonly waitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
   private isArmed = false
 
-  constructor(options: FinishNotificationsOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: FinishNotificationsOptions) {}
 
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {

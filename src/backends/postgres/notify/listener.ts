@@ -49,7 +49,6 @@ export interface ListenerOptions {
 }
 
 export class Listener {
-  private readonly options: ListenerOptions
   private client: ListeningClient | undefined
   private running: Promise<void> | undefined
   private isReceiving = false
@@ -58,9 +57,7 @@ export class Listener {
   private onProbe: (nonce: string) => void = () => {}
   private wake: () => void = () => {}
 
-  constructor(options: ListenerOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: ListenerOptions) {}
 
   /** Whether notifications are currently being received. */
   get isReliable(): boolean {

@@ -25,7 +25,6 @@ export interface NotifierOptions {
 }
 
 export class Notifier {
-  private readonly options: NotifierOptions
   private readonly queues = new Set<string | null>()
   private isCancelDue = false
   private sentAt = Number.NEGATIVE_INFINITY
@@ -34,9 +33,7 @@ export class Notifier {
   private isSending = false
   private isClosed = false
 
-  constructor(options: NotifierOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: NotifierOptions) {}
 
   /** Announces that the queue may have ready jobs. null means any queue. */
   notify(queue: string | null): void {

@@ -10,13 +10,11 @@ import type { ListeningClient } from './listener.ts'
 
 /** One physical connection and the stores that use it. */
 class PhysicalConnection {
-  readonly client: Client
   readonly members = new Set<SharedClient>()
   readonly connected: Promise<unknown>
   private last: Promise<unknown> = Promise.resolve()
 
-  constructor(client: Client) {
-    this.client = client
+  constructor(readonly client: Client) {
     this.connected = client.connect()
   }
 
@@ -29,12 +27,9 @@ class PhysicalConnection {
 }
 
 export class SharedConnection {
-  private readonly makeClient: () => Client
   private physical: PhysicalConnection | null = null
 
-  constructor(makeClient: () => Client) {
-    this.makeClient = makeClient
-  }
+  constructor(private readonly makeClient: () => Client) {}
 
   client(channel: string): ListeningClient {
     return new SharedClient(channel, () => this.current())
@@ -62,15 +57,14 @@ export class SharedConnection {
 
 class SharedClient extends EventEmitter implements ListeningClient {
   readonly connection = { stream: { destroy: (): void => this.leave() } }
-  private readonly channel: string
-  private readonly findPhysical: () => PhysicalConnection
   private physical: PhysicalConnection | null = null
   private unanswered = 0
 
-  constructor(channel: string, findPhysical: () => PhysicalConnection) {
+  constructor(
+    private readonly channel: string,
+    private readonly findPhysical: () => PhysicalConnection,
+  ) {
     super()
-    this.channel = channel
-    this.findPhysical = findPhysical
   }
 
   async connect(): Promise<void> {

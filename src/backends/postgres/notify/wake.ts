@@ -28,7 +28,6 @@ export interface WakeOptions {
 }
 
 export class Wake {
-  private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
   /**
@@ -37,9 +36,7 @@ export class Wake {
    */
   private readonly topics = new Set<string>()
 
-  constructor(options: WakeOptions) {
-    this.options = options
-  }
+  constructor(private readonly options: WakeOptions) {}
 
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     const { options, subscribers } = this

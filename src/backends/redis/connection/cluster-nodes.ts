@@ -19,20 +19,17 @@ import { type Target, targetOf, type Wiring } from './wiring.ts'
 const REFRESH_PAUSE_MS = 50
 
 export class ClusterNodes {
-  private readonly location: RedisLocation
-  private readonly wiring: Wiring
-  private readonly changes: Changes
   private readonly connections = new Map<string, ReconnectingConnection>()
   private map = new SlotMap()
   private refreshing: Promise<void> | undefined
   private probe: Connection | undefined
   private isClosed = false
 
-  constructor(location: RedisLocation, wiring: Wiring, changes: Changes) {
-    this.location = location
-    this.wiring = wiring
-    this.changes = changes
-  }
+  constructor(
+    private readonly location: RedisLocation,
+    private readonly wiring: Wiring,
+    private readonly changes: Changes,
+  ) {}
 
   /** The seed nodes, formatted for error messages. */
   get name(): string {

@@ -46,12 +46,13 @@ export class Cluster implements RedisServers {
   private readonly waiter: Waiter
   private readonly subscriber: Subscriber
   private readonly changes: Changes
-  private readonly wiring: Wiring
   private readonly waitReplicas: number
   private failedConnects = 0
 
-  constructor(location: RedisLocation, wiring: Wiring) {
-    this.wiring = wiring
+  constructor(
+    location: RedisLocation,
+    private readonly wiring: Wiring,
+  ) {
     this.changes = new Changes(wiring.timers)
     this.nodes = new ClusterNodes(location, wiring, this.changes)
     this.waiter = new Waiter(

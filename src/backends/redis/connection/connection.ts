@@ -45,8 +45,6 @@ export class Connection {
   /** Resolves when the socket has closed. */
   readonly ended: Promise<void>
   private readonly redis: Redis
-  private readonly target: Target
-  private readonly wiring: Wiring
   private isDropped = false
   /** The root cause of a failure. Later driver errors are only its consequences. */
   private firstError: unknown
@@ -54,9 +52,11 @@ export class Connection {
   private readonly deadlines: Deadlines
   private readonly replicaWaits = new Map<number, ReplicaWait>()
 
-  constructor(target: Target, wiring: Wiring, { number, onMessage }: Attempt) {
-    this.target = target
-    this.wiring = wiring
+  constructor(
+    private readonly target: Target,
+    private readonly wiring: Wiring,
+    { number, onMessage }: Attempt,
+  ) {
     this.deadlines = new Deadlines(wiring.clock, wiring.timers)
     this.redis = new Redis(driverOptions(target.driver(number), wiring.callTimeoutMs))
     this.ended = new Promise((resolve) => {

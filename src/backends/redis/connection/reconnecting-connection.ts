@@ -47,9 +47,6 @@ export interface ConnectionEvents {
 
 export class ReconnectingConnection {
   readonly server: string
-  private readonly target: Target
-  private readonly wiring: Wiring
-  private readonly events: ConnectionEvents
   private state: State = 'idle'
   private connection: Connection | undefined
   private attempt = newAttempt()
@@ -58,11 +55,12 @@ export class ReconnectingConnection {
   private life: Promise<void> = Promise.resolve()
   private lastReport: ServerReport | undefined
 
-  constructor(target: Target, wiring: Wiring, events: ConnectionEvents = {}) {
+  constructor(
+    private readonly target: Target,
+    private readonly wiring: Wiring,
+    private readonly events: ConnectionEvents = {},
+  ) {
     this.server = target.server
-    this.target = target
-    this.wiring = wiring
-    this.events = events
   }
 
   get isReady(): boolean {

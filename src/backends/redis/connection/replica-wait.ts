@@ -4,14 +4,13 @@
  * regardless of the number of callers.
  */
 export class ReplicaWait {
-  /** Sends WAIT and returns the number of replicas that have all writes of the connection. */
-  private readonly wait: () => Promise<number>
   private current: Promise<number> | undefined
   private next: Promise<number> | undefined
 
-  constructor(wait: () => Promise<number>) {
-    this.wait = wait
-  }
+  constructor(
+    /** Sends WAIT and returns the number of replicas that have all writes of the connection. */
+    private readonly wait: () => Promise<number>,
+  ) {}
 
   /** Returns the number of replicas that have every write sent before this call, or 0 if the connection fails. */
   confirmed(): Promise<number> {

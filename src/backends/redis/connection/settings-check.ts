@@ -18,16 +18,14 @@ interface Problem {
 }
 
 export class SettingsCheck {
-  private readonly location: RedisLocation
-  private readonly warn: Warn
   /** The problem codes that the last check found on each server. */
   private readonly known = new Map<string, ReadonlySet<string>>()
   private isOpened = false
 
-  constructor(location: RedisLocation, warn: Warn) {
-    this.location = location
-    this.warn = warn
-  }
+  constructor(
+    private readonly location: RedisLocation,
+    private readonly warn: Warn,
+  ) {}
 
   /** Checks all servers after the initial connection. Throws UNSUPPORTED. */
   atOpening(reports: readonly ServerReport[]): void {

@@ -10,12 +10,10 @@ export function slotOf(key: string): number {
 }
 
 export class SlotMap {
-  /** The owner's address, indexed by slot. */
-  private readonly owners: (string | undefined)[]
-
-  constructor(owners: (string | undefined)[] = new Array(SLOTS)) {
-    this.owners = owners
-  }
+  constructor(
+    /** The owner's address, indexed by slot. */
+    private readonly owners: (string | undefined)[] = new Array(SLOTS),
+  ) {}
 
   /** `asked` is the node that replied. It reports no host for itself until it has learned its own address. */
   static read(reply: RedisReply, asked: Endpoint): SlotMap {

@@ -15,17 +15,15 @@ const RECONNECT_MS = 1_000
 export type OnMessage = (message: string | null) => void
 
 export class Subscriber {
-  private readonly targetFor: (channel: string) => Target
-  private readonly wiring: Wiring
   private connection: ReconnectingConnection | null = null
   private onMessage: OnMessage | null = null
   private timer: TimerHandle = null
   private isClosed = false
 
-  constructor(targetFor: (channel: string) => Target, wiring: Wiring) {
-    this.targetFor = targetFor
-    this.wiring = wiring
-  }
+  constructor(
+    private readonly targetFor: (channel: string) => Target,
+    private readonly wiring: Wiring,
+  ) {}
 
   /** Does nothing if there is already a listener. */
   listen(channel: string, onMessage: OnMessage): void {

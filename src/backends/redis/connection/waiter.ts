@@ -17,9 +17,6 @@ export interface Popped {
 }
 
 export class Waiter {
-  private readonly targetFor: (list: string) => Target
-  private readonly wiring: Wiring
-  private readonly onFailure: (list: string, error: unknown) => void
   private connection: ReconnectingConnection | undefined
   private isBusy = false
   private isBlocked = false
@@ -27,14 +24,10 @@ export class Waiter {
 
   /** `targetFor` selects the server before each pop. `onFailure` receives the error of a failed pop. */
   constructor(
-    targetFor: (list: string) => Target,
-    wiring: Wiring,
-    onFailure: (list: string, error: unknown) => void = () => {},
-  ) {
-    this.targetFor = targetFor
-    this.wiring = wiring
-    this.onFailure = onFailure
-  }
+    private readonly targetFor: (list: string) => Target,
+    private readonly wiring: Wiring,
+    private readonly onFailure: (list: string, error: unknown) => void = () => {},
+  ) {}
 
   get isWaiting(): boolean {
     return this.isBlocked && this.connection?.isReady === true

@@ -57,15 +57,13 @@ export interface ClaimListener {
 }
 
 export class AckAndClaimCall {
-  private readonly session: RedisSession
-  private readonly listener: ClaimListener
-  private readonly request: Request<'job.ackAndClaim'>
   private readonly ackResults: AckResult[]
 
-  constructor(session: RedisSession, request: Request<'job.ackAndClaim'>, listener: ClaimListener) {
-    this.session = session
-    this.request = request
-    this.listener = listener
+  constructor(
+    private readonly session: RedisSession,
+    private readonly request: Request<'job.ackAndClaim'>,
+    private readonly listener: ClaimListener,
+  ) {
     this.ackResults = request.acks.map(() => 'gone')
   }
 

@@ -61,7 +61,6 @@ interface RetainedGroup {
 
 /** Sorts acks into the script's sections. `order` gives the index in the request of each result. */
 export class AckSections {
-  readonly hasDependencies: boolean
   readonly order: number[] = []
   private readonly updates: RedisArgument[] = []
   private updateCount = 0
@@ -72,8 +71,10 @@ export class AckSections {
   private readonly othersOrder: number[] = []
 
   /** With `hasDependencies`, any completed job may be a parent, so every completion is sent with its output. */
-  constructor(acks: readonly LocalAck[], hasDependencies: boolean) {
-    this.hasDependencies = hasDependencies
+  constructor(
+    acks: readonly LocalAck[],
+    readonly hasDependencies: boolean,
+  ) {
     for (const { item, local, index } of acks) {
       if (item.update !== undefined) this.addUpdate(item, item.update, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)

@@ -173,7 +173,6 @@ export interface QueueView {
 }
 
 export class ClaimState {
-  readonly claim: Claim
   readonly deadlined: JobId[] = []
   private readonly jobs: ClaimedJob[]
   private readonly limit: number
@@ -183,8 +182,10 @@ export class ClaimState {
   private readonly throttled: Throttle[] = []
   private readonly limited = new Set<string>()
 
-  constructor(claim: Claim, leased: readonly ClaimedJob[]) {
-    this.claim = claim
+  constructor(
+    readonly claim: Claim,
+    leased: readonly ClaimedJob[],
+  ) {
     this.jobs = [...leased]
     this.load = new Load(claim.bytes)
     this.limit = leased.length > 0 ? leased.length : claim.limit

@@ -71,15 +71,15 @@ const SHARE_MIN = 10
 /** Merges the scans of all queues. */
 class Merge {
   looked = 0
-  private readonly session: RedisSession
-  private readonly filter: Filter
   private readonly scans: readonly QueueScan[]
   /** A factor that widens the time range of a round when few jobs match. */
   private reach = 1
 
-  constructor(session: RedisSession, filter: Filter, scans: readonly QueueScan[]) {
-    this.session = session
-    this.filter = filter
+  constructor(
+    private readonly session: RedisSession,
+    private readonly filter: Filter,
+    scans: readonly QueueScan[],
+  ) {
     this.scans = scans.filter(({ before }) => before > 0)
   }
 

@@ -12,12 +12,9 @@ import { sendOtherAcks } from './ack.ts'
 const REMEMBERED_MS = 60_000
 
 export class MixedQueues {
-  private readonly clock: Clock
   private readonly metAt = new Map<string, number>()
 
-  constructor(clock: Clock) {
-    this.clock = clock
-  }
+  constructor(private readonly clock: Clock) {}
 
   met(queue: string): void {
     this.metAt.set(queue, this.clock.monotonic())

@@ -27,7 +27,6 @@ export interface FinishNotificationOptions {
 const STREAM = streamHint('')
 
 export class FinishNotifications {
-  private readonly options: FinishNotificationOptions
   private readonly listeners = new FinishListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly wait: LuaScript
@@ -37,8 +36,7 @@ export class FinishNotifications {
   private isPublishing = false
   private isClosed = false
 
-  constructor(options: FinishNotificationOptions) {
-    this.options = options
+  constructor(private readonly options: FinishNotificationOptions) {
     this.wait = { ...options.session.scripts.queue_wait, isWriting: false }
   }
 

@@ -49,7 +49,6 @@ export interface WakeOptions {
 }
 
 export class Wake implements QueueListener {
-  private readonly options: WakeOptions
   private readonly subscribers = new Set<Subscriber>()
   private readonly passedAt = new Map<string, number>()
   /** The topics for which a broadcast is in progress. True means that another must follow. */
@@ -64,8 +63,7 @@ export class Wake implements QueueListener {
   private failures = 0
   private timer: TimerHandle = null
 
-  constructor(options: WakeOptions) {
-    this.options = options
+  constructor(private readonly options: WakeOptions) {
     this.hint = { ...options.session.scripts.wake_push, isWriting: false }
     this.nudge = nudgeKey(options.session.namespace, nonce(options.random))
   }

@@ -44,7 +44,6 @@ const RELAY_DELAY_MS = 20
 const RELAY_ALL_MS = 1_000
 
 export class Feed {
-  private readonly options: FeedOptions
   /** The queues in which this process has written events since their last relay. */
   private readonly dirty = new Set<string>()
   /** The latest requested relay of each queue, and whether it has started. */
@@ -54,8 +53,7 @@ export class Feed {
   private next: Promise<void> | null = null
   private relayedAllAt = Number.NEGATIVE_INFINITY
 
-  constructor(options: FeedOptions) {
-    this.options = options
+  constructor(private readonly options: FeedOptions) {
     options.session.dependencyQueues.onFed = (queue) => this.isFed(queue)
   }
 

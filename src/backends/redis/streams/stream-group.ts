@@ -36,8 +36,6 @@ interface Pending {
 }
 
 export class GroupCall {
-  private readonly context: GroupContext
-  private readonly request: Request<'stream.group'>
   private readonly outcomes: GroupOutcome[]
   private record: StreamRecord | null = null
   /** True if the group's membership was read from Redis during this call. */
@@ -45,9 +43,10 @@ export class GroupCall {
   private learning: Promise<void> | null = null
   private pending: Pending[] = []
 
-  constructor(context: GroupContext, request: Request<'stream.group'>) {
-    this.context = context
-    this.request = request
+  constructor(
+    private readonly context: GroupContext,
+    private readonly request: Request<'stream.group'>,
+  ) {
     this.outcomes = request.changes.map(() => 'unknown')
   }
 

@@ -36,15 +36,11 @@ interface Bounds {
 }
 
 class PartitionPrune {
-  private readonly context: PruneContext
-  private readonly request: Request<'stream.prune'>
-  private readonly partition: number
-
-  constructor(context: PruneContext, request: Request<'stream.prune'>, partition: number) {
-    this.context = context
-    this.request = request
-    this.partition = partition
-  }
+  constructor(
+    private readonly context: PruneContext,
+    private readonly request: Request<'stream.prune'>,
+    private readonly partition: number,
+  ) {}
 
   async run(through: number, { limit, missed }: Bounds): Promise<{ readonly removed: number; readonly more: boolean }> {
     let [removed, more] = [0, true]

@@ -45,12 +45,10 @@ function readRecord(text: string): StreamRecord {
 }
 
 export class StreamRecords {
-  private readonly session: RedisSession
   private readonly key: string
   private readonly known = new Map<string, StreamRecord>()
 
-  constructor(session: RedisSession) {
-    this.session = session
+  constructor(private readonly session: RedisSession) {
     this.key = streamsKey(session.namespace)
   }
 

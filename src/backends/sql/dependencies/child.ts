@@ -76,14 +76,12 @@ export const endedParentsField = (
 
 /** A waiting job to which parent notifications are applied one at a time. */
 class Child {
-  readonly row: ChildRow
   waits: Waits
   outcome: NotificationOutcome = 'waits'
   ending: Ending | null = null
   private hasChanged = false
 
-  constructor(row: ChildRow) {
-    this.row = row
+  constructor(readonly row: ChildRow) {
     this.waits = waitsIn(row.waits, row.id)
   }
 

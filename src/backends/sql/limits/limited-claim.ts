@@ -123,8 +123,6 @@ class JobPicker {
   private readonly queue: string
   /** The job types that the worker handles. Null means all types. */
   private readonly types: ReadonlySet<string> | null
-  private readonly keys: Map<string, number>
-  private readonly max: number
   private readonly load: Load
   /** True if there may be more parked jobs than were read. */
   isTruncated = false
@@ -135,12 +133,14 @@ class JobPicker {
   private readyPicked = 0
   private toPark: { readonly seq: number; readonly label: string | null }[] = []
 
-  constructor({ queue, claim, load }: QueueClaim, keys: Map<string, number>, max: number) {
+  constructor(
+    { queue, claim, load }: QueueClaim,
+    private readonly keys: Map<string, number>,
+    private readonly max: number,
+  ) {
     this.queue = queue
     this.load = load
     this.types = claim.types === undefined ? null : new Set(claim.types)
-    this.keys = keys
-    this.max = max
   }
 
   /** Picks up to `allowed` jobs, and returns the key after which the next claim continues. */

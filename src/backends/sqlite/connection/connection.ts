@@ -66,17 +66,18 @@ export class Connection {
   /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
   private isFileReplaced = false
-  private readonly surroundings: Surroundings
   private readonly busyDeadlineMs: typeof BUSY_DEADLINE_MS
   private readonly begin: { readonly read: Database.Statement; readonly write: Database.Statement }
   private readonly end: { readonly commit: Database.Statement; readonly rollback: Database.Statement }
 
-  constructor(options: ConnectionOptions, surroundings: Surroundings) {
+  constructor(
+    options: ConnectionOptions,
+    private readonly surroundings: Surroundings,
+  ) {
     this.isMemory = options.path === MEMORY_PATH
     // SQLite never interprets an absolute path as a URI.
     this.path = this.isMemory ? MEMORY_PATH : resolve(options.path)
     this.isReadonly = options.readonly === true
-    this.surroundings = surroundings
     const { busyDeadlineMs: given } = options
     this.busyDeadlineMs = given === undefined ? BUSY_DEADLINE_MS : { open: given, begin: given }
     const driver = loadDriver()

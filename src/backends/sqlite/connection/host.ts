@@ -14,18 +14,16 @@ import type { FromThread } from './thread-messages.ts'
 export type NumberedCall = Call & { readonly id: number }
 
 export class StoreHost {
-  private readonly options: SqliteStoreOptions
-  private readonly surroundings: Surroundings
-  private readonly post: (message: FromThread) => void
   private store: SqliteStore | null
   private seenVersion: unknown = null
   private isLogPinned = false
 
   /** Throws if the store cannot be opened. */
-  constructor(options: SqliteStoreOptions, surroundings: Surroundings, post: (message: FromThread) => void) {
-    this.options = options
-    this.surroundings = surroundings
-    this.post = post
+  constructor(
+    private readonly options: SqliteStoreOptions,
+    private readonly surroundings: Surroundings,
+    private readonly post: (message: FromThread) => void,
+  ) {
     this.store = new SqliteStore(options, surroundings)
   }
 

@@ -30,7 +30,6 @@ export class StoreThread {
   readonly opened: Promise<void>
   private readonly worker: Worker
   private readonly path: string
-  private readonly events: ThreadEvents
   private readonly pending = new Map<number, Pending>()
   private readonly opening: { resolve(): void; reject(error: Error): void }
   private readonly exited: Promise<void>
@@ -39,9 +38,11 @@ export class StoreThread {
   /** The error with which pending calls are rejected when the thread ends. */
   private endError: HoldfastError | null = null
 
-  constructor(data: ThreadData, events: ThreadEvents) {
+  constructor(
+    data: ThreadData,
+    private readonly events: ThreadEvents,
+  ) {
     this.path = data.store.path
-    this.events = events
     let opening = { resolve: (): void => {}, reject: (_error: Error): void => {} }
     this.opened = new Promise((resolve, reject) => {
       opening = { resolve, reject }

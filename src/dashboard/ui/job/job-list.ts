@@ -12,7 +12,6 @@ import { fetchOnce } from '../requests.ts'
 const REQUESTS_MAX = 5
 
 export class JobList {
-  readonly search: string
   readonly rows = signal<readonly JobRow[]>([])
   readonly selected = signal<ReadonlySet<JobId>>(new Set())
   /** The number of jobs that the server has checked against the filter. */
@@ -37,9 +36,7 @@ export class JobList {
     )
   })
 
-  constructor(search: string) {
-    this.search = search
-  }
+  constructor(readonly search: string) {}
 
   /** Merges the latest response for the first page into the rows. */
   take(response: Jobs): void {
