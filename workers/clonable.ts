@@ -7,7 +7,7 @@
 import { types } from 'node:util'
 import { HoldfastError } from '../src/core/errors.ts'
 import { errorData, toFailure } from '../src/core/failure.ts'
-import { standInFor, withStandIns } from '../src/core/values/structured-clone.ts'
+import { placeholderFor, withPlaceholders } from '../src/core/values/structured-clone.ts'
 
 /** The same nesting limit as in `src/backends/codec.ts`. */
 const DEPTH_MAX = 64
@@ -69,7 +69,7 @@ function copyMemory(value: object): object | null {
 }
 
 class Copier {
-  hasStandIns = false
+  hasPlaceholders = false
   private parts = 0
   private copies: Map<object, object> | null = null
 
@@ -106,8 +106,8 @@ class Copier {
 
   private copyLeaf(value: object): object | null {
     try {
-      const standIn = standInFor(value)
-      if (standIn !== null) this.hasStandIns = true
+      const standIn = placeholderFor(value)
+      if (standIn !== null) this.hasPlaceholders = true
       return standIn ?? copyMemory(value)
     } catch (error) {
       // A TypeError means a detached buffer. Any other error is a failed allocation.
@@ -187,7 +187,7 @@ export function sendable(value: unknown, root: string): unknown {
   try {
     const copier = new Copier()
     const copy = copier.copy(value, 0)
-    return copier.hasStandIns ? withStandIns(copy) : copy
+    return copier.hasPlaceholders ? withPlaceholders(copy) : copy
   } catch (error) {
     const { place, why } = Flaw.in('', error)
     const path = `${root}${place}`

@@ -105,7 +105,7 @@ export interface ThreadStep {
 }
 
 /** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */
-export type StepAnswer = { readonly value: unknown } | { readonly hasThrown: true }
+export type StepReply = { readonly value: unknown } | { readonly hasThrown: true }
 
 /**
  * Messages from a thread to the main thread. `task` identifies the attempt, and `call` pairs a request with its reply.

@@ -17,7 +17,7 @@ import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../src/definitions/step.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
-import type { StepAnswer, StepCallRef, ThreadStep } from './handler-protocol.ts'
+import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
 import type { MainChannel, StepOrder, TaskScope } from './main-channel.ts'
 
 type StepFunction = (step: StepInfo) => unknown
@@ -137,7 +137,7 @@ export class ThreadSteps implements StepTransport {
       })
     }
     const answer = await this.#channel.call(this.#scope, (call) => ({ type, task, call, ...named }), onOrder)
-    if ('hasThrown' in (answer as StepAnswer)) throw thrown
+    if ('hasThrown' in (answer as StepReply)) throw thrown
     return fromCloneable((answer as { readonly value: unknown }).value)
   }
 

@@ -36,7 +36,7 @@ export interface HintSubscription {
 }
 
 /** A thread that renews a worker's leases while its main event loop is blocked. */
-export interface LeaseKeeping {
+export interface LeaseTracking {
   /** False while the thread is starting or being replaced. Only the main event loop renews leases during that time. */
   readonly isReady: boolean
   /** Shares a block of memory, laid out as a `LeasePage`, with the thread. */
@@ -71,7 +71,7 @@ export interface Backend {
   /**
    * Starts a lease renewal thread. Returns null if this store has none, in which case only the main loop renews leases.
    */
-  keepLeases(terms: LeaseTerms): LeaseKeeping | null
+  keepLeases(terms: LeaseTerms): LeaseTracking | null
   close(): Promise<void>
 }
 

@@ -47,8 +47,8 @@ function encode(value: unknown, root: string, limitBytes: number): Payload {
 export function encodeValue(value: unknown, root: string, limitBytes: number = LIMITS.payloadBytes): Payload {
   if (value === undefined) return ''
   const payload = encode(value, root, limitBytes)
-  const isSurelySmall = typeof payload === 'string' && payload.length * 3 <= limitBytes
-  const bytes = isSurelySmall ? 0 : sizeOf(payload)
+  const isWithinLimit = typeof payload === 'string' && payload.length * 3 <= limitBytes
+  const bytes = isWithinLimit ? 0 : sizeOf(payload)
   if (bytes > limitBytes) {
     throw new HoldfastError(
       'PAYLOAD_TOO_LARGE',

@@ -270,13 +270,13 @@ function build(platform: Platform): Built {
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
     meter,
-    onEndedParents: (parents) => dependencyResolver.notify(parents),
+    onFinishedParents: (parents) => dependencyResolver.notify(parents),
   })
   const warn = platform.warn ?? toWarn(options.logger, clock)
   const results = new ResultWaiters({ namespace, backend, clock, timers })
   const runtimes = new Set<Runtime>()
   const feeds = new ProgressFeeds({ namespace, backend, clock, timers })
-  const onEnded = (id: JobId): void => {
+  const onFinished = (id: JobId): void => {
     results.notify(id)
     feeds.notify(id)
   }
@@ -284,12 +284,12 @@ function build(platform: Platform): Built {
     backend,
     retention,
     warn,
-    onEnded: reportChildFinished(runtimes, onEnded),
+    onFinished: reportChildFinished(runtimes, onFinished),
   })
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
   }
-  const topics = new TopicOperations({ backend, retention, topics: options.topics, cancelRunning, onEnded })
+  const topics = new TopicOperations({ backend, retention, topics: options.topics, cancelRunning, onFinished })
   const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
   const definition = definitionContext({ backend, clock, random, payloadBytesMax })
   const jobs = new JobOperations({
@@ -308,14 +308,14 @@ function build(platform: Platform): Built {
     clock,
     retention,
     unknownTypeMs,
-    onEnded,
+    onFinished,
     dependencyResolver,
     fireSchedules: () => schedules.fireDue(),
     workers: () => [...runtimes],
   })
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
   const engine: Engine = {
-    ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onEnded, dependencyResolver },
+    ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, ends },
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),

@@ -99,7 +99,7 @@ export interface HealthOptions {
 const HEALTH_OPTIONS = new Set(['rights'])
 
 export interface StoreOperationsContext
-  extends Pick<Engine, 'backend' | 'clock' | 'retention' | 'unknownTypeMs' | 'onEnded'> {
+  extends Pick<Engine, 'backend' | 'clock' | 'retention' | 'unknownTypeMs' | 'onFinished'> {
   /** The workers of this client, including those that stopped with a fatal error. */
   readonly workers: () => readonly LocalWorker[]
   readonly dependencyResolver: DependencyResolver
@@ -198,15 +198,15 @@ export class StoreOperations {
 
   /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
   async maintain(): Promise<Maintained> {
-    const { backend, clock, retention, unknownTypeMs, onEnded, workers, dependencyResolver, fireSchedules } =
+    const { backend, clock, retention, unknownTypeMs, onFinished, workers, dependencyResolver, fireSchedules } =
       this.#context
     await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
     // If this client has a worker, it emits the events for jobs that finish here, as it does for its own maintenance.
     const unattended: LocalWorker['unattended'] = workers().find(({ fatal }) => fatal === null)?.unattended ?? {
       reaped: ({ lease, ack: { kind } }) => {
-        if (kind === 'dead' || kind === 'cancel') onEnded(lease.id)
+        if (kind === 'dead' || kind === 'cancel') onFinished(lease.id)
       },
-      deadLettered: (ids) => ids.forEach(onEnded),
+      deadLettered: (ids) => ids.forEach(onFinished),
     }
     const reaped = await reapExpired({
       backend,

@@ -130,15 +130,15 @@ const NAME_OF_SHORT = (state: RetainedState): string => `keep${state[0]?.toUpper
 type Given = { readonly [S in RetainedState]?: Keep | undefined }
 
 function parseQueue(base: QueueRetention, given: Given, nameOf: (state: RetainedState) => string): QueueRetention {
-  const completed = parseKeep(given.completed, nameOf('completed'), {
+  const completed = parseRetentionOption(given.completed, nameOf('completed'), {
     ms: base.completedMs,
     count: base.completedCount,
   })
-  const cancelled = parseKeep(given.cancelled, nameOf('cancelled'), {
+  const cancelled = parseRetentionOption(given.cancelled, nameOf('cancelled'), {
     ms: base.cancelledMs,
     count: base.cancelledCount,
   })
-  const dead = parseKeep(given.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
+  const dead = parseRetentionOption(given.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
   return {
     completedMs: completed.ms,
     cancelledMs: cancelled.ms,
@@ -154,7 +154,7 @@ interface RetentionLimit {
   readonly count: number | null
 }
 
-function parseKeep(value: Keep | undefined, field: string, base: RetentionLimit): RetentionLimit {
+function parseRetentionOption(value: Keep | undefined, field: string, base: RetentionLimit): RetentionLimit {
   if (value === undefined) return base
   if (typeof value !== 'object' || value === null) return { ms: parseAge(value, field), count: null }
   refuseUnknown(value, KEEP, field)

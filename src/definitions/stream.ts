@@ -2,7 +2,7 @@
 
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
-import { FEED, type NewEvent, type StoredEvent, type StreamKeep } from '../backends/protocol/index.ts'
+import { FEED, type NewEvent, type StoredEvent, type StreamRetention } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/options/config.ts'
@@ -80,7 +80,7 @@ export type PublishEvent = (
 export interface ParsedStream {
   /** Null keeps the stored setting, here and in `keep`. */
   readonly partitions: number | null
-  readonly keep: StreamKeep | null
+  readonly keep: StreamRetention | null
 }
 
 const OPTIONS = new Set(['partitions', 'keep', 'events'])
@@ -96,11 +96,11 @@ export function parseStream(options: StreamOptions): ParsedStream {
   for (const [type, schema] of Object.entries(events)) parseSchema(schema, `events.${type}`)
   return {
     partitions: partitions === undefined ? null : parseInteger(partitions, 'partitions', 1, PARTITIONS_MAX),
-    keep: keep === undefined ? null : parseKeep(keep),
+    keep: keep === undefined ? null : parseRetentionOption(keep),
   }
 }
 
-function parseKeep(keep: NonNullable<StreamOptions['keep']>): StreamKeep {
+function parseRetentionOption(keep: NonNullable<StreamOptions['keep']>): StreamRetention {
   if (typeof keep !== 'object' || keep === null) return { ageMs: parseAge(keep, 'keep'), events: null }
   refuseUnknown(keep, KEEP_OPTIONS, 'keep')
   const { age, events } = keep
@@ -117,13 +117,13 @@ const parseAge = (age: unknown, field: string): number | null =>
 /** An event that has no partition yet. */
 export type UnplacedEvent = Omit<NewEvent, 'partition'>
 
-interface GivenEvent extends PublishOptions {
+interface EventInput extends PublishOptions {
   readonly type: string
   readonly value: unknown
 }
 
 /** Throws INVALID_NAME, INVALID_ARGUMENT, INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
-export function prepareEvent({ type, value, key = null }: GivenEvent, payloadBytesMax: number): UnplacedEvent {
+export function prepareEvent({ type, value, key = null }: EventInput, payloadBytesMax: number): UnplacedEvent {
   return {
     type: parseJobType(type),
     key: key === null ? null : parseText(parseTopicKey(key), 'key', LIMITS.idempotencyKeyChars),
@@ -132,7 +132,7 @@ export function prepareEvent({ type, value, key = null }: GivenEvent, payloadByt
 }
 
 export const checkPublishOptions = (options: unknown): void => refuseUnknown(options, PUBLISH_OPTIONS, 'options')
-export const checkGivenEvent = (event: unknown): void => refuseUnknown(event, EVENT_OPTIONS, 'event')
+export const checkEventInput = (event: unknown): void => refuseUnknown(event, EVENT_OPTIONS, 'event')
 
 /** `stream` may be null for any stream but the job feed. Throws STORE_CORRUPT if the stored value is corrupt. */
 export function toStreamEvent(

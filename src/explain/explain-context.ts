@@ -14,7 +14,7 @@ import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
 
 /** The queue position is counted up to this limit. */
-const AHEAD_MAX = 1_000
+const QUEUE_POSITION_MAX = 1_000
 /** How many running jobs of the queue are searched for those with the same concurrency key. */
 const RUNNING_MAX = 500
 
@@ -107,7 +107,7 @@ async function holdersOf(queue: string, key: string, backend: BackendActor): Pro
 }
 
 async function positionOf({ id }: StoredJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
-  const { ahead } = await backend.ask('job.position', { ids: [id], limit: AHEAD_MAX })
+  const { ahead } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
   const count = ahead[0] ?? null
-  return count === null ? null : { count, max: AHEAD_MAX }
+  return count === null ? null : { count, max: QUEUE_POSITION_MAX }
 }

@@ -119,7 +119,7 @@ export class CheckpointCache {
 
   /** Creates the next checkpoint. Throws BAD_STEP if the job would exceed the limit on their number or total size. */
   write(head: StepHead, value: Payload, takes?: number): Checkpoint {
-    requireRoom(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
+    requireCapacity(head.name, this.#bytes + sizeOf(value), this.#payloadBytesMax)
     const number = this.nextNumber(head.name)
     this.count(value)
     return { number, head: headText(head), value, ...(takes !== undefined && { takes }) }
@@ -168,7 +168,7 @@ export class CheckpointCache {
 }
 
 /** Throws BAD_STEP if `bytes` exceeds the size limit for the checkpoints of one job. */
-export function requireRoom(name: string, bytes: number, payloadBytesMax: number): void {
+export function requireCapacity(name: string, bytes: number, payloadBytesMax: number): void {
   if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLarge(name, bytes)
 }
 

@@ -20,7 +20,7 @@ import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { checked, misuse } from '../core/steps/misuse.ts'
 import { headText } from '../steps/checkpoint.ts'
-import { requireRoom } from '../steps/checkpoint-cache.ts'
+import { requireCapacity } from '../steps/checkpoint-cache.ts'
 import { encodeResult } from '../steps/result.ts'
 import {
   type AsynchronousTransaction,
@@ -144,7 +144,7 @@ class StepCommit {
   #encode(result: unknown): Payload {
     const { name, bytes, payloadBytesMax } = this.#parts.order
     const value = encodeResult(name, result, payloadBytesMax)
-    requireRoom(name, bytes + sizeOf(value), payloadBytesMax)
+    requireCapacity(name, bytes + sizeOf(value), payloadBytesMax)
     return value
   }
 

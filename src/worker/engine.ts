@@ -41,12 +41,12 @@ export interface WorkerSettings {
   readonly context: unknown
   readonly retry: RetryOption | null
   readonly queueRetry: ReadonlyMap<string, RetryOption>
-  readonly keepLogs: KeepLogs
+  readonly keepLogs: LogRetention
   readonly transaction: OpenTransaction | null
 }
 
 /** Which lines of `ctx.log` are stored with the job. */
-export interface KeepLogs {
+export interface LogRetention {
   /** How many of a job's most recent lines are stored. 0 stores none. */
   readonly lines: number
   readonly level: LogLevel
@@ -78,7 +78,7 @@ export interface Engine {
   readonly dependencyResolver: DependencyResolver
   readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */
-  readonly onEnded: (id: JobId) => void
+  readonly onFinished: (id: JobId) => void
 }
 
 /** The engine of one worker. Application code runs in the async context in which the worker was created. */

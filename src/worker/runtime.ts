@@ -36,7 +36,7 @@ import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from 
 import { registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { attemptFields, WorkerListeners } from './worker-events.ts'
-import { judgeWorker, type WorkerHealth } from './worker-health.ts'
+import { assessWorkerHealth, type WorkerHealth } from './worker-health.ts'
 
 /**
  * A worker with a free slot is stuck if it has not claimed for this many polls, plus the call deadline and any
@@ -195,10 +195,10 @@ export class Runtime {
     const leaseMs = Math.min(this.settings.leaseMs, ...typeLeases.values())
     const { running, concurrency: slots, isStopping } = this.present
     const leaseSurvivalMs = this.keeper.hasBackgroundRenewer ? Math.max(leaseMs, maxBlockedMs) : leaseMs
-    const trialMs = this.dispatcher.quarantine.isActive ? QUARANTINE_MS : 0
-    const quietMaxMs = QUIET_POLLS * pollMs + this.engine.backend.deadlineMs + trialMs
+    const quarantineMs = this.dispatcher.quarantine.isActive ? QUARANTINE_MS : 0
+    const quietMaxMs = QUIET_POLLS * pollMs + this.engine.backend.deadlineMs + quarantineMs
     const facts = { workerId, running, slots, isStopping, fatal: this.fatal, leaseSurvivalMs, quietMaxMs }
-    return judgeWorker({
+    return assessWorkerHealth({
       ...this.dispatcher.claimHealth.read(),
       ...facts,
       lostSlots: this.lostSlots,
@@ -288,7 +288,7 @@ export class Runtime {
       this.events.ended(ack.kind, fields)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
-    this.engine.onEnded(actor.job.id)
+    this.engine.onFinished(actor.job.id)
     const schedule = originOf(actor.job.metadata)?.schedule
     if (schedule?.isAwaited === true) this.scheduler.ended(schedule.id)
   }

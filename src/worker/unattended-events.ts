@@ -46,7 +46,7 @@ export class UnattendedEvents {
       'a lease expired',
     )
     if (kind !== 'release') this.engine.ends.others(AFTER[kind])
-    if (kind === 'dead' || kind === 'cancel') this.engine.onEnded(lease.id)
+    if (kind === 'dead' || kind === 'cancel') this.engine.onFinished(lease.id)
     if (kind === 'dead') void this.emit([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
   }
 
@@ -55,7 +55,7 @@ export class UnattendedEvents {
     this.engine.ends.others('dlq', ids.length)
     for (const id of ids) {
       this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
-      this.engine.onEnded(id)
+      this.engine.onFinished(id)
     }
     void this.emit(ids, { dlqCode: failure.code, failure })
   }
@@ -64,7 +64,7 @@ export class UnattendedEvents {
   cancelled(id: JobId, failure: Failure): void {
     this.engine.ends.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
-    this.engine.onEnded(id)
+    this.engine.onFinished(id)
     void this.emit([id], { dlqCode: null, failure })
   }
 

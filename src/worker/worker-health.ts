@@ -41,7 +41,7 @@ export interface WorkerFacts extends ClaimHealthReading {
   readonly quietMaxMs: number
 }
 
-export function judgeWorker(facts: WorkerFacts): WorkerHealth {
+export function assessWorkerHealth(facts: WorkerFacts): WorkerHealth {
   const { workerId, slots, running, lostSlots, isStopping, lastClaimMs, failuresInARow, lastError, blockedMs } = facts
   const problems = problemsOf(facts)
   return {

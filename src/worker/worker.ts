@@ -9,7 +9,7 @@ import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
 import type { AppContext, Handler, RetryOption } from '../definitions/job-definition.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
-import type { KeepLogs, WorkerSettings } from './engine.ts'
+import type { LogRetention, WorkerSettings } from './engine.ts'
 import { parseQueues, type QueueChoice, toRetry } from './queue-options.ts'
 import type { Runtime } from './runtime.ts'
 import type { WorkerEvents } from './worker-events.ts'
@@ -182,7 +182,7 @@ export function toSettings(
     context: options.context,
     retry: options.retry === undefined ? null : toRetry(options.retry, 'retry'),
     queueRetry,
-    keepLogs: toKeepLogs(options.keepLogs),
+    keepLogs: toLogRetention(options.keepLogs),
     transaction: parseOpenTransaction(options.transaction),
   }
 }
@@ -197,7 +197,7 @@ function toTypeLeases(handlers: ReadonlyMap<string, Handler<unknown>>, leaseMs: 
 
 const KEEP_LOGS_OPTIONS = new Set(['lines', 'level'])
 
-function toKeepLogs(value: WorkerOptions['keepLogs']): KeepLogs {
+function toLogRetention(value: WorkerOptions['keepLogs']): LogRetention {
   const options = typeof value === 'number' ? { lines: value } : (value ?? {})
   refuseUnknown(options, KEEP_LOGS_OPTIONS, 'keepLogs')
   const { lines = DEFAULTS.keepLogs, level = 'info' } = options

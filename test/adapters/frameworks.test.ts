@@ -118,14 +118,14 @@ const FRAMEWORKS: Readonly<Record<string, (hf: HasDashboard) => Promise<Running>
 }
 
 /** A stand-in for the dashboard that echoes the request. */
-function echo(onGone: () => void): HasDashboard {
+function echo(onExit: () => void): HasDashboard {
   return {
     dashboard:
       ({ basePath } = {}) =>
       async (request) => {
         const { url, signal } = request
         if (!url.endsWith('/slow')) return Response.json({ basePath, url, body: await request.text() })
-        signal.addEventListener('abort', onGone)
+        signal.addEventListener('abort', onExit)
         const body = new ReadableStream({ start: (controller) => controller.enqueue(Buffer.from('begun')) })
         return new Response(body, { headers: { 'content-type': 'text/event-stream' } })
       },

@@ -67,7 +67,7 @@ interface Scene {
 class Producers {
   readonly members: Member[] = []
   readonly #place: Place
-  #hasBegun = false
+  #hasStarted = false
 
   constructor(place: Place) {
     this.#place = place
@@ -80,14 +80,14 @@ class Producers {
     const start = (): Child => {
       const from = nextNumber(readLedger(ledger), name, JOBS)
       const child = new Child('family.mjs', [url, namespace, ledger, name, path, String(from)])
-      if (this.#hasBegun) child.tell('go')
+      if (this.#hasStarted) child.tell('go')
       return child
     }
     this.members.push(new Member(name, start))
   }
 
   begin(): void {
-    this.#hasBegun = true
+    this.#hasStarted = true
     for (const { child } of this.members) child.tell('go')
   }
 }

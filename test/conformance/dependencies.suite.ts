@@ -79,7 +79,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const child = await putAfter(raw, [parent], { onFailure: 'run' })
       expect(await dependenciesDue(raw)).toBe(false)
       const ended = [{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }]
-      expect((await endNext(raw, dead)).endedParents).toEqual(ended)
+      expect((await endNext(raw, dead)).finishedParents).toEqual(ended)
       expect(await dependenciesDue(raw)).toBe(true)
       expect((await due(raw)).ended).toEqual(ended)
       expect(await due(raw, { limit: 0 })).toEqual({ ended: [], polls: [], expiring: [] })
@@ -98,9 +98,9 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         ['waiting', 'waiting'],
         ['queued', 'queued'],
       ]) {
-        const { endedParents = [] } = await endNext(raw, complete)
-        await tellAll(raw, endedParents.flatMap(newsFrom))
-        await due(raw, { notified: endedParents })
+        const { finishedParents = [] } = await endNext(raw, complete)
+        await tellAll(raw, finishedParents.flatMap(newsFrom))
+        await due(raw, { notified: finishedParents })
         expect((await raw.call('job.states', { ids: children.map(({ id }) => id) })).states).toEqual(states)
       }
       expect(await due(raw)).toEqual({ ended: [], polls: [], expiring: [] })
@@ -156,10 +156,10 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const parent = await put(raw)
       const child = definition({ after: { parents: [parent.id], onFailure: 'cancel' } })
       expect(await note(raw, parent.id, child.id)).toEqual({ state: 'queued', isResolvedByReplay: false })
-      const { endedParents = [] } = await endNext(raw, complete)
-      const { outcomes } = await tellAll(raw, endedParents.flatMap(newsFrom))
+      const { finishedParents = [] } = await endNext(raw, complete)
+      const { outcomes } = await tellAll(raw, finishedParents.flatMap(newsFrom))
       expect(outcomes.filter((outcome) => outcome !== 'gone')).toEqual([])
-      await due(raw, { notified: endedParents })
+      await due(raw, { notified: finishedParents })
       await put(raw, child)
       expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
       expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
@@ -191,13 +191,13 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const grandchild = await putAfter(raw, [child])
       const brief = await putAfter(raw, [parent])
       const news = [newsOf(parent.id, child.id, 'badly'), newsOf(parent.id, brief.id, 'badly')]
-      const { outcomes, endedParents } = await tellAll(
+      const { outcomes, finishedParents } = await tellAll(
         raw,
         news.map((each, index) => ({ ...each, keepCancelledMs: index === 0 ? null : 0 })),
       )
       expect(outcomes).toEqual(['cancelled', 'cancelled'])
       const ended = { parent: child.id, state: 'cancelled', isResolvedByReplay: false, children: [grandchild.id] }
-      expect(endedParents).toEqual([ended])
+      expect(finishedParents).toEqual([ended])
       await maintain(raw)
       expect(await stored(raw, child.id)).toMatchObject({ state: 'cancelled' })
       expect(await stateOf(raw, brief)).toBe(null)
@@ -207,13 +207,13 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const raw = await harness().raw()
       const child = await putAfter(raw, [await put(raw)])
       for (const make of [release, (job: Parameters<typeof retryIn>[0]) => retryIn(job, 0)]) {
-        expect((await endNext(raw, make)).endedParents).toBeUndefined()
+        expect((await endNext(raw, make)).finishedParents).toBeUndefined()
         await maintain(raw)
       }
       const lease = await claimOne(raw)
       await harness().advance(60_000)
       const reply = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 1 })
-      expect([reply.ackResults, reply.endedParents]).toEqual([['applied'], undefined])
+      expect([reply.ackResults, reply.finishedParents]).toEqual([['applied'], undefined])
       expect((await due(raw)).ended).toEqual([])
       expect(await stateOf(raw, child)).toBe('waiting')
     })
@@ -323,16 +323,16 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         const retention = keepCounts === undefined ? {} : { keepCounts: { all: keepCounts, queues: {} } }
         const parent = await put(raw)
         const child = await putAfter(raw, [parent])
-        const { endedParents = [] } = await endNext(raw, complete, changes)
-        await due(raw, { notified: endedParents })
+        const { finishedParents = [] } = await endNext(raw, complete, changes)
+        await due(raw, { notified: finishedParents })
         await harness().advance(2_500)
         await maintain(raw, retention)
         expect(await stored(raw, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
         expect(await dependenciesDue(raw)).toBe(true)
-        const expiring = { parent: parent.id, endedAgoMs: expect.any(Number), children: [child.id] }
+        const expiring = { parent: parent.id, finishedAgoMs: expect.any(Number), children: [child.id] }
         const [named, ...others] = (await due(raw)).expiring
         expect([named, others]).toEqual([expiring, []])
-        expect(named?.endedAgoMs).toBeGreaterThanOrEqual(2_500)
+        expect(named?.finishedAgoMs).toBeGreaterThanOrEqual(2_500)
         expect((await due(raw)).expiring).toEqual([])
         await harness().advance(4_000)
         await maintain(raw, retention)
@@ -350,7 +350,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const raw = await harness().raw()
       const parent = await put(raw)
       await putAfter(raw, [parent])
-      await due(raw, { notified: (await endNext(raw, complete, { keepMs: 0 })).endedParents ?? [] })
+      await due(raw, { notified: (await endNext(raw, complete, { keepMs: 0 })).finishedParents ?? [] })
       await harness().advance(2_500)
       await maintain(raw)
       expect((await due(raw)).expiring).toMatchObject([{ parent: parent.id }])
@@ -382,14 +382,14 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const raw = await harness().raw()
       const source = await put(raw)
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
-      const { endedParents: bad = [] } = await endNext(raw, dead)
+      const { finishedParents: bad = [] } = await endNext(raw, dead)
       expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['cancelled', 'waits'])
       await due(raw, { notified: bad })
       const replay = await put(raw, { replayOf: source.id })
-      expect((await endNext(raw, dead)).endedParents).toBeUndefined()
+      expect((await endNext(raw, dead)).finishedParents).toBeUndefined()
       expect(await note(raw, source.id, waits.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
       const again = await put(raw, { replayOf: replay.id })
-      const { endedParents: good = [] } = await endNext(raw, complete)
+      const { finishedParents: good = [] } = await endNext(raw, complete)
       expect(good).toMatchObject([{ parent: source.id, state: 'dlq', isResolvedByReplay: true }])
       expect(good[0]?.children.toSorted()).toEqual([waits.id, runs.id].sort())
       expect(await note(raw, source.id, waits.id)).toEqual({
@@ -429,7 +429,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       }
       expect(seen).toEqual(ids)
       const notified: string[] = []
-      let { endedParents: ended = [] } = await endNext(raw, dead)
+      let { finishedParents: ended = [] } = await endNext(raw, dead)
       while (ended.length > 0) {
         expect(ended[0]?.children.length).toBeLessThanOrEqual(CHILDREN_MAX)
         notified.push(...ended.flatMap(({ children }) => children))
@@ -476,10 +476,10 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         const endParents = async (): Promise<void> => {
           for (const jobs of inParts(leases, random)) {
             const acks = jobs.map((job) => complete(job))
-            const { endedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
-            if (endedParents.length === 0 || isLost()) continue
-            await tellAll(worker, endedParents.flatMap(newsFrom))
-            if (!isLost()) await due(worker, { notified: endedParents })
+            const { finishedParents = [] } = await worker.call('job.ackAndClaim', { acks, claims: [], resend: false })
+            if (finishedParents.length === 0 || isLost()) continue
+            await tellAll(worker, finishedParents.flatMap(newsFrom))
+            if (!isLost()) await due(worker, { notified: finishedParents })
           }
         }
         const addChildren = async (): Promise<void> => {

@@ -47,17 +47,17 @@ export function stopSuite({ harness }: SuiteContext): void {
       const handlers = [inThread(contract, THREAD_MODULE)]
       const worker = await harness().worker(hf, { handlers, concurrency: 1 })
       const enqueue = () => hf.enqueue(contract, { act: 'untilAborted' }, { retry: retry.none() })
-      const hasBegun = (id: string) => eventually(async () => (await hf.get(id))?.progress === 'begun', 'it began')
+      const hasStarted = (id: string) => eventually(async () => (await hf.get(id))?.progress === 'begun', 'it began')
       const [first, second, third] = [await enqueue(), await enqueue(), await enqueue()]
-      await hasBegun(first.id)
+      await hasStarted(first.id)
       worker.addSlot()
-      await hasBegun(second.id)
+      await hasStarted(second.id)
       const removed = worker.removeSlot()
       await hf.cancel(second.id)
       expect(await within(removed, 'removeSlot')).toBe(1)
       expect(await hf.get(third.id)).toMatchObject({ state: 'queued', progress: null })
       await hf.cancel(first.id)
-      await hasBegun(third.id)
+      await hasStarted(third.id)
       await hf.cancel(third.id)
     })
 

@@ -94,13 +94,13 @@ export function startsSuite({ harness }: SuiteContext): void {
       type: string,
       input: string,
       options: (deadlineMs: number) => EnqueueOptions,
-      hasBegun: () => boolean,
+      hasStarted: () => boolean,
     ): Promise<string> {
       for (let deadlineMs = DEADLINE_MS; ; deadlineMs *= 2) {
         const { id } = await hf.enqueue(type, input, { retry: retry.none(), ...options(deadlineMs) })
         const came = await eventually(async () => {
           const hasEnded = (await hf.get(id))?.state === 'dlq'
-          return hasBegun() ? 'in time' : hasEnded && 'too late'
+          return hasStarted() ? 'in time' : hasEnded && 'too late'
         }, 'it begins')
         if (came === 'in time') return id
       }

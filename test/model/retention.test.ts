@@ -1,7 +1,7 @@
 /** Tests the parsing of retention options: short and long forms, ages, counts, queues and invalid values. */
 import { connect } from 'holdfast'
 import { describe, expect, it, test } from 'vitest'
-import { keepCountsOf, keepDeadOf } from '#dist/src/actors/maintenance/retention-request.js'
+import { deadRetentionOf, retentionCountsOf } from '#dist/src/actors/maintenance/retention-request.js'
 import { parseRetention, type RetentionSettings, retentionIn } from '#dist/src/definitions/retention.js'
 import { codeOf, rejection } from '../support/event.ts'
 
@@ -18,8 +18,8 @@ const usual = {
 describe('retention', () => {
   test('defaults to a week, and to forever for dead letters', () => {
     expect(parseRetention({})).toEqual({ ...usual, queues: new Map(), lanes: new Map() })
-    expect(keepDeadOf(parseRetention({}))).toEqual({ keepDeadMs: null })
-    expect(keepCountsOf(parseRetention({}))).toBeUndefined()
+    expect(deadRetentionOf(parseRetention({}))).toEqual({ keepDeadMs: null })
+    expect(retentionCountsOf(parseRetention({}))).toBeUndefined()
   })
 
   test.each<[RetentionSettings, Partial<typeof usual>]>([
@@ -47,8 +47,8 @@ describe('retention', () => {
     expect(retentionIn(parsed, 'other')).toMatchObject({ completedMs: 7 * DAY, completedCount: 10, deadMs: DAY })
     expect(retentionIn(parsed, 'mail')).toEqual({ ...usual, completedMs: 3_600_000, deadMs: null })
     expect(retentionIn(parsed, 'b')).toEqual({ ...usual, completedCount: 10, deadMs: DAY })
-    expect(keepDeadOf(parsed)).toEqual({ keepDeadMs: DAY, keepDeadMsOf: { mail: null } })
-    expect(keepCountsOf(parsed)).toEqual({
+    expect(deadRetentionOf(parsed)).toEqual({ keepDeadMs: DAY, keepDeadMsOf: { mail: null } })
+    expect(retentionCountsOf(parsed)).toEqual({
       all: { completed: 10, cancelled: null, dlq: null },
       queues: {
         mail: { completed: null, cancelled: null, dlq: null },

@@ -7,7 +7,7 @@ import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { grantsFor } from '#dist/src/backends/postgres/migrate.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { ENDING, endRow } from '#dist/src/backends/sql/jobs/finish.js'
+import { ENDING, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { eventually } from '../support/event.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOne, complete, put, settle } from '../support/protocol.ts'
@@ -41,7 +41,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     const row = {
       job_ack_and_claim: completion,
       job_delete: { id, token, from: 'running' },
-      job_finish: endRow(ending),
+      job_finish: finishRow(ending),
     }[name]
     await other.query('BEGIN')
     const statement = statements.get(name)

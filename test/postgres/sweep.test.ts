@@ -167,7 +167,7 @@ it('a slow claim starts a sweep, at most once per interval', async () => {
   const facts = { defaultIsolation: 'read committed' }
   const begun = new Sweep({ query, facts } as never, 'holdfast', { monotonic: () => now })
   const tell = async (durationMs: number): Promise<number> => {
-    begun.claimTook(durationMs)
+    begun.recordClaimDuration(durationMs)
     await Promise.resolve()
     return looks
   }

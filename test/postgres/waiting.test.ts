@@ -42,7 +42,7 @@ it('a child committed late does not block its parent, and polls for the outcome'
   await note(raw, parent.id, child.id)
   await admin.query('BEGIN')
   await awaitSteps(raw.transactional.enqueue(child), async (text, values) => (await admin.query(text, values)).rows)
-  expect((await turn(raw, [await claimOne(raw)])).endedParents).toBeUndefined()
+  expect((await turn(raw, [await claimOne(raw)])).finishedParents).toBeUndefined()
   expect((await due(raw)).ended).toEqual([])
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
@@ -70,7 +70,7 @@ it('registering, finishing, notifying and confirming in different orders never d
     const dependenciesOf = (): readonly Dependency[] =>
       shuffled(parents.flatMap(({ id }) => children.map((child) => ({ parent: id, child: child.id }))))
     const make = (raw: PostgresBackend) => raw.call('dependency.create', { dependencies: dependenciesOf() })
-    const [, , { endedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])
+    const [, , { finishedParents = [] }] = await Promise.all([make(second), make(third), turn(first, shuffled(leases))])
     await second.call('job.enqueue', { jobs: children })
     const { parents: standings } = await second.call('dependency.create', { dependencies: dependenciesOf() })
     expect({ seed, open: standings.filter((each) => each?.state !== 'completed') }).toEqual({ seed, open: [] })
@@ -83,7 +83,7 @@ it('registering, finishing, notifying and confirming in different orders never d
     await Promise.all(backends.map((raw) => tellAll(raw, shuffled(news).flatMap(newsFrom))))
     await Promise.all(backends.map((raw) => due(raw, { notified: shuffled(news) })))
     const { states } = await first.call('job.states', { ids: children.map(({ id }) => id) })
-    expect({ seed, states, ended: endedParents.length <= 100 }).toEqual({
+    expect({ seed, states, ended: finishedParents.length <= 100 }).toEqual({
       seed,
       states: ['queued', 'queued', 'queued'],
       ended: true,

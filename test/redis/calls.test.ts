@@ -35,7 +35,7 @@ afterAll(async () => {
 })
 
 const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, wakeOthers: () => {}, soon: () => {} }
-const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onEnded: () => {} }
+const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onFinished: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 
 /** Creates a store whose calls the test observes and answers. */

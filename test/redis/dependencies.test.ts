@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { beforeAll, beforeEach, expect, it } from 'vitest'
-import type { EndedParent } from '#dist/src/backends/protocol/index.js'
+import type { FinishedParent } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
@@ -49,7 +49,7 @@ it('discovers a dependency from another process before finishing the parent, and
   const child = await putAfter(producer, [parent], { queue: 'far' })
   const reply = await worker.call('job.ackAndClaim', { acks: [completeUnkept(lease)], claims: [], resend: false })
   const ended = { parent: parent.id, state: 'completed', isResolvedByReplay: false, children: [child.id] }
-  expect(reply).toMatchObject({ ackResults: ['applied'], endedParents: [ended] })
+  expect(reply).toMatchObject({ ackResults: ['applied'], finishedParents: [ended] })
   expect(await stored(worker, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
   await sound()
 })
@@ -59,12 +59,12 @@ it('removes all dependency keys from a queue when its last dependency is gone', 
   const parent = await put(backend)
   const child = await putAfter(backend, [parent])
   const lease = await claimOne(backend)
-  const { endedParents = [] } = await backend.call('job.ackAndClaim', {
+  const { finishedParents = [] } = await backend.call('job.ackAndClaim', {
     ...{ acks: [completeUnkept(lease)], claims: [], resend: false },
   })
-  await tellAll(backend, endedParents.flatMap(newsFrom))
+  await tellAll(backend, finishedParents.flatMap(newsFrom))
   await settle(backend, completeUnkept(await claimOne(backend)))
-  await due(backend, { notified: endedParents, forget: [parent.id] })
+  await due(backend, { notified: finishedParents, forget: [parent.id] })
   await backend.call('store.maintain', { limit: 10, keepDeadMs: null })
   expect(await server.command('HEXISTS', key('meta'), 'linked')).toBe(0)
   expect(await server.command('EXISTS', ...['defs', 'parents', 'children', 'waits'].map((role) => key(role)))).toBe(0)
@@ -77,8 +77,8 @@ it('removes parents that were retained only for their children when the last chi
   const parents = [await put(backend), await put(backend)]
   const children = [await putAfter(backend, parents), await putAfter(backend, parents)]
   const acks = (await claim(backend, { limit: 2 })).map(completeUnkept)
-  const { endedParents = [] } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
-  await tellAll(backend, endedParents.flatMap(newsFrom))
+  const { finishedParents = [] } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
+  await tellAll(backend, finishedParents.flatMap(newsFrom))
   const statesOf = async (jobs: readonly JobDefinition[]) =>
     (await backend.call('job.states', { ids: jobs.map(({ id }) => id) })).states
   expect(await statesOf(children)).toEqual(['queued', 'queued'])
@@ -86,7 +86,7 @@ it('removes parents that were retained only for their children when the last chi
   expect(await statesOf(parents)).toEqual(['completed', 'completed'])
   await backend.call('job.cancel', { ids: children.map(({ id }) => id), force: false, keepMs: null })
   expect(await statesOf(parents)).toEqual([null, null])
-  await due(backend, { notified: endedParents })
+  await due(backend, { notified: finishedParents })
   expect(await server.command('EXISTS', ...['parents', 'children', 'released'].map((role) => key(role)))).toBe(0)
   await sound()
 })
@@ -150,7 +150,7 @@ it('resolves a child by polling when a failover lost its registration', async ()
   await server.command('DEL', ...['parents', 'children'].map((role) => key(role, 'far')))
   const lease = await claimOne(backend, { queues: ['far'] })
   const reply = await backend.call('job.ackAndClaim', { acks: [dead(lease)], claims: [], resend: false })
-  expect(reply.endedParents).toBeUndefined()
+  expect(reply.finishedParents).toBeUndefined()
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
   expect(await tell(backend, parent.id, child.id, 'badly')).toBe('cancelled')
   await sound()
@@ -246,10 +246,10 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
     await cost(() => backend.call('job.enqueue', { jobs: part }))
   }
   const lease = await claimOne(backend)
-  let ended: readonly EndedParent[] = []
+  let ended: readonly FinishedParent[] = []
   const turn = { acks: [complete(lease)], claims: [], resend: false }
   await cost(async () => {
-    ended = (await backend.call('job.ackAndClaim', turn)).endedParents ?? []
+    ended = (await backend.call('job.ackAndClaim', turn)).finishedParents ?? []
   })
   while (ended.length > 0) {
     await cost(() => tellAll(backend, ended.flatMap(newsFrom)))

@@ -16,7 +16,7 @@ import { job } from './support.ts'
 const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, wakeOthers: () => {}, soon: () => {} }
 /** Disables timers, so that events are relayed only by reads. */
 const timers = { ...systemTimers, set: () => null }
-const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onEnded: () => {} }
+const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onFinished: () => {} }
 const FEED = '$jobs'
 
 let server: RedisServer

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type {
   Ack,
-  EndedParent,
+  FinishedParent,
   MessageType,
   ParentNotification,
   Reply,
@@ -72,11 +72,11 @@ class Side {
     const acks = [...this.tokens].sort().flatMap(([id, token]) => endOf(id, token) ?? [])
     for (const { id } of acks) this.tokens.delete(id)
     const reply = await this.call('job.ackAndClaim', { acks, claims: [], resend: false })
-    await this.tell(reply.endedParents)
+    await this.tell(reply.finishedParents)
   }
 
   /** Notifies the children of finished parents, as `DependencyResolver` does. */
-  async tell(parents: readonly EndedParent[] = []): Promise<void> {
+  async tell(parents: readonly FinishedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
       ended = (await this.call('dependency.due', { notified: ended, forget: [], limit: 100 })).ended
@@ -111,7 +111,7 @@ class Side {
   private async send(notifications: readonly ParentNotification[]): Promise<void> {
     if (notifications.length > 0)
       await this.tell(
-        (await this.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })).endedParents,
+        (await this.call('dependency.notify', { notifications, lostAfterMs: LOST_AFTER_MS })).finishedParents,
       )
   }
 
@@ -207,7 +207,7 @@ async function take(asked: Step, sides: readonly Side[], known: JobDefinition[])
     if (id === undefined) return
     for (const side of sides) {
       if ('cancel' in asked)
-        await side.tell((await side.call('job.cancel', { ids: [id], force: true, keepMs: null })).endedParents)
+        await side.tell((await side.call('job.cancel', { ids: [id], force: true, keepMs: null })).finishedParents)
       else await side.call('job.remove', { ids: [id] })
       await side.look()
     }

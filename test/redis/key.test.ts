@@ -7,11 +7,11 @@ import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import {
   keyPatterns,
   keyspaceKey,
-  nudgeKey,
   QueueKeys,
   queueOfWakeKey,
   registryKey,
   wakeKey,
+  wakeSignalKey,
 } from '#dist/src/backends/redis/key.js'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 
@@ -24,7 +24,7 @@ const ofNamespace = (namespace: string): readonly string[] => [
   keyspaceKey(namespace),
   wakeKey(namespace, 'mail'),
   wakeKey(namespace, 'default'),
-  nudgeKey(namespace, 'me'),
+  wakeSignalKey(namespace, 'me'),
 ]
 const slotsOf = (keys: readonly string[]): ReadonlySet<number> => new Set(keys.map(slotOf))
 

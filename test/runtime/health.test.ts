@@ -5,7 +5,7 @@ import { ClaimHealth } from '#dist/src/actors/dispatch/claim-health.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { judgeWorker, type WorkerFacts } from '#dist/src/worker/worker-health.js'
+import { assessWorkerHealth, type WorkerFacts } from '#dist/src/worker/worker-health.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<unknown>('task')
@@ -27,11 +27,11 @@ const sound: WorkerFacts = {
   lastError: null,
   blockedMs: 0,
 }
-const problemsOf = (facts: Partial<WorkerFacts>) => judgeWorker({ ...sound, ...facts }).problems
+const problemsOf = (facts: Partial<WorkerFacts>) => assessWorkerHealth({ ...sound, ...facts }).problems
 
 describe('a worker', () => {
   it('is healthy while its claims succeed, or while it has no reason to claim', () => {
-    expect(judgeWorker(sound)).toMatchObject({ ok: true, problems: [] })
+    expect(assessWorkerHealth(sound)).toMatchObject({ ok: true, problems: [] })
     expect(problemsOf({ running: 2, quietMs: 3_600_000, lastClaimMs: 3_600_000 })).toEqual([])
     expect(problemsOf({ isStopping: true, quietMs: 3_600_000 })).toEqual([])
     expect(problemsOf({ lostSlots: 3, blockedMs: 29_999 })).toEqual([])

@@ -29,8 +29,11 @@ test.each(['inline', 'thread', 'process'] as const)(
     for (const form of FORMS) {
       const { id, result } = await hf.enqueue(task, form).then((job) => ({ id: job.id, result: () => job.result() }))
       const suspendedIn = async (round: number): Promise<void> => {
-        const hasBegun = async () => (await hf.steps(id)).some(({ name }) => name === `pause:${round}`)
-        await eventually(async () => (await hasBegun()) && (await hf.get(id))?.state === 'scheduled', `round ${round}`)
+        const hasStarted = async () => (await hf.steps(id)).some(({ name }) => name === `pause:${round}`)
+        await eventually(
+          async () => (await hasStarted()) && (await hf.get(id))?.state === 'scheduled',
+          `round ${round}`,
+        )
         const waits = (await hf.explain(id))?.steps?.waits.map(({ name }) => name)
         expect(waits?.sort(), form).toEqual([`disputed:${round}`, `paid:${round}`, `pause:${round}`])
       }

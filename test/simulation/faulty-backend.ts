@@ -3,7 +3,7 @@
  * The store executes one message at a time and records its effect. The checkers verify that history.
  * The network delays, drops, cuts, duplicates and reorders messages, driven by one seeded random source.
  */
-import type { Backend, HintListener, HintSubscription, LeaseKeeping } from '#dist/src/backends/backend.js'
+import type { Backend, HintListener, HintSubscription, LeaseTracking } from '#dist/src/backends/backend.js'
 import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { LeaseTerms } from '#dist/src/backends/lease/lease-policy.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
@@ -175,7 +175,7 @@ export class FaultyBackend implements Backend {
     if (this.thread !== null) this.thread.way.faults = faults
   }
 
-  keepLeases(terms: LeaseTerms): LeaseKeeping | null {
+  keepLeases(terms: LeaseTerms): LeaseTracking | null {
     if (this.thread === null) return null
     const { backgroundRenewer } = this.thread
     this.boards += 1

@@ -5,7 +5,7 @@ import { StoreCaller } from '#dist/src/actors/kernel/store-call.js'
 import type { Backend, HintSubscription } from '#dist/src/backends/backend.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { everyHint, keepsNoLeases, neverChanges } from '#dist/src/backends/shared/local.js'
+import { everyHint, neverChanges, noLeaseTracking } from '#dist/src/backends/shared/local.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
@@ -25,7 +25,7 @@ class ScriptedBackend implements Backend {
   readonly limits = { enqueueJobs: 10, acksPerCall: 10, claimJobs: 10 }
   readonly overlapsAcks = false
   readonly onChange = neverChanges
-  readonly keepLeases = keepsNoLeases
+  readonly keepLeases = noLeaseTracking
   readonly requests: unknown[] = []
   private readonly answers: Answer[]
 

@@ -7,15 +7,15 @@ import { describe, expect, it, test } from 'vitest'
 import { packageManagerOf, withPg } from '#dist/src/backends/shared/package-advice.js'
 import {
   checkSqliteVersion,
-  lacksCompiler,
+  isCompilerMissing,
   loadDriver,
   type Machine,
 } from '#dist/src/backends/sqlite/connection/driver.js'
 import type { HoldfastError } from '#dist/src/core/errors.js'
 import { temporaryFolder } from '../support/cli.ts'
 
-const NODE_20: Machine = { nodeVersion: 'v20.19.0', manager: 'npm', lacksCompiler: false }
-const NODE_24: Machine = { nodeVersion: 'v24.1.0', manager: 'npm', lacksCompiler: false }
+const NODE_20: Machine = { nodeVersion: 'v20.19.0', manager: 'npm', isCompilerMissing: false }
+const NODE_24: Machine = { nodeVersion: 'v24.1.0', manager: 'npm', isCompilerMissing: false }
 
 /**
  * A fake driver that throws `message` when a database is opened, as better-sqlite3 does. With null it loads normally.
@@ -92,9 +92,9 @@ describe('better-sqlite3', () => {
   })
 
   it('recommends a newer Node version or build tools if there is no compiler', () => {
-    const { message } = refusal(() => loadDriver(absent, { ...NODE_20, lacksCompiler: true }))
+    const { message } = refusal(() => loadDriver(absent, { ...NODE_20, isCompilerMissing: true }))
     expect(message).toMatch(/lacks make, a C\+\+ compiler or Python 3\. Use Node 22 or later.*build-essential python3/)
-    expect(refusal(() => loadDriver(absent, { ...NODE_24, lacksCompiler: true })).message).not.toMatch(/compiler/)
+    expect(refusal(() => loadDriver(absent, { ...NODE_24, isCompilerMissing: true })).message).not.toMatch(/compiler/)
   })
 
   it('is loaded only after its version has been checked', () => {
@@ -129,9 +129,9 @@ test('reports a missing pg package, and passes other import errors through', asy
 test('looks for build tools on the PATH', () => {
   const folder = temporaryFolder()
   for (const tool of ['make', 'g++']) writeFileSync(join(folder, tool), '')
-  expect(lacksCompiler(folder, 'linux')).toBe(true)
+  expect(isCompilerMissing(folder, 'linux')).toBe(true)
   writeFileSync(join(folder, 'python3'), '')
-  expect([lacksCompiler(folder, 'linux'), lacksCompiler('', 'linux'), lacksCompiler('', 'win32')]).toEqual([
+  expect([isCompilerMissing(folder, 'linux'), isCompilerMissing('', 'linux'), isCompilerMissing('', 'win32')]).toEqual([
     false,
     true,
     false,

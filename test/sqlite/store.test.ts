@@ -375,10 +375,10 @@ test('truncates the WAL after a long-running reader has finished', () => {
   for (let index = 0; index < 52; index += 1) {
     store.call('job.enqueue', { jobs: [job(String(index), { payload })] })
   }
-  store.connection.housekeep()
+  store.connection.maintainWal()
   expect(logBytes(store.connection)).toBeGreaterThan(50_000_000)
   reader.connection.database.exec('COMMIT')
-  store.connection.housekeep()
+  store.connection.maintainWal()
   expect(logBytes(store.connection)).toBe(0)
   expect(isThere(store, '0', '51')).toEqual([true, true])
   reader.close()

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Surroundings } from '#dist/src/backends/sqlite/connection/connection.js'
+import type { Environment } from '#dist/src/backends/sqlite/connection/connection.js'
 import { SqliteStore, type SqliteStoreOptions } from '#dist/src/backends/sqlite/store.js'
 import { type Clock, systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
@@ -23,7 +23,7 @@ export class ManualClock implements Clock {
 
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
 
-export const surroundingsOf = (clock: Clock): Surroundings => ({
+export const surroundingsOf = (clock: Clock): Environment => ({
   clock,
   random: systemRandom,
   pause: (durationMs) => {

@@ -5,7 +5,7 @@
 import Database from 'better-sqlite3'
 import { beforeEach, expect, test } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { ENDING, type Ending, endRow } from '#dist/src/backends/sql/jobs/finish.js'
+import { ENDING, type Ending, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
 import { write } from '#dist/src/backends/sql/plan.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { SqliteTransactional } from '#dist/src/backends/sqlite/transactional.js'
@@ -30,7 +30,7 @@ const register = (child: string) =>
 function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
-  const plan = write('job_finish', [endRow({ ...ENDING, token: null, ...ending }, true)])
+  const plan = write('job_finish', [finishRow({ ...ENDING, token: null, ...ending }, true)])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 
@@ -60,7 +60,7 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   // From now on, the parent's record is pinned for its children.
   clock.advance(10_000)
   store.call('store.maintain', { limit: 10, keepDeadMs: null })
-  expect(due().expiring).toEqual([{ parent: 'mail/parent', endedAgoMs: 12_000, children }])
+  expect(due().expiring).toEqual([{ parent: 'mail/parent', finishedAgoMs: 12_000, children }])
   due({ forget: ['mail/parent'] })
   expect(store.call('store.maintain', { limit: 10, keepDeadMs: null }).pruned).toBe(1)
   expect(rowsLeft()).toEqual([0, 0, 0])
@@ -84,7 +84,7 @@ test('leaves no dependency rows after jobs are removed and purged', () => {
   }).claimResults[0]?.jobs ?? [{ id: '', token: '' }]
   const { id, token } = lease ?? { id: '', token: '' }
   const end = { kind: 'complete', id, token, durationMs: 1, keepMs: null, output: '1', keepOutputMs: null } as const
-  expect(store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false }).endedParents).toBeUndefined()
+  expect(store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false }).finishedParents).toBeUndefined()
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
     store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),

@@ -1,7 +1,7 @@
 /** Test helpers for the dependency messages of the backend protocol. */
 import type { Backend } from '#dist/src/backends/backend.js'
 import type {
-  EndedParent,
+  FinishedParent,
   NotificationOutcome,
   ParentNotification,
   ParentStatus,
@@ -22,7 +22,12 @@ export const newsOf = (parent: JobId, child: JobId, ended: ParentNotification['e
   ...(ended === 'well' ? { ended } : { ended, failure: FAILURES[ended], keepCancelledMs: null, keepDeadMs: null }),
 })
 
-export const newsFrom = ({ parent, state, isResolvedByReplay, children }: EndedParent): readonly ParentNotification[] =>
+export const newsFrom = ({
+  parent,
+  state,
+  isResolvedByReplay,
+  children,
+}: FinishedParent): readonly ParentNotification[] =>
   children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'well' : 'badly'))
 
 export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStatus | null | undefined> {

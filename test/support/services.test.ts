@@ -1,7 +1,7 @@
 /** Tests how servers are found on different machines: the first method that works, or an error that lists all three. */
 import { describe, expect, it } from 'vitest'
 import { rejection } from './event.ts'
-import { findService, findServices, type Surroundings, service } from './services.ts'
+import { type Environment, findService, findServices, service } from './services.ts'
 
 interface Machine {
   readonly programs?: Record<string, string>
@@ -11,7 +11,7 @@ interface Machine {
   readonly packages?: Record<string, string> | null
 }
 
-function machine({ programs = {}, hasEngine = false, isDebianRoot = false, packages = {} }: Machine): Surroundings & {
+function machine({ programs = {}, hasEngine = false, isDebianRoot = false, packages = {} }: Machine): Environment & {
   readonly installed: string[]
 } {
   const present = { ...programs }

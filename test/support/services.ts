@@ -23,7 +23,7 @@ export interface Services {
 }
 
 /** The interface through which the search inspects and changes the machine. */
-export interface Surroundings {
+export interface Environment {
   /** The entries of a folder, or none if it does not exist. */
   names(folder: string): Promise<readonly string[]>
   /** The output of `program --version`, or null if the program does not exist. */
@@ -107,7 +107,7 @@ const NEEDS: Readonly<Record<ServiceName, Need>> = {
 }
 
 /** Uses the first method that works. Otherwise throws an error that explains why each failed. */
-export async function findService(name: ServiceName, surroundings: Surroundings = thisMachine): Promise<Place> {
+export async function findService(name: ServiceName, surroundings: Environment = thisMachine): Promise<Place> {
   const need = NEEDS[name]
   const local = await findLocal(need, surroundings)
   if (typeof local !== 'string') return local
@@ -123,7 +123,7 @@ export async function findService(name: ServiceName, surroundings: Surroundings 
   throw missing(need, { local, noContainer, noPackage })
 }
 
-async function findLocal({ programs, problem }: Need, surroundings: Surroundings): Promise<Place | string> {
+async function findLocal({ programs, problem }: Need, surroundings: Environment): Promise<Place | string> {
   const problems: string[] = []
   for (const name of programs) {
     const found = await matches(name, surroundings)
@@ -139,7 +139,7 @@ async function findLocal({ programs, problem }: Need, surroundings: Surroundings
 }
 
 /** Expands `*` in a path to version numbers, highest first. */
-async function matches(pattern: string, surroundings: Surroundings): Promise<readonly string[]> {
+async function matches(pattern: string, surroundings: Environment): Promise<readonly string[]> {
   const [, folder, before, after, rest] = /^(.*\/)([^/*]*)\*([^/]*)\/(.*)$/.exec(pattern) ?? []
   if (folder === undefined || before === undefined || after === undefined || rest === undefined) return [pattern]
   const names = await surroundings.names(folder)
@@ -150,7 +150,7 @@ async function matches(pattern: string, surroundings: Surroundings): Promise<rea
     .map((name) => join(folder, name, rest))
 }
 
-async function installProblem({ packages }: Need, surroundings: Surroundings): Promise<string | null> {
+async function installProblem({ packages }: Need, surroundings: Environment): Promise<string | null> {
   try {
     await surroundings.install(packages)
     return null
@@ -180,7 +180,7 @@ function missing({ what, programs, image, packages }: Need, { local, noContainer
 const run = promisify(execFile)
 const POLICY = '/usr/sbin/policy-rc.d'
 
-const thisMachine: Surroundings = {
+const thisMachine: Environment = {
   names: (folder) => readdir(folder).catch(() => []),
   version: async (program) => {
     try {
@@ -231,7 +231,7 @@ export function service(name: keyof Services): Promise<Place> {
 }
 
 /** Finds all services for the run. */
-export async function findServices(surroundings: Surroundings = thisMachine): Promise<Services> {
+export async function findServices(surroundings: Environment = thisMachine): Promise<Services> {
   return {
     redis: await findService('redis', surroundings),
     postgres: await findService('postgres', surroundings),

@@ -12,7 +12,7 @@
 import {
   CHILDREN_MAX,
   type Dependency,
-  type EndedParent,
+  type FinishedParent,
   type ParentNotification,
   type ParentStatus,
   type Reply,
@@ -32,7 +32,7 @@ export interface DependencyResolverOptions {
   readonly retention: Retention
   readonly warn: Warn
   /** Called for each child that was cancelled or dead-lettered because of a parent. */
-  readonly onEnded: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
+  readonly onFinished: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
 type Notified = Request<'dependency.due'>['notified'][number]
@@ -57,7 +57,7 @@ export class DependencyResolver {
   readonly #options: DependencyResolverOptions
   #toCheck: Dependency[] = []
   #unregistered: Dependency[] = []
-  #ended: EndedParent[] = []
+  #ended: FinishedParent[] = []
   #notified: Notified[] = []
   #forget: readonly UnusedParent[] = []
   #isDue = false
@@ -68,7 +68,7 @@ export class DependencyResolver {
   }
 
   /** Notifies the children of the finished parents that a reply reported. */
-  notify(parents: readonly EndedParent[]): void {
+  notify(parents: readonly FinishedParent[]): void {
     const withChildren = parents.filter(({ children }) => children.length > 0)
     if (withChildren.length === 0) return
     this.#ended.push(...withChildren)
@@ -196,7 +196,7 @@ export class DependencyResolver {
       some.forEach((one, index) => {
         const outcome = outcomes[index]
         if (one.ended === 'well' || (outcome !== 'cancelled' && outcome !== 'dead')) return
-        this.#options.onEnded(one.child, outcome === 'dead' ? 'dlq' : 'cancelled', one.failure)
+        this.#options.onFinished(one.child, outcome === 'dead' ? 'dlq' : 'cancelled', one.failure)
       })
     }
   }
@@ -244,11 +244,11 @@ export class DependencyResolver {
 
   /** Returns the number of children, or null if one of them has not finished. */
   async #countIfFinished(
-    { parent, endedAgoMs, children }: ExpiringParent,
+    { parent, finishedAgoMs, children }: ExpiringParent,
     first: ReadonlyMap<JobId, JobState | null>,
   ): Promise<number | null> {
     const hasEnded = (state: JobState | null): boolean =>
-      state === null ? endedAgoMs >= UNSTORED_MS : isTerminal(state)
+      state === null ? finishedAgoMs >= UNSTORED_MS : isTerminal(state)
     let states = first
     let count = 0
     for (let page = children; page.length > 0; ) {

@@ -5,10 +5,10 @@
  * for as many claims as there are queues. Otherwise the worker would release and reclaim the job for as long as other
  * jobs occupy all slots.
  */
-import type { Claim, ClaimedJob, ClaimResult, KeepDead } from '../../backends/protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { nonce } from '../../core/random.ts'
-import { keepDeadOf } from '../maintenance/retention-request.ts'
+import { deadRetentionOf } from '../maintenance/retention-request.ts'
 import type { TopicPartitions } from '../topics/partition-assignment.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { isSuspect } from './quarantine.ts'
@@ -17,7 +17,7 @@ import { QueueOrder } from './queue-order.ts'
 export class ClaimRequests {
   private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions'>
   readonly load: ClaimLoad
-  private readonly keepDead: KeepDead
+  private readonly keepDead: DeadRetention
   private readonly types: readonly string[]
   readonly queues: QueueOrder
   private readonly stealing: WorkStealing
@@ -32,7 +32,7 @@ export class ClaimRequests {
     this.queues = new QueueOrder(options, options.env.clock)
     this.stealing = new WorkStealing(options.env.clock, options.queues.length)
     this.load = new ClaimLoad(options.leaseMs)
-    this.keepDead = keepDeadOf(options.env.retention)
+    this.keepDead = deadRetentionOf(options.env.retention)
     this.types = [...options.env.handlers.keys()]
   }
 

@@ -4,7 +4,7 @@
  * responded.
  */
 import type { Backend } from '../../backends/backend.ts'
-import type { Claim, EndedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
+import type { Claim, FinishedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -48,7 +48,7 @@ export interface BackendActorOptions {
   /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
   /** Called with the finished parent jobs that a reply reports. */
-  readonly onEndedParents?: (parents: readonly EndedParent[]) => void
+  readonly onFinishedParents?: (parents: readonly FinishedParent[]) => void
   readonly meter?: MeterSwitch
 }
 
@@ -210,8 +210,8 @@ export class BackendActor {
   }
 
   /** Throws OVERLOADED if an enqueue would be rejected now. This saves the caller from encoding the job first. */
-  requireRoom(): void {
-    this.enqueues.requireRoom()
+  requireCapacity(): void {
+    this.enqueues.requireCapacity()
   }
 
   /**

@@ -85,7 +85,7 @@ export class Merger<Q, R> {
   /**
    * Throws OVERLOADED if a request was rejected and no room has been freed since. Lets callers skip building a request.
    */
-  requireRoom(): void {
+  requireCapacity(): void {
     if (this.isRefusing) throw this.overloaded()
   }
 

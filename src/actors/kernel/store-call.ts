@@ -3,7 +3,7 @@
  * call with an unknown outcome is resent with the same ids and tokens, so a retry cannot apply it twice.
  */
 import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
-import type { EndedParent, MessageType, Reply, Request, WithEndedParents } from '../../backends/protocol/index.ts'
+import type { FinishedParent, MessageType, Reply, Request, WithFinishedParents } from '../../backends/protocol/index.ts'
 import type { Clock, Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { InFlightSet, type Member } from '../../core/in-flight-set.ts'
@@ -23,7 +23,7 @@ export interface StoreCallOptions {
   /** The time limit for one try. */
   readonly callDeadlineMs: number
   /** Called with the finished parent jobs that a reply reports. */
-  readonly onEndedParents?: (parents: readonly EndedParent[]) => void
+  readonly onFinishedParents?: (parents: readonly FinishedParent[]) => void
 }
 
 /** A call in flight, or the backoff before its next try. */
@@ -106,8 +106,8 @@ export class StoreCaller {
         const reply = await this.once(type, revise(request, mayBeDone), Math.min(this.options.callDeadlineMs, leftMs))
         this.recordContact(type, request, { lastOkAt: clock.now(), failuresInARow: 0, lastError: null })
         if (this.locked.size > 0) this.locked.delete(type)
-        const { endedParents } = reply as WithEndedParents
-        if (endedParents !== undefined) this.options.onEndedParents?.(endedParents)
+        const { finishedParents } = reply as WithFinishedParents
+        if (finishedParents !== undefined) this.options.onFinishedParents?.(finishedParents)
         return reply
       } catch (thrown) {
         const error = toStoreError(thrown)

@@ -11,7 +11,7 @@
  * - catching up: there was a gap, such as a blocked event loop or a suspended machine. All leases are renewed first.
  * The worker waits for `afterGap` before it starts, acknowledges, claims or reaps jobs.
  */
-import type { LeaseKeeping } from '../../backends/backend.ts'
+import type { LeaseTracking } from '../../backends/backend.ts'
 import {
   heartbeatEveryMs,
   isAfterGap,
@@ -61,7 +61,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   private readonly leased = new InFlightSet<JobActor>()
   /** Adopted leases that have not been renewed yet, and so still have the duration that the claim asked for. */
   private readonly adopted = new Set<JobActor>()
-  private registration: LeaseKeeping | null = null
+  private registration: LeaseTracking | null = null
   private table: LeaseTable | null = null
   private timer: TimerHandle = null
   private inFlight: Promise<void> | null = null

@@ -19,7 +19,7 @@ import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
-import { keepCountsOf, keepDeadOf } from './retention-request.ts'
+import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
 import { classifyTypes } from './unknown-types.ts'
 
 export interface Reaped {
@@ -192,8 +192,8 @@ type MaintainOptions = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTyp
 export async function maintainStore(options: MaintainOptions): Promise<MaintainResult> {
   const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
-  const keepCounts = keepCountsOf(retention)
-  const request = { limit: 500, ...keepDeadOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
+  const keepCounts = retentionCountsOf(retention)
+  const request = { limit: 500, ...deadRetentionOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
   let types: TypeReport | undefined
   for (let isContinuation = false; ; isContinuation = true) {
     const reply = await backend.ask('store.maintain', {

@@ -1,14 +1,14 @@
 /** Converts retention settings into the fields of store requests. This module is pure. */
-import type { KeepCounts, KeepDead, StateCounts } from '../../backends/protocol/index.ts'
+import type { DeadRetention, RetentionCounts, StateCounts } from '../../backends/protocol/index.ts'
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
-export function keepDeadOf({ deadMs, queues }: Retention): KeepDead {
+export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
   const own = [...queues].filter(([, queue]) => queue.deadMs !== deadMs).map(([name, queue]) => [name, queue.deadMs])
   return own.length === 0 ? { keepDeadMs: deadMs } : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(own) }
 }
 
 /** Returns undefined if no count limit is set, so that the store can skip the check. */
-export function keepCountsOf(retention: Retention): KeepCounts | undefined {
+export function retentionCountsOf(retention: Retention): RetentionCounts | undefined {
   const all = countsOf(retention)
   const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countsOf(queue)])
   if (![all, ...queues.map(([, counts]) => counts)].some(isLimited)) return undefined

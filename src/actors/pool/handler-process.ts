@@ -33,9 +33,9 @@ export interface ProcessListener {
   /** The IPC channel has closed. The process should now exit by itself. */
   onDisconnect(child: HandlerProcess): void
   /** The process is gone. `run` is the run that it was working on, if any. */
-  onGone(child: HandlerProcess, run: PoolRun | null, error: Failure): void
+  onExit(child: HandlerProcess, run: PoolRun | null, error: Failure): void
   /** A process that used to work is gone before it started `run`, so the run can safely go to another process. */
-  onUntaken(child: HandlerProcess, run: PoolRun): void
+  onExitBeforeStart(child: HandlerProcess, run: PoolRun): void
 }
 
 type ProcessOptions = Pick<HostOptions, 'isolation' | 'hrefs' | 'timers'>
@@ -226,8 +226,8 @@ export class HandlerProcess {
     const run = this.#run
     this.#run = null
     this.#options.timers.clear(this.#takeTimer)
-    if (run !== null && this.#isUp && !this.#hasTaken) this.#listener.onUntaken(this, run)
-    else this.#listener.onGone(this, run, this.reason)
+    if (run !== null && this.#isUp && !this.#hasTaken) this.#listener.onExitBeforeStart(this, run)
+    else this.#listener.onExit(this, run, this.reason)
   }
 
   /** Why the process is gone. */

@@ -69,7 +69,7 @@ export class PoolActor {
 
   run(task: ThreadTask, services: ThreadServices): ThreadRun {
     const failure = this.moduleFailures.blockedBy(task.job.type)
-    if (failure !== null) return endedRun({ kind: 'unloaded', failure })
+    if (failure !== null) return finishedRun({ kind: 'unloaded', failure })
     return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#refused(task)
   }
 
@@ -120,12 +120,12 @@ export class PoolActor {
             `handler module ${task.module.href} is not registered with these isolation options`,
           )
         : new HoldfastError('CLOSED', 'the pool of handler threads is not running')
-    return endedRun({ kind: 'failed', failure: toFailure(refusal) })
+    return finishedRun({ kind: 'failed', failure: toFailure(refusal) })
   }
 }
 
 /** Returns a run that has finished without ever reaching a thread. */
-const endedRun = (outcome: ThreadOutcome): ThreadRun => ({
+const finishedRun = (outcome: ThreadOutcome): ThreadRun => ({
   outcome: Promise.resolve(outcome),
   abort: () => undefined,
   kill: () => undefined,

@@ -122,7 +122,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     this.#killIfStuck(child)
   }
 
-  onGone(child: HandlerProcess, run: PoolRun | null, error: Failure): void {
+  onExit(child: HandlerProcess, run: PoolRun | null, error: Failure): void {
     this.#children.delete(child)
     const wasIdle = this.#forgetIdle(child)
     if (run !== null) {
@@ -133,9 +133,9 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   /**
    * Resends the run to a fresh process. This happens at most once, because a fresh process that dies fails its attempt.
    */
-  onUntaken(child: HandlerProcess, run: PoolRun): void {
+  onExitBeforeStart(child: HandlerProcess, run: PoolRun): void {
     if (this.#isStopped || run.state !== 'sent') {
-      this.onGone(child, run, child.reason)
+      this.onExit(child, run, child.reason)
       return
     }
     this.#children.delete(child)

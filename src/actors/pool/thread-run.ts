@@ -7,7 +7,7 @@
  * signal that makes piscina terminate its thread, which saves one AbortController per task.
  */
 import type { MessagePort } from 'node:worker_threads'
-import type { MainMessage, StepAnswer, ThreadStep } from '../../../workers/handler-protocol.ts'
+import type { MainMessage, StepReply, ThreadStep } from '../../../workers/handler-protocol.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
@@ -52,8 +52,8 @@ export interface ThreadServices {
 
 export interface ThreadStepServices {
   /** Runs a step. `post` tells the thread when to call the step's function, and when to abort it. */
-  step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
-  transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepAnswer>
+  step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
+  transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
   /** Returns the number of the checkpoint that this transaction is about to write. */
   number(step: number): Promise<number>
   ticked(): void

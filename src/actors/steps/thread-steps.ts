@@ -2,7 +2,7 @@
  * The main thread's side of the steps of a handler in a thread or process. It uses the same `StepRun` as an inline
  * handler, but the step functions are called in the thread.
  */
-import type { MainMessage, StepAnswer, StepCallRef, ThreadStep } from '../../../workers/handler-protocol.ts'
+import type { MainMessage, StepCallRef, StepReply, ThreadStep } from '../../../workers/handler-protocol.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
@@ -64,7 +64,7 @@ export class ThreadSteps {
     this.#afterTick = null
   }
 
-  step(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
+  step(call: number, step: ThreadStep, post: Post): Promise<StepReply> {
     const run = (info: StepInfo): Promise<unknown> =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject })
@@ -76,7 +76,7 @@ export class ThreadSteps {
     return this.#answer(call, begun)
   }
 
-  transaction(call: number, step: ThreadStep, post: Post): Promise<StepAnswer> {
+  transaction(call: number, step: ThreadStep, post: Post): Promise<StepReply> {
     const commit: Commit = (order, askNumber) =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject, askNumber })
@@ -114,7 +114,7 @@ export class ThreadSteps {
     return insideOf(this.#owner, outer, () => begin(name as string))
   }
 
-  async #answer(call: number, begun: Promise<unknown>): Promise<StepAnswer> {
+  async #answer(call: number, begun: Promise<unknown>): Promise<StepReply> {
     try {
       return { value: toCloneable(await begun) }
     } catch (error) {

@@ -60,7 +60,7 @@ export interface Batch {
   /**
    * The inverse of `isOver`. It first renews the lease if the process may have been paused for longer than the lease.
    */
-  readonly isStillHeld: () => Promise<boolean>
+  readonly isStillLeased: () => Promise<boolean>
   /** Sets the monotonic time after which the lease thread stops renewing the lease. */
   readonly limitLease: (until: number) => void
   /** Stores whether the quarantined event is running. Null if the batch is not in quarantine. */
@@ -167,13 +167,13 @@ export class BatchRun {
 
   private async once(attempt: number): Promise<Attempted> {
     const { slots, quarantine } = this.env
-    const { isStillHeld, recordRunning } = this.batch
+    const { isStillLeased, recordRunning } = this.batch
     await slots.take()
     const isAlone = recordRunning !== null
     const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
     try {
       // Check the lease after the wait for a slot, because that wait can be long.
-      if (leave === null || !(await isStillHeld())) return 'interrupted'
+      if (leave === null || !(await isStillLeased())) return 'interrupted'
       return await (recordRunning === null ? this.call(attempt) : this.callAsSuspect(attempt, recordRunning))
     } finally {
       leave?.()

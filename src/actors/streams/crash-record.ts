@@ -45,12 +45,12 @@ export interface CrashSite {
   readonly end: number
   readonly batchSize: number
   /** How far a consumer can be ahead of its acknowledgements. */
-  readonly aheadMax: number
+  readonly readAheadMax: number
 }
 
-export function afterCrash(record: CrashRecord, { offset, end, batchSize, aheadMax }: CrashSite): CrashRecord {
+export function afterCrash(record: CrashRecord, { offset, end, batchSize, readAheadMax }: CrashSite): CrashRecord {
   if (offset >= end) return NO_CRASHES
-  if (offset >= record.through) return { ...NO_CRASHES, crashes: 1, through: Math.min(end, offset + aheadMax) }
+  if (offset >= record.through) return { ...NO_CRASHES, crashes: 1, through: Math.min(end, offset + readAheadMax) }
   if (record.crashes < QUARANTINE_AFTER)
     return { ...NO_CRASHES, crashes: QUARANTINE_AFTER, through: Math.min(end, offset + batchSize) }
   const { suspect } = record

@@ -5,7 +5,7 @@
  * A lease is valid until the store rejects a renewal or an ack. It is then lost and cannot be used again.
  */
 
-import type { Backend, LeaseKeeping } from '../../backends/backend.ts'
+import type { Backend, LeaseTracking } from '../../backends/backend.ts'
 import { heartbeatEveryMs, type LeaseTerms } from '../../backends/lease/lease-policy.ts'
 import { LeaseTable } from '../../backends/lease/lease-table.ts'
 import { toLeaseRef } from '../../backends/lease/partition-leases.ts'
@@ -137,7 +137,7 @@ export class Lease {
 export class LeaseGuard {
   /** Null if no thread renews the leases. */
   table: LeaseTable | null = null
-  private registration: LeaseKeeping | null = null
+  private registration: LeaseTracking | null = null
   private timer: TimerHandle = null
 
   constructor(

@@ -132,8 +132,8 @@ export class PartitionRun {
       const { calls, settings, onCrashed } = this.env
       const { first = 1, end = 0 } = (await calls.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
       const offset = Math.max(lease.info.offset, first - 1)
-      const aheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
-      record = afterCrash(inherited, { offset, end, batchSize: settings.batch, aheadMax })
+      const readAheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
+      record = afterCrash(inherited, { offset, end, batchSize: settings.batch, readAheadMax })
       if (offset < end) onCrashed(partition, offset)
     } else if (record.suspect !== null) record = withSuspect(record, record.suspect.offset, false)
     await this.record(lease, { ...record, heldBy: lease.info.epoch })
@@ -282,7 +282,7 @@ export class PartitionRun {
       epoch: lease.info.epoch,
       pause: (ms) => this.pause.take(ms),
       isOver: () => this.isOver(lease),
-      isStillHeld: () => this.isStillHeld(lease),
+      isStillLeased: () => this.isStillLeased(lease),
       limitLease: (until) => lease.limit(until),
       recordRunning: isQuarantined(this.crashes, offset) ? recordRunning : null,
     })
@@ -294,7 +294,7 @@ export class PartitionRun {
   }
 
   /** Verifies the lease with the store if the process may have been paused for longer than the lease. */
-  private async isStillHeld(lease: Lease): Promise<boolean> {
+  private async isStillLeased(lease: Lease): Promise<boolean> {
     const now = this.env.clock.monotonic()
     // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
     this.env.guard.table?.heartbeat(now)

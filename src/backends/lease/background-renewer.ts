@@ -9,8 +9,8 @@ import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { LeaseRef, Reply, Request } from '../protocol/index.ts'
 import {
   checkEveryMs,
+  isAbandoned,
   isAfterGap,
-  isGivenUp,
   type LeaseTerms,
   needsBackgroundRenewal,
   retryAfterMs,
@@ -136,7 +136,7 @@ export class BackgroundRenewer {
 function dueOf({ terms, pages, refused }: Watched, now: number): Due {
   const silentMs = now - (pages[0]?.heartbeatAt ?? now)
   // @guard blocked-worker-stops-renewing
-  if (isGivenUp(silentMs, terms)) return []
+  if (isAbandoned(silentMs, terms)) return []
   return pages.flatMap((page, number) =>
     page.held().flatMap((lease) => {
       const place = `${number} ${lease.slot}`

@@ -66,13 +66,13 @@ export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEA
 export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP * paceMs
 
 /** Returns true if the main thread has been blocked for so long that its leases are left to expire. */
-export const isGivenUp = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
+export const isAbandoned = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
 
 /** Returns true if a lease of duration `lifeMs` was last confirmed too long ago to be relied on. */
 export const isOverdue = (sinceConfirmedMs: number, lifeMs: number): boolean =>
   sinceConfirmedMs >= LOCAL_DEADLINE * lifeMs
 
-export interface HeldLease {
+export interface ActiveLease {
   /** The time just before the last successful claim or renewal was sent. */
   readonly confirmedAt: number
   /** The attempt's time limit, including the grace period. Null or infinite if the attempt has no limit. */
@@ -80,12 +80,12 @@ export interface HeldLease {
 }
 
 /** Returns true after the attempt's time limit. Renewals then stop, so that a stuck handler cannot keep the job. */
-export const isExhausted = ({ renewUntil }: Pick<HeldLease, 'renewUntil'>, now: number): boolean =>
+export const isExhausted = ({ renewUntil }: Pick<ActiveLease, 'renewUntil'>, now: number): boolean =>
   renewUntil !== null && now >= renewUntil
 
 /** Returns true if the lease thread should renew the lease. `silentMs` is the age of the main thread's heartbeat. */
 export function needsBackgroundRenewal(
-  lease: HeldLease,
+  lease: ActiveLease,
   { now, silentMs }: { readonly now: number; readonly silentMs: number },
   { paceMs }: LeaseTerms,
 ): boolean {

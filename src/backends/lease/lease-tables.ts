@@ -1,7 +1,7 @@
 /**
  * Registers the lease tables of a store's workers with the lease thread, and remembers them for a replacement thread.
  */
-import type { LeaseKeeping } from '../backend.ts'
+import type { LeaseTracking } from '../backend.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 import type { LeaseTableMessage, RenewerMessage } from './lease-thread-messages.ts'
 
@@ -26,7 +26,7 @@ export class LeaseTables {
     return [...this.tables.values()].map((table) => ({ ...table, pages: [...table.pages] }))
   }
 
-  open(terms: LeaseTerms, scope = 0): LeaseKeeping {
+  open(terms: LeaseTerms, scope = 0): LeaseTracking {
     const { post, isReady } = this.options
     this.lastId += 1
     const id = this.lastId

@@ -14,7 +14,7 @@ import { type Clock, sharedMonotonic, type TimerHandle, type Timers } from '../.
 import type { Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
-import type { LeaseKeeping } from '../backend.ts'
+import type { LeaseTracking } from '../backend.ts'
 import type { ReadLogin } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 import { LeaseTables } from './lease-tables.ts'
@@ -41,7 +41,7 @@ export class LeaseThread {
   private readonly tables: LeaseTables
   private worker: Worker | null = null
   private isReady = false
-  private isGivenUp = false
+  private isAbandoned = false
   private isClosed = false
   private failures = 0
   private timer: TimerHandle = null
@@ -53,7 +53,7 @@ export class LeaseThread {
     })
   }
 
-  keep(terms: LeaseTerms, scope?: number): LeaseKeeping {
+  keep(terms: LeaseTerms, scope?: number): LeaseTracking {
     const keeping = this.tables.open(terms, scope)
     this.start()
     return keeping
@@ -79,7 +79,7 @@ export class LeaseThread {
   }
 
   private start(): void {
-    if (this.worker !== null || this.isGivenUp || this.isClosed || this.timer !== null) return
+    if (this.worker !== null || this.isAbandoned || this.isClosed || this.timer !== null) return
     const { place, clock, login } = this.options
     const workerData: KeeperData = {
       place,
@@ -120,8 +120,8 @@ export class LeaseThread {
   }
 
   private giveUp(problem: string): void {
-    if (this.isGivenUp) return
-    this.isGivenUp = true
+    if (this.isAbandoned) return
+    this.isAbandoned = true
     const fields = { code: 'LEASE_KEEPER', err: problem }
     this.options.warn(fields, 'the lease thread cannot run; leases are not renewed while the event loop is blocked')
   }
@@ -129,7 +129,7 @@ export class LeaseThread {
   private ended(cause: unknown): void {
     this.worker = null
     this.isReady = false
-    if (this.isClosed || this.isGivenUp) return
+    if (this.isClosed || this.isAbandoned) return
     const { timers, random, warn } = this.options
     this.failures += 1
     const problem = cause instanceof Error ? cause.message : 'the thread exited without an error'

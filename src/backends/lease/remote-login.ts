@@ -6,7 +6,7 @@ import { type Timers, withDeadline } from '../../core/clock.ts'
 import type { Login } from '../shared/login.ts'
 
 /** A main thread that is not blocked replies within this time. */
-const ANSWER_MS = 250
+const REPLY_TIMEOUT_MS = 250
 
 export class RemoteLogin {
   private last: Login | null = null
@@ -24,7 +24,9 @@ export class RemoteLogin {
     this.ask()
     const { last } = this
     if (last === null) return answer
-    return withDeadline(answer, ANSWER_MS, this.timers, () => new Error('the main loop is blocked')).catch(() => last)
+    return withDeadline(answer, REPLY_TIMEOUT_MS, this.timers, () => new Error('the main loop is blocked')).catch(
+      () => last,
+    )
   }
 
   receive(login: Login): void {

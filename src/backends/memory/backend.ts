@@ -5,9 +5,9 @@
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { FinishListeners, queuesEnded } from '../shared/finish-listeners.ts'
+import { FinishListeners, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
-import { everyHint, keepsNoLeases, neverChanges } from '../shared/local.ts'
+import { everyHint, neverChanges, noLeaseTracking } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
 
 export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
@@ -64,7 +64,7 @@ export class MemoryBackend implements Backend {
   readonly transactional = null
   readonly limits = { enqueueJobs: 10_000, acksPerCall: 10_000, claimJobs: 10_000 }
   readonly onChange = neverChanges
-  readonly keepLeases = keepsNoLeases
+  readonly keepLeases = noLeaseTracking
   private readonly shared: Shared
 
   constructor(name: string, options: BackendOptions) {
@@ -75,7 +75,7 @@ export class MemoryBackend implements Backend {
     try {
       const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
       const reply = handler(request)
-      if (this.shared.ends.isAwaited) this.shared.ends.notify(queuesEnded(type, request))
+      if (this.shared.ends.isAwaited) this.shared.ends.notify(queuesWithFinishedJobs(type, request))
       if (MAKES_JOBS_READY.has(type)) this.hint(null)
       else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.

@@ -18,7 +18,7 @@ import type {
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { Load } from '../shared/claim-bytes.ts'
-import { keepDeadIn } from '../shared/retention.ts'
+import { deadRetentionIn } from '../shared/retention.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
 import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
@@ -218,7 +218,7 @@ export class MemoryStore {
       const queue = this.queues.get(name)
       if (queue === undefined || queue.pause !== null) continue
       queue.promoteDue(now)
-      deadlined.push(...this.deadLetterExpired(queue, now, keepDeadIn(claim, queue.name)))
+      deadlined.push(...this.deadLetterExpired(queue, now, deadRetentionIn(claim, queue.name)))
       const wanted = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
@@ -290,7 +290,7 @@ export class MemoryStore {
     const outcomes = leases.map(({ id, token }) => {
       const row = this.jobs.get(id)
       if (row === undefined) return 'gone' as const
-      if (!row.isHeldBy(token)) return 'leaseLost' as const
+      if (!row.isLeasedWith(token)) return 'leaseLost' as const
       row.run.leaseExpiresAt = now + leaseMs
       return row.run.cancelRequested ? ('cancelRequested' as const) : ('renewed' as const)
     })
@@ -303,7 +303,7 @@ export class MemoryStore {
       const row = this.jobs.get(decision.id)
       if (row === undefined) return 'gone' as const
       // @guard memory-reap-checks-lease
-      if (!row.isHeldBy(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
+      if (!row.isLeasedWith(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
       const ackResult = this.applyAck(decision, now)
       // @guard memory-reap-clears-token
       row.run.token = null

@@ -9,12 +9,12 @@ import type {
   CancelListener,
   HintListener,
   HintSubscription,
-  LeaseKeeping,
+  LeaseTracking,
 } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
-import { queuesEnded } from '../shared/finish-listeners.ts'
+import { queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { hintsOf } from '../sql/jobs/wake-hints.ts'
@@ -142,7 +142,7 @@ export class PostgresBackend implements Backend {
     const { clock } = options
     const startedAt = clock.monotonic()
     const reply = await this.answer(type, request)
-    sweep.claimTook(clock.monotonic() - startedAt)
+    sweep.recordClaimDuration(clock.monotonic() - startedAt)
     return reply
   }
 
@@ -150,7 +150,7 @@ export class PostgresBackend implements Backend {
     const reply = await this.run(type as PlannedType, request)
     const { wake, ends } = this.parts
     if (type === 'stream.publish') ends.published(streamHint((request as Request<'stream.publish'>).stream))
-    else if (ends.isAwaited) ends.ended(queuesEnded(type, request))
+    else if (ends.isAwaited) ends.ended(queuesWithFinishedJobs(type, request))
     if (type === 'job.ackAndClaim') wake.shares(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
@@ -207,7 +207,7 @@ export class PostgresBackend implements Backend {
     return this.parts.db.onChange(listener)
   }
 
-  keepLeases(terms: LeaseTerms): LeaseKeeping | null {
+  keepLeases(terms: LeaseTerms): LeaseTracking | null {
     return this.parts.leases?.keep(terms) ?? null
   }
 

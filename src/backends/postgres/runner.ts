@@ -2,7 +2,7 @@
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import type { Answer, Database } from './connection/database.ts'
-import { hasOurPlans } from './connection/own-pool.ts'
+import { hasExpectedPlanMode } from './connection/own-pool.ts'
 import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
@@ -28,7 +28,7 @@ export class Runner {
    */
   runCount<T>(plan: () => Plan<T>): Promise<T> {
     const { isPooled, planCacheMode } = this.db.facts
-    if (!isPooled && hasOurPlans(planCacheMode)) return this.run(plan)
+    if (!isPooled && hasExpectedPlanMode(planCacheMode)) return this.run(plan)
     return this.db.transaction(async (query) => {
       await query(FOR_COUNTS, [])
       return this.execute(plan(), query)

@@ -40,7 +40,7 @@ export const POLL_BACKOFF = { firstMs: 2_000, longestMs: 3_600_000 } as const
 export const CHILDREN_MAX = 500
 
 /** A finished parent with children that have not been notified yet. */
-export interface EndedParent {
+export interface FinishedParent {
   readonly parent: JobId
   readonly state: TerminalState
   readonly isResolvedByReplay: boolean
@@ -52,9 +52,9 @@ export interface EndedParent {
   readonly released?: readonly JobId[]
 }
 
-/** `endedParents` is absent if no job that this call finished has children to notify. */
-export interface WithEndedParents {
-  readonly endedParents?: readonly EndedParent[]
+/** `finishedParents` is absent if no job that this call finished has children to notify. */
+export interface WithFinishedParents {
+  readonly finishedParents?: readonly FinishedParent[]
 }
 
 /** Notifies a child that one of its parents has finished. */
@@ -97,7 +97,7 @@ export interface DependencyProtocol {
    */
   'dependency.notify': {
     request: { readonly notifications: readonly ParentNotification[]; readonly lostAfterMs: number }
-    reply: WithEndedParents & { readonly outcomes: readonly NotificationOutcome[] }
+    reply: WithFinishedParents & { readonly outcomes: readonly NotificationOutcome[] }
   }
   /**
    * Records which children have been notified, and unregisters all children of the parents in `forget`, so that
@@ -116,16 +116,16 @@ export interface DependencyProtocol {
       readonly limit: number
     }
     reply: {
-      readonly ended: readonly EndedParent[]
+      readonly ended: readonly FinishedParent[]
       /** Children whose poll is due, with the parents that still block them. */
       readonly polls: readonly { readonly child: JobId; readonly parents: readonly JobId[] }[]
       /**
        * Parents that retention would remove (by age, output age or count) if they had no registered children. Each
-       * entry lists the first CHILDREN_MAX children by id. `endedAgoMs` is the time since the parent finished.
+       * entry lists the first CHILDREN_MAX children by id. `finishedAgoMs` is the time since the parent finished.
        */
       readonly expiring: readonly {
         readonly parent: JobId
-        readonly endedAgoMs: number
+        readonly finishedAgoMs: number
         readonly children: readonly JobId[]
       }[]
     }

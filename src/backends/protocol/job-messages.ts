@@ -13,10 +13,10 @@ import type {
   Payload,
   RetryPolicy,
 } from '../../core/job.ts'
-import type { WithEndedParents } from './dependency-messages.ts'
+import type { WithFinishedParents } from './dependency-messages.ts'
 import type { FieldsWith } from './job-fields.ts'
 import type { Checkpoint } from './step-messages.ts'
-import type { KeepDead, ThrottleReason } from './store-messages.ts'
+import type { DeadRetention, ThrottleReason } from './store-messages.ts'
 
 /**
  * - `created`: the job was stored. Resending the same id also returns this, so an enqueue is safe to retry.
@@ -140,7 +140,7 @@ export type ReapDecision = Exclude<Ack, { readonly kind: 'complete' | 'wait' }>
  */
 export type AckResult = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
 
-export interface Claim extends KeepDead {
+export interface Claim extends DeadRetention {
   readonly workerId: string
   /** Unique to this claim. A claim that is resent with the same nonce returns the same jobs. */
   readonly nonce: string
@@ -286,7 +286,7 @@ export interface JobProtocol {
       readonly claims: readonly Claim[]
       readonly resend: boolean
     }
-    reply: WithEndedParents & {
+    reply: WithFinishedParents & {
       readonly ackResults: readonly AckResult[]
       readonly claimResults: readonly ClaimResult[]
     }
@@ -298,7 +298,7 @@ export interface JobProtocol {
   /** Applies the decisions to leases that are still expired, then returns up to `limit` more expired leases. */
   'lease.reap': {
     request: { readonly decisions: readonly ReapDecision[]; readonly limit: number }
-    reply: WithEndedParents & {
+    reply: WithFinishedParents & {
       readonly ackResults: readonly AckResult[]
       readonly expired: readonly ExpiredLease[]
       /** Set if `dependency.due` has work to return. */
@@ -325,7 +325,7 @@ export interface JobProtocol {
       readonly keepMs: number | null
       readonly dead?: Failure
     }
-    reply: WithEndedParents & { readonly outcomes: readonly CancelOutcome[] }
+    reply: WithFinishedParents & { readonly outcomes: readonly CancelOutcome[] }
   }
   /** Removes jobs that are not running, with all their data, and frees their idempotency keys. */
   'job.remove': {

@@ -55,7 +55,7 @@ export interface QueuePolicy extends QueueLimits {
 }
 
 /** The retention period for jobs that are dead-lettered because their deadline passed. Null means forever. */
-export interface KeepDead {
+export interface DeadRetention {
   readonly keepDeadMs: number | null
   /** Overrides for individual queues. */
   readonly keepDeadMsOf?: Readonly<Record<string, number | null>>
@@ -67,7 +67,7 @@ export interface KeepDead {
  */
 export type StateCounts = Readonly<Record<TerminalState, number | null>>
 
-export interface KeepCounts {
+export interface RetentionCounts {
   readonly all: StateCounts
   /** Overrides for individual queues. */
   readonly queues: Readonly<Record<string, StateCounts>>
@@ -172,9 +172,9 @@ export interface StoreProtocol {
    * dead-letters jobs past their deadline, in all queues.
    */
   'store.maintain': {
-    request: KeepDead & {
+    request: DeadRetention & {
       readonly limit: number
-      readonly keepCounts?: KeepCounts
+      readonly keepCounts?: RetentionCounts
       readonly types?: TypeReport
       /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
       readonly isContinuation?: boolean

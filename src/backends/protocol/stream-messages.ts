@@ -26,7 +26,7 @@ export interface StoredEvent extends NewEvent {
 }
 
 /** The retention of a stream. Null means unlimited. Retention never removes an event that a group has not read yet. */
-export interface StreamKeep {
+export interface StreamRetention {
   readonly ageMs: number | null
   /** The number of newest events to retain in each partition. */
   readonly events: number | null
@@ -39,7 +39,7 @@ export interface StreamKeep {
 export interface StreamChange {
   readonly stream: string
   readonly partitions: number | null
-  readonly keep: StreamKeep | null
+  readonly keep: StreamRetention | null
   /**
    * For `FEED` only: whether every process writes an event when it finishes a job. Absent leaves the setting unchanged.
    */
@@ -80,7 +80,7 @@ export interface StreamGroup {
 
 export interface Stream {
   readonly stream: string
-  readonly keep: StreamKeep
+  readonly keep: StreamRetention
   readonly partitions: readonly StreamPartition[]
   /** Sorted by name. */
   readonly groups: readonly StreamGroup[]

@@ -4,7 +4,7 @@
  */
 import { systemTimers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import type { Backend, BackendOptions, HintListener, HintSubscription, LeaseKeeping } from '../backend.ts'
+import type { Backend, BackendOptions, HintListener, HintSubscription, LeaseTracking } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type LeaseThread, openLeaseThread } from '../lease/lease-thread.ts'
@@ -112,7 +112,7 @@ export class RedisBackend implements Backend {
     const wake = new Wake({ session, clock, timers, random })
     const placesOf = (stream: string) => store.streams.placesOf(stream)
     const ends = new FinishNotifications({ session, clock, timers, placesOf })
-    const store = new RedisStore(session, { clock, timers, queues: wake, onEnded: (queue) => ends.ended(queue) })
+    const store = new RedisStore(session, { clock, timers, queues: wake, onFinished: (queue) => ends.ended(queue) })
     const { login, ...plain } = location
     const leases = openLeaseThread({ kind: 'redis', location: plain, namespace }, { ...options, timers, login })
     return new RedisBackend({ servers, store, wake, ends, leases, location })
@@ -137,7 +137,7 @@ export class RedisBackend implements Backend {
     return this.parts.servers.onChange(listener)
   }
 
-  keepLeases(terms: LeaseTerms): LeaseKeeping | null {
+  keepLeases(terms: LeaseTerms): LeaseTracking | null {
     return this.parts.leases?.keep(terms) ?? null
   }
 

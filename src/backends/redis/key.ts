@@ -12,7 +12,7 @@ export const registryKey = (namespace: string): string => `${PREFIX}{${namespace
 /** The topics of the namespace. */
 export const topicsKey = (namespace: string): string => `${PREFIX}{${namespace}}:topics`
 /** The queues that contain a parent or child job. */
-export const linkedKey = (namespace: string): string => `${PREFIX}{${namespace}}:linked`
+export const dependencyQueuesKey = (namespace: string): string => `${PREFIX}{${namespace}}:linked`
 /** The partition count, retention and consumer groups of each stream. */
 export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}}:streams`
 /** Contains the member `on` while the job event feed is enabled. */
@@ -29,10 +29,10 @@ export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly 
 export const wakeKey = (namespace: string, queue: string): string => `${PREFIX}{${namespace}}:wake:${queue}`
 
 /** A list that a process pushes to in order to interrupt its own blocking pop and add more queues to it. */
-export const nudgeKey = (namespace: string, name: string): string => `${PREFIX}{${namespace}}:nudge:${name}`
+export const wakeSignalKey = (namespace: string, name: string): string => `${PREFIX}{${namespace}}:nudge:${name}`
 
 /** The pub/sub channel that announces the queues in which jobs have finished. */
-export const endsChannel = (namespace: string): string => `${PREFIX}{${namespace}}:ends`
+export const finishChannel = (namespace: string): string => `${PREFIX}{${namespace}}:ends`
 
 /** The queue that a wake list belongs to. */
 export const queueOfWakeKey = (key: string): string => key.slice(key.lastIndexOf(':') + 1)

@@ -7,7 +7,7 @@
  */
 import type { Clock } from '../../core/clock.ts'
 import type { RedisReply } from './connection/servers.ts'
-import { feedKey, linkedKey, registryKey, topicsKey } from './key.ts'
+import { dependencyQueuesKey, feedKey, registryKey, topicsKey } from './key.ts'
 import { listOf, numberOf, textOf } from './reply.ts'
 import type { RedisSession } from './session.ts'
 
@@ -115,7 +115,7 @@ export class QueueRegistry {
   }
 
   private async writeDependencies(queue: string, at: number): Promise<void> {
-    await this.addMember(linkedKey(this.session.namespace), queue)
+    await this.addMember(dependencyQueuesKey(this.session.namespace), queue)
     await this.write(queue)
     this.dependenciesRegisteredAt.set(queue, at)
   }
@@ -133,7 +133,7 @@ export class QueueRegistry {
       const names = (await this.read(topicsKey(this.session.namespace))).filter(isName)
       for (const topic of names) this.session.markTopic(topic)
       this.names = names.sort()
-      this.linked = (await this.read(linkedKey(this.session.namespace))).filter(isName)
+      this.linked = (await this.read(dependencyQueuesKey(this.session.namespace))).filter(isName)
       this.seen = state
     }
     return queues.filter(isName).sort()
@@ -162,7 +162,7 @@ export class QueueRegistry {
     for (const queue of this.linked) {
       const meta = this.session.keys(queue).key('meta')
       const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
-      if (!hasDependencies) await servers.run(scripts.queue_forget, [linkedKey(namespace)], [queue, before])
+      if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, before])
     }
   }
 }

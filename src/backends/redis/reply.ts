@@ -64,6 +64,6 @@ export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: stri
 
 /** For scripts that return one letter per job: `n` means that a job was not found, and `g` that it is gone. */
 export const hasMissing = (reply: RedisReply): boolean => textOf(reply).includes('n')
-export const hasGone = (reply: RedisReply): boolean => textOf(reply).includes('g')
+export const hasGoneFlag = (reply: RedisReply): boolean => textOf(reply).includes('g')
 /** For scripts that return a list: a nil entry means that a job was not found. */
 export const hasNone = (reply: RedisReply): boolean => listOf(reply).includes(null)

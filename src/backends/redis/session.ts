@@ -65,7 +65,7 @@ export class RedisSession {
   }
 
   /** Returns whether the queue is a topic, querying Redis unless that is already known. */
-  async learnTopic(queue: string): Promise<boolean> {
+  async detectTopic(queue: string): Promise<boolean> {
     if (this.isTopic(queue)) return true
     const meta = new QueueKeys(this.namespace, queue, true).key('meta')
     if (numberOf(await this.servers.command('HEXISTS', meta, [meta, 'partitions'])) === 1) this.markTopic(queue)
@@ -85,7 +85,7 @@ export class RedisSession {
     const wasTopic = this.isTopic(queue)
     const argsOf = typeof args === 'function' ? args : () => args
     const reply = await this.end(name, queue, argsOf)
-    if (wasTopic || !isMissing(reply) || !(await this.learnTopic(queue))) return reply
+    if (wasTopic || !isMissing(reply) || !(await this.detectTopic(queue))) return reply
     return this.end(name, queue, argsOf)
   }
 

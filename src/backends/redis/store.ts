@@ -34,7 +34,7 @@ export interface RedisStoreOptions {
    * Called when jobs have finished in a queue that has result waiters, or when events were published to an awaited
    * stream.
    */
-  readonly onEnded: (queue: string) => void
+  readonly onFinished: (queue: string) => void
 }
 
 export class RedisStore {
@@ -47,17 +47,17 @@ export class RedisStore {
 
   constructor(
     readonly session: RedisSession,
-    { clock, timers, queues, onEnded }: RedisStoreOptions,
+    { clock, timers, queues, onFinished }: RedisStoreOptions,
   ) {
     this.registry = new QueueRegistry(session, clock)
-    this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onEnded })
+    this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
     this.queues = queues
     this.clock = clock
     this.enqueuing = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
     this.claimListener = {
       left: (queue, isClaimed) => queues.left(queue, isClaimed),
       headReady: (queue) => queues.ready(queue),
-      ended: onEnded,
+      ended: onFinished,
       parked: (queue) => queues.wakeOthers(queue),
       mixed: new MixedQueues(clock),
     }
@@ -116,7 +116,7 @@ export class RedisStore {
     'schedule.list': (request) => listSchedules(this.enqueuing, request),
     'dependency.create': (request) => createDependencies(this.context, request),
     'dependency.notify': (request) =>
-      notifyChildren({ ...this.context, queues: this.queues, onEnded: this.claimListener.ended }, request),
+      notifyChildren({ ...this.context, queues: this.queues, onFinished: this.claimListener.ended }, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await heartbeat(this.session, request)

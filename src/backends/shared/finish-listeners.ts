@@ -45,7 +45,7 @@ const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
 ])
 
 /** Returns the queues and stream hints that a message may have affected. Null means any. */
-export function queuesEnded(type: MessageType, request: object): ReadonlySet<string> | null {
+export function queuesWithFinishedJobs(type: MessageType, request: object): ReadonlySet<string> | null {
   if (type === 'store.maintain') return null
   if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
   if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
@@ -63,7 +63,7 @@ export function queuesEnded(type: MessageType, request: object): ReadonlySet<str
 
 /** Returns the hints of the streams that a message may have written to. */
 export function streamsWritten(type: MessageType, request: object): ReadonlySet<string> {
-  const queues = queuesEnded(type, request)
+  const queues = queuesWithFinishedJobs(type, request)
   if (type === 'stream.publish' && queues !== null) return queues
   return queues === null || queues.has(FED) ? new Set([FED]) : NONE
 }

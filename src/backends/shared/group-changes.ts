@@ -14,7 +14,7 @@ export interface StoredPosition {
   readonly crashRecord: string | null
 }
 
-interface Surroundings {
+interface Environment {
   readonly partitions: readonly StreamPartition[]
   readonly now: number
 }
@@ -28,7 +28,7 @@ interface Changed {
 export function changeGroup(
   before: readonly StoredPosition[] | null,
   changes: readonly GroupChange[],
-  surroundings: Surroundings,
+  surroundings: Environment,
 ): Changed {
   let positions = before
   const outcomes = changes.map((change) => {
@@ -44,7 +44,7 @@ interface Step {
   readonly positions: readonly StoredPosition[] | null
 }
 
-function apply(positions: readonly StoredPosition[] | null, change: GroupChange, around: Surroundings): Step {
+function apply(positions: readonly StoredPosition[] | null, change: GroupChange, around: Environment): Step {
   if (change.kind === 'drop') return { outcome: 'done', positions: null }
   if (change.kind === 'join') return { outcome: 'done', positions: positions ?? joined(change.from, around) }
   const { partition } = change
@@ -63,7 +63,7 @@ function apply(positions: readonly StoredPosition[] | null, change: GroupChange,
 const placeOf = (from: number | GroupStart, { first, end }: StreamPartition): number =>
   typeof from === 'number' ? from : from === 'end' ? end : first - 1
 
-const joined = (from: GroupStart, { partitions }: Surroundings): readonly StoredPosition[] =>
+const joined = (from: GroupStart, { partitions }: Environment): readonly StoredPosition[] =>
   partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0, crashRecord: null }))
 
 const isHeld = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now

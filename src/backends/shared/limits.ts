@@ -93,7 +93,7 @@ export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): Thro
 }
 
 /** Returns whether repeating the claim might return more jobs. */
-export function mayGiveMore({ slots, tokens }: Allowance, outcome: Outcome): boolean {
+export function mayClaimMore({ slots, tokens }: Allowance, outcome: Outcome): boolean {
   const { wanted, granted, hasReady, hasParked } = outcome
   if (granted >= Math.min(slots, tokens)) return false
   return granted >= wanted ? hasReady || hasParked : hasReady

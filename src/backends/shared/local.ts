@@ -13,4 +13,4 @@ export function everyHint(stop: () => void): HintSubscription {
 export const neverChanges = (): (() => void) => () => {}
 
 /** `Backend.keepLeases` for a store in which no other process can take a lease while this one is blocked. */
-export const keepsNoLeases = (): null => null
+export const noLeaseTracking = (): null => null

@@ -1,16 +1,16 @@
 /** Pure functions that resolve the retention settings of a queue and limit a job's attempt history. */
 
 import type { AttemptRecord } from '../../core/job.ts'
-import type { KeepCounts, KeepDead, StateCounts } from '../protocol/index.ts'
+import type { DeadRetention, RetentionCounts, StateCounts } from '../protocol/index.ts'
 
 /** Returns the retention period for the queue's dead-lettered jobs. */
-export function keepDeadIn({ keepDeadMs, keepDeadMsOf }: KeepDead, queue: string): number | null {
+export function deadRetentionIn({ keepDeadMs, keepDeadMsOf }: DeadRetention, queue: string): number | null {
   if (keepDeadMsOf === undefined || !Object.hasOwn(keepDeadMsOf, queue)) return keepDeadMs
   return keepDeadMsOf[queue] ?? null
 }
 
 /** Returns the queue's maximum job count for each terminal state, or null if there is no limit. */
-export function countsIn(counts: KeepCounts | undefined, queue: string): StateCounts | null {
+export function countsIn(counts: RetentionCounts | undefined, queue: string): StateCounts | null {
   if (counts === undefined) return null
   return Object.hasOwn(counts.queues, queue) ? (counts.queues[queue] ?? null) : counts.all
 }

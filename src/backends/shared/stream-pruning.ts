@@ -2,14 +2,14 @@
  * Computes how many events one prune call removes from each partition, and how many of those each consumer group
  * misses. Used by the stores that run this logic in TypeScript.
  */
-import { FEED, type Reply, type StreamKeep, type StreamPartition, type StreamPrune } from '../protocol/index.ts'
+import { FEED, type Reply, type StreamPartition, type StreamPrune, type StreamRetention } from '../protocol/index.ts'
 
 const FEED_STEP = 10_000
 
 /**
  * The prune request that maintenance runs on the feed. It is forced, so that an abandoned group cannot fill the store.
  */
-export const feedPruning = ({ ageMs, events }: StreamKeep): StreamPrune => ({
+export const feedPruning = ({ ageMs, events }: StreamRetention): StreamPrune => ({
   ...{ stream: FEED, through: null, olderThanMs: ageMs, events, force: true, limit: FEED_STEP },
 })
 

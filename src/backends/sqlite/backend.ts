@@ -10,7 +10,7 @@ import type {
   CancelListener,
   HintListener,
   HintSubscription,
-  LeaseKeeping,
+  LeaseTracking,
 } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
@@ -181,7 +181,7 @@ export class SqliteBackend implements Backend {
     if (this.isWatching !== before) this.thread?.watch(this.isWatching)
   }
 
-  keepLeases(terms: LeaseTerms): LeaseKeeping | null {
+  keepLeases(terms: LeaseTerms): LeaseTracking | null {
     // The thread renews leases by the system clock, which would shorten leases that are based on another clock.
     const isPossible = this.capabilities.leaseKeeper === 'thread' && this.options.clock === systemClock
     return isPossible ? this.leaseTables.open(terms) : null

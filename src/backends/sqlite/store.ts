@@ -7,7 +7,7 @@ import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { isRead, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
-import { Connection, type ConnectionOptions, logBytes, type Surroundings } from './connection/connection.ts'
+import { Connection, type ConnectionOptions, type Environment, logBytes } from './connection/connection.ts'
 import { storeError } from './connection/errors.ts'
 import { ackAndClaimAt } from './jobs/claim/claim.ts'
 import { missingIn } from './migrate.ts'
@@ -32,7 +32,7 @@ export class SqliteStore {
     clock: { monotonic: () => this.clock.monotonic() },
   })
 
-  constructor(options: SqliteStoreOptions, surroundings: Surroundings) {
+  constructor(options: SqliteStoreOptions, surroundings: Environment) {
     this.connection = new Connection(options, surroundings)
     this.clock = surroundings.clock
     try {

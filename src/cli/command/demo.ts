@@ -13,7 +13,7 @@ import { type Command, type CommandContext, type ExitCode, openStore, storeUrl }
 import { reportJob, type ScanInput } from '../demo/definitions.ts'
 import { type DemoContext, demoHandlers } from '../demo/handlers.ts'
 import { showResult, toResult } from '../demo/result.ts'
-import { findOrStartRun, KEEP_DAYS, type Run } from '../demo/run.ts'
+import { findOrStartRun, RETENTION_DAYS, type Run } from '../demo/run.ts'
 import { NO_PERSISTENCE_ADVICE } from '../doctor/store.ts'
 import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { shellWord } from '../output/text.ts'
@@ -42,7 +42,7 @@ export const demoCommand: Command = {
     process.env.HOLDFAST_LOG ??= 'silent'
     const url = storeUrl(context, DEFAULT_URL)
     const input = toScanInput(context.words[0], url)
-    const store = await openStore(context, url, { keepCompleted: `${KEEP_DAYS}d` })
+    const store = await openStore(context, url, { keepCompleted: `${RETENTION_DAYS}d` })
     if (store.capabilities.durability === 'none' && /^redis/.test(url)) context.warn(NO_PERSISTENCE_ADVICE)
     const signals = catchSignals()
     try {

@@ -109,7 +109,7 @@ export const machineCommand: Command = {
     const wanted = textFlag(flags, 'format')?.trim().toLowerCase() ?? 'mermaid'
     const format = FORMATS.find((each) => each === wanted)
     if (format === undefined) throw new UsageError(`--format: expected one of ${FORMATS.join(', ')}; got ${wanted}`)
-    const way = words.length === 0 ? [] : await wayFrom(context)
+    const way = words.length === 0 ? [] : await loadTransitions(context)
     const text = MACHINE_FORMATS[format](way)
     output.result({ format, text, way }, () => {
       for (const line of text.split('\n')) output.line(line)
@@ -118,7 +118,7 @@ export const machineCommand: Command = {
   },
 }
 
-const wayFrom = (context: CommandContext): Promise<readonly Move[]> =>
+const loadTransitions = (context: CommandContext): Promise<readonly Move[]> =>
   withJob(context, async (store, id) => {
     const [job, attempts, explanation] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
     return job === null ? [] : transitionsOf(job, attempts, job.parents, explanation?.steps?.suspended)

@@ -8,7 +8,7 @@ import type { Holdfast, JobId, JobRecord } from '../../index.ts'
 import { reportJob, type ScanInput, scanJob } from './definitions.ts'
 
 /** Retention of finished jobs. A run is only resumed while its jobs are retained, because they must be counted. */
-export const KEEP_DAYS = 30
+export const RETENTION_DAYS = 30
 const RESUME_MS_MAX = 7 * 86_400_000
 
 export interface Run {

@@ -7,12 +7,12 @@ import { type CommandContext, existingOnly, OpenError, openStore } from '../comm
 import { describeError } from '../failure.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { type Attempt, type Check, note, ok, wrong } from './check.ts'
-import { checkWork, TRIAL_QUEUE } from './work.ts'
+import { checkWork, PROBE_QUEUE } from './work.ts'
 
 /**
  * Clock skew thresholds. Leases and delays use the store's clock, but absolute times come from the producer's clock.
  */
-const CLOCK_NOTE_MS = 1_000
+const CLOCK_SKEW_NOTICE_MS = 1_000
 const CLOCK_WRONG_MS = 60_000
 
 export async function checkStore(context: CommandContext, url: string): Promise<readonly Check[]> {
@@ -78,7 +78,7 @@ function checkOffset({ store: { clockAheadMs, latencyMs } }: Health): readonly C
       : `${showSpan(offMs)} ${clockAheadMs > 0 ? 'ahead of' : 'behind'} this machine`
   const advice = 'synchronize both clocks with NTP: producers compute run times and deadlines from their own clocks'
   if (offMs >= CLOCK_WRONG_MS) return [wrong('clock of the store', found, advice)]
-  return [offMs >= CLOCK_NOTE_MS ? note('clock of the store', found, advice) : ok('clock of the store', found)]
+  return [offMs >= CLOCK_SKEW_NOTICE_MS ? note('clock of the store', found, advice) : ok('clock of the store', found)]
 }
 
 /** Advice for a server without persistence. */
@@ -140,7 +140,7 @@ function checkDetails({
 
 /** Enqueues a delayed job that no worker can claim, then cancels it. With `keepCancelled: 0`, that removes it. */
 async function checkWritable(store: Holdfast): Promise<Check> {
-  const trial = await store.enqueue('holdfast.doctor', null, { queue: TRIAL_QUEUE, delay: '1d' })
+  const trial = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
   await store.cancel(trial.id)
   return ok('writable', 'a test job was stored and removed')
 }

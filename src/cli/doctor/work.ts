@@ -13,7 +13,7 @@ const PAGES_MAX = 20
 const NEWEST_MAX = 10
 const NAMES_MAX = 5
 /** The queue of the test job. The other checks run concurrently with the write check, so they ignore this queue. */
-export const TRIAL_QUEUE = 'holdfast.doctor'
+export const PROBE_QUEUE = 'holdfast.doctor'
 
 /** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
 export function checkWork(store: Holdfast, now: number, attempt: Attempt): readonly Promise<Check>[] {
@@ -51,7 +51,7 @@ function checkVersions(workers: readonly WorkerInfo[]): Check {
 /** A paused queue is waiting on purpose, so it only gets a note. */
 function checkQueues(all: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
   const queues = all
-    .filter(({ queue }) => queue !== TRIAL_QUEUE)
+    .filter(({ queue }) => queue !== PROBE_QUEUE)
     .map((stats) => ({
       ...stats,
       ready: stats.counts.queued + (stats.due?.scheduled ?? 0) + (stats.due?.retry_wait ?? 0),
@@ -109,7 +109,7 @@ async function checkLeases(store: Holdfast, now: number): Promise<Check> {
 
 async function checkNewest(store: Holdfast, now: number): Promise<Check> {
   const { jobs } = await store.list({ limit: NEWEST_MAX })
-  const newest = jobs.find(({ queue }) => queue !== TRIAL_QUEUE)
+  const newest = jobs.find(({ queue }) => queue !== PROBE_QUEUE)
   if (newest === undefined) return ok('newest job', 'none')
   const aheadMs = newest.createdAt - now
   const found = new Date(newest.createdAt).toISOString()

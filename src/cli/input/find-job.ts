@@ -20,7 +20,7 @@ export async function findJob(store: Holdfast, typed: string): Promise<JobId> {
   if (letters === undefined) return text
   const tail = letters.toUpperCase()
   if (queue !== undefined && tail.length === ID_CHARS) return `${queue}/${tail}`
-  const found = tail.length === ID_CHARS ? await inAnyQueue(store, tail) : await endingWith(store, tail, queue)
+  const found = tail.length === ID_CHARS ? await inAnyQueue(store, tail) : await findBySuffix(store, tail, queue)
   if (found.length > 1) {
     const shown = found.slice(0, SHOWN_MAX).join(', ')
     const more = found.length > SHOWN_MAX ? ` and ${found.length - SHOWN_MAX} more` : ''
@@ -35,7 +35,7 @@ async function inAnyQueue(store: Holdfast, ulid: string): Promise<readonly JobId
   return jobs.flatMap((job) => (job === null ? [] : [job.id]))
 }
 
-async function endingWith(store: Holdfast, tail: string, queue: string | undefined): Promise<readonly JobId[]> {
+async function findBySuffix(store: Holdfast, tail: string, queue: string | undefined): Promise<readonly JobId[]> {
   const found: JobId[] = []
   let cursor: string | null = null
   for (let page = 0; page < PAGES_MAX; page += 1) {

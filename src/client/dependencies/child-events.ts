@@ -5,11 +5,11 @@ import type { Runtime } from '../../worker/runtime.ts'
 
 export function reportChildFinished(
   runtimes: ReadonlySet<Runtime>,
-  onEnded: (id: JobId) => void,
-): DependencyResolverOptions['onEnded'] {
+  onFinished: (id: JobId) => void,
+): DependencyResolverOptions['onFinished'] {
   return (id, state, failure) => {
     const unattended = [...runtimes].find(({ fatal }) => fatal === null)?.unattended
-    if (unattended === undefined) onEnded(id)
+    if (unattended === undefined) onFinished(id)
     else if (state === 'dlq') unattended.deadLettered([id], failure)
     else unattended.cancelled(id, failure)
   }

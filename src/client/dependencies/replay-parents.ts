@@ -26,7 +26,7 @@ export async function retainParents(
   const rejectIf = (isMissing: (parent: JobId) => boolean): void => {
     const missing = allowMissing ? [] : needs.filter(({ parent }) => isMissing(parent))
     if (missing[0] !== undefined)
-      throw parentsGone(missing[0].source, [...new Set(missing.map(({ parent }) => parent))])
+      throw missingParentsError(missing[0].source, [...new Set(missing.map(({ parent }) => parent))])
   }
   // Check before registering too, so that the usual rejection leaves no dependency for a job that is never stored.
   const states = await readStates(
@@ -59,7 +59,7 @@ function allowingMissing(job: JobDefinition, isGone: (parent: JobId) => boolean)
   return { ...job, metadata, after: { ...job.after, parents: job.after.parents.filter((parent) => !isGone(parent)) } }
 }
 
-function parentsGone(jobId: JobId | null, missing: readonly JobId[]): HoldfastError {
+function missingParentsError(jobId: JobId | null, missing: readonly JobId[]): HoldfastError {
   const more = missing.length > 1 ? ` (and ${missing.length - 1} more)` : ''
   const message =
     `cannot replay ${jobId}: its parent ${missing[0]}${more} or that parent's output has expired or was removed. ` +

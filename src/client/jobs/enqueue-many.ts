@@ -112,9 +112,9 @@ async function storeGraph(
     const jobs = await withExistingParents(stage, results, context)
     for (const result of await storeStage(jobs, results, context)) results.set(result[0], result[1])
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
-    const mayHaveEnded = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
+    const mayHaveFinished = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
     const separate = jobs.filter(({ id }) => !isWithParents(results.get(id)))
-    context.dependencyResolver.checkParents(dependenciesOf(separate).filter(({ parent }) => mayHaveEnded(parent)))
+    context.dependencyResolver.checkParents(dependenciesOf(separate).filter(({ parent }) => mayHaveFinished(parent)))
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }

@@ -62,7 +62,7 @@ export class JobOperations {
   }
 
   async enqueue(job: JobContract | string, input: unknown, options: EnqueueOptions = {}): Promise<JobHandle> {
-    this.#context.backend.requireRoom()
+    this.#context.backend.requireCapacity()
     const target = toTarget(job)
     const definition = prepareJob(target, input, options, this.#context.definition)
     const checking = validateJob(target, definition)

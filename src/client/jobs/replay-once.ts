@@ -31,7 +31,7 @@ export async function replayOnce(
   for (const some of chunksOf(ids, () => 1, { size: SOURCES_AT_ONCE })) {
     const found = await readJobs(some.filter(isJobId), context.backend)
     const wanted = await Promise.all(
-      some.map((id, index) => wantedFor(found.get(id), { ...options, index: replayed.length + index }, context)),
+      some.map((id, index) => planReplay(found.get(id), { ...options, index: replayed.length + index }, context)),
     )
     const made = await withoutOlder(wanted, options.askedAt, context.backend)
     const jobs = made.flatMap((job) => (typeof job === 'string' ? [] : [job]))
@@ -60,7 +60,7 @@ async function withoutOlder(
   )
 }
 
-async function wantedFor(
+async function planReplay(
   source: StoredJob | undefined,
   { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
   { backend, clock, payloadBytesMax }: Context,

@@ -211,8 +211,8 @@ export class ResultWaiters {
     const waiters = this.waiters.get(id) ?? new Set()
     const hasEnded = state !== null && isTerminal(state)
     if (hasEnded) this.hints.ended(id)
-    const isFailureWanted = state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ isLate }) => isLate)
-    if (hasEnded || isFailureWanted) this.fetch(id)
+    const needsFailure = state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ isLate }) => isLate)
+    if (hasEnded || needsFailure) this.fetch(id)
     else for (const waiter of waiters) this.keepWaiting(waiter, state)
   }
 

@@ -49,10 +49,10 @@ const SIGNAL_OPTIONS = new Set(['key'])
 export function stepCalls(context: StepOperationsContext): StepClient {
   const { backend, clock, random } = context
   const ulid = createUlidFactory(clock, random)
-  const requireOffered = (): void => requireFeature('steps', backend.backend, 'steps')
+  const requireSteps = (): void => requireFeature('steps', backend.backend, 'steps')
   return {
     signal: async (id, name, value, options = {}) => {
-      requireOffered()
+      requireSteps()
       refuseUnknown(options, SIGNAL_OPTIONS, 'options')
       const signal = {
         id,
@@ -65,7 +65,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       return sent(await send(signal, backend), id, context.namespace)
     },
     steps: async (id) => {
-      requireOffered()
+      requireSteps()
       return isJobId(id) ? toRecords(await readSteps(id, backend)) : []
     },
   }

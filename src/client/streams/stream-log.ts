@@ -22,7 +22,7 @@ export interface PruneResult {
   readonly missed: readonly { readonly group: string; readonly events: number }[]
 }
 
-const KEEP_EVERY_MS = 60_000
+const RETENTION_INTERVAL_MS = 60_000
 /** Maximum number of events that one store call deletes. */
 const PRUNE_STEP = 10_000
 
@@ -148,7 +148,7 @@ export class StreamLog {
   applyRetention(): void {
     const { clock, warn } = this.#context
     const now = clock.monotonic()
-    if (now - this.#prunedAt < KEEP_EVERY_MS) return
+    if (now - this.#prunedAt < RETENTION_INTERVAL_MS) return
     this.#prunedAt = now
     this.pruneOld().catch((error: HoldfastError) => {
       if (error.code !== 'CLOSED') warn({ code: error.code, stream: this.name }, 'old events could not be removed')

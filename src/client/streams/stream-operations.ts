@@ -9,7 +9,7 @@ import { parseDuration } from '../../core/time/duration.ts'
 import type { ConsumeHandler, ConsumeOptions, LoopOptions } from '../../definitions/consumer.ts'
 import { checkInput } from '../../definitions/input-validation.ts'
 import {
-  checkGivenEvent,
+  checkEventInput,
   checkPublishOptions,
   type EventPlace,
   type EventSchemas,
@@ -164,7 +164,7 @@ function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: numbe
   const room = new BatchSizeGuard(payloadBytesMax)
   return events.map((event, index) => {
     try {
-      checkGivenEvent(event)
+      checkEventInput(event)
       const own = prepareEvent(event, payloadBytesMax)
       room.take(own.payload)
       return own

@@ -28,7 +28,7 @@ export interface TopicOperationsContext {
   readonly topics: ReadonlyMap<string, number>
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
-  readonly onEnded: (id: JobId) => void
+  readonly onFinished: (id: JobId) => void
 }
 
 const FAIL_HEAD_OPTIONS = new Set(['reason', 'id'])
@@ -150,7 +150,7 @@ export class TopicOperations {
 
   /** Returns false if the job finished by itself first. */
   async #fail(id: JobId, message: string): Promise<boolean> {
-    const { backend, retention, cancelRunning, onEnded } = this.#context
+    const { backend, retention, cancelRunning, onFinished } = this.#context
     const keepMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
     const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, keepMs, dead })
@@ -161,7 +161,7 @@ export class TopicOperations {
       if (ended !== null && ended.dlqCode !== dead.code) return false
     }
     cancelRunning(id)
-    onEnded(id)
+    onFinished(id)
     return true
   }
 }

@@ -7,22 +7,22 @@
 import { types } from 'node:util'
 
 type Tag = 'value' | 'buffer' | 'url'
-export type StandIn = readonly [tag: object, content: unknown]
+export type Placeholder = readonly [tag: object, content: unknown]
 
-const tagged = (tag: Tag, content: unknown): StandIn => [Object(tag) as object, content]
+const tagged = (tag: Tag, content: unknown): Placeholder => [Object(tag) as object, content]
 
 /** Returns null if the object needs no stand-in. */
-export function standInFor(value: object): StandIn | null {
+export function placeholderFor(value: object): Placeholder | null {
   if (value instanceof URL) return tagged('url', value.href)
   // Copy the bytes, so that a view into a large buffer does not send the whole buffer.
   return Buffer.isBuffer(value) ? tagged('buffer', new Uint8Array(value)) : null
 }
 
 /** Marks a value as containing stand-ins that the receiver must restore. */
-export const withStandIns = (value: unknown): StandIn => tagged('value', value)
+export const withPlaceholders = (value: unknown): Placeholder => tagged('value', value)
 
-function read(value: object): StandIn | null {
-  return Array.isArray(value) && types.isStringObject(value[0]) ? (value as unknown as StandIn) : null
+function read(value: object): Placeholder | null {
+  return Array.isArray(value) && types.isStringObject(value[0]) ? (value as unknown as Placeholder) : null
 }
 
 function original(value: object): unknown {
@@ -42,9 +42,9 @@ export function fromCloneable(value: unknown): unknown {
 
 /** Prepares a value on the main thread for sending. Returns the value itself if it needs no stand-ins. */
 export function toCloneable(value: unknown): unknown {
-  const replacer = new Replacer(standInFor)
+  const replacer = new Replacer(placeholderFor)
   const copy = replacer.of(value)
-  return replacer.count === 0 ? value : withStandIns(copy)
+  return replacer.count === 0 ? value : withPlaceholders(copy)
 }
 
 /** Copies plain data and replaces selected objects in it. Shared references stay shared in the copy. */

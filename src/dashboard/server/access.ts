@@ -24,7 +24,7 @@ export async function accessOf(
 }
 
 function toAccess(result: unknown, showInputs: boolean | null): Access {
-  const person = personOf(result)
+  const person = userOf(result)
   const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = person
   return {
     name,
@@ -36,7 +36,7 @@ function toAccess(result: unknown, showInputs: boolean | null): Access {
 
 const EXPECTED = "expected 'read', 'act', null or { name, can, queues, inputs }"
 
-function personOf(result: unknown): DashboardPerson {
+function userOf(result: unknown): DashboardPerson {
   if (result === 'read') return {}
   if (result === 'act') return { can: 'all' }
   if (typeof result !== 'object' || result === null) throw invalidArgument('authorize', EXPECTED)

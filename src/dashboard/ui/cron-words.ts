@@ -6,7 +6,7 @@ const DAY_NAMES: Readonly<Record<string, number>> = { SUN: 0, MON: 1, TUE: 2, WE
 const isNumber = (field: string): boolean => /^\d+$/.test(field)
 const twoDigits = (field: string): string => field.padStart(2, '0')
 
-export function cronWords(cron: string): string | null {
+export function describeCron(cron: string): string | null {
   const fields = cron.trim().split(/\s+/)
   // In a six-field expression, the first field is the second.
   const [minute, hour, day, month, weekday] = fields.length === 6 && fields[0] === '0' ? fields.slice(1) : fields

@@ -1,6 +1,6 @@
 /** Job dependencies in the memory store. Combines the index of parents with the set of blocked children. */
 import type { JobId } from '../../../core/job.ts'
-import type { Reply, Request, StoredJob, WithEndedParents } from '../../protocol/index.ts'
+import type { Reply, Request, StoredJob, WithFinishedParents } from '../../protocol/index.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { storedOf } from '../jobs/view.ts'
 import { BlockedJobs } from './blocked-jobs.ts'
@@ -59,9 +59,9 @@ export class Dependencies {
   }
 
   /** Adds the parents that have just finished to a reply. */
-  withFinishedParents<T extends object>(reply: T): T & WithEndedParents {
-    const endedParents = this.parents.takeFinished()
-    return endedParents.length === 0 ? reply : { ...reply, endedParents }
+  withFinishedParents<T extends object>(reply: T): T & WithFinishedParents {
+    const finishedParents = this.parents.takeFinished()
+    return finishedParents.length === 0 ? reply : { ...reply, finishedParents }
   }
 
   /** Returns whether `dependency.due` has work to return. */

@@ -3,7 +3,7 @@
  * protects its parent from retention, and outlives a removed parent until all children have been notified.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
-import { CHILDREN_MAX, CHILDREN_PREVIEW, type EndedParent, type Reply, type Request } from '../../protocol/index.ts'
+import { CHILDREN_MAX, CHILDREN_PREVIEW, type FinishedParent, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { BackoffSchedule } from './backoff-schedule.ts'
@@ -15,7 +15,7 @@ interface ParentEntry {
   ended: TerminalState | null
 }
 
-const NO_PARENTS: readonly EndedParent[] = []
+const NO_PARENTS: readonly FinishedParent[] = []
 
 export class ParentIndex {
   private readonly entries = new Map<JobId, ParentEntry>()
@@ -90,14 +90,14 @@ export class ParentIndex {
   }
 
   /** Returns and clears the parents to report in the next reply. */
-  takeFinished(): readonly EndedParent[] {
+  takeFinished(): readonly FinishedParent[] {
     if (this.fresh.length === 0) return NO_PARENTS
     const ended = this.fresh.flatMap((id) => this.entryOf(id))
     this.fresh = []
     return ended
   }
 
-  private entryOf(parent: JobId): readonly EndedParent[] {
+  private entryOf(parent: JobId): readonly FinishedParent[] {
     const entry = this.entries.get(parent)
     if (entry === undefined || entry.ended === null || entry.pending.size === 0) return []
     const children = firstOf(entry.pending, CHILDREN_MAX)
@@ -136,7 +136,7 @@ export class ParentIndex {
     }
     const expiring = this.expiring.take(now, limit).map((parent) => ({
       parent,
-      endedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
+      finishedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
       children: this.childIdsOf(parent).slice(0, CHILDREN_MAX),
     }))
     return { ended: firstOf(this.withPending, limit).flatMap((id) => this.entryOf(id)), expiring }

@@ -31,7 +31,7 @@ export function updateJobs(
   const ackResults = updates.map(({ id, token, ...each }) => {
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const
-    if (!row.isHeldBy(token)) return 'leaseLost' as const
+    if (!row.isLeasedWith(token)) return 'leaseLost' as const
     applyUpdate(row, each, now)
     return 'applied' as const
   })
@@ -39,7 +39,7 @@ export function updateJobs(
 }
 
 export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
-  if (!row.isHeldBy(ack.token)) {
+  if (!row.isLeasedWith(ack.token)) {
     return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state) ? 'alreadyApplied' : 'leaseLost'
   }
   const { kind } = ack

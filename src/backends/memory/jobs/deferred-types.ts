@@ -18,7 +18,7 @@ export interface ReadyRows {
   /** Defers a job that the claim does not accept. */
   defer(row: JobRow): void
   /** True if a job that is taken but not started keeps its position, so the caller need not park it. */
-  readonly keepsPlaces?: boolean
+  readonly preservesOrder?: boolean
 }
 
 interface Unknown {

@@ -85,10 +85,10 @@ export class Queue {
   }
 
   /** Returns whether the queue would accept all of these jobs that are addressed to it. */
-  hasRoomFor(jobs: readonly JobDefinition[], now: number): boolean {
+  hasCapacityFor(jobs: readonly JobDefinition[], now: number): boolean {
     const own = jobs.filter(({ queue }) => queue === this.name)
     if (own.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
-    return own.length <= (this.limiter?.roomAt(now) ?? own.length)
+    return own.length <= (this.limiter?.capacityAt(now) ?? own.length)
   }
 
   /** Replaces all limits. */

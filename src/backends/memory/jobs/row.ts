@@ -130,7 +130,7 @@ export class JobRow implements Member {
   }
 
   /** True while `token` is the current lease. An expired lease stays valid until the job is reaped or claimed again. */
-  isHeldBy(token: LeaseToken): boolean {
+  isLeasedWith(token: LeaseToken): boolean {
     return this.state === 'running' && this.run.token === token
   }
 }

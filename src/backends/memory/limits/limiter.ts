@@ -18,7 +18,7 @@ import {
   type Bucket,
   FULL_BUCKET,
   limitsClaims,
-  mayGiveMore,
+  mayClaimMore,
   nextTokenInMs,
   taken,
   throttleOf,
@@ -81,7 +81,7 @@ export class Limiter {
   }
 
   /** Returns the number of jobs that `admit` would accept. */
-  roomAt(now: number): number {
+  capacityAt(now: number): number {
     const { enqueueRate } = this.limits
     return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.arrivals, now)
   }
@@ -102,7 +102,7 @@ export class Limiter {
     const reason = throttleOf(allowance, outcome)
     if (reason !== null) this.count(reason, now)
     const inMs = reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null
-    return { rows, more: mayGiveMore(allowance, outcome), throttle: reason === null ? null : { reason, inMs } }
+    return { rows, more: mayClaimMore(allowance, outcome), throttle: reason === null ? null : { reason, inMs } }
   }
 
   /** The returned flag is true if a job was skipped in place because its key was at the limit. */
@@ -124,7 +124,7 @@ export class Limiter {
       if (row === parked) this.parked.get(key ?? '')?.pop()
       else ready.takeReady()
       if (key !== null && keyCount >= max) {
-        if (ready.keepsPlaces === true) isKeyBlocked = true
+        if (ready.preservesOrder === true) isKeyBlocked = true
         else this.park(key, row)
       } else {
         rows.push(row)

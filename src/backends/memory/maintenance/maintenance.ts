@@ -3,10 +3,16 @@
  * deadline or whose type no worker handles.
  */
 import { isTerminal, type JobId, type TerminalState } from '../../../core/job.ts'
-import { DEFERRED_TYPES_MAX, type KeepCounts, type QueueType, type Reply, type Request } from '../../protocol/index.ts'
+import {
+  DEFERRED_TYPES_MAX,
+  type QueueType,
+  type Reply,
+  type Request,
+  type RetentionCounts,
+} from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { cursorAt, placeAt } from '../../shared/cursor.ts'
-import { countsIn, keepDeadIn } from '../../shared/retention.ts'
+import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
 import { deadLetter } from '../jobs/ack.ts'
 import type { Queue } from '../jobs/queue.ts'
@@ -35,7 +41,7 @@ export function maintain(
   const overdue: JobId[] = []
   for (const queue of store.queues.values()) {
     promoted += queue.promoteDue(now)
-    overdue.push(...store.deadLetterExpired(queue, now, keepDeadIn(request, queue.name)))
+    overdue.push(...store.deadLetterExpired(queue, now, deadRetentionIn(request, queue.name)))
   }
   const unknownDead = deadLetterUnknown(store, request, now)
   const deferred = [...store.queues.values()].flatMap(deferredTypesIn).slice(0, DEFERRED_TYPES_MAX)
@@ -97,7 +103,7 @@ function deadLetterUnknown(
     const queue = queues.get(name)
     if (queue === undefined) continue
     for (const row of queue.deferred.stillUnknown(type, types, now).slice(0, limit - dead.length)) {
-      deadLetter(row, unknownTypeFailure(type), { now, keepMs: keepDeadIn(request, name) })
+      deadLetter(row, unknownTypeFailure(type), { now, keepMs: deadRetentionIn(request, name) })
       ended(row)
       dead.push(row.definition.id)
     }
@@ -138,7 +144,7 @@ export function purge(
 // acceptable for a store meant for tests and small workloads.
 
 /** Returns the excess rows, which are the oldest of each queue and state. */
-function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly JobRow[] {
+function surplusOf(rows: Iterable<JobRow>, counts: RetentionCounts): readonly JobRow[] {
   const groups = new Map<string, JobRow[]>()
   for (const row of rows) {
     if (!isTerminal(row.state)) continue
@@ -155,5 +161,5 @@ function surplusOf(rows: Iterable<JobRow>, counts: KeepCounts): readonly JobRow[
   })
 }
 
-const mostOf = ({ state, definition }: JobRow, counts: KeepCounts): number | null =>
+const mostOf = ({ state, definition }: JobRow, counts: RetentionCounts): number | null =>
   countsIn(counts, definition.queue)?.[state as TerminalState] ?? null

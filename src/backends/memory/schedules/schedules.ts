@@ -13,7 +13,7 @@ interface Jobs {
 /** Enqueues all jobs or none. Returns false if a queue would reject any of them. */
 function enqueueAll(definitions: readonly JobDefinition[], { jobs, queue, enqueue }: Jobs, now: number): boolean {
   const fresh = definitions.filter(({ id }) => !jobs.has(id))
-  if (!fresh.every((each) => queue(each.queue).hasRoomFor(fresh, now))) return false
+  if (!fresh.every((each) => queue(each.queue).hasCapacityFor(fresh, now))) return false
   enqueue(definitions)
   return true
 }

@@ -10,8 +10,8 @@ import {
   type StoredEvent,
   type Stream,
   type StreamChange,
-  type StreamKeep,
   type StreamPartition,
+  type StreamRetention,
 } from '../../protocol/index.ts'
 import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { Load } from '../../shared/claim-bytes.ts'
@@ -32,13 +32,13 @@ interface Partition {
 
 interface Log {
   readonly partitions: readonly Partition[]
-  keep: StreamKeep
+  keep: StreamRetention
   readonly groups: Map<string, readonly StoredPosition[]>
   /** Recent publishes by nonce, oldest first, for deduplicating a resend. */
   readonly sent: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
 }
 
-const KEEP_FOREVER: StreamKeep = { ageMs: null, events: null }
+const KEEP_FOREVER: StreamRetention = { ageMs: null, events: null }
 const firstOf = ({ events, pruned, end }: Partition): number => events[pruned]?.offset ?? end + 1
 const boundsOf = (part: Partition): StreamPartition => ({ first: firstOf(part), end: part.end })
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)

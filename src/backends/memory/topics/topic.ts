@@ -146,7 +146,7 @@ export class TopicPartitions {
         return heads[next - 1]
       },
       defer: () => undefined,
-      keepsPlaces: true,
+      preservesOrder: true,
     }
   }
 

@@ -10,7 +10,7 @@ import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
 import { type ClientSource, release } from './client-source.ts'
 import { type ClassifiedError, classifyError, closed, isStandby, rolledBack, sqlStateOf } from './errors.ts'
 import { Exchange, type Prepared, preparedName, StatementFailure } from './exchange.ts'
-import { hasOurPlans } from './own-pool.ts'
+import { hasExpectedPlanMode } from './own-pool.ts'
 import { PlanAge } from './plan-age.ts'
 import type { ServerFacts } from './server-facts.ts'
 import { ServerWatch } from './server-watch.ts'
@@ -347,7 +347,7 @@ export class PostgresDatabase implements Database {
   private async verifyServer(client: PoolClient): Promise<void> {
     const role = await this.runSetup(client, () => this.watch.identify(client))
     if (this.source.isRefusingSettings) this.enterPoolerMode('it rejects startup settings')
-    if (this.source.hasSettings && !hasOurPlans(this.watch.facts.planCacheMode)) this.warnOfIgnoredSettings()
+    if (this.source.hasSettings && !hasExpectedPlanMode(this.watch.facts.planCacheMode)) this.warnOfIgnoredSettings()
     if (role === 'primary') {
       this.plans.renewed(client)
       return

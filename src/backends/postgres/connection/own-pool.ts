@@ -72,7 +72,7 @@ const settingCommand = (limits: Limits): string =>
     .join('; ')
 
 /** Whether Holdfast's planner settings took effect on a connection. */
-export const hasOurPlans = (planCacheMode: string): boolean => planCacheMode === PLAN_CACHE_MODE
+export const hasExpectedPlanMode = (planCacheMode: string): boolean => planCacheMode === PLAN_CACHE_MODE
 
 export class OwnPool implements ClientSource {
   readonly server: string

@@ -58,7 +58,7 @@ export class Sweep {
   ) {}
 
   /** Records a claim's duration. A slow claim starts a sweep in the background. */
-  claimTook(durationMs: number): void {
+  recordClaimDuration(durationMs: number): void {
     if (durationMs < SLOW_MS) return
     const now = this.clock.monotonic()
     if (now < this.restUntil) return
@@ -89,9 +89,9 @@ export class Sweep {
   private async rewrite(query: Database['query']): Promise<boolean> {
     for (const setting of [SHORT_LOCK_TIMEOUT, PLAN]) await query(setting, [])
     // Measure before locking to avoid blocking needlessly, and again under the lock, when the result cannot change.
-    if (!isWorthIt(await this.measure(query))) return false
+    if (!needsSweep(await this.measure(query))) return false
     await query(this.statement(LOCK), [])
-    if (!isWorthIt(await this.measure(query))) return false
+    if (!needsSweep(await this.measure(query))) return false
     for (const text of [KEEP, EMPTY, REFILL]) await query(this.statement(text), [])
     return true
   }
@@ -106,5 +106,5 @@ export class Sweep {
   }
 }
 
-const isWorthIt = ({ size, live, bytes }: Measure): boolean =>
+const needsSweep = ({ size, live, bytes }: Measure): boolean =>
   size >= BYTES_MIN && size >= TIMES_MIN * bytes && live <= LIVE_ROWS_MAX && bytes <= LIVE_BYTES_MAX

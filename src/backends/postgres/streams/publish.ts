@@ -7,7 +7,7 @@ import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
 import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { atomically, change, type Plan, read } from '../../sql/plan.ts'
 import { assignOffsets } from '../../sql/streams/partition.ts'
-import { firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
+import { offsetsFrom, parseFirstOffsets } from '../../sql/streams/publish-receipts.ts'
 
 type Publish = Request<'stream.publish'>
 type Published = Reply<'stream.publish'>
@@ -36,7 +36,7 @@ function* publishAgain(request: Publish): Plan<Published> {
   const [sent] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: locked.stream_id, nonce }])
   return sent === undefined
     ? yield* publishNow(request)
-    : { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }
+    : { offsets: offsetsFrom(parseFirstOffsets(sent.firsts, stream), events) }
 }
 
 interface TakenRow {

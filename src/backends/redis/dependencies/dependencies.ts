@@ -13,7 +13,7 @@ import type {
 } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import type { QueueListener } from '../notify/wake.ts'
-import { hasGone, listOf, meaningOf, textOf } from '../reply.ts'
+import { hasGoneFlag, listOf, meaningOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'
 
@@ -78,19 +78,19 @@ const bytesOf = (notification: ParentNotification): number =>
 
 export interface NotifyContext extends DependencyContext {
   readonly queues: QueueListener
-  readonly onEnded: (queue: string) => void
+  readonly onFinished: (queue: string) => void
 }
 
 /** Applies the notifications in order, because one child may be notified about several parents. */
 export async function notifyChildren(
-  { session, queues, onEnded }: NotifyContext,
+  { session, queues, onFinished }: NotifyContext,
   { notifications, lostAfterMs }: Request<'dependency.notify'>,
 ): Promise<Reply<'dependency.notify'>> {
   const outcomes: NotificationOutcome[] = notifications.map(() => 'gone')
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.notifications, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
-      const notifying = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGone)
+      const notifying = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGoneFlag)
       queues.soon(queue)
       const letters = textOf(await notifying)
       chunk.forEach(({ index }, place) => {
@@ -98,7 +98,7 @@ export async function notifyChildren(
       })
       const hasEnded = /[cd]/.test(letters)
       if (letters.includes('r') || (hasEnded && session.isTopic(queue))) queues.ready(queue)
-      if (hasEnded) onEnded(queue)
+      if (hasEnded) onFinished(queue)
     }
   })
   await Promise.all(calls)

@@ -1,6 +1,6 @@
 /** Tracks the queues in which this process has seen dependencies, and buffers finished parents until the next reply. */
 import type { TerminalState } from '../../../core/job.ts'
-import type { EndedParent, WithEndedParents } from '../../protocol/index.ts'
+import type { FinishedParent, WithFinishedParents } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 
@@ -10,7 +10,7 @@ export const ENDED: Readonly<Record<string, TerminalState>> = { C: 'completed', 
 const BUFFERED_MAX = 1000
 
 /** Each entry has the parent's id, its state letter (followed by `g` if a replay resolved it), and its children. */
-export function readEnded(queue: string, reply: RedisReply | undefined): readonly EndedParent[] {
+export function readFinishedParents(queue: string, reply: RedisReply | undefined): readonly FinishedParent[] {
   return listOf(reply).map((each) => {
     const [id = '', state = '', ...children] = listOf(each).map(textOf)
     return {
@@ -24,9 +24,9 @@ export function readEnded(queue: string, reply: RedisReply | undefined): readonl
 
 export class DependencyQueues {
   private readonly queues = new Set<string>()
-  private ended: EndedParent[] = []
+  private ended: FinishedParent[] = []
   /** Called when a script has written feed events in a queue. */
-  onFed: (queue: string) => void = () => {}
+  onFeedWritten: (queue: string) => void = () => {}
 
   has(queue: string): boolean {
     return this.queues.has(queue)
@@ -41,16 +41,16 @@ export class DependencyQueues {
    * has no dependencies left, and 1 if it wrote feed events.
    */
   readReply(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
-    if (isFed === 1) this.onFed(queue)
-    if (this.ended.length < BUFFERED_MAX) this.ended.push(...readEnded(queue, ended))
+    if (isFed === 1) this.onFeedWritten(queue)
+    if (this.ended.length < BUFFERED_MAX) this.ended.push(...readFinishedParents(queue, ended))
     if (isOver === 1) this.queues.delete(queue)
   }
 
   /** Empties the buffer of finished parents into the reply of a message that may have finished them. */
-  takeFinished(): WithEndedParents {
+  takeFinished(): WithFinishedParents {
     if (this.ended.length === 0) return {}
-    const endedParents = this.ended
+    const finishedParents = this.ended
     this.ended = []
-    return { endedParents }
+    return { finishedParents }
   }
 }

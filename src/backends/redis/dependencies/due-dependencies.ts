@@ -8,7 +8,7 @@ import type { RedisReply } from '../connection/servers.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
-import { readEnded } from './dependency-queues.ts'
+import { readFinishedParents } from './dependency-queues.ts'
 
 export interface DependencyContext {
   readonly session: RedisSession
@@ -56,7 +56,7 @@ export async function dependenciesDue(
     const [over, duePolls, dueExpiring, now, hasMorePolls] = listOf(await session.run('dependency_due', queue, left))
     if (numberOf(hasMorePolls) === 1) queues.push(queue)
     const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
-    ended.push(...readEnded(queue, over))
+    ended.push(...readFinishedParents(queue, over))
     for (const entry of listOf(duePolls)) {
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
@@ -66,8 +66,8 @@ export async function dependenciesDue(
     }
     for (const entry of listOf(dueExpiring)) {
       const [parent, endedAt, ...children] = listOf(entry)
-      const endedAgoMs = numberOf(now) - numberOf(endedAt)
-      expiring.push({ parent: nameOf(parent), endedAgoMs, children: children.map(textOf) })
+      const finishedAgoMs = numberOf(now) - numberOf(endedAt)
+      expiring.push({ parent: nameOf(parent), finishedAgoMs, children: children.map(textOf) })
     }
   }
   return { ended, polls, expiring }

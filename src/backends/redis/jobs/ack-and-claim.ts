@@ -14,7 +14,7 @@ import type {
   Throttle,
   ThrottleReason,
 } from '../../protocol/index.ts'
-import { keepDeadIn } from '../../shared/retention.ts'
+import { deadRetentionIn } from '../../shared/retention.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
@@ -70,7 +70,7 @@ export class AckAndClaimCall {
   async run(): Promise<Reply<'job.ackAndClaim'>> {
     const { claims, resend } = this.request
     const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
-    for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.learnTopic(queue)
+    for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.detectTopic(queue)
     const [first] = claims
     const isOnly = first !== undefined && claims.length === 1 && !resend
     const only = isOnly && !this.listener.mixed.isMixed(first, first.queues[0] ?? '') ? first : null
@@ -242,7 +242,7 @@ export class AckAndClaimCall {
     return queues.filter((_queue, index) => {
       const probed = probes[index]
       if (probed === undefined || probed.isReady) return true
-      state.addOutlook(false, probed.dueInMs)
+      state.addRemainingWork(false, probed.dueInMs)
       return false
     })
   }
@@ -257,11 +257,11 @@ export class AckAndClaimCall {
       const { isDeadlined, more, dueInMs } = view
       view = null
       if (isDeadlined) {
-        state.deadlined.push(...(await expireDeadlines(this.session, queue, keepDeadIn(state.claim, queue))))
+        state.deadlined.push(...(await expireDeadlines(this.session, queue, deadRetentionIn(state.claim, queue))))
         if (round < ROUNDS_MAX) continue
       }
       if (more && state.left > 0 && round < ROUNDS_MAX) continue
-      state.addOutlook(more, dueInMs)
+      state.addRemainingWork(more, dueInMs)
       if (more && !this.session.isTopic(queue)) this.listener.left(queue, true)
       return
     }

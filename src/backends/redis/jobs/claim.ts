@@ -213,7 +213,7 @@ export class ClaimState {
     if (throttle !== null) this.throttled.push(throttle)
   }
 
-  addOutlook(more: boolean, dueInMs: number | null): void {
+  addRemainingWork(more: boolean, dueInMs: number | null): void {
     this.more ||= more
     if (dueInMs !== null) this.dueInMs = Math.min(this.dueInMs ?? dueInMs, dueInMs)
   }

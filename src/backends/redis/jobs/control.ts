@@ -12,7 +12,7 @@ import {
   type StateCounts,
 } from '../../protocol/index.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
-import { countsIn, keepDeadIn } from '../../shared/retention.ts'
+import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
@@ -126,7 +126,7 @@ export async function maintain(
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= room
     if (hasDeadlines === 1) {
-      const expired = await expireDeadlines(session, queue, keepDeadIn(request, queue))
+      const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
       total.deadlined += expired.length
       overdue.push(...expired)
       total.more ||= expired.length >= BATCH.deadLetters
@@ -194,11 +194,11 @@ export async function health(
 
 const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
 
-/** Calls `onEnded` for each queue, because a client may be waiting for one of the removed jobs. */
+/** Calls `onFinished` for each queue, because a client may be waiting for one of the removed jobs. */
 export async function remove(
   session: RedisSession,
   { ids }: Request<'job.remove'>,
-  onEnded: (queue: string) => void,
+  onFinished: (queue: string) => void,
 ): Promise<Reply<'job.remove'>> {
   const outcomes: RemoveOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
@@ -209,7 +209,7 @@ export async function remove(
         outcomes[index] = meaningOf(REMOVED, letters[place])
       })
     }
-    onEnded(queue)
+    onFinished(queue)
   }
   return { outcomes }
 }
@@ -232,7 +232,7 @@ const LETTERS: Readonly<Partial<Record<JobState, string>>> = {
 export async function purge(
   session: RedisSession,
   { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
-  onEnded: (queue: string) => void,
+  onFinished: (queue: string) => void,
 ): Promise<Reply<'queue.purge'>> {
   const { order, after } = placeAt(cursor)
   const sources = SOURCES.filter(([, there]) => there.some((state) => states.includes(state)))
@@ -244,7 +244,7 @@ export async function purge(
   const [removed, last] = listOf(
     await session.runNamed('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
-  if (numberOf(removed) > 0) onEnded(queue)
+  if (numberOf(removed) > 0) onFinished(queue)
   const next = textOf(last) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(last) }
   return { removed: numberOf(removed), cursor: next.order < sources.length ? cursorAt(next) : null }
 }

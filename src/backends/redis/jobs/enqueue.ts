@@ -128,7 +128,7 @@ async function storeInOrder(context: EnqueueContext, queue: string, all: Storing
   const { session, queues } = context
   const { jobs, results } = all
   for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, bytesOf)) {
-    if (!(await session.learnTopic(queue))) return misplace(context, all, false)
+    if (!(await session.detectTopic(queue))) return misplace(context, all, false)
     const orders = chunk.flatMap(({ index }) => {
       const { keyHash = 0, replayOf = null } = jobs[index] ?? {}
       const source = replayOf === null ? null : localId(replayOf)

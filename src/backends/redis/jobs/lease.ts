@@ -4,7 +4,7 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { bufferOf, hasGone, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
+import { bufferOf, hasGoneFlag, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import { ACK_RESULTS, otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
@@ -27,7 +27,7 @@ export async function renew(
   const calls = groupByQueue(leases, ({ id }) => id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
       const args = chunk.flatMap(({ item, local }) => [local, item.token])
-      const letters = textOf(await session.runNamed('lease_renew', queue, [leaseMs, ...args], hasGone))
+      const letters = textOf(await session.runNamed('lease_renew', queue, [leaseMs, ...args], hasGoneFlag))
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(RENEWED, letters[place])
       })

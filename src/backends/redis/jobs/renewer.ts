@@ -3,7 +3,7 @@ import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../lease/
 import { openServers } from '../connection/connect.ts'
 import type { RedisLocation } from '../connection/location.ts'
 import { RedisSession } from '../session.ts'
-import { HeldEpochs } from '../streams/held-epochs.ts'
+import { LeasedEpochs } from '../streams/held-epochs.ts'
 import { GroupCall } from '../streams/stream-group.ts'
 import { StreamRecords } from '../streams/stream-record.ts'
 import { renew } from './lease.ts'
@@ -27,7 +27,7 @@ export async function openRedisRenewer(place: RedisPlace, options: RenewerOption
   const groups = {
     session,
     records: new StreamRecords(session),
-    epochs: new HeldEpochs(),
+    epochs: new LeasedEpochs(),
     seen: new Map(),
     timers: options.timers,
   }

@@ -20,7 +20,7 @@ export async function readStats(
 /** A topic looks like a paused queue to a process that does not know it yet, so check paused queues. */
 async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
   const { queue, paused } = stats
-  if (!paused || session.isTopic(queue) || !(await session.learnTopic(queue))) return stats
+  if (!paused || session.isTopic(queue) || !(await session.detectTopic(queue))) return stats
   return topicStats(session, queue)
 }
 

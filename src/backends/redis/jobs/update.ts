@@ -7,7 +7,7 @@ import type { JobId, JobState, Payload } from '../../../core/job.ts'
 import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
-import { hasGone, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
+import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 
 const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
@@ -71,7 +71,7 @@ export async function applyUpdates(
       // Every step takes this path, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
-      const letters = textOf(await session.runNamed('job_update', queue, args, hasGone))
+      const letters = textOf(await session.runNamed('job_update', queue, args, hasGoneFlag))
       chunk.forEach(({ index }, place) => {
         ackResults[index] = meaningOf(UPDATE_RESULTS, letters[place])
       })

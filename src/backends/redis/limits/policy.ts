@@ -25,7 +25,7 @@ export async function policy(
   for (const change of changes) {
     const registering = registry.register(change.queue)
     if (registering !== null) await registering
-    await session.learnTopic(change.queue)
+    await session.detectTopic(change.queue)
     await session.run('queue_policy', change.queue, changeArguments(change))
     if (change.paused !== true) onReady(change.queue)
   }

@@ -5,7 +5,7 @@
 import type { JobId } from '../../../core/job.ts'
 import { DEFERRED_TYPES_MAX, type QueueType, type Request } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
-import { keepDeadIn } from '../../shared/retention.ts'
+import { deadRetentionIn } from '../../shared/retention.ts'
 import { listOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
 
@@ -26,7 +26,13 @@ export async function maintainTypes(
     all.filter((each) => each.queue === queue).map(({ type }) => type)
   const knownHere = typesIn(known)
   const args = [
-    ...[Math.min(left, BATCH.deadLetters), keepDeadIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs],
+    ...[
+      Math.min(left, BATCH.deadLetters),
+      deadRetentionIn(request, queue) ?? '',
+      DEFERRED_TYPES_MAX,
+      gapMs,
+      deadAfterMs,
+    ],
     ...[knownHere.length, ...knownHere],
     ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
   ]

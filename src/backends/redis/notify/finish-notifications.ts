@@ -8,7 +8,7 @@ import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import { streamHint } from '../../protocol/index.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
-import { endsChannel } from '../key.ts'
+import { finishChannel } from '../key.ts'
 import type { RedisSession } from '../session.ts'
 
 const MARKER_REFRESH_MS = 10_000
@@ -43,7 +43,7 @@ export class FinishNotifications {
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
     const { session } = this.options
-    session.servers.listen(endsChannel(session.namespace), (message) => {
+    session.servers.listen(finishChannel(session.namespace), (message) => {
       this.listeners.notify(message === null ? null : [message])
     })
     this.mark(queue)
@@ -70,7 +70,7 @@ export class FinishNotifications {
       this.isPublishing = false
       return
     }
-    const channel = endsChannel(session.namespace)
+    const channel = finishChannel(session.namespace)
     for (const queue of this.pending) {
       // If the hint is denied or lost, waiters find the result by polling.
       session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})

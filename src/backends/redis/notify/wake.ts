@@ -9,7 +9,7 @@ import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { nonce, type Random } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { HintListener, HintSubscription } from '../../backend.ts'
-import { nudgeKey, queueOfWakeKey, wakeKey } from '../key.ts'
+import { queueOfWakeKey, wakeKey, wakeSignalKey } from '../key.ts'
 import { numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
@@ -55,7 +55,7 @@ export class Wake implements QueueListener {
   private readonly broadcasts = new Map<string, boolean>()
   /** The subscribers that the current pop serves, or null if no pop is in flight. */
   private popping: readonly Subscriber[] | null = null
-  private isNudged = false
+  private isWakeSignalled = false
   private readonly nudge: string
   /** Pushes a token. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly hint: LuaScript
@@ -65,7 +65,7 @@ export class Wake implements QueueListener {
 
   constructor(private readonly options: WakeOptions) {
     this.hint = { ...options.session.scripts.wake_push, isWriting: false }
-    this.nudge = nudgeKey(options.session.namespace, nonce(options.random))
+    this.nudge = wakeSignalKey(options.session.namespace, nonce(options.random))
   }
 
   /** In a Cluster, wake lists and queues are in different slots, so the enqueue script cannot push a token. */
@@ -179,8 +179,8 @@ export class Wake implements QueueListener {
   }
 
   private interrupt(): void {
-    if (this.isNudged) return
-    this.isNudged = true
+    if (this.isWakeSignalled) return
+    this.isWakeSignalled = true
     const { servers } = this.options.session
     Promise.all([
       servers.run(this.hint, [this.nudge], [TOKENS_MAX]),
@@ -192,7 +192,7 @@ export class Wake implements QueueListener {
 
   private popped(queue: string | null): void {
     this.popping = null
-    this.isNudged = false
+    this.isWakeSignalled = false
     this.failures = 0
     if (queue !== null) this.takeAllTokens(queue)
     // The worker that wanted the token is busy now, so pass it on to a process that may be idle.
@@ -220,7 +220,7 @@ export class Wake implements QueueListener {
 
   private failed(): void {
     this.popping = null
-    this.isNudged = false
+    this.isWakeSignalled = false
     if (this.isClosed) return
     const { random, timers } = this.options
     const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** Math.min(this.failures, 10))

@@ -47,7 +47,7 @@ export async function changeSchedules(
   const outcomes = new Map<ScheduleChange, ScheduleOutcome>()
   for (const batch of batchesOf(changes.filter((one) => !isRefused(one)))) {
     const packed = batch.map((change) => ({ change, args: pack(change) }))
-    for (const chunk of chunksOf(packed, CHANGES_PER_CALL, bytesOf)) await applyTogether(context, chunk, outcomes)
+    for (const chunk of chunksOf(packed, CHANGES_PER_CALL, bytesOf)) await applyBatch(context, chunk, outcomes)
   }
   return { outcomes: changes.map((change) => outcomes.get(change) ?? 'refused') }
 }
@@ -60,7 +60,7 @@ interface Packed {
 const bytesOf = ({ args }: Packed): number =>
   args.reduce<number>((sum, arg) => sum + (typeof arg === 'number' ? 8 : arg.length), 0)
 
-async function applyTogether(
+async function applyBatch(
   context: ScheduleContext,
   packed: readonly Packed[],
   outcomes: Map<ScheduleChange, ScheduleOutcome>,
@@ -87,7 +87,7 @@ async function misplacedQueues(
   const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [placeOf(job), job]))
   const closed = new Set<string>()
   const check = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
-    if ((await session.learnTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
+    if ((await session.detectTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
   }
   await Promise.all([...jobs].map(check))
   return closed

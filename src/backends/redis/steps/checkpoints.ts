@@ -142,7 +142,7 @@ export async function enqueueWithSteps(
     items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
   )
   for (const { queue, local, item } of heirs) {
-    if (!(await session.learnTopic(queue))) await registry.register(queue)
+    if (!(await session.detectTopic(queue))) await registry.register(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
       await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
     for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))

@@ -47,14 +47,14 @@ export class Feed {
   /** The queues in which this process has written events since their last relay. */
   private readonly dirty = new Set<string>()
   /** The latest requested relay of each queue, and whether it has started. */
-  private readonly relays = new Map<string, { readonly done: Promise<void>; hasBegun: boolean }>()
+  private readonly relays = new Map<string, { readonly done: Promise<void>; hasStarted: boolean }>()
   private isArmed = false
   private running: Promise<void> | null = null
   private next: Promise<void> | null = null
   private relayedAllAt = Number.NEGATIVE_INFINITY
 
   constructor(private readonly options: FeedOptions) {
-    options.session.dependencyQueues.onFed = (queue) => this.isFed(queue)
+    options.session.dependencyQueues.onFeedWritten = (queue) => this.isFed(queue)
   }
 
   /**
@@ -131,14 +131,14 @@ export class Feed {
    */
   private relayQueue(queue: string): Promise<void> {
     const before = this.relays.get(queue)
-    if (before?.hasBegun === false) return before.done
+    if (before?.hasStarted === false) return before.done
     const begin = (): Promise<void> => {
-      own.hasBegun = true
+      own.hasStarted = true
       return this.drain(queue).finally(() => {
         if (this.relays.get(queue) === own) this.relays.delete(queue)
       })
     }
-    const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasBegun: false }
+    const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasStarted: false }
     this.relays.set(queue, own)
     return own.done
   }

@@ -3,7 +3,7 @@
  * consumer has read may be lost, and new events may reuse their offsets. Earlier epochs are therefore treated as stale,
  * and the consumer must lease the partition again and restart from its group's stored offset.
  */
-export class HeldEpochs {
+export class LeasedEpochs {
   private held = new Map<string, number>()
   private readonly stale = new Map<string, number>()
 

@@ -9,14 +9,14 @@ import { together } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import type { HeldEpochs } from './held-epochs.ts'
+import type { LeasedEpochs } from './held-epochs.ts'
 import { type PartitionView, placeOf, positionOf, readView } from './stream-partition.ts'
 import type { Member, StreamRecord, StreamRecords } from './stream-record.ts'
 
 export interface GroupContext {
   readonly session: RedisSession
   readonly records: StreamRecords
-  readonly epochs: HeldEpochs
+  readonly epochs: LeasedEpochs
   /** The last known position of each group in each partition. */
   readonly seen: Map<string, GroupPosition>
   readonly timers: Timers
@@ -117,7 +117,7 @@ export class GroupCall {
     const { pending } = this
     this.pending = []
     const asked = new Set(pending.map(({ change }) => change.partition))
-    const mustAnswer = (partition: number): boolean =>
+    const mustReply = (partition: number): boolean =>
       asked.has(partition) || this.request.changes.length === 0 || !this.context.session.servers.facts().isCluster
     const partitions = Array.from({ length: this.partitions }, (_, partition) => partition)
     const calls = partitions
@@ -125,7 +125,7 @@ export class GroupCall {
       .map((partition) => {
         const own = pending.filter(({ change }) => change.partition === partition)
         const position = this.change(partition, own)
-        return mustAnswer(partition) ? position : this.orLastSeen(position, partition)
+        return mustReply(partition) ? position : this.orLastSeen(position, partition)
       })
     return (await together(calls)).flatMap((position) => position ?? [])
   }

@@ -3,7 +3,7 @@
  * consumer groups. Caching is safe because the partition count never changes, and the groups are reread whenever a
  * partition does not recognize one.
  */
-import type { GroupStart, StreamChange, StreamKeep } from '../../protocol/index.ts'
+import type { GroupStart, StreamChange, StreamRetention } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { streamsKey } from '../key.ts'
 import { listOf, optionalText, textOf } from '../reply.ts'
@@ -21,7 +21,7 @@ export interface Member {
 
 export interface StreamRecord {
   readonly partitions: number
-  readonly keep: StreamKeep
+  readonly keep: StreamRetention
   /** The total number of joins so far. */
   readonly joins: number
   readonly members: readonly Member[]

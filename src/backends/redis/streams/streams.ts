@@ -17,7 +17,7 @@ import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import { Feed } from './feed.ts'
-import { HeldEpochs } from './held-epochs.ts'
+import { LeasedEpochs } from './held-epochs.ts'
 import { GroupCall } from './stream-group.ts'
 import { describePartition, fieldsOf, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
 import { prune } from './stream-prune.ts'
@@ -40,7 +40,7 @@ export class Streams {
   private readonly timers: Timers
   private readonly onPublished: (hint: string) => void
   private readonly records: StreamRecords
-  private readonly epochs = new HeldEpochs()
+  private readonly epochs = new LeasedEpochs()
   private readonly seen = new Map<string, GroupPosition>()
   private readonly feed: Feed
 

@@ -34,18 +34,18 @@ const KEPT = [
 /** A crash between the two writes leaves the topic out of the topic list until it is registered again. */
 async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
   const { namespace, scripts, servers } = session
-  if (!(await session.learnTopic(topic))) {
+  if (!(await session.detectTopic(topic))) {
     const [queue, own] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
     const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => queue.key(role))
     const moved = KEPT.flatMap((role) => [queue.key(role), own.key(role)])
     await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
-    if (!(await session.learnTopic(topic))) return
+    if (!(await session.detectTopic(topic))) return
   }
   await registry.registerTopic(topic)
 }
 
 async function repartition({ session }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
-  if (await session.learnTopic(topic)) await session.run('topic_change', topic, [partitions])
+  if (await session.detectTopic(topic)) await session.run('topic_change', topic, [partitions])
 }
 
 /** Returns null if the topic's keys were deleted manually. */

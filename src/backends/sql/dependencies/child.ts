@@ -6,7 +6,7 @@
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import {
   type Dependency,
-  type EndedParent,
+  type FinishedParent,
   type NotificationOutcome,
   type ParentFailed,
   type ParentNotification,
@@ -65,14 +65,14 @@ function* notifyAll(
     'child_release',
     of('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
   )
-  const { endedParents } = yield* end(all.flatMap(({ ending }) => ending ?? []))
-  return { outcomes, ...endedParentsField(endedParents) }
+  const { finishedParents } = yield* end(all.flatMap(({ ending }) => ending ?? []))
+  return { outcomes, ...finishedParentsField(finishedParents) }
 }
 
-/** Returns the `endedParents` field of a reply, which is omitted if the list is empty. */
-export const endedParentsField = (
-  endedParents: readonly EndedParent[],
-): { readonly endedParents?: readonly EndedParent[] } => (endedParents.length === 0 ? {} : { endedParents })
+/** Returns the `finishedParents` field of a reply, which is omitted if the list is empty. */
+export const finishedParentsField = (
+  finishedParents: readonly FinishedParent[],
+): { readonly finishedParents?: readonly FinishedParent[] } => (finishedParents.length === 0 ? {} : { finishedParents })
 
 /** A waiting job to which parent notifications are applied one at a time. */
 class Child {

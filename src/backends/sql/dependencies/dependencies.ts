@@ -4,7 +4,7 @@
  */
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Dependency, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
-import { CONFLICT_RETRIES_MAX, keptChanging } from '../jobs/control.ts'
+import { CONFLICT_RETRIES_MAX, concurrentChangeError } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { openParentsIn, pollBackoff } from './child.ts'
@@ -31,7 +31,7 @@ export function* createDependencies({ dependencies }: Request<'dependency.create
     // Wait for each locked parent while holding no other lock, which rules out a deadlock.
     for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
   }
-  throw keptChanging(ids.length, 'waited for')
+  throw concurrentChangeError(ids.length, 'waited for')
 }
 
 interface Registration {
@@ -147,7 +147,11 @@ function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring
     rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) })),
   )
   const children = childrenIn(dependencies)
-  return rows.map(({ id, ended_ago_ms: endedAgoMs }) => ({ parent: id, endedAgoMs, children: children.get(id) ?? [] }))
+  return rows.map(({ id, ended_ago_ms: finishedAgoMs }) => ({
+    parent: id,
+    finishedAgoMs,
+    children: children.get(id) ?? [],
+  }))
 }
 
 /** Returns true if `dependency.due` would return any work. */

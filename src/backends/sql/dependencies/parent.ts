@@ -3,9 +3,9 @@
  * replays that complete. Those jobs are finished in a transaction that also records which children to notify.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
-import { CHILDREN_MAX, type Dependency, type EndedParent } from '../../protocol/index.ts'
+import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
-import { type Ending, endRow } from '../jobs/finish.ts'
+import { type Ending, finishRow } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
@@ -23,22 +23,22 @@ export interface ParentRow {
 }
 
 export interface Ended extends Written {
-  readonly endedParents: readonly EndedParent[]
+  readonly finishedParents: readonly FinishedParent[]
 }
 
 export function* end(endings: readonly Ending[]): Plan<Ended> {
   const plain = yield* write(
     'job_finish',
-    endings.map((ending) => endRow(ending)),
+    endings.map((ending) => finishRow(ending)),
   )
   const left = missed(endings, plain)
   const found = yield* read<RelatedRow>('parent_find', byId(left.map(({ id }) => id)))
-  if (found.length === 0) return { ...plain, endedParents: [] }
+  if (found.length === 0) return { ...plain, finishedParents: [] }
   const rows = new Map(found.map((row) => [row.id, row]))
   const related = left.filter(({ id }) => rows.has(id))
-  const { done, endedParents } = yield* atomically(() => endRelated(related, rows))
+  const { done, finishedParents } = yield* atomically(() => finishRelated(related, rows))
   const written = endings.map((ending, index) => plain.written[index] === true || done.includes(ending))
-  return { ...plain, written, endedParents }
+  return { ...plain, written, finishedParents }
 }
 
 interface Replay {
@@ -56,17 +56,19 @@ interface RelatedRow extends Replay {
 
 interface RelatedEnd {
   readonly done: readonly Ending[]
-  readonly endedParents: readonly EndedParent[]
+  readonly finishedParents: readonly FinishedParent[]
 }
 
-function* endRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedEnd> {
+function* finishRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedEnd> {
   const isParent = ({ id }: Ending): boolean => rows.get(id)?.is_parent === 1
   // A parent's record is pinned until its children have finished, unless the parent is being removed.
   const isPinned = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
   const outcome = yield* write(
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
-    endings.map((ending) => endRow(isPinned(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true)),
+    endings.map((ending) =>
+      finishRow(isPinned(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true),
+    ),
   )
   const done = endings.filter((_, index) => outcome.written[index] === true)
   yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
@@ -78,7 +80,7 @@ function* endRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, Relate
       resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
   const { fullyNotified, released } = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
   const ended = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: ENDED }]))
-  return { done, endedParents: [...released, ...(yield* withChildren([...ended, ...resolved]))] }
+  return { done, finishedParents: [...released, ...(yield* withChildren([...ended, ...resolved]))] }
 }
 
 /**
@@ -90,7 +92,7 @@ const INLINE_CHILDREN_MAX = 500
 interface Notified {
   /** The parents whose children have all been notified. */
   readonly fullyNotified: ReadonlySet<JobId>
-  readonly released: readonly EndedParent[]
+  readonly released: readonly FinishedParent[]
 }
 
 function* release(parents: readonly JobId[]): Plan<Notified> {
@@ -154,7 +156,7 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
 }
 
 /** Returns the parents that have pending notifications, each with the children to notify. */
-export function* withChildren(parents: readonly ParentRow[]): Plan<readonly EndedParent[]> {
+export function* withChildren(parents: readonly ParentRow[]): Plan<readonly FinishedParent[]> {
   const dependencies = yield* read<Dependency>(
     'dependency_pending',
     parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),

@@ -3,7 +3,7 @@
  * did not apply are then read to find the reason. Two acks for the same job are applied in the order given.
  */
 
-import type { Ack, AckResult, EndedParent } from '../../protocol/index.ts'
+import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
 import { STATES_AFTER } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
@@ -17,22 +17,22 @@ export type Complete = Kind<'complete'>
 
 export interface AppliedAcks {
   readonly ackResults: readonly AckResult[]
-  readonly endedParents: readonly EndedParent[]
+  readonly finishedParents: readonly FinishedParent[]
 }
 
 /** The result of writing a group of acks. */
 interface Applied {
   readonly written: readonly boolean[]
-  readonly endedParents?: readonly EndedParent[]
+  readonly finishedParents?: readonly FinishedParent[]
 }
 
 /** The reaper passes `ifExpired`, which applies an ack only if the job's lease has expired. */
 export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<AppliedAcks> {
   const ackResults = new Map<Ack, AckResult>()
-  const parents: EndedParent[] = []
+  const parents: FinishedParent[] = []
   for (const group of groupsOf(acks)) {
-    const { written, endedParents = [] } = yield* applyWithUpdates(group, ifExpired)
-    parents.push(...endedParents)
+    const { written, finishedParents = [] } = yield* applyWithUpdates(group, ifExpired)
+    parents.push(...finishedParents)
     group.forEach((ack, index) => {
       if (written[index] === true) ackResults.set(ack, 'applied')
     })
@@ -40,7 +40,7 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
     const rest = group.filter((ack) => !ackResults.has(ack))
     for (const [ack, ackResult] of yield* explain(rest, { ifExpired, parents })) ackResults.set(ack, ackResult)
   }
-  return { ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'), endedParents: parents }
+  return { ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'), finishedParents: parents }
 }
 
 /**
@@ -108,7 +108,7 @@ function* trim(group: readonly Ack[]): Plan<void> {
 interface ExplainOptions {
   readonly ifExpired: boolean
   /** Collects the parents that finish during this call. */
-  readonly parents: EndedParent[]
+  readonly parents: FinishedParent[]
 }
 
 /**
@@ -128,7 +128,7 @@ function* explain(rest: readonly Ack[], { ifExpired, parents }: ExplainOptions):
     else ackResults.set(ack, isAfter(ack, row) ? 'alreadyApplied' : 'leaseLost')
   }
   const outcome = yield* end(cancelled.map((one) => ({ ...cancellationOf(one), ifExpired })))
-  parents.push(...outcome.endedParents)
+  parents.push(...outcome.finishedParents)
   cancelled.forEach((ack, index) => {
     ackResults.set(ack, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
   })
@@ -145,7 +145,7 @@ function* complete(acks: readonly Complete[]): Plan<Applied> {
   const rest = acks.filter((ack) => !done.has(ack))
   const ended = yield* end(rest.map(completionOf))
   const missing = new Set(missed(rest, ended))
-  return { written: acks.map((ack) => !missing.has(ack)), endedParents: ended.endedParents }
+  return { written: acks.map((ack) => !missing.has(ack)), finishedParents: ended.finishedParents }
 }
 
 const deletionOf = ({ id, token }: Complete): Row => ({ id, from: 'running', token })

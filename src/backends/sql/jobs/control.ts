@@ -1,8 +1,8 @@
 /** Cancels and promotes jobs on behalf of a client or operator. */
 import { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
-import type { CancelOutcome, EndedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
-import { endedParentsField } from '../dependencies/child.ts'
+import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
+import { finishedParentsField } from '../dependencies/child.ts'
 import { end } from '../dependencies/parent.ts'
 import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
@@ -14,14 +14,14 @@ export const CONFLICT_RETRIES_MAX = 10
 
 export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
   const outcomes = new Map<JobId, CancelOutcome>()
-  const parents: EndedParent[] = []
+  const parents: FinishedParent[] = []
   let open: readonly JobId[] = [...new Set(ids)]
   const isRepeated = open.length < ids.length
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && open.length > 0; tries += 1) {
     for (const [id, outcome] of yield* cancelOnce(open, { force, keepMs, dead, parents })) outcomes.set(id, outcome)
     open = open.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw keptChanging(open.length, 'cancelled')
+  if (open.length > 0) throw concurrentChangeError(open.length, 'cancelled')
   const seen = new Set<JobId>()
   return {
     outcomes: ids.map((id) => {
@@ -31,12 +31,12 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
       seen.add(id)
       return outcome
     }),
-    ...endedParentsField(parents),
+    ...finishedParentsField(parents),
   }
 }
 
 /** The outcome is unknown because some of the jobs may have been changed. Repeating the call reports which. */
-export const keptChanging = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
+export const concurrentChangeError = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
   new HoldfastError('STORE_BUSY', `${count} jobs could not be ${what} because they kept changing; try again`, {
     details: { outcome: 'unknown' },
   })
@@ -47,7 +47,7 @@ interface CancelOptions {
   /** If set, the job is dead-lettered with this failure instead of being cancelled. */
   readonly dead: Failure | undefined
   /** Collects the parents that finish during this call. */
-  readonly parents: EndedParent[]
+  readonly parents: FinishedParent[]
 }
 
 /** Returns outcomes only for the jobs that did not change between the read and the write. */
@@ -62,21 +62,21 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
     if (row === undefined) outcomes.set(id, 'not_found')
     else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
     else if (row.state === 'running' && !options.force) requests.push(id)
-    else endings.push(endingOf(row, options))
+    else endings.push(finishOf(row, options))
   }
   const requested = yield* write('cancel_request', byId(requests))
   requests.forEach((id, index) => {
     if (requested.written[index] === true) outcomes.set(id, 'requested')
   })
   const ended = yield* end(endings)
-  options.parents.push(...ended.endedParents)
+  options.parents.push(...ended.finishedParents)
   endings.forEach(({ id }, index) => {
     if (ended.written[index] === true) outcomes.set(id, 'cancelled')
   })
   return outcomes
 }
 
-function endingOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): Ending {
+function finishOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): Ending {
   const isRunning = state === 'running'
   const ending = { ...ENDING, id, from: state, token, keepMs, keepsToken: false } as const
   if (dead !== undefined) {

@@ -1,8 +1,8 @@
 /** Time-based transitions: due jobs become ready, and jobs that are past their deadline are dead-lettered. */
 import type { JobId } from '../../../core/job.ts'
-import type { KeepDead } from '../../protocol/index.ts'
+import type { DeadRetention } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
-import { keepDeadIn, queueOf } from '../../shared/retention.ts'
+import { deadRetentionIn, queueOf } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
 import { byQueue, change, type Plan, read } from '../plan.ts'
 import { ENDING, type Ending } from './finish.ts'
@@ -20,7 +20,7 @@ export interface ExpiryScan {
   readonly queues: readonly string[]
   /** The maximum number of jobs per queue. */
   readonly limit: number
-  readonly keepDead: KeepDead
+  readonly keepDead: DeadRetention
 }
 
 /** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
@@ -33,7 +33,7 @@ export function* deadLetterExpired({ queues, limit, keepDead }: ExpiryScan): Pla
       from: state,
       token,
       to: 'dlq',
-      keepMs: keepDeadIn(keepDead, queueOf(id)),
+      keepMs: deadRetentionIn(keepDead, queueOf(id)),
       failureIfNone: DEADLINE_FAILURE,
       dlqCode: DEADLINE_FAILURE.code,
     }),

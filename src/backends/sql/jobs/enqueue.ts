@@ -7,7 +7,7 @@ import { markRow } from '../dependencies/dependencies.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
-import { ENDING, endRow } from './finish.ts'
+import { ENDING, finishRow } from './finish.ts'
 import { corrupt, readState } from './row.ts'
 
 /** How often an enqueue is retried because the job that had its idempotency key disappeared. */
@@ -32,7 +32,7 @@ interface EnqueueOptions {
 function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<readonly EnqueueResult[]> {
   const { mayBeResend, isAdmitted } = options
   const results = new Map<JobDefinition, EnqueueResult>()
-  if (mayBeResend) for (const [job, result] of yield* findEnded(jobs)) results.set(job, result)
+  if (mayBeResend) for (const [job, result] of yield* findFinished(jobs)) results.set(job, result)
   const fresh = jobs.filter((job) => !results.has(job))
   const { created, left } = yield* store(fresh, isAdmitted)
   for (const [job, result] of created) results.set(job, result)
@@ -149,7 +149,7 @@ function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
 }
 
 /** Finds the jobs that an earlier send of this request created and that have finished since. */
-function* findEnded(jobs: readonly JobDefinition[]): Plan<Results> {
+function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
   const ended = yield* read<{ id: string; state: string }>('archive_find', byId(jobs.map(({ id }) => id)))
   const states = new Map(ended.map(({ id, state }) => [id, readState(state, id)]))
   return new Map(
@@ -166,10 +166,10 @@ function* findEnded(jobs: readonly JobDefinition[]): Plan<Results> {
  * other connection has seen the copy.
  */
 function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
-  const copies = yield* findEnded(created)
+  const copies = yield* findFinished(created)
   const withdrawal = { ...ENDING, token: null, to: 'cancelled', keepMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
-    ['queued', 'scheduled', 'waiting'].map((from) => endRow({ ...withdrawal, id, from }, true)),
+    ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, true)),
   )
   // @guard sql-enqueue-withdraws-duplicate
   yield* write('job_finish', rows)

@@ -55,7 +55,7 @@ export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepO
  * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
  * jobs (see `parent.ts`).
  */
-export function endRow({ attempt, ...ending }: Ending, hasDependents = false): Row {
+export function finishRow({ attempt, ...ending }: Ending, hasDependents = false): Row {
   const isRetained = ending.keepMs === null || ending.keepMs > 0
   return {
     id: ending.id,

@@ -1,6 +1,6 @@
 /** Renews leases, reaps expired ones, and recovers the leases of a resent claim. */
 import type { Claim, ClaimedJob, ExpiredLease, Reply, Request } from '../../protocol/index.ts'
-import { endedParentsField } from '../dependencies/child.ts'
+import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, missed, type Plan, read, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
@@ -28,7 +28,7 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
  * saw it is skipped. Reaping clears the token, so a late ack from the old worker is rejected.
  */
 export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'lease.reap'>> {
-  const { ackResults, endedParents } = yield* applyAcks(decisions, true)
+  const { ackResults, finishedParents } = yield* applyAcks(decisions, true)
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
@@ -39,7 +39,7 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   return {
     ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),
-    ...endedParentsField(endedParents),
+    ...finishedParentsField(finishedParents),
     ...((yield* areDependenciesDue()) && { dependenciesDue: true }),
   }
 }

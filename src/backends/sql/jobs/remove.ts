@@ -7,7 +7,7 @@ import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
 import { end } from '../dependencies/parent.ts'
 import { byId, change, missed, type Plan, read, write } from '../plan.ts'
-import { CONFLICT_RETRIES_MAX, keptChanging } from './control.ts'
+import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
 import { ENDING } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
@@ -22,7 +22,7 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
     for (const id of yield* removeFound(found)) outcomes.set(id, 'removed')
     open = open.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw keptChanging(open.length, 'removed')
+  if (open.length > 0) throw concurrentChangeError(open.length, 'removed')
   // A duplicate id finds the job already removed.
   const isGone = new Set<JobId>()
   return {

@@ -1,6 +1,6 @@
 /** Determines which queues may have ready jobs after a message, so that idle workers wake up. Null means any queue. */
 
-import type { MessageType, Reply, Request, WithEndedParents } from '../../protocol/index.ts'
+import type { MessageType, Reply, Request, WithFinishedParents } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
 const ANY: readonly null[] = [null]
@@ -10,15 +10,15 @@ export function hintsOf<T extends MessageType>(
   request: Request<T>,
   reply: Reply<T>,
 ): readonly (string | null)[] {
-  const released = 'endedParents' in reply ? queuesReleased(reply) : []
+  const released = 'finishedParents' in reply ? queuesReleased(reply) : []
   return released.length === 0
     ? filledQueues(type, request, reply)
     : [...released, ...filledQueues(type, request, reply)]
 }
 
 /** Returns the queues of the children that were released when their parents completed. */
-const queuesReleased = ({ endedParents = [] }: WithEndedParents): readonly string[] => [
-  ...new Set(endedParents.flatMap(({ released = [] }) => released.map(queueOf))),
+const queuesReleased = ({ finishedParents = [] }: WithFinishedParents): readonly string[] => [
+  ...new Set(finishedParents.flatMap(({ released = [] }) => released.map(queueOf))),
 ]
 
 function filledQueues<T extends MessageType>(

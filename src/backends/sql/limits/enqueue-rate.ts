@@ -1,12 +1,12 @@
 /**
  * Enqueues jobs into queues with an enqueue rate limit. Jobs are admitted in request order, in a transaction that locks
- * the limiter's row (`GateRow`).
+ * the limiter's row (`EnqueueRateRow`).
  */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
 import { nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
-import { bucketOf, type GateRow, gateRateOf } from './policy-row.ts'
+import { bucketOf, type EnqueueRateRow, enqueueRateOf } from './policy-row.ts'
 
 export type Results = ReadonlyMap<JobDefinition, EnqueueResult>
 
@@ -28,7 +28,7 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
-    const gates = yield* read<GateRow>('gate_lock', byQueue(queues))
+    const gates = yield* read<EnqueueRateRow>('gate_lock', byQueue(queues))
     for (const queue of queues) {
       const ofQueue = jobs.filter((job) => job.queue === queue)
       const gate = gates.find((row) => row.lane === queue)
@@ -40,7 +40,7 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
 
 /** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
 function* admitTo(
-  gate: GateRow | undefined,
+  gate: EnqueueRateRow | undefined,
   all: readonly JobDefinition[],
   { store, findKnown, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
@@ -64,7 +64,7 @@ function* admitTo(
     keys.add(idempotencyKey)
     return isFirst
   })
-  const rate = gateRateOf(gate)
+  const rate = enqueueRateOf(gate)
   let bucket = bucketOf(gate)
   const tokens = rate === null ? first.length : tokensAt(rate, bucket, gate.now)
   const { created } = yield* store(first.slice(0, tokens), true)

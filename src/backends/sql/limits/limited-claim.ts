@@ -13,11 +13,11 @@
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import type { Load } from '../../shared/claim-bytes.ts'
-import { allowanceOf, limitsClaims, mayGiveMore, nextTokenInMs, taken, throttleOf } from '../../shared/limits.ts'
+import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, taken, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { isAnyParked, runningCounts } from './policy.ts'
-import { bucketOf, type GateRow, gateRateOf, limitsOf, type QueueRow } from './policy-row.ts'
+import { bucketOf, type EnqueueRateRow, enqueueRateOf, limitsOf, type QueueRow } from './policy-row.ts'
 
 /** The most keys with parked jobs that one claim checks. The next claim continues after the last one. */
 const KEYS_MAX = 250
@@ -106,14 +106,14 @@ export function* claimLimited(
   const inMs = reason === 'RATE_EXCEEDED' && limits.rate !== null ? nextTokenInMs(limits.rate, bucket, row.now) : null
   const throttle = reason === null ? null : { queue, reason, inMs }
   const isLimited = staysLimited || picker.hadKeys
-  return { jobs, more: mayGiveMore(allowance, outcome), throttle, isLimited, isForOthers: picker.isForOthers }
+  return { jobs, more: mayClaimMore(allowance, outcome), throttle, isLimited, isForOthers: picker.isForOthers }
 }
 
 /** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
 function* dropUnusedRows(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
-  const gates = yield* read<GateRow>('gate_list', [{}])
-  if (!gates.some((gate) => gate.lane === queue && gateRateOf(gate) !== null))
+  const gates = yield* read<EnqueueRateRow>('gate_list', [{}])
+  if (!gates.some((gate) => gate.lane === queue && enqueueRateOf(gate) !== null))
     yield* change('throttle_drop', [{ queue }])
 }
 

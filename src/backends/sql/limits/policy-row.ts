@@ -1,5 +1,5 @@
 /**
- * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. A `GateRow`
+ * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. A `EnqueueRateRow`
  * (named after its table) holds the enqueue rate limit and, for a topic, the partition count.
  */
 
@@ -28,7 +28,7 @@ export interface QueueRow {
   readonly now: number
 }
 
-export interface GateRow {
+export interface EnqueueRateRow {
   readonly lane: string
   readonly rate_limit: number
   readonly rate_per_ms: number
@@ -42,23 +42,23 @@ export interface GateRow {
   readonly now: number
 }
 
-export const bucketOf = (row: Pick<GateRow, 'rate_debt' | 'rate_at'>): Bucket => ({
+export const bucketOf = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>): Bucket => ({
   debt: row.rate_debt,
   at: row.rate_at,
 })
 
 /** Returns the enqueue rate limit, or null for a topic that has none. */
-export const gateRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: GateRow): RateLimit | null =>
+export const enqueueRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 
 /** Returns the parameters of `gate_set`, or of `topic_rate` for a topic. */
-export function gateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
+export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
   const { limit, perMs } = rate ?? { limit: 0, perMs: 1 }
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
 }
 
-export function limitsOf(row: QueueRow | undefined, gate: GateRow | undefined): QueueLimits {
-  const enqueueRate = gate === undefined ? null : gateRateOf(gate)
+export function limitsOf(row: QueueRow | undefined, gate: EnqueueRateRow | undefined): QueueLimits {
+  const enqueueRate = gate === undefined ? null : enqueueRateOf(gate)
   if (row === undefined) return { ...NO_LIMITS, enqueueRate }
   const { rate_limit: limit, rate_per_ms: perMs, rate_burst: burst } = row
   const rate = limit === null || perMs === null || burst === null ? null : { limit, perMs, burst }

@@ -9,9 +9,9 @@ import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, 
 import { atomically, change, type Plan, read } from '../plan.ts'
 import {
   bucketOf,
-  type GateRow,
-  gateRateOf,
-  gateRow,
+  type EnqueueRateRow,
+  enqueueRateOf,
+  enqueueRateRow,
   limitsOf,
   pauseOf,
   type QueueRow,
@@ -29,7 +29,7 @@ export function* policy(
     })
   }
   const rows = yield* read<QueueRow>('queue_list', [{}])
-  const gates = yield* read<GateRow>('gate_list', [{}])
+  const gates = yield* read<EnqueueRateRow>('gate_list', [{}])
   const used: QueueUsage[] = []
   for (const queue of usage) {
     const same = (row: { readonly lane: string }): boolean => row.lane === queue
@@ -38,7 +38,7 @@ export function* policy(
   return { policies: policiesOf(rows, gates), usage: used }
 }
 
-function policiesOf(rows: readonly QueueRow[], gates: readonly GateRow[]): readonly QueuePolicy[] {
+function policiesOf(rows: readonly QueueRow[], gates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
   const queues = [...new Set([...rows, ...gates].map(({ lane }) => lane))]
   return queues.flatMap((queue) => {
     const row = rows.find((each) => each.lane === queue)
@@ -64,7 +64,7 @@ function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange):
 function* changeQueue(wanted: PolicyChange): Plan<void> {
   const { queue, paused } = wanted
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const [gate] = yield* read<GateRow>('gate_lock', [{ queue }])
+  const [gate] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
   const before = limitsOf(row, gate)
   const after = changed(before, wanted)
   const isPaused = paused ?? row?.paused === 1
@@ -80,7 +80,7 @@ function* changeQueue(wanted: PolicyChange): Plan<void> {
   if (after.enqueueRate !== null || isTopic) {
     const rate = after.enqueueRate
     const bucket = gate === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(gate))
-    yield* change(isTopic ? 'topic_rate' : 'gate_set', [gateRow(queue, rate, bucket)])
+    yield* change(isTopic ? 'topic_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
   } else if (gate !== undefined) yield* change('gate_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
@@ -110,12 +110,12 @@ interface ThrottleRow {
   readonly last_at: number
 }
 
-function* usageOf(queue: string, row: QueueRow | undefined, gate: GateRow | undefined): Plan<QueueUsage> {
+function* usageOf(queue: string, row: QueueRow | undefined, gate: EnqueueRateRow | undefined): Plan<QueueUsage> {
   const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, gate)
   const { inFlight, keys } = yield* runningCounts(queue)
   const full = [...keys].filter(([, running]) => maxPerKey !== null && running >= maxPerKey).map(([key]) => key)
   const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
-  const enqueueRate = gate === undefined ? null : gateRateOf(gate)
+  const enqueueRate = gate === undefined ? null : enqueueRateOf(gate)
   const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
   return {
     queue,

@@ -5,7 +5,7 @@
 import type { JobId } from '../../../core/job.ts'
 import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type TypeReport } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
-import { keepDeadIn } from '../../shared/retention.ts'
+import { deadRetentionIn } from '../../shared/retention.ts'
 import { end } from '../dependencies/parent.ts'
 import { isLabel, labelOf, typeIn } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
@@ -134,7 +134,7 @@ function* deadLetterType(
   const how = {
     from: 'queued',
     to: 'dlq',
-    keepMs: keepDeadIn(request, queue),
+    keepMs: deadRetentionIn(request, queue),
     failureIfNone,
     dlqCode: failureIfNone.code,
   } as const

@@ -4,7 +4,7 @@
  * stopped.
  */
 import { TERMINAL_STATES } from '../../../core/job.ts'
-import type { KeepCounts } from '../../protocol/index.ts'
+import type { RetentionCounts } from '../../protocol/index.ts'
 import { countsIn } from '../../shared/retention.ts'
 import { type Plan, type Row, read } from '../plan.ts'
 
@@ -24,7 +24,7 @@ export class Trim {
   }
 
   /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. */
-  *run(counts: KeepCounts, limit: number): Plan<number> {
+  *run(counts: RetentionCounts, limit: number): Plan<number> {
     let trimmed = 0
     for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {
       const most = countsIn(counts, queue)

@@ -6,9 +6,9 @@ import type { NewEvent } from '../../protocol/index.ts'
 import { corrupt } from '../jobs/row.ts'
 
 /** The first offset of a publish, by partition. */
-export type Firsts = ReadonlyMap<number, number>
+export type FirstOffsets = ReadonlyMap<number, number>
 
-export function firstsIn(text: string, stream: string): Firsts {
+export function parseFirstOffsets(text: string, stream: string): FirstOffsets {
   try {
     return new Map(JSON.parse(text) as readonly (readonly [number, number])[])
   } catch (cause) {
@@ -17,7 +17,7 @@ export function firstsIn(text: string, stream: string): Firsts {
 }
 
 /** Returns the offset of each event. Events in the same partition have consecutive offsets. */
-export function offsetsFrom(firsts: Firsts, events: readonly Pick<NewEvent, 'partition'>[]): readonly number[] {
+export function offsetsFrom(firsts: FirstOffsets, events: readonly Pick<NewEvent, 'partition'>[]): readonly number[] {
   const next = new Map(firsts)
   return events.map(({ partition }) => {
     const offset = next.get(partition) ?? 0

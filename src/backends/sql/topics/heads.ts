@@ -7,7 +7,7 @@ import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import {
   allowanceOf,
   limitsClaims,
-  mayGiveMore,
+  mayClaimMore,
   NO_LIMITS,
   nextTokenInMs,
   taken,
@@ -15,7 +15,7 @@ import {
 } from '../../shared/limits.ts'
 import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
 import { runningCounts } from '../limits/policy.ts'
-import { bucketOf, type GateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
+import { bucketOf, type EnqueueRateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
 
@@ -56,7 +56,7 @@ export function* claimHeads(
 ): Plan<HeadClaimResult> {
   const { claim, queue, wanted, load } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const topic = linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
+  const topic = linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
   if (topic === null || row?.paused === 1) return NOTHING
   const ready = (yield* eligibleHeads(topic, partitionsOf(claim, queue) ?? []))
     .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
@@ -82,7 +82,7 @@ export function* claimHeads(
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
   const hasParked = scanned > picked.length
   const outcome = { wanted, granted: picked.length, hasReady: scanned < ready.length, hasParked }
-  const more = mayGiveMore(allowance, outcome)
+  const more = mayClaimMore(allowance, outcome)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   if (row === undefined || limits.rate === null)

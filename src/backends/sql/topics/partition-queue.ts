@@ -3,7 +3,7 @@
  * line. A repartition starts a new range of lines, so existing jobs do not have to move.
  */
 import { PARTITIONS_MAX, partitionsBefore } from '../../../partitions/partition.ts'
-import type { GateRow } from '../limits/policy-row.ts'
+import type { EnqueueRateRow } from '../limits/policy-row.ts'
 
 export interface TopicLines {
   readonly queue: string
@@ -16,7 +16,7 @@ export interface TopicLines {
 }
 
 /** Returns null if the queue is not a topic. */
-export function linesIn(gate: GateRow | undefined): TopicLines | null {
+export function linesIn(gate: EnqueueRateRow | undefined): TopicLines | null {
   if (gate === undefined || gate.partitions === null) return null
   const { lane: queue, partitions, partitions_before: before, first_line, now } = gate
   return { queue, partitions, before, firstLine: first_line ?? 0, now }

@@ -2,7 +2,7 @@
 import { isTerminal } from '../../../core/job.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
-import type { GateRow } from '../limits/policy-row.ts'
+import type { EnqueueRateRow } from '../limits/policy-row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import { type HeadRow, headsIn } from './heads.ts'
 import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
@@ -16,11 +16,11 @@ export function* describeTopics({ changes, lines }: Request<'topic.describe'>): 
 }
 
 export function* listTopics(): Plan<readonly TopicLines[]> {
-  return (yield* read<GateRow>('gate_list', [{}])).flatMap((gate) => linesIn(gate) ?? [])
+  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((gate) => linesIn(gate) ?? [])
 }
 
 function* find(queue: string): Plan<TopicLines | null> {
-  return linesIn((yield* read<GateRow>('gate_lock', [{ queue }]))[0])
+  return linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
 }
 
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {

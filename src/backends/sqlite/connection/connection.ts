@@ -27,7 +27,7 @@ export interface ConnectionOptions {
 }
 
 /** The clock, random source and sleep function that the thread injects into the store. */
-export interface Surroundings {
+export interface Environment {
   readonly clock: Clock
   readonly random: Random
   /** Sleeps by blocking the thread. */
@@ -72,7 +72,7 @@ export class Connection {
 
   constructor(
     options: ConnectionOptions,
-    private readonly surroundings: Surroundings,
+    private readonly surroundings: Environment,
   ) {
     this.isMemory = options.path === MEMORY_PATH
     // SQLite never interprets an absolute path as a URI.
@@ -217,7 +217,7 @@ export class Connection {
    * Runs the maintenance that cannot be part of a transaction. Work that fails is left for the next run. Returns the
    * size of the WAL if it is still over the limit, otherwise null.
    */
-  housekeep(): number | null {
+  maintainWal(): number | null {
     try {
       this.database.pragma('optimize')
       this.database.pragma(`incremental_vacuum(${VACUUM_PAGES_MAX})`)

@@ -33,7 +33,7 @@ export interface Machine {
   readonly nodeVersion: string
   readonly manager: PackageManager
   /** True if native packages cannot be compiled on this machine. */
-  readonly lacksCompiler: boolean
+  readonly isCompilerMissing: boolean
 }
 
 /** Compiling a native package needs one tool from each group. */
@@ -46,7 +46,7 @@ const TOOLS = [
 /**
  * Returns true if a tool that node-gyp needs is not on `path`. Always false on Windows, where node-gyp looks elsewhere.
  */
-export function lacksCompiler(path = process.env.PATH ?? '', platform: string = process.platform): boolean {
+export function isCompilerMissing(path = process.env.PATH ?? '', platform: string = process.platform): boolean {
   if (platform === 'win32') return false
   const folders = path.split(delimiter).filter((folder) => folder !== '')
   const isThere = (tool: string): boolean => folders.some((folder) => existsSync(join(folder, tool)))
@@ -59,8 +59,8 @@ const THIS_MACHINE: Machine = {
   get manager() {
     return packageManagerOf()
   },
-  get lacksCompiler() {
-    return lacksCompiler()
+  get isCompilerMissing() {
+    return isCompilerMissing()
   },
 }
 
@@ -69,13 +69,13 @@ const majorOf = (version: string): number => Number.parseInt(version.replace(/^v
 /** The major version that is installed but fails to load. Null if none is installed or the version is unsupported. */
 type Unloadable = number | null
 
-function adviceOn({ nodeVersion, manager, lacksCompiler }: Machine, unloadable: Unloadable): string {
+function adviceOn({ nodeVersion, manager, isCompilerMissing }: Machine, unloadable: Unloadable): string {
   const node = majorOf(nodeVersion)
   const hasBinaries = node >= NODE_WITH_BINARIES
   if (hasBinaries && unloadable !== 13)
     return `Run: ${commandToAdd(`${NAME}@13`, manager)} (it ships prebuilt binaries for Node ${node})`
   const command = unloadable === 12 ? commandsToBuild(NAME, manager) : commandToReplace(NAME, '12', manager)
-  if (!lacksCompiler) return `Run: ${command} (it is compiled for Node ${node}, which takes a minute or two)`
+  if (!isCompilerMissing) return `Run: ${command} (it is compiled for Node ${node}, which takes a minute or two)`
   const newer = hasBinaries
     ? ''
     : `Use Node ${NODE_WITH_BINARIES} or later, for which version 13 ships prebuilt binaries. Or `

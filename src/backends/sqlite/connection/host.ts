@@ -6,7 +6,7 @@
 
 import type { Reply, Request } from '../../protocol/index.ts'
 import { SqliteStore, type SqliteStoreOptions } from '../store.ts'
-import { MEMORY_PATH, type Surroundings } from './connection.ts'
+import { type Environment, MEMORY_PATH } from './connection.ts'
 import { storeError, toWire } from './errors.ts'
 import { type Call, runGroup } from './group-commit.ts'
 import type { FromThread } from './thread-messages.ts'
@@ -21,7 +21,7 @@ export class StoreHost {
   /** Throws if the store cannot be opened. */
   constructor(
     private readonly options: SqliteStoreOptions,
-    private readonly surroundings: Surroundings,
+    private readonly surroundings: Environment,
     private readonly post: (message: FromThread) => void,
   ) {
     this.store = new SqliteStore(options, surroundings)
@@ -47,12 +47,12 @@ export class StoreHost {
     const hasUnknownOutcome = answers.some((answer) => 'error' in answer && answer.error.details.outcome === 'unknown')
     const mustReopen = hasUnknownOutcome || !store.connection.isUsable
     if (mustReopen && this.options.path !== MEMORY_PATH) this.discard(store)
-    else if (calls.some(({ type }) => type === 'store.maintain')) this.housekeep(store)
+    else if (calls.some(({ type }) => type === 'store.maintain')) this.maintainWal(store)
   }
 
   /** Posts one message when the WAL can no longer be truncated, and one when it can be again. */
-  private housekeep(store: SqliteStore): void {
-    const bytes = store.connection.housekeep()
+  private maintainWal(store: SqliteStore): void {
+    const bytes = store.connection.maintainWal()
     if ((bytes !== null) === this.isLogPinned) return
     this.isLogPinned = bytes !== null
     this.post({ kind: 'logPinned', bytes })

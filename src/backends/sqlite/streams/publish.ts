@@ -3,21 +3,21 @@ import type { NewEvent, Reply, Request } from '../../protocol/index.ts'
 import { PUBLISH_DEDUP_MS } from '../../rules.ts'
 import { change, groupBy, type Plan, read } from '../../sql/plan.ts'
 import type { StreamRow } from '../../sql/streams/partition.ts'
-import { type Firsts, firstsIn, offsetsFrom } from '../../sql/streams/publish-receipts.ts'
+import { type FirstOffsets, offsetsFrom, parseFirstOffsets } from '../../sql/streams/publish-receipts.ts'
 
 export function* publish({ stream, nonce, resend, events }: Request<'stream.publish'>): Plan<Reply<'stream.publish'>> {
   const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
   if (found === undefined || events.some(({ partition }) => partition >= found.partitions)) return { offsets: null }
   const { stream_id } = found
   const [sent] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
-  if (sent !== undefined) return { offsets: offsetsFrom(firstsIn(sent.firsts, stream), events) }
+  if (sent !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(sent.firsts, stream), events) }
   const firsts = yield* append(stream_id, events)
   yield* change('sent_add', [{ stream_id, nonce, firsts: JSON.stringify([...firsts]), keep_ms: PUBLISH_DEDUP_MS }])
   return { offsets: offsetsFrom(firsts, events) }
 }
 
 /** Appends events. Their partitions must exist. */
-export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Firsts> {
+export function* append(stream_id: number, events: readonly NewEvent[]): Plan<FirstOffsets> {
   const firsts = new Map<number, number>()
   for (const [partition, some] of groupBy(events, (event) => event.partition)) {
     const wanted = { stream_id, partition, events: some.length }

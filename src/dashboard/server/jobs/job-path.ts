@@ -3,7 +3,7 @@
  * initial `scheduled` state cannot be recovered if the job was later retried or if it first waited for parents.
  */
 import { type AttemptRecord, isTerminal, type JobRecord, type JobRelative, type JobState } from '../../../core/job.ts'
-import { endedWith, isRetried, wasRetried } from '../../../explain/retried.ts'
+import { finishedWith, isRetried, wasRetried } from '../../../explain/retried.ts'
 import type { StepStanding } from '../../../explain/step-status.ts'
 import type { Move } from '../../job-api.ts'
 
@@ -28,7 +28,7 @@ export function transitionsOf(
     for (let omitted = attempt.omittedBefore ?? 0; omitted > 0; omitted -= 1)
       states.push('queued', 'running', 'retry_wait')
     states.push('queued', 'running')
-    if (index < attempts.length - 1 || !endedWith(job, attempt)) states.push(...statesAfter(attempt))
+    if (index < attempts.length - 1 || !finishedWith(job, attempt)) states.push(...statesAfter(attempt))
   }
   if (isLast) states.push(...SUSPENDED)
   const at = states.at(-1)

@@ -76,7 +76,7 @@ function queueFindings(row: QueueRow, facts: Facts): readonly WeightedFinding[] 
   if (hasReady && policy.paused) return [paused(row, facts.nowMs)]
   if (hasReady && workers === 0) return oldest < NO_WORKER_MS ? [] : [noWorker(row, facts.workers)]
   if (!hasReady && workers === 0 && counts.retry_wait.count > 0 && !policy.paused) return retrying(row, facts.workers)
-  if (hasReady && row.isCrowdedOut) return [crowdedOut(row)]
+  if (hasReady && row.isCrowdedOut) return [starvedFinding(row)]
   const isGrowing = (row.growth ?? 0) >= GROWING.aSecond && ready.count >= GROWING.jobs && oldest >= GROWING.oldestMs
   const growing: WeightedFinding = {
     ...{ level: 'warn', kind: 'growing', subject: queue, weight: ready.count },
@@ -100,7 +100,7 @@ function paused(row: QueueRow, nowMs: number): WeightedFinding {
   }
 }
 
-const crowdedOut = (row: QueueRow): WeightedFinding => ({
+const starvedFinding = (row: QueueRow): WeightedFinding => ({
   level: 'warn',
   kind: 'crowded_out',
   subject: row.queue,

@@ -29,7 +29,7 @@ export interface Snapshot {
 /** Throughput is averaged over this window. */
 export const THROUGHPUT_WINDOW_MS = 300_000
 /** Three heartbeat intervals, because slot usage is only as recent as the last heartbeat. */
-const CROWDED_MS = 15_000
+const STARVED_MS = 15_000
 const LAST_HOUR = { everyMs: 300_000, spanMs: 3_600_000 } as const
 
 const countOf = (count: number, atMost = COUNT_MAX): Count =>
@@ -78,7 +78,7 @@ function rowOf(stats: CountedQueue, snapshot: Snapshot, buckets: readonly Series
     slots: active.reduce((sum, { concurrency }) => sum + concurrency, 0),
     isCrowdedOut:
       active.length > 0 &&
-      (oldestReadyMs ?? 0) >= CROWDED_MS &&
+      (oldestReadyMs ?? 0) >= STARVED_MS &&
       counts.running.count === 0 &&
       active.every(({ running, concurrency }) => running >= concurrency),
     doneInMs: policy.paused ? null : timeToDrain(ready, growth, perSecond),

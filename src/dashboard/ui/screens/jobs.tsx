@@ -20,7 +20,7 @@ export function JobsScreen() {
         <AllMatchingMenu list={jobList.list} query={query} />
       </ScreenHeader>
       <Filters query={query} />
-      <JobRows {...jobList} query={query} none={isFiltered ? <NoneMatch /> : <NoneYet />} />
+      <JobRows {...jobList} query={query} none={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
     </div>
   )
 }
@@ -34,7 +34,7 @@ const NoneMatch = () => (
   </Empty>
 )
 
-const NoneYet = () => (
+const NoJobsYet = () => (
   <Empty title="No jobs yet">
     <p>Enqueue your first job:</p>
     <pre>{"await hf.enqueue(greet, { name: 'Ada' })"}</pre>

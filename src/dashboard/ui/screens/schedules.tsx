@@ -2,7 +2,7 @@
 import type { Schedules } from '../../api.ts'
 import { isOverdue } from '../../health.ts'
 import type { JobActionResult } from '../../job-api.ts'
-import { cronWords } from '../cron-words.ts'
+import { describeCron } from '../cron-words.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { Fact } from '../parts/fact.tsx'
 import { dayTime, fullTime, listed, number, plural, span, subjectOf } from '../parts/format.ts'
@@ -79,7 +79,7 @@ function headline(schedules: readonly Row[], nowMs: number): string {
 }
 
 const frequencyOf = ({ cron, everyMs }: Row): string =>
-  everyMs !== null ? `every ${span(everyMs)}` : cron === null ? '' : (cronWords(cron) ?? cron)
+  everyMs !== null ? `every ${span(everyMs)}` : cron === null ? '' : (describeCron(cron) ?? cron)
 
 const apiPath = (id: string, action: string): string => path('schedules', id, action).slice(1)
 

@@ -17,7 +17,7 @@ import type {
   Throttle,
 } from '../../../protocol/index.ts'
 import { Load } from '../../../shared/claim-bytes.ts'
-import { endedParentsField } from '../../../sql/dependencies/child.ts'
+import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
@@ -47,10 +47,10 @@ export function* ackAndClaimQueues({
   const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
   // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
   if (claim !== undefined && isPlain) return yield* ackAndClaimInOneStatement(acks, inClaimOrder(completes), claim)
-  const { ackResults, endedParents } = yield* applyAcks(acks)
+  const { ackResults, finishedParents } = yield* applyAcks(acks)
   const claimResults: ClaimResult[] = []
   for (const one of claims) claimResults.push(yield* claimQueues(one, resend ? yield* alreadyClaimedBy(one) : []))
-  return { ackResults, claimResults, ...endedParentsField(endedParents) }
+  return { ackResults, claimResults, ...finishedParentsField(finishedParents) }
 }
 
 const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
@@ -85,13 +85,13 @@ function* ackAndClaimInOneStatement(
   })
   const first = yield* readClaimResult(rows)
   // Children released by these acks became ready after the statement above had claimed.
-  const hasReleased = explained.endedParents.some(({ released }) => released !== undefined)
+  const hasReleased = explained.finishedParents.some(({ released }) => released !== undefined)
   const mustClaimAgain = first.isBlocked || (hasReleased && first.result.jobs.length === 0)
   const claimed = mustClaimAgain ? yield* claimQueues(claim, []) : yield* claimRest(claim, first)
   return {
     ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
     claimResults: [{ ...claimed, more: claimed.more || (hasReleased && !mustClaimAgain) }],
-    ...endedParentsField([...acked.endedParents, ...explained.endedParents]),
+    ...finishedParentsField([...acked.finishedParents, ...explained.finishedParents]),
   }
 }
 

@@ -17,9 +17,9 @@ type Enqueued = Reply<'job.enqueue'>
 const UNIQUE_VIOLATION = '23505'
 
 export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqueued> {
-  if (request.resend !== false || !areAlike(request.jobs)) return runAny(runner, request)
+  if (request.resend !== false || !areUniform(request.jobs)) return runAny(runner, request)
   try {
-    const added = await runner.run(() => addAlike(request.jobs))
+    const added = await runner.run(() => addUniform(request.jobs))
     return added ?? (await runAny(runner, request))
   } catch (error) {
     if (isInvalidJson(error)) return runAny(runner, request)
@@ -46,7 +46,7 @@ async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
 }
 
 /** The fast path. Returns null, having written nothing, if the queue has an enqueue rate limit. */
-function* addAlike(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
+function* addUniform(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   const [first] = jobs
   if (first === undefined) return { results: [] }
   const rows = jobs.map(({ id, payload }) => ({ id, payload }))
@@ -63,7 +63,7 @@ const SHARED = fieldsWith('batch')
 const UNSET = fieldsWith('unset')
 
 /** Whether the jobs differ only in id and payload, and use no field that the bulk insert cannot store. */
-function areAlike(jobs: readonly JobDefinition[]): boolean {
+function areUniform(jobs: readonly JobDefinition[]): boolean {
   const [first] = jobs
   if (first === undefined) return false
   const expected = [...SHARED.map((name) => first[name]), ...UNSET.map(() => null)]

@@ -3,7 +3,7 @@
  * and schema share one.
  */
 import { systemClock, systemTimers } from '../../../../core/clock.ts'
-import type { BackendOptions, LeaseKeeping } from '../../../backend.ts'
+import type { BackendOptions, LeaseTracking } from '../../../backend.ts'
 import type { LeaseTerms } from '../../../lease/lease-policy.ts'
 import { type LeaseThread, openLeaseThread } from '../../../lease/lease-thread.ts'
 import { loginOfPool } from '../../connection/caller-pool.ts'
@@ -12,7 +12,7 @@ import { SharedByPool } from '../../connection/shared-resources.ts'
 import { placeOf } from './renewer.ts'
 
 export interface Leases {
-  keep(terms: LeaseTerms): LeaseKeeping
+  keep(terms: LeaseTerms): LeaseTracking
   close(): Promise<void>
 }
 

@@ -7,7 +7,7 @@ import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../../../rules.ts'
 import { Load } from '../../../shared/claim-bytes.ts'
-import { endedParentsField } from '../../../sql/dependencies/child.ts'
+import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
@@ -29,10 +29,10 @@ export function ackAndClaimAt(
   now: () => number,
 ): (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>> {
   return function* ackAndClaim({ acks, claims, resend }) {
-    const { ackResults, endedParents } = yield* applyAcks(acks)
+    const { ackResults, finishedParents } = yield* applyAcks(acks)
     const claimResults: ClaimResult[] = []
     for (const claim of claims) claimResults.push(yield* claimJobs(claim, { now: now(), resend }))
-    return { ackResults, claimResults, ...endedParentsField(endedParents) }
+    return { ackResults, claimResults, ...finishedParentsField(finishedParents) }
   }
 }
 
