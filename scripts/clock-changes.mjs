@@ -1,4 +1,4 @@
-// The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/guides/schedules.md, and
+// The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/reference/cron.md, and
 // test/model/schedule-tick.test.ts verifies each one.
 
 /** `ticks` lists every tick after `after`, up to `until`. */
@@ -7,37 +7,37 @@ export const CLOCK_CHANGES = [
     ...{ cron: '30 2 * * *', timeZone: 'America/New_York' },
     ...{ after: '2025-03-08T12:00Z', until: '2025-03-10T12:00Z' },
     ticks: ['2025-03-09T07:00Z', '2025-03-10T06:30Z'],
-    meaning: 'a time that is skipped: once, as soon as the clocks have gone on',
+    meaning: 'A skipped time runs once, directly after the change.',
   },
   {
     ...{ cron: '30 1 * * *', timeZone: 'America/New_York' },
     ...{ after: '2025-11-01T12:00Z', until: '2025-11-03T12:00Z' },
     ticks: ['2025-11-02T05:30Z', '2025-11-03T06:30Z'],
-    meaning: 'a time that comes twice: once, the first time',
+    meaning: 'A repeated time runs only the first time.',
   },
   {
     ...{ cron: '30 1-2 * * *', timeZone: 'America/New_York' },
     ...{ after: '2025-03-09T00:00Z', until: '2025-03-09T12:00Z' },
     ticks: ['2025-03-09T06:30Z', '2025-03-09T07:00Z'],
-    meaning: 'lists and ranges are times of day too',
+    meaning: 'Lists and ranges also count as fixed times.',
   },
   {
     ...{ cron: '0 * * * *', timeZone: 'America/New_York' },
     ...{ after: '2025-03-09T05:00Z', until: '2025-03-09T08:00Z' },
     ticks: ['2025-03-09T06:00Z', '2025-03-09T07:00Z', '2025-03-09T08:00Z'],
-    meaning: '`*` and steps go on in real time: each hour, none left out',
+    meaning: 'With `*` or a step, runs stay evenly spaced across a skipped hour.',
   },
   {
     ...{ cron: '*/30 * * * *', timeZone: 'America/New_York' },
     ...{ after: '2025-11-02T05:00Z', until: '2025-11-02T07:00Z' },
     ticks: ['2025-11-02T05:30Z', '2025-11-02T06:00Z', '2025-11-02T06:30Z', '2025-11-02T07:00Z'],
-    meaning: '… and none twice',
+    meaning: 'With `*` or a step, the job runs in both passes of a repeated hour.',
   },
   {
     ...{ cron: '30 1 * * *', timeZone: 'Australia/Lord_Howe' },
     ...{ after: '2025-04-04T12:00Z', until: '2025-04-06T16:00Z' },
     ticks: ['2025-04-04T14:30Z', '2025-04-05T14:30Z', '2025-04-06T15:00Z'],
-    meaning: 'where the clocks change by half an hour too',
+    meaning: 'The same rules apply to a 30-minute change.',
   },
 ]
 
@@ -54,7 +54,7 @@ const shown = (tick, timeZone) =>
     timeZone,
   }).format(new Date(tick))
 
-export const clockChangesTable = () => `| cron | time zone | runs | |
+export const clockChangesTable = () => `| Expression | Time zone | Runs | Rule |
 |---|---|---|---|
 ${CLOCK_CHANGES.map(({ cron, timeZone, ticks, meaning }) => `| \`${cron}\` | ${timeZone} | ${ticks.map((tick) => shown(tick, timeZone)).join('<br>')} | ${meaning} |`).join('\n')}
 `

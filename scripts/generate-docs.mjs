@@ -1,5 +1,5 @@
 // Generates documentation from the code: docs/reference/lifecycle.md, docs/reference/errors.md and docs/reference/api.md, and sections of
-// docs/reference/redis-keys.md (script keys and Redis ACL), docs/guides/schedules.md (clock changes) and docs/reference/metrics.md (series). Run the
+// docs/reference/redis-keys.md (script keys and Redis ACL), docs/reference/cron.md (clock changes) and docs/reference/metrics.md (series). Run the
 // build first. With `--check`, it writes nothing and fails if a page is out of date.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -187,8 +187,8 @@ export const PAGES = {
   'reference/api.md': optionsPage(),
   'reference/redis-keys.md': keyspace,
   'reference/metrics.md': withSection(readFileSync(`${docs}reference/metrics.md`, 'utf8'), 'series', series()),
-  'guides/schedules.md': withSection(
-    readFileSync(`${docs}guides/schedules.md`, 'utf8'),
+  'reference/cron.md': withSection(
+    readFileSync(`${docs}reference/cron.md`, 'utf8'),
     'clock-changes',
     clockChangesTable(),
   ),
