@@ -1,4 +1,4 @@
-# Prometheus alert rules. docs/operations/runbooks.md explains each alert and what to do first.
+# Prometheus alert rules. The `runbook` annotation of each alert is a path inside the holdfast package.
 # The thresholds are starting points: adjust them to the latency your users can accept.
 #
 # `hf_namespace` is the Holdfast namespace. On Kubernetes, `namespace` is the namespace of the pod, and grouping by
@@ -12,6 +12,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Prometheus is not scraping any Holdfast process"
+          runbook: "docs/operations/runbooks.md#holdfastnotscraped"
 
       - alert: HoldfastStoreUnavailable
         expr: min by (namespace, hf_namespace, store) (holdfast_store_up) == 0
@@ -19,6 +20,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "At least one process cannot reach the {{ $labels.store }} store of {{ $labels.hf_namespace }}"
+          runbook: "docs/operations/runbooks.md#holdfaststoreunavailable"
 
       - alert: HoldfastNoWorker
         expr: |
@@ -28,6 +30,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Jobs in {{ $labels.hf_namespace }} are waiting, but there is no live worker"
+          runbook: "docs/operations/runbooks.md#holdfastnoworker"
 
       - alert: HoldfastJobsWait
         expr: |
@@ -37,6 +40,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The oldest ready job in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
+          runbook: "docs/operations/runbooks.md#holdfastjobswait"
 
       - alert: HoldfastJobsStartLate
         expr: |
@@ -45,6 +49,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The p95 queue latency of {{ $labels.queue }} is {{ $value | humanizeDuration }}"
+          runbook: "docs/operations/runbooks.md#holdfastjobsstartlate"
 
       - alert: HoldfastBacklogGrows
         expr: |
@@ -55,6 +60,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The backlog of {{ $labels.queue }} is growing: {{ $value }} jobs are ready"
+          runbook: "docs/operations/runbooks.md#holdfastbackloggrows"
 
       - alert: HoldfastDeadLetters
         expr: |
@@ -66,6 +72,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.queue }} has new dead letters ({{ $value }} in total)"
+          runbook: "docs/operations/runbooks.md#holdfastdeadletters"
 
       - alert: HoldfastAttemptsFail
         expr: |
@@ -75,12 +82,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of {{ $labels.type }} attempts are failing"
+          runbook: "docs/operations/runbooks.md#holdfastattemptsfail"
 
       - alert: HoldfastLeasesExpire
         expr: sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[15m])) > 3
         labels: { severity: warning }
         annotations:
           summary: "Leases in {{ $labels.queue }} keep expiring because workers crash or hang"
+          runbook: "docs/operations/runbooks.md#holdfastleasesexpire"
 
       - alert: HoldfastSlotsLost
         expr: sum by (namespace, hf_namespace, instance) (holdfast_slots{state="lost"}) > 0
@@ -88,6 +97,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} handlers on {{ $labels.instance }} cannot be stopped"
+          runbook: "docs/operations/runbooks.md#holdfastslotslost"
 
       - alert: HoldfastLoopBlocked
         expr: sum by (namespace, hf_namespace, instance) (rate(holdfast_main_loop_blocked_seconds_total[10m])) > 0.1
@@ -95,6 +105,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The event loop of {{ $labels.instance }} is blocked {{ $value | humanizePercentage }} of the time"
+          runbook: "docs/operations/runbooks.md#holdfastloopblocked"
 
       - alert: HoldfastQueuePaused
         expr: |
@@ -104,6 +115,7 @@ groups:
         labels: { severity: info }
         annotations:
           summary: "{{ $labels.queue }} has been paused for an hour and has ready jobs"
+          runbook: "docs/operations/runbooks.md#holdfastqueuepaused"
 
       - alert: HoldfastPartitionBlocked
         expr: max by (namespace, hf_namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
@@ -111,6 +123,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A partition of {{ $labels.topic }} has been blocked by one job for {{ $value | humanizeDuration }}"
+          runbook: "docs/operations/runbooks.md#holdfastpartitionblocked"
 
       - alert: HoldfastGroupFallsBehind
         expr: |
@@ -121,3 +134,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The lag of {{ $labels.group }} on {{ $labels.stream }} is {{ $value }} events and growing"
+          runbook: "docs/operations/runbooks.md#holdfastgroupfallsbehind"

@@ -48,12 +48,17 @@ it('never identifies a Holdfast namespace by the label that Kubernetes overwrite
   expect(withNamespace.filter((list) => !list.includes('hf_namespace'))).toEqual([])
 })
 
-it('the operations page documents exactly the alerts that exist', () => {
-  const named = [...alerts.matchAll(/- alert: (\w+)/g)].map(([, name]) => name)
-  const documented = [...read('docs/operations/runbooks.md').matchAll(/^- \*\*(Holdfast\w+)\*\*: /gm)].map(
-    ([, name]) => name,
-  )
-  expect(documented.sort()).toEqual(named.sort())
+it('every alert links to its own runbook, and every runbook has an alert', () => {
+  const page = 'docs/operations/runbooks.md'
+  const links = alerts
+    .split('- alert: ')
+    .slice(1)
+    .map((rule) => [rule.split('\n')[0], /runbook: "(.*)"/.exec(rule)?.[1]])
+  const runbooks = [...read(page).matchAll(/^## (Holdfast\w+)$/gm)].map(([, name = '']) => [
+    name,
+    `${page}#${name.toLowerCase()}`,
+  ])
+  expect(links).toEqual(runbooks)
 })
 
 it('dashboard panels do not overlap', () => {
