@@ -10,7 +10,7 @@ import { HoldfastError } from './core/errors.ts'
 export type WorkerRole = 'handler-worker' | 'handler-process' | 'lease-keeper' | 'parent-watch' | 'sqlite-store'
 
 /** The URL of this file, or of the bundle that contains it. A CommonJS bundle has no `import.meta`. */
-export const HERE: string = import.meta.url ?? pathToFileURL(__filename).href
+export const MODULE_URL: string = import.meta.url ?? pathToFileURL(__filename).href
 
 let found: string | null = null
 
@@ -20,8 +20,8 @@ let found: string | null = null
  */
 export function workerFile(): string {
   if (found !== null) return found
-  const extension = /\.[cm]?js$/.exec(new URL(HERE).pathname)?.[0] ?? '.js'
-  const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, HERE))
+  const extension = /\.[cm]?js$/.exec(new URL(MODULE_URL).pathname)?.[0] ?? '.js'
+  const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, MODULE_URL))
   if (existsSync(path)) {
     found = path
     return path

@@ -19,16 +19,16 @@ const MEMOIZE_FROM = 10_000
  * A part that cannot be sent, with its path. `is` tells it apart from anything that a getter throws, even a Proxy,
  * without running any of that value's code.
  */
-class Flaw {
+class CloneFailure {
   #place: string
   readonly why: string
 
-  constructor(why: string) {
+  constructor(reason: string) {
     this.#place = ''
-    this.why = why
+    this.why = reason
   }
 
-  static is(thrown: unknown): thrown is Flaw {
+  static is(thrown: unknown): thrown is CloneFailure {
     return typeof thrown === 'object' && thrown !== null && #place in thrown
   }
 
@@ -37,10 +37,12 @@ class Flaw {
   }
 
   /** Prepends one level to the path of the flaw. */
-  static in(place: string, thrown: unknown): Flaw {
-    const flaw = Flaw.is(thrown) ? thrown : new Flaw(`cannot be serialized: ${toFailure(thrown).message}`)
-    flaw.#place = place + flaw.#place
-    return flaw
+  static in(place: string, thrown: unknown): CloneFailure {
+    const failure = CloneFailure.is(thrown)
+      ? thrown
+      : new CloneFailure(`cannot be serialized: ${toFailure(thrown).message}`)
+    failure.#place = place + failure.#place
+    return failure
   }
 }
 
@@ -50,8 +52,8 @@ function isPlain(value: object): boolean {
 }
 
 function className(value: object): string {
-  const made: unknown = Reflect.get(value, 'constructor')
-  return typeof made === 'function' && made.name !== '' ? made.name : 'an unnamed class'
+  const ctor: unknown = Reflect.get(value, 'constructor')
+  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
 }
 
 /** Returns the built-in class of a typed array or DataView, even if the value is an instance of a subclass. */
@@ -76,14 +78,14 @@ class Copier {
   copy(value: unknown, depth: number): unknown {
     if (typeof value === 'object') return value === null ? null : this.copyObject(value, depth)
     if (typeof value === 'function' || typeof value === 'symbol') {
-      throw new Flaw(`a ${typeof value} cannot be serialized`)
+      throw new CloneFailure(`a ${typeof value} cannot be serialized`)
     }
     return value
   }
 
   private copyObject(value: object, depth: number): object {
-    if (types.isProxy(value)) throw new Flaw('a Proxy cannot be serialized')
-    if (depth >= DEPTH_MAX) throw new Flaw(`nested deeper than ${DEPTH_MAX} levels, or refers to itself`)
+    if (types.isProxy(value)) throw new CloneFailure('a Proxy cannot be serialized')
+    if (depth >= DEPTH_MAX) throw new CloneFailure(`nested deeper than ${DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) return this.copyArray(value, depth)
     if (isPlain(value)) return this.copyPlain(value, depth)
     if (types.isDate(value)) return value
@@ -98,7 +100,7 @@ class Copier {
     const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value)
     if (copy === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      throw new Flaw(`an instance of ${className(value)} cannot be serialized; use ${kinds}`)
+      throw new CloneFailure(`an instance of ${className(value)} cannot be serialized; use ${kinds}`)
     }
     this.remember(value, copy)
     return copy
@@ -106,13 +108,13 @@ class Copier {
 
   private copyLeaf(value: object): object | null {
     try {
-      const standIn = placeholderFor(value)
-      if (standIn !== null) this.hasPlaceholders = true
-      return standIn ?? copyMemory(value)
+      const placeholder = placeholderFor(value)
+      if (placeholder !== null) this.hasPlaceholders = true
+      return placeholder ?? copyMemory(value)
     } catch (error) {
       // A TypeError means a detached buffer. Any other error is a failed allocation.
       if (!(error instanceof TypeError)) throw error
-      throw new Flaw(`a ${className(value)} whose buffer was transferred cannot be serialized`)
+      throw new CloneFailure(`a ${className(value)} whose buffer was transferred cannot be serialized`)
     }
   }
 
@@ -135,11 +137,11 @@ class Copier {
       for (; index < length; index += 1) {
         const item = value[index]
         // Holes cannot be stored. Stopping at the first one matters, because there may be four billion of them.
-        if (item === undefined && !(index in value)) throw new Flaw('a hole in an array cannot be serialized')
+        if (item === undefined && !(index in value)) throw new CloneFailure('a hole in an array cannot be serialized')
         copy.push(this.copy(item, depth + 1))
       }
     } catch (error) {
-      throw Flaw.in(`[${index}]`, error)
+      throw CloneFailure.in(`[${index}]`, error)
     }
     return copy
   }
@@ -154,14 +156,14 @@ class Copier {
     try {
       for (const key of keys) {
         last = key
-        if (key === '__proto__') throw new Flaw('the key __proto__ cannot be serialized')
+        if (key === '__proto__') throw new CloneFailure('the key __proto__ cannot be serialized')
         const item: unknown = Reflect.get(value, key)
         copy[key] = typeof item === 'string' || typeof item === 'number' ? item : this.copy(item, depth + 1)
       }
     } catch (error) {
-      throw Flaw.in(`.${last}`, error)
+      throw CloneFailure.in(`.${last}`, error)
     }
-    if (Object.getOwnPropertySymbols(value).length > 0) throw new Flaw('symbol keys cannot be serialized')
+    if (Object.getOwnPropertySymbols(value).length > 0) throw new CloneFailure('symbol keys cannot be serialized')
     return copy
   }
 
@@ -189,8 +191,8 @@ export function sendable(value: unknown, root: string): unknown {
     const copy = copier.copy(value, 0)
     return copier.hasPlaceholders ? withPlaceholders(copy) : copy
   } catch (error) {
-    const { place, why } = Flaw.in('', error)
+    const { place, why: reason } = CloneFailure.in('', error)
     const path = `${root}${place}`
-    throw new HoldfastError('INVALID_PAYLOAD', `${path}: ${why}`, { details: { path } })
+    throw new HoldfastError('INVALID_PAYLOAD', `${path}: ${reason}`, { details: { path } })
   }
 }

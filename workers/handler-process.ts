@@ -48,8 +48,8 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
   try {
     post({ type: 'reply', task, reply: outcome })
   } catch (error) {
-    const why = `output: cannot be sent to the main process: ${toFailure(error).message}`
-    post({ type: 'reply', task, reply: [outcome[0], undefined, undefined, { why, isAll: true }] })
+    const reason = `output: cannot be sent to the main process: ${toFailure(error).message}`
+    post({ type: 'reply', task, reply: [outcome[0], undefined, undefined, { why: reason, isAll: true }] })
   }
 }
 

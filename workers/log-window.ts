@@ -43,7 +43,7 @@ export class LogWindow {
 
   write(line: Line): void {
     if (this.#buffered.length > 0) this.#release()
-    if (this.#buffered.length === 0 && this.#room > 0) this.#post(line)
+    if (this.#buffered.length === 0 && this.#capacity > 0) this.#post(line)
     else this.#buffer(line)
   }
 
@@ -59,7 +59,7 @@ export class LogWindow {
   }
 
   /** Both counters wrap around at 2^32. */
-  get #room(): number {
+  get #capacity(): number {
     return WINDOW - ((this.#sent - Atomics.load(this.#taken, 0)) | 0)
   }
 
@@ -98,12 +98,12 @@ export class LogWindow {
 
   /** Sends as many buffered lines as the window allows, oldest first. */
   #release(): void {
-    const room = this.#room
-    if (room <= 1) return
+    const capacity = this.#capacity
+    if (capacity <= 1) return
     this.#trim()
     const isDue = this.#leftOut > 0 && performance.now() - this.#warnedAt >= WARN_EVERY_MS
     if (isDue) this.#warnDropped()
-    const lines = this.#buffered.splice(0, isDue ? room - 1 : room)
+    const lines = this.#buffered.splice(0, isDue ? capacity - 1 : capacity)
     for (const line of lines) {
       this.#bufferedBytes -= line.size
       this.#post(line)

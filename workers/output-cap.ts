@@ -8,7 +8,7 @@ import type { MessagePort } from 'node:worker_threads'
 
 /** The limit per attempt for both streams together. */
 const BYTES_MAX = 64 * 1024
-const NOTE = `\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`
+const TRUNCATION_NOTICE = `\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`
 
 /** The limit per attempt. */
 const MESSAGES_MAX = 1_000
@@ -36,9 +36,9 @@ function cap(stream: NodeJS.WriteStream): void {
       if (done !== undefined) process.nextTick(done)
       return true
     }
-    const whole = typeof chunk === 'string' ? Buffer.from(chunk) : Buffer.from(chunk as Uint8Array)
-    write(whole.subarray(0, BYTES_MAX - before))
-    return done === undefined ? write(NOTE) : write(NOTE, done)
+    const buffer = typeof chunk === 'string' ? Buffer.from(chunk) : Buffer.from(chunk as Uint8Array)
+    write(buffer.subarray(0, BYTES_MAX - before))
+    return done === undefined ? write(TRUNCATION_NOTICE) : write(TRUNCATION_NOTICE, done)
   }
   stream.write = capped as typeof stream.write
 }

@@ -20,7 +20,7 @@ const GROUP_MAX = 256
 const WATCH_MS = 25
 
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
-const surroundings = {
+const environment = {
   clock: systemClock,
   random: systemRandom,
   pause: (durationMs: number): void => {
@@ -36,7 +36,7 @@ class StoreWorker {
 
   constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
-    this.host = new StoreHost(store, surroundings, (message: FromThread) => port.postMessage(message))
+    this.host = new StoreHost(store, environment, (message: FromThread) => port.postMessage(message))
     this.backgroundRenewer = new BackgroundRenewer({
       clock: { monotonic: () => sharedMonotonic() - originMs },
       timers: systemTimers,

@@ -65,13 +65,13 @@ export class ThreadSteps implements StepTransport {
 
   step(name: string, run: StepFunction, options?: StepOptions): Promise<unknown> {
     let late = new AbortController()
-    const answer = this.#ask({ type: 'step', name, run, options }, (order) => {
+    const reply = this.#ask({ type: 'step', name, run, options }, (order) => {
       if (order.type === 'late') late.abort(new HoldfastError(order.reason.code, order.reason.message))
       if (order.type !== 'step') return null
       late = new AbortController()
       return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
     })
-    return this.#unawaited.step(name, tagWithStep(name, answer))
+    return this.#unawaited.step(name, tagWithStep(name, reply))
   }
 
   transaction(name: string, run: (transaction: never) => unknown): Promise<unknown> {
@@ -89,10 +89,10 @@ export class ThreadSteps implements StepTransport {
         inside: (call) => inNewCall(name, call),
       })
     }
-    const answer = this.#ask({ type: 'transaction', name, run }, (order) =>
+    const reply = this.#ask({ type: 'transaction', name, run }, (order) =>
       order.type === 'commit' ? commit(order) : null,
     )
-    return this.#unawaited.step(name, tagWithStep(name, answer))
+    return this.#unawaited.step(name, tagWithStep(name, reply))
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
@@ -136,9 +136,9 @@ export class ThreadSteps implements StepTransport {
         })
       })
     }
-    const answer = await this.#channel.call(this.#scope, (call) => ({ type, task, call, ...named }), onOrder)
-    if ('hasThrown' in (answer as StepReply)) throw thrown
-    return fromCloneable((answer as { readonly value: unknown }).value)
+    const reply = await this.#channel.call(this.#scope, (call) => ({ type, task, call, ...named }), onOrder)
+    if ('hasThrown' in (reply as StepReply)) throw thrown
+    return fromCloneable((reply as { readonly value: unknown }).value)
   }
 
   /** Starts the wait immediately, but requests its result only once the handler awaits it. */
@@ -146,15 +146,15 @@ export class ThreadSteps implements StepTransport {
     const { task } = this.#scope
     this.#lastWait += 1
     const wait = this.#lastWait
-    let answer: (value: unknown) => void = () => undefined
+    let reply: (value: unknown) => void = () => undefined
     const answered = new Promise((resolve) => {
-      answer = resolve
+      reply = resolve
     })
     let isAsked = false
     const ask = (): void => {
       if (isAsked) return
       isAsked = true
-      answer(
+      reply(
         this.#channel
           .call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS)
           .then(fromCloneable),
@@ -165,7 +165,7 @@ export class ThreadSteps implements StepTransport {
       this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...named })
     } catch (error) {
       isAsked = true
-      answer(Promise.reject(error))
+      reply(Promise.reject(error))
     }
     return Awaited.of(tagWithStep(name, answered), (interest, isNew) => {
       ask()

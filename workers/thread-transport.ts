@@ -97,11 +97,12 @@ class ThreadTransport implements ContextTransport {
 }
 
 /** Copies the arguments now, because the handler may change them while an asynchronous schema is still validating. */
-function enqueueRequest(job: JobContract | string, input: unknown, given: EnqueueOptions | undefined) {
+function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
   const step = currentStepCall()
   const options: ThreadEnqueue = {
     contract: typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job)),
-    options: (sendable(withPlainTimes(withKey(job, input, given)), 'options') as EnqueueOptions | undefined) ?? null,
+    options:
+      (sendable(withPlainTimes(withKey(job, input, enqueueOptions)), 'options') as EnqueueOptions | undefined) ?? null,
     ...(step !== undefined && { step }),
   }
   return { jobType: typeof job === 'string' ? job : job.type, input: sendable(input, 'input'), options }

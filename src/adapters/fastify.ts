@@ -32,7 +32,7 @@ interface FastifyOutgoing {
 interface Scope<Incoming> {
   readonly prefix: string
   removeAllContentTypeParsers(): unknown
-  addContentTypeParser(type: string, options: object, parser: (...given: never) => Promise<null>): unknown
+  addContentTypeParser(type: string, options: object, parser: (...args: never) => Promise<null>): unknown
   all(path: string, handler: (request: Incoming, reply: FastifyOutgoing) => Promise<unknown>): unknown
 }
 

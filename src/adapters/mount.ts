@@ -111,7 +111,7 @@ function routedAt(incoming: MountedRequest): string | undefined {
 }
 
 function mountedAt({ originalUrl, url = '/' }: MountedRequest): string {
-  const whole = pathOf(originalUrl ?? url)
+  const fullPath = pathOf(originalUrl ?? url)
   const rest = pathOf(url)
-  return whole.endsWith(rest) ? whole.slice(0, whole.length - rest.length) : whole
+  return fullPath.endsWith(rest) ? fullPath.slice(0, fullPath.length - rest.length) : fullPath
 }

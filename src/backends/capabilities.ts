@@ -56,18 +56,18 @@ export const ALL_FEATURES = {
 export type CapabilityName = keyof Capabilities
 
 /** Throws CAPABILITY_MISSING naming every requirement that is not met. */
-export function requireCapabilities(have: Capabilities, want: Partial<Capabilities>): void {
-  if (typeof want !== 'object' || want === null) throw invalidArgument('wanted', 'expected an object')
-  for (const name of Object.keys(want)) {
-    if (!Object.hasOwn(have, name)) {
-      const known = Object.keys(have).sort().join(', ')
+export function requireCapabilities(available: Capabilities, required: Partial<Capabilities>): void {
+  if (typeof required !== 'object' || required === null) throw invalidArgument('wanted', 'expected an object')
+  for (const name of Object.keys(required)) {
+    if (!Object.hasOwn(available, name)) {
+      const known = Object.keys(available).sort().join(', ')
       throw new HoldfastError('CAPABILITY_MISSING', `${name}: unknown capability; valid values: ${known}`, {
         details: { missing: [name] },
       })
     }
   }
-  const missing = Object.entries(want).filter(([name, value]) => {
-    const actual: unknown = Object.hasOwn(have, name) ? have[name as CapabilityName] : undefined
+  const missing = Object.entries(required).filter(([name, value]) => {
+    const actual: unknown = Object.hasOwn(available, name) ? available[name as CapabilityName] : undefined
     return Array.isArray(value) && Array.isArray(actual)
       ? !value.every((item) => actual.includes(item))
       : actual !== value

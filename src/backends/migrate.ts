@@ -64,10 +64,10 @@ async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<Mig
     ]),
   )
   // An explicit request to migrate overrides a URL that disables migrations for workers.
-  const given = { ...parsePostgresUrl(request.url), isMigrating: true }
-  const db = await openDatabase(given, request)
+  const postgresOptions = { ...parsePostgresUrl(request.url), isMigrating: true }
+  const db = await openDatabase(postgresOptions, request)
   try {
-    const options = { ...request, location: await resolveSchema(db, given) }
+    const options = { ...request, location: await resolveSchema(db, postgresOptions) }
     const { version, applied, sql } = isPlan
       ? await planMigration(db, options)
       : { ...(await migrate(db, options)), sql: null }

@@ -30,8 +30,8 @@ function refuse(problem: string): HoldfastError {
 }
 
 /** Parses a store URL, or throws INVALID_URL. The message never repeats the URL, because it may contain a password. */
-export function parseStoreUrl(given: unknown): StoreLocation {
-  const url = given instanceof URL ? given.href : trimUrl(given)
+export function parseStoreUrl(input: unknown): StoreLocation {
+  const url = input instanceof URL ? input.href : trimUrl(input)
   if (typeof url !== 'string' || url === '') throw refuse('expected the URL of a store')
   if (url === 'memory' || url === 'in-memory') return { kind: 'memory', name: '' }
   if (isRedisUrl(url)) return { kind: 'redis', location: parseRedisUrl(url) }
@@ -45,9 +45,9 @@ export function parseStoreUrl(given: unknown): StoreLocation {
 }
 
 /** Strips the characters that an `.env` file can leave around a value: spaces, a Windows CR, and quotes. */
-function trimUrl(given: unknown): unknown {
-  if (typeof given !== 'string') return given
-  const text = given.trim()
+function trimUrl(input: unknown): unknown {
+  if (typeof input !== 'string') return input
+  const text = input.trim()
   const quoted = /^(["'`])(.*)\1$/s.exec(text)
   return quoted?.[2]?.trim() ?? text
 }
@@ -113,8 +113,8 @@ function unescapedPath(path: string): string {
   if (!/%[0-9a-f]{2}/i.test(path) || existsSync(path)) return path
   try {
     const plain = decodeURIComponent(path)
-    const isThere = existsSync(plain) || (!existsSync(dirname(path)) && existsSync(dirname(plain)))
-    return isThere ? plain : path
+    const exists = existsSync(plain) || (!existsSync(dirname(path)) && existsSync(dirname(plain)))
+    return exists ? plain : path
   } catch {
     return path
   }

@@ -131,8 +131,8 @@ export function driverErrorOf(error: unknown): { readonly code: string; readonly
   for (let depth = 0; depth < CAUSES_MAX && typeof at === 'object' && at !== null; depth += 1) {
     const code = codeOf(at)
     if (code !== null) {
-      const said: unknown = Reflect.get(at, 'originalMessage') ?? Reflect.get(at, 'message')
-      return { code, message: typeof said === 'string' ? said : message }
+      const driverMessage: unknown = Reflect.get(at, 'originalMessage') ?? Reflect.get(at, 'message')
+      return { code, message: typeof driverMessage === 'string' ? driverMessage : message }
     }
     at = Reflect.get(at, 'driverAdapterError') ?? Reflect.get(at, 'meta') ?? Reflect.get(at, 'cause')
   }

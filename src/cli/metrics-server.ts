@@ -43,7 +43,7 @@ export async function withMetrics<T>({ context, store, address }: MetricsOptions
   await store.metrics()
   const server = createServer((request, response) => {
     const isScrape = request.url?.split('?')[0] === '/metrics' && request.method === 'GET'
-    if (isScrape) void answer(response, store)
+    if (isScrape) void respond(response, store)
     else response.writeHead(404, { 'content-type': 'text/plain' }).end('metrics are at /metrics\n')
   })
   await listen(server, address)
@@ -66,7 +66,7 @@ const listen = (server: Server, { host, port }: MetricsAddress): Promise<void> =
     })
   })
 
-async function answer(response: ServerResponse, store: Holdfast): Promise<void> {
+async function respond(response: ServerResponse, store: Holdfast): Promise<void> {
   try {
     const text = await store.metrics()
     response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text)

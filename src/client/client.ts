@@ -90,8 +90,8 @@ export interface Holdfast
   readonly namespace: string
   /** The features that the store supports. */
   readonly capabilities: Capabilities
-  /** Checks that the store has the `wanted` capabilities. Throws CAPABILITY_MISSING with a list of the missing ones. */
-  require(wanted: Partial<Capabilities>): void
+  /** Checks that the store has the `required` capabilities. Throws CAPABILITY_MISSING with a list of the missing ones. */
+  require(required: Partial<Capabilities>): void
   /**
    * Validates and stores a job. Invalid input or options are rejected with VALIDATION_FAILED, INVALID_* or
    * PAYLOAD_TOO_LARGE before anything is written.
@@ -356,7 +356,7 @@ function assemble(parts: Parts): Holdfast {
   return finalizeClient(engine, {
     namespace,
     capabilities,
-    require: (wanted: Partial<Capabilities>) => requireCapabilities(capabilities, wanted),
+    require: (required: Partial<Capabilities>) => requireCapabilities(capabilities, required),
     enqueue: (job: JobContract | string, input: unknown, options?: EnqueueOptions) => jobs.enqueue(job, input, options),
     enqueueMany: (requests: readonly EnqueueRequest[]) => jobs.enqueueMany(requests),
     enqueueTx: (transaction: Transaction, job: JobContract | string, input: unknown, options: EnqueueOptions = {}) =>

@@ -156,11 +156,11 @@ function parseUnknownTypeAfter(value: ConnectOptions['unknownTypeAfter']): numbe
 }
 
 /** Accepts an observer as well as a function, as XState does. Stately's inspectors are observers. */
-function parseInspect(given: NonNullable<ConnectOptions['inspect']>): Inspect {
-  if (typeof given === 'function') return given
-  if (typeof given?.next !== 'function')
+function parseInspect(rawValue: NonNullable<ConnectOptions['inspect']>): Inspect {
+  if (typeof rawValue === 'function') return rawValue
+  if (typeof rawValue?.next !== 'function')
     throw invalidArgument('inspect', 'expected a function, or an inspector with a next() method')
-  return (event) => given.next?.(event)
+  return (event) => rawValue.next?.(event)
 }
 
 /** An error in the inspector must not interrupt job processing. */

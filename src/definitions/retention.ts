@@ -81,7 +81,7 @@ const BASE: QueueRetention = {
 
 const STATES = new Set(['completed', 'cancelled', 'dead'])
 const OPTIONS = new Set([...STATES, 'queues'])
-const KEEP = new Set(['age', 'count'])
+const LIMIT_OPTIONS = new Set(['age', 'count'])
 
 export interface RetentionSettings {
   readonly keepCompleted?: Duration | 'forever'
@@ -98,9 +98,9 @@ export function parseRetention({
   keepCompleted,
   keepCancelled,
   keepDead,
-  retention: given = {},
+  retention: input = {},
 }: RetentionSettings): Retention {
-  const retention = withCurrentNames(given)
+  const retention = withCurrentNames(input)
   refuseUnknown(retention, OPTIONS, 'retention')
   const { queues = {}, ...long } = retention
   const short = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
@@ -127,18 +127,22 @@ export function parseRetention({
 type RetainedState = keyof QueueRetentionOptions
 const NAME_OF_SHORT = (state: RetainedState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
 
-type Given = { readonly [S in RetainedState]?: Keep | undefined }
+type RetentionInput = { readonly [S in RetainedState]?: Keep | undefined }
 
-function parseQueue(base: QueueRetention, given: Given, nameOf: (state: RetainedState) => string): QueueRetention {
-  const completed = parseRetentionOption(given.completed, nameOf('completed'), {
+function parseQueue(
+  base: QueueRetention,
+  input: RetentionInput,
+  nameOf: (state: RetainedState) => string,
+): QueueRetention {
+  const completed = parseRetentionOption(input.completed, nameOf('completed'), {
     ms: base.completedMs,
     count: base.completedCount,
   })
-  const cancelled = parseRetentionOption(given.cancelled, nameOf('cancelled'), {
+  const cancelled = parseRetentionOption(input.cancelled, nameOf('cancelled'), {
     ms: base.cancelledMs,
     count: base.cancelledCount,
   })
-  const dead = parseRetentionOption(given.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
+  const dead = parseRetentionOption(input.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
   return {
     completedMs: completed.ms,
     cancelledMs: cancelled.ms,
@@ -157,7 +161,7 @@ interface RetentionLimit {
 function parseRetentionOption(value: Keep | undefined, field: string, base: RetentionLimit): RetentionLimit {
   if (value === undefined) return base
   if (typeof value !== 'object' || value === null) return { ms: parseAge(value, field), count: null }
-  refuseUnknown(value, KEEP, field)
+  refuseUnknown(value, LIMIT_OPTIONS, field)
   const { age, count } = value
   return {
     ms: age === undefined ? base.ms : parseAge(age, `${field}.age`),

@@ -164,9 +164,9 @@ const workersServing = (queue: string, workers: readonly WorkerInfo[]): readonly
 function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
   if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }
   const { by, reason, since } = pause
-  const who = by === null ? '' : ` by ${by}`
+  const byText = by === null ? '' : ` by ${by}`
   const why = reason === null ? '' : `: ${reason}`
-  const text = `queue ${queue} has been paused for ${span(Math.max(0, nowMs - since))}${who}${why}`
+  const text = `queue ${queue} has been paused for ${span(Math.max(0, nowMs - since))}${byText}${why}`
   return { kind: 'paused', queue, lane: queue, by, reason, since, text }
 }
 

@@ -35,7 +35,7 @@ export async function contextOf(
   }
   const blank = { nowMs, workers: null, isPaused: null, ahead: null, limits: null, ...relatives }
   if (isTerminal(job.state)) return { ...blank, ...(await stepsOf(job, backend, { running: [], attempts })) }
-  const [seen, policy, ahead, head] = await Promise.all([
+  const [seen, policy, position, head] = await Promise.all([
     orNull(seenWorkers(backend)),
     orNull(policyOf(job, backend)),
     job.state === 'queued' ? orNull(positionOf(job, backend)) : null,
@@ -43,7 +43,14 @@ export async function contextOf(
   ])
   const owner = seen?.workers.find(({ id }) => id === job.workerId)
   const steps = await stepsOf(job, backend, { running: runningSteps(job, owner, seen?.nowMs ?? nowMs), attempts })
-  return { ...blank, workers: seen && infosOf(seen), ahead, ...policy, ...(head !== null && { head }), ...steps }
+  return {
+    ...blank,
+    workers: seen && infosOf(seen),
+    ahead: position,
+    ...policy,
+    ...(head !== null && { head }),
+    ...steps,
+  }
 }
 
 async function stepsOf(job: StoredJob, backend: BackendActor, runs: Runs): Promise<Pick<ExplainContext, 'steps'>> {
@@ -107,7 +114,7 @@ async function holdersOf(queue: string, key: string, backend: BackendActor): Pro
 }
 
 async function positionOf({ id }: StoredJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
-  const { ahead } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
-  const count = ahead[0] ?? null
+  const { ahead: position } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
+  const count = position[0] ?? null
   return count === null ? null : { count, max: QUEUE_POSITION_MAX }
 }

@@ -299,20 +299,20 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
   const error = job.lastFailure === null ? '' : `${job.lastFailure.code}${where}: ${firstLine(job.lastFailure.message)}`
   const inTime = span(Math.max(0, job.runAt - nowMs))
   const first = blockers.find(({ kind }) => kind !== 'not_due')
-  const why = first === undefined ? '' : `; ${first.text}`
+  const reason = first === undefined ? '' : `; ${first.text}`
   switch (job.state) {
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
-      return `${waitText(job, steps, nowMs) ?? `not due yet; becomes ready in ${inTime}`}${why}`
+      return `${waitText(job, steps, nowMs) ?? `not due yet; becomes ready in ${inTime}`}${reason}`
     case 'queued':
-      return readySummary(job, error, why)
+      return readySummary(job, error, reason)
     case 'running': {
       const cancelled = job.cancelRequested ? '; cancellation was requested' : ''
-      return `${tries} is running on ${job.workerId ?? 'a worker'}${cancelled}${why}`
+      return `${tries} is running on ${job.workerId ?? 'a worker'}${cancelled}${reason}`
     }
     case 'retry_wait':
-      return `${tries} failed with ${error}; retries in ${inTime}${why}`
+      return `${tries} failed with ${error}; retries in ${inTime}${reason}`
     case 'completed':
       return job.attempts <= 1
         ? `completed at the first attempt on ${job.workerId ?? 'a worker'}`
@@ -333,9 +333,9 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
   }
 }
 
-function readySummary({ queue }: JobRecord, error: string, why: string): string {
-  if (error !== '') return `ready to run again after ${error}${why}`
-  return why === '' ? `ready; waiting for a worker on queue ${queue}` : `ready${why}`
+function readySummary({ queue }: JobRecord, error: string, reason: string): string {
+  if (error !== '') return `ready to run again after ${error}${reason}`
+  return reason === '' ? `ready; waiting for a worker on queue ${queue}` : `ready${reason}`
 }
 
 function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): string {

@@ -106,10 +106,10 @@ class Joined {
   }
 }
 
-function put(all: Map<string, Sample>, sample: Sample, how: MetricKind['joined']): void {
+function put(all: Map<string, Sample>, sample: Sample, aggregation: MetricKind['joined']): void {
   const key = keyOf(sample.labels, sample.part)
   const other = all.get(key)
-  all.set(key, other === undefined ? sample : { ...sample, value: JOIN[how](other.value, sample.value) })
+  all.set(key, other === undefined ? sample : { ...sample, value: JOIN[aggregation](other.value, sample.value) })
 }
 
 const keyOf = (labels: Labels, part = ''): string => [part, ...Object.values(labels)].join('\n')

@@ -53,9 +53,9 @@ interface Due extends Schedule {
 }
 
 /** Chooses the catch-up mode. Ticks that are late but not missed all fire, unless their jobs must not overlap. */
-function catchUpOf({ plan, first, now }: Due, wasHeld: boolean): CatchUp {
+function catchUpOf({ plan, first, now }: Due, wasBlocked: boolean): CatchUp {
   const { overlap, catchUp } = plan
-  const isMissed = wasHeld || isMissedAt(plan, first, now)
+  const isMissed = wasBlocked || isMissedAt(plan, first, now)
   if (!isMissed && overlap === 'allow') return 'all'
   if (!isMissed && catchUp === 'none') return 'last'
   // The jobs would overlap if all ticks fired together.

@@ -125,7 +125,7 @@ export class Pass implements RunWatcher {
   #intercept(type: string, request: unknown): unknown {
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
-      const steps = (request as Request<'job.update'>).updates.flatMap((note) => note.steps ?? [])
+      const steps = (request as Request<'job.update'>).updates.flatMap((update) => update.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
     if (type === 'job.ackAndClaim' && (request as Request<'job.ackAndClaim'>).acks.length > 0) this.#run?.end()
@@ -171,9 +171,9 @@ export class Pass implements RunWatcher {
         ),
       )
     try {
-      const isGiven = Object.hasOwn(results, name)
-      if (isGiven && types.isNativeError(results[name])) throw results[name]
-      const value = isGiven ? results[name] : await run()
+      const isStubbed = Object.hasOwn(results, name)
+      if (isStubbed && types.isNativeError(results[name])) throw results[name]
+      const value = isStubbed ? results[name] : await run()
       if (before?.outcome !== 'done') return value
       if (!isDeepStrictEqual(value, before.value)) this.changedResults.set(name, value)
       // Return the first pass's result. The difference may be random, and it must not send this pass down another
@@ -190,8 +190,8 @@ export class Pass implements RunWatcher {
     if (transaction === undefined)
       this.#fail(invalidArgument('transaction', `'${name}' needs this option, or an entry in \`results\``))
     let result: unknown
-    await transaction?.((given) => {
-      result = run(given as never)
+    await transaction?.((tx) => {
+      result = run(tx as never)
       // A query builder runs its query each time it is awaited, so convert it to a promise once.
       if (isThenable(result)) result = Promise.resolve(result)
       return result as never

@@ -32,7 +32,7 @@ export class WatchedRun {
   /** The calls that the handler is awaiting. `#working` holds the steps whose functions are running. */
   readonly #awaited = new Set<object>()
   readonly #working = new Set<StepInfo>()
-  #hasEnded = false
+  #hasFinished = false
   #isSkipping = false
   #die: () => void = () => undefined
 
@@ -56,7 +56,7 @@ export class WatchedRun {
 
   /** Stops skipping time. After a failure the pass calls this, because the handler's other steps finish first. */
   end(): void {
-    this.#hasEnded = true
+    this.#hasFinished = true
   }
 
   /** Simulates a process crash: none of the handler's `catch` or `finally` blocks run. */
@@ -136,7 +136,7 @@ export class WatchedRun {
     this.#isSkipping = true
     systemTimers.defer(() => {
       this.#isSkipping = false
-      if (this.#hasEnded || this.#real.signal.aborted || this.#awaited.size === 0 || this.#working.size > 0) return
+      if (this.#hasFinished || this.#real.signal.aborted || this.#awaited.size === 0 || this.#working.size > 0) return
       this.#watcher.time.skipToNext()
       this.#skip()
     })

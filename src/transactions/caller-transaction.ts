@@ -143,8 +143,8 @@ export const hasMethods = (value: unknown, ...names: readonly string[]): boolean
   names.every((name) => methodOf(value, name) !== null)
 
 /** Extracts the rows from a query result, which is either an array or an object with `rows`. */
-export function rowsOf(answer: unknown): readonly object[] {
-  const rows: unknown = Array.isArray(answer) ? answer : memberOf(answer, 'rows')
+export function rowsOf(result: unknown): readonly object[] {
+  const rows: unknown = Array.isArray(result) ? result : memberOf(result, 'rows')
   return Array.isArray(rows) ? rows.filter((row) => typeof row === 'object' && row !== null) : []
 }
 

@@ -27,7 +27,8 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
       try {
         return rowsOf(await executeQuery(compiled(text, values)))
       } catch (cause) {
-        if (cause instanceof Error && ENDED.test(cause.message)) throw refuse('the transaction has already ended')
+        if (cause instanceof Error && FINISHED_MESSAGE.test(cause.message))
+          throw refuse('the transaction has already ended')
         throw cause
       }
     },
@@ -35,7 +36,7 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
 }
 
 /** Kysely's message for a finished transaction. The error has no code to match on. */
-const ENDED = /^Transaction is already (committed|rolled back)/
+const FINISHED_MESSAGE = /^Transaction is already (committed|rolled back)/
 
 /** Kysely does not expose its dialect, so this infers it from how a parameter and a column are compiled. */
 function compiledDialect(kysely: unknown): Dialect {

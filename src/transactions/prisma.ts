@@ -5,7 +5,7 @@ import { type CallerTransaction, memberOf, methodOf, refuse, rowsOf } from './ca
 const DIALECTS: Readonly<Record<string, Dialect>> = { postgresql: 'postgres', postgres: 'postgres', sqlite: 'sqlite' }
 
 /** Prisma's "Transaction API error" code: the transaction was committed, was rolled back or timed out. */
-const ENDED = 'P2028'
+const FINISHED_CODE = 'P2028'
 
 /** Prisma's messages start with a code excerpt and end with the reason. */
 const lastLine = (error: unknown): string => String(memberOf(error, 'message')).trim().split('\n').at(-1) ?? ''
@@ -28,7 +28,8 @@ export function adaptPrisma(value: unknown): CallerTransaction | null {
       try {
         return rowsOf(await queryRaw(text, ...values))
       } catch (cause) {
-        if (memberOf(cause, 'code') === ENDED) throw refuse(`the transaction has already ended: ${lastLine(cause)}`)
+        if (memberOf(cause, 'code') === FINISHED_CODE)
+          throw refuse(`the transaction has already ended: ${lastLine(cause)}`)
         throw cause
       }
     },

@@ -102,7 +102,7 @@ export class Runtime {
       namesAllQueues: settings.isPassing,
       partitions: () => this.shares.next(),
       mayClaim: () => this.mayClaim,
-      onAcknowledged: (ending, ackResult) => this.acknowledged(ending, ackResult),
+      onAcknowledged: (outcome, ackResult) => this.acknowledged(outcome, ackResult),
       onLost: (actor) => this.lost(actor),
       onDeadlined: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
       onError: (error) => this.failed(error),

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
-import { ENDING, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
+import { FINISH_DEFAULTS, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { claim, job } from '../sqlite/support.ts'
 import { eventually } from '../support/event.ts'
@@ -33,7 +33,7 @@ it.each([null, 'k'])(
     const ending = await server.connect()
     const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
     const end = new Statements('holdfast').get('job_finish')
-    const row = finishRow({ ...ENDING, id, from: 'running', token, to: 'completed', keepMs: null })
+    const row = finishRow({ ...FINISH_DEFAULTS, id, from: 'running', token, to: 'completed', keepMs: null })
     await ending.query('BEGIN')
     await ending.query(end.text, valuesFor(end, rows[0].ns, { rows: [row] }) as unknown[])
     const again = backend.call('job.enqueue', { jobs: [sent], resend: true })

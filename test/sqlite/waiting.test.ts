@@ -5,7 +5,7 @@
 import Database from 'better-sqlite3'
 import { beforeEach, expect, test } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { ENDING, type Ending, finishRow } from '#dist/src/backends/sql/jobs/finish.js'
+import { FINISH_DEFAULTS, finishRow, type JobFinish } from '#dist/src/backends/sql/jobs/finish.js'
 import { write } from '#dist/src/backends/sql/plan.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { SqliteTransactional } from '#dist/src/backends/sqlite/transactional.js'
@@ -27,10 +27,10 @@ const register = (child: string) =>
   store.call('dependency.create', { dependencies: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
 /** Finishes a job as release 0.1.0 did, without updating the dependency tables. */
-function endUnseen(ending: Pick<Ending, 'id' | 'from' | 'to' | 'keepMs'>): void {
+function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'keepMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
-  const plan = write('job_finish', [finishRow({ ...ENDING, token: null, ...ending }, true)])
+  const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, true)])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 

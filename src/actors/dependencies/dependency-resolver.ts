@@ -57,7 +57,7 @@ export class DependencyResolver {
   readonly #options: DependencyResolverOptions
   #toCheck: Dependency[] = []
   #unregistered: Dependency[] = []
-  #ended: FinishedParent[] = []
+  #finishedParents: FinishedParent[] = []
   #notified: Notified[] = []
   #forget: readonly UnusedParent[] = []
   #isDue = false
@@ -71,7 +71,7 @@ export class DependencyResolver {
   notify(parents: readonly FinishedParent[]): void {
     const withChildren = parents.filter(({ children }) => children.length > 0)
     if (withChildren.length === 0) return
-    this.#ended.push(...withChildren)
+    this.#finishedParents.push(...withChildren)
     void this.#start()
   }
 
@@ -116,7 +116,7 @@ export class DependencyResolver {
   }
 
   get #hasMore(): boolean {
-    const lists = [this.#toCheck, this.#unregistered, this.#ended, this.#notified, this.#forget]
+    const lists = [this.#toCheck, this.#unregistered, this.#finishedParents, this.#notified, this.#forget]
     return this.#isDue || lists.some(({ length }) => length > 0)
   }
 
@@ -134,7 +134,7 @@ export class DependencyResolver {
       // It is safe to drop this work, because `dependency.due` reports it again.
       this.#toCheck = []
       this.#unregistered = []
-      this.#ended = []
+      this.#finishedParents = []
       this.#notified = []
       this.#forget = []
       this.#isDue = false
@@ -150,9 +150,12 @@ export class DependencyResolver {
       await this.#registerAndNotify(this.#unregistered.splice(0))
       return
     }
-    if (this.#ended.length > 0 && this.#notified.reduce((sum, { children }) => sum + children.length, 0) < BATCH_SIZE) {
-      const [some = []] = chunksOf(this.#ended, ({ children }) => children.length, { size: BATCH_SIZE })
-      const ended = this.#ended.splice(0, some.length)
+    if (
+      this.#finishedParents.length > 0 &&
+      this.#notified.reduce((sum, { children }) => sum + children.length, 0) < BATCH_SIZE
+    ) {
+      const [some = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
+      const ended = this.#finishedParents.splice(0, some.length)
       await this.#send(ended.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))))
       this.#notified.push(...ended)
       return
@@ -169,7 +172,7 @@ export class DependencyResolver {
     this.#forget = []
     this.#isDue = false
     const { ended, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
-    this.#ended.push(...ended)
+    this.#finishedParents.push(...ended)
     if (isMore && [ended, polls, expiring].some(({ length }) => length >= LIMIT)) this.#isDue = true
     await this.#registerAndNotify(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     if (expiring.length > 0) this.#forget = await this.#findUnused(expiring)
@@ -247,12 +250,12 @@ export class DependencyResolver {
     { parent, finishedAgoMs, children }: ExpiringParent,
     first: ReadonlyMap<JobId, JobState | null>,
   ): Promise<number | null> {
-    const hasEnded = (state: JobState | null): boolean =>
+    const hasFinished = (state: JobState | null): boolean =>
       state === null ? finishedAgoMs >= UNSTORED_MS : isTerminal(state)
     let states = first
     let count = 0
     for (let page = children; page.length > 0; ) {
-      if (!page.every((id) => hasEnded(states.get(id) ?? null))) return null
+      if (!page.every((id) => hasFinished(states.get(id) ?? null))) return null
       count += page.length
       if (page.length < CHILDREN_MAX) return count
       page = await childrenAfter(parent, page.at(-1) ?? '', this.#options.backend)
@@ -264,6 +267,6 @@ export class DependencyResolver {
 
 function failureOf(parent: JobId, state: ParentStatus['state'] | undefined): Failure {
   if (state === undefined) return { code: 'PARENT_LOST', message: `parent job ${parent} no longer exists` }
-  const what = state === 'dlq' ? 'was dead-lettered' : 'was cancelled'
-  return { code: 'PARENT_FAILED', message: `parent job ${parent} ${what}` }
+  const description = state === 'dlq' ? 'was dead-lettered' : 'was cancelled'
+  return { code: 'PARENT_FAILED', message: `parent job ${parent} ${description}` }
 }

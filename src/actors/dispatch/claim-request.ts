@@ -37,11 +37,11 @@ export class ClaimRequests {
   }
 
   /** Records the result of a claim. Must be called before the next claim is built. */
-  answered(result: ClaimResult, tookMs: number): void {
+  answered(result: ClaimResult, durationMs: number): void {
     const { jobs, more, limited } = result
     this.othersInMs = this.queues.answered(result)
     this.stealing.answered(result)
-    this.load.answered(jobs, tookMs)
+    this.load.answered(jobs, durationMs)
     if (this.load.slowInputWarning !== null)
       this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.slowInputWarning)
     this.claimsWithoutPrefetch = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.claimsWithoutPrefetch - 1)
@@ -50,15 +50,15 @@ export class ClaimRequests {
       more && limited === undefined && this.claimsWithoutPrefetch === 0 && !this.queues.hasLimitedCandidate
   }
 
-  /** Builds a claim for `wanted` jobs, capped at the store's limit for one claim. */
-  next(wanted: number): Claim {
+  /** Builds a claim for `requested` jobs, capped at the store's limit for one claim. */
+  next(requested: number): Claim {
     const { backend, env, leaseMs } = this.options
     const topics = this.stealing.next(this.options.partitions?.())
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
       queues: this.queues.next(this.shouldPrefetch, topics !== undefined),
-      ...this.load.next(Math.min(wanted, backend.backend.limits.claimJobs)),
+      ...this.load.next(Math.min(requested, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.moduleFailures.startable(this.types) ?? this.types,
       ...this.keepDead,
@@ -164,8 +164,8 @@ const BYTES_MIN = 64 * 1024
 /** A reply counts as slow if it takes more than this fraction of the lease duration. */
 const SLOW_FRACTION = 0.25
 
-const describeSlowInput = ({ id, payload }: ClaimedJob, tookMs: number, leaseMs: number): string =>
-  `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(tookMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
+const describeSlowInput = ({ id, payload }: ClaimedJob, durationMs: number, leaseMs: number): string =>
+  `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(durationMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
 
 export class ClaimLoad {
   private readonly maxBytes: number
@@ -181,27 +181,27 @@ export class ClaimLoad {
   }
 
   /**
-   * Asks for fewer jobs than `wanted` if recent inputs were large, because a store may have to read or lock every job
+   * Asks for fewer jobs than `requested` if recent inputs were large, because a store may have to read or lock every job
    * that the claim asks for.
    */
-  next(wanted: number): Pick<Claim, 'limit' | 'bytes'> {
+  next(requested: number): Pick<Claim, 'limit' | 'bytes'> {
     const { average, bytes } = this
-    const exceedsLimit = average * wanted > bytes
-    return { limit: exceedsLimit ? Math.max(1, Math.floor(bytes / average)) : wanted, bytes }
+    const exceedsLimit = average * requested > bytes
+    return { limit: exceedsLimit ? Math.max(1, Math.floor(bytes / average)) : requested, bytes }
   }
 
   /** Adjusts the limit from the jobs in a reply and the time that the reply took. */
-  answered(jobs: readonly ClaimedJob[], tookMs: number): void {
+  answered(jobs: readonly ClaimedJob[], durationMs: number): void {
     const [first] = jobs
     this.slowInputWarning = null
     if (first === undefined) return
     let totalBytes = 0
     for (const { payload } of jobs) totalBytes += payload.length
     this.average = totalBytes / jobs.length
-    const isSlow = totalBytes > BYTES_MIN && tookMs > SLOW_FRACTION * this.leaseMs
+    const isSlow = totalBytes > BYTES_MIN && durationMs > SLOW_FRACTION * this.leaseMs
     if (isSlow) this.bytes = Math.max(BYTES_MIN, Math.min(this.bytes, totalBytes) / 2)
     else this.bytes = Math.min(this.maxBytes, this.bytes * 2)
-    if (isSlow && jobs.length === 1 && tookMs > this.leaseMs / 2)
-      this.slowInputWarning = describeSlowInput(first, tookMs, this.leaseMs)
+    if (isSlow && jobs.length === 1 && durationMs > this.leaseMs / 2)
+      this.slowInputWarning = describeSlowInput(first, durationMs, this.leaseMs)
   }
 }

@@ -61,8 +61,8 @@ export class Prefetch {
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
   extra(slots: number): number {
     if (this.averageMs === null || this.averageMs > SLOW_MS) return 0
-    const wanted = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, 0.01))
-    return Math.min(this.limit, wanted)
+    const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, 0.01))
+    return Math.min(this.limit, requested)
   }
 
   add(actor: JobActor, now: number): void {
@@ -97,15 +97,15 @@ export class Prefetch {
   }
 
   /**
-   * Delays the next call by `REST_MS` while the buffer is more than half full, then calls `rested`. Threads finish
+   * Delays the next call by `REST_MS` while the buffer is more than half full, then calls `onReady`. Threads finish
    * their jobs one at a time, and one call per job would cost more than a short job itself.
    */
-  rest(timers: Timers, slots: number, rested: () => void): void {
+  rest(timers: Timers, slots: number, onReady: () => void): void {
     this.restAboveSize = Math.max(slots, this.extra(slots) / 2)
     if (this.size <= slots || this.restTimer !== null) return
     this.restTimer = timers.set(() => {
       this.restTimer = null
-      rested()
+      onReady()
     }, REST_MS)
   }
 

@@ -184,9 +184,9 @@ export class BackendActor {
 
   /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
   ask<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
-    const answer = this.send(type, request)
-    this.meter.on?.asked(type, request, answer)
-    return answer
+    const reply = this.send(type, request)
+    this.meter.on?.asked(type, request, reply)
+    return reply
   }
 
   private send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>

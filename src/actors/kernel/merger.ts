@@ -72,14 +72,14 @@ export class Merger<Q, R> {
       return Promise.reject(this.overloaded())
     }
     if (this.canSendAtOnce) return this.callAlone(request, own)
-    const answer = new Promise<R>((resolve, reject) => {
+    const reply = new Promise<R>((resolve, reject) => {
       const waiting: Waiting<Q, R> = { request, size: own, resolve, reject, round: null }
       this.applyTimeout(waiting)
       this.waiting.push(waiting)
       this.waitingSize += own
     })
     if (defer !== undefined) this.gather(defer)
-    return answer
+    return reply
   }
 
   /**

@@ -15,7 +15,7 @@ export interface Meter {
   /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
   /** Called for every store call, with the promise of its reply. */
-  asked<T extends MessageType>(type: T, request: Request<T>, answer: Promise<Reply<T>>): void
+  asked<T extends MessageType>(type: T, request: Request<T>, reply: Promise<Reply<T>>): void
 }
 
 export interface MeterSwitch {
@@ -45,8 +45,8 @@ const both = (one: Meter, other: Meter): Meter => ({
     one.blocked(ms)
     other.blocked(ms)
   },
-  asked(type, request, answer) {
-    one.asked(type, request, answer)
-    other.asked(type, request, answer)
+  asked(type, request, reply) {
+    one.asked(type, request, reply)
+    other.asked(type, request, reply)
   },
 })

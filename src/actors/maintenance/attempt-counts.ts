@@ -6,13 +6,13 @@ import { SERIES_POINTS_MAX, type SeriesPoint } from '../../backends/protocol/ind
 import type { JobState } from '../../core/job.ts'
 import { addNumbers, countAttempt, SERIES_NUMBERS, SERIES_OUTCOMES, type SeriesOutcome } from '../../core/series.ts'
 
-interface Ended {
+interface OutcomeCounts {
   readonly type: string
   readonly queue: string
   readonly waitedMs?: number
 }
 
-const UNLABELLED: Ended = { queue: '', type: '' }
+const UNLABELLED: OutcomeCounts = { queue: '', type: '' }
 
 /** Maps the job's new state to the attempt's outcome. Returns null for a released job, which is not counted. */
 function outcomeOf(state: JobState): SeriesOutcome | null {
@@ -29,7 +29,7 @@ export class AttemptCounts {
   private isEmpty = true
 
   /** Counts a finished attempt. `state` is the job's new state. */
-  ended(job: Ended, runMs: number, state: JobState): void {
+  ended(job: OutcomeCounts, runMs: number, state: JobState): void {
     const outcome = outcomeOf(state)
     if (outcome === null) return
     this.isEmpty = false
@@ -46,7 +46,7 @@ export class AttemptCounts {
     )
   }
 
-  private numbersOf({ queue, type }: Ended, queues = this.queues): number[] {
+  private numbersOf({ queue, type }: OutcomeCounts, queues = this.queues): number[] {
     let types = queues.get(queue)
     if (types === undefined) {
       types = new Map()
@@ -67,7 +67,7 @@ export class AttemptCounts {
   take(): readonly SeriesPoint[] {
     if (this.isEmpty) return []
     this.isEmpty = true
-    const points: { readonly point: SeriesPoint; readonly ends: number }[] = []
+    const points: { readonly point: SeriesPoint; readonly attempts: number }[] = []
     for (const [queue, types] of this.queues) {
       for (const [type, counted] of types) {
         const length = counted.findLastIndex((number) => number !== 0) + 1
@@ -75,12 +75,12 @@ export class AttemptCounts {
         const numbers = counted.slice(0, length)
         counted.fill(0)
         addNumbers(this.numbersOf({ queue, type }, this.taken), numbers)
-        const ends = SERIES_OUTCOMES.reduce((sum, _, index) => sum + (numbers[index] ?? 0), 0)
-        points.push({ point: { queue, type, numbers }, ends })
+        const attempts = SERIES_OUTCOMES.reduce((sum, _, index) => sum + (numbers[index] ?? 0), 0)
+        points.push({ point: { queue, type, numbers }, attempts })
       }
     }
     if (points.length <= SERIES_POINTS_MAX) return points.map(({ point }) => point)
-    points.sort((a, b) => b.ends - a.ends)
+    points.sort((a, b) => b.attempts - a.attempts)
     const rest: number[] = []
     for (const { point } of points.splice(SERIES_POINTS_MAX - 1)) addNumbers(rest, point.numbers)
     return [...points.map(({ point }) => point), { ...UNLABELLED, numbers: rest }]

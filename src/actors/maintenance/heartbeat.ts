@@ -36,7 +36,7 @@ export interface HeartbeatOptions {
   /** Returns the worker's current status. */
   readonly status: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Called after each heartbeat with the reply, or with null if the heartbeat failed. */
-  readonly onHeartbeat?: (answer: Reply<'worker.heartbeat'> | null) => void
+  readonly onHeartbeat?: (reply: Reply<'worker.heartbeat'> | null) => void
 }
 
 type HeartbeatMessage =
@@ -83,10 +83,15 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     await this.send([], [this.options.identity.id])
   }
 
-  private send(workers: readonly Heartbeat[], gone: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
+  private send(workers: readonly Heartbeat[], stoppedIds: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
     const { backend, ends } = this.options
     const series: readonly SeriesPoint[] = ends.take()
-    const request = { workers, gone, forgetAfterMs: DEFAULTS.workerForgetMs, ...(series.length > 0 && { series }) }
+    const request = {
+      workers,
+      gone: stoppedIds,
+      forgetAfterMs: DEFAULTS.workerForgetMs,
+      ...(series.length > 0 && { series }),
+    }
     return backend.ask('worker.heartbeat', request).catch((error: unknown) => {
       ends.putBack(series)
       throw error
@@ -105,23 +110,23 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
   private heartbeat(): void {
     if (this.inFlight !== null || this.state !== 'active') return
     this.inFlight = this.send([this.worker()], []).then(
-      (reply) => this.ended(reply),
-      (error: HoldfastError) => this.ended(error),
+      (reply) => this.onReply(reply),
+      (error: HoldfastError) => this.onReply(error),
     )
   }
 
-  private ended(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
+  private onReply(reply: Reply<'worker.heartbeat'> | HoldfastError): void {
     this.inFlight = null
-    this.tell({ type: 'finished', answer })
+    this.tell({ type: 'finished', answer: reply })
   }
 
-  private handleResult(answer: Reply<'worker.heartbeat'> | HoldfastError): void {
-    const error = answer instanceof HoldfastError ? answer : null
+  private handleResult(reply: Reply<'worker.heartbeat'> | HoldfastError): void {
+    const error = reply instanceof HoldfastError ? reply : null
     // Warn once per outage. A database role without the permission would otherwise cause endless warnings.
     if (error !== null && !this.hasFailed && this.state === 'active')
       this.options.warn({ code: error.code, err: error.message }, "could not send the worker's heartbeat")
     this.hasFailed = error !== null
-    if (this.state === 'active') this.options.onHeartbeat?.(answer instanceof HoldfastError ? null : answer)
+    if (this.state === 'active') this.options.onHeartbeat?.(reply instanceof HoldfastError ? null : reply)
     this.arm()
   }
 

@@ -65,8 +65,8 @@ export class HandlerProcess {
   #isUp = false
   #hasTaken = false
   #takeTimer: unknown
-  #isEnding = false
-  #dying: Failure | null = null
+  #isStopping = false
+  #exitFailure: Failure | null = null
   #onLoaded: (problem: LoadReply) => void = () => undefined
 
   constructor(options: ProcessOptions, listener: ProcessListener) {
@@ -85,25 +85,25 @@ export class HandlerProcess {
     child.on('message', (message: unknown) => this.#receive(message))
     child.once('disconnect', () => listener.onDisconnect(this))
     this.gone = new Promise((resolve) => {
-      const gone = (): void => {
+      const onClosed = (): void => {
         resolve()
         this.#exited()
       }
       child.once('exit', () => {
         this.#endGroup()
         if (!child.connected) {
-          gone()
+          onClosed()
           return
         }
         // Messages may still be in transit. The channel closes after them, unless a surviving program has inherited it.
-        child.once('disconnect', gone)
+        child.once('disconnect', onClosed)
         this.#whenRead(() => {
           if (child.connected) child.disconnect()
         })
       })
       child.on('error', (error) => {
-        this.#dying ??= toFailure(error)
-        if (child.pid === undefined) gone()
+        this.#exitFailure ??= toFailure(error)
+        if (child.pid === undefined) onClosed()
       })
     })
     this.#post({ type: 'modules', modules: hrefs })
@@ -113,7 +113,7 @@ export class HandlerProcess {
   }
 
   get isEnding(): boolean {
-    return this.#isEnding
+    return this.#isStopping
   }
 
   /** Loads the module with this index. If the process dies meanwhile, the promise never settles and `gone` resolves. */
@@ -146,7 +146,7 @@ export class HandlerProcess {
 
   /** Does nothing after the process has exited: its group is already killed, and its PID may have been reused. */
   kill(): void {
-    this.#isEnding = true
+    this.#isStopping = true
     const { pid } = this.#child
     if (pid === undefined || this.#child.exitCode !== null || this.#child.signalCode !== null) return
     try {
@@ -158,7 +158,7 @@ export class HandlerProcess {
 
   /** Closes the IPC channel, which makes the process exit by itself. */
   end(): void {
-    this.#isEnding = true
+    this.#isStopping = true
     if (this.#child.connected) this.#child.disconnect()
   }
 
@@ -201,7 +201,7 @@ export class HandlerProcess {
   #receive(message: unknown): void {
     const run = this.#run
     if (isThreadMessage(message)) {
-      if (run !== null && run.parts.number === message.task) serveMessage(run, message, (answer) => this.#post(answer))
+      if (run !== null && run.parts.number === message.task) serveMessage(run, message, (reply) => this.#post(reply))
       return
     }
     if (typeof message !== 'object' || message === null || !('type' in message)) return
@@ -213,7 +213,7 @@ export class HandlerProcess {
       this.#isUp = true
       this.#hasTaken = true
       this.#options.timers.clear(this.#takeTimer)
-    } else if (fields.type === 'dying') this.#dying ??= asFailure(fields.failure)
+    } else if (fields.type === 'dying') this.#exitFailure ??= asFailure(fields.failure)
     else if (fields.type === 'reply' && run !== null && run.parts.number === fields.task && isReply(fields.reply)) {
       this.#run = null
       this.#child.channel?.unref()
@@ -222,7 +222,7 @@ export class HandlerProcess {
   }
 
   #exited(): void {
-    this.#isEnding = true
+    this.#isStopping = true
     const run = this.#run
     this.#run = null
     this.#options.timers.clear(this.#takeTimer)
@@ -238,7 +238,7 @@ export class HandlerProcess {
       const limit = maxHeapMb === null ? '' : `; maxHeapMb is ${maxHeapMb}`
       return { code: 'OUT_OF_MEMORY', message: `it ran out of memory (${signalCode ?? exitCode})${limit}` }
     }
-    if (this.#dying !== null) return this.#dying
+    if (this.#exitFailure !== null) return this.#exitFailure
     const message = signalCode === null ? `it exited with code ${exitCode}` : `it was killed by ${signalCode}`
     return { code: 'EXITED', message }
   }

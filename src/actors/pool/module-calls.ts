@@ -71,7 +71,7 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'interest') run.parts.services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') run.parts.services.steps.unawaited(message.name)
   else if (message.type === 'ticked') run.parts.services.steps.ticked()
-  else answer(message.call, serve(run, message, post), post)
+  else reply(message.call, serve(run, message, post), post)
 }
 
 function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
@@ -100,7 +100,7 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   return { id, deduplicated }
 }
 
-function answer(call: number, work: Promise<unknown>, post: Post): void {
+function reply(call: number, work: Promise<unknown>, post: Post): void {
   work.then(
     (value) => post({ type: 'resolve', call, value }),
     (error: unknown) => {

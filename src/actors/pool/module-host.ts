@@ -101,8 +101,8 @@ export abstract class ModuleHost implements RunOwner {
    * the slot counts as lost and a new one replaces it.
    */
   kill(run: PoolRun): void {
-    const gone = this.end(run)
-    if (gone === null) {
+    const exited = this.end(run)
+    if (exited === null) {
       this.over(run, crashOf(run, null), null)
       return
     }
@@ -111,10 +111,10 @@ export abstract class ModuleHost implements RunOwner {
       if (run.state !== 'killed') return
       run.state = 'lost'
       const { jobId, type, attempt } = run.parts.task.job
-      lost.add({ jobId, type, attempt, where: isolation.kind }, gone)
+      lost.add({ jobId, type, attempt, where: isolation.kind }, exited)
       this.over(run, crashOf(run, null), null)
     }, DEFAULTS.lostAfterMs)
-    void gone.then(() => {
+    void exited.then(() => {
       timers.clear(timer)
       this.over(run, crashOf(run, null), null)
     })
@@ -164,7 +164,7 @@ export abstract class ModuleHost implements RunOwner {
     const isWanted = run.state === 'sent' && run.abortReason === null
     if (isWanted && !run.thread.isSecond) {
       run.thread = { id: null, port: null, received: 0, isSecond: true }
-      this.give(run)
+      this.assign(run)
       return
     }
     if (isWanted) this.options.moduleFailures.failed(run.parts.task.job.type, failure)
@@ -190,10 +190,10 @@ export abstract class ModuleHost implements RunOwner {
   private begin(run: PoolRun): void {
     this.running += 1
     run.state = 'sent'
-    this.give(run)
+    this.assign(run)
   }
 
-  private give(run: PoolRun): void {
+  private assign(run: PoolRun): void {
     try {
       this.send(run)
     } catch (error) {

@@ -63,10 +63,10 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   }
 
   protected send(run: PoolRun): void {
-    this.#give(run, this.#takeIdle() ?? this.#spawn())
+    this.#assign(run, this.#takeIdle() ?? this.#spawn())
   }
 
-  #give(run: PoolRun, child: HandlerProcess): void {
+  #assign(run: PoolRun, child: HandlerProcess): void {
     try {
       child.start(run)
     } catch (error) {
@@ -105,8 +105,8 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       else child.kill()
     }
     const late = new HoldfastError('INTERNAL', 'a handler process did not exit in time')
-    const gone = Promise.all(children.map((child) => child.gone))
-    await withDeadline(gone, STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
+    const exited = Promise.all(children.map((child) => child.gone))
+    await withDeadline(exited, STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
       for (const child of children) child.kill()
     })
   }
@@ -140,7 +140,7 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     }
     this.#children.delete(child)
     try {
-      this.#give(run, this.#spawn())
+      this.#assign(run, this.#spawn())
     } catch (error) {
       this.over(run, crashOf(run, error), null)
     }
@@ -188,8 +188,8 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   /** Starts the idle timeout of a process. Call it only once the process has loaded its modules. */
   #arm(child: HandlerProcess): void {
     const { timers, isolation } = this.options
-    const staysWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
-    if (staysWarm || !this.#idle.includes(child)) return
+    const isKeptWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
+    if (isKeptWarm || !this.#idle.includes(child)) return
     const idleMs = isolation.idleTimeoutMs ?? IDLE_MS
     this.#timers.set(
       child,

@@ -119,7 +119,7 @@ export class ThreadChannels {
     run.thread.port ??= port
     if (run.thread.port !== port) return
     run.thread.received += 1
-    serveMessage(run, message, (answer) => this.#post(port, answer))
+    serveMessage(run, message, (reply) => this.#post(port, reply))
   }
 
   /** Lines of finished runs count too, because the thread's window reopens only when they are acknowledged. */

@@ -9,10 +9,10 @@ const STORE_ADDRESS = /^(postgres|postgresql|redis|rediss|redis\+cluster|redis\+
 
 /** Removes the variables that have the name of a store setting, and any variable whose value is a store URL. */
 export function handlerEnvironment(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  const kept = Object.entries(environment).filter(
+  const inherited = Object.entries(environment).filter(
     ([name, value]) => !STORE_NAMES.test(name) && !STORE_ADDRESS.test(value ?? ''),
   )
-  return Object.fromEntries(kept)
+  return Object.fromEntries(inherited)
 }
 
 /**

@@ -14,7 +14,7 @@ import { queueMicrotask, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
-import { HERE, type WorkerRole, workerFile } from '../../worker-file.ts'
+import { MODULE_URL, type WorkerRole, workerFile } from '../../worker-file.ts'
 import {
   type HostOptions,
   IDLE_MS,
@@ -132,9 +132,9 @@ export class ThreadHost extends ModuleHost {
 
   protected end(run: PoolRun): Promise<void> | null {
     const thread = run.thread.id === null ? undefined : this.#threadOf(run.thread.id)
-    const gone = thread && new Promise<void>((resolve) => thread.once('exit', () => resolve()))
+    const exited = thread && new Promise<void>((resolve) => thread.once('exit', () => resolve()))
     run.endTask()
-    return gone ?? null
+    return exited ?? null
   }
 
   /** Tasks and service messages use different ports, so the remaining messages are handled before the outcome. */
@@ -261,7 +261,7 @@ export class ThreadHost extends ModuleHost {
  */
 function loadPiscina(): Library {
   try {
-    return createRequire(HERE)('piscina') as Library
+    return createRequire(MODULE_URL)('piscina') as Library
   } catch (cause) {
     throw new HoldfastError(
       'DEPENDENCY_MISSING',

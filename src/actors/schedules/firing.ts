@@ -98,7 +98,7 @@ async function withUnfinished(
   )
 }
 
-interface Moment {
+interface FiringState {
   /** Ticks up to this time are due. */
   readonly now: number
   readonly nowMs: number
@@ -108,9 +108,9 @@ interface Moment {
 async function fire(
   context: FiringContext,
   schedules: readonly Due[],
-  moment: Moment,
+  firing: FiringState,
 ): Promise<{ readonly created: number; readonly refused: readonly Due[] }> {
-  const changes = schedules.flatMap((due) => changeOf(context, due, moment))
+  const changes = schedules.flatMap((due) => changeOf(context, due, firing))
   const refused = new Set<string>()
   let created = 0
   const weigh = ({ jobs = [] }: ScheduleChange): number => 1 + jobs.reduce((sum, job) => sum + weightOf(job), 0)
@@ -124,9 +124,9 @@ async function fire(
   return { created, refused: schedules.filter(({ id }) => refused.has(id)) }
 }
 
-function changeOf({ random, warn }: FiringContext, due: Due, moment: Moment): readonly ScheduleChange[] {
+function changeOf({ random, warn }: FiringContext, due: Due, firing: FiringState): readonly ScheduleChange[] {
   const { id, revision: from, plan, isBusy } = due
-  const { now, nowMs, ticksMax } = moment
+  const { now, nowMs, ticksMax } = firing
   if (ticksMax === 0)
     warn(
       { code: 'SCHEDULE_HELD', schedule_id: id, queue: plan.job.queue, lane: plan.job.queue },

@@ -54,15 +54,15 @@ async function delayOf(
     if (found === null || found.schedule.plan.overlap === 'allow') return 0
     const { plan, progress } = found.schedule
     const place = progress.running.indexOf(job.id)
-    const ahead = await unfinishedOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
+    const earlierRuns = await unfinishedOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
     if (place === -1) {
-      const to = toRecord({ plan, progress: { ...progress, running: [...ahead, job.id] } }, nonce(random), nowMs)
+      const to = toRecord({ plan, progress: { ...progress, running: [...earlierRuns, job.id] } }, nonce(random), nowMs)
       const changes = [{ id: scheduleId, from: found.revision, to }]
       if ((await backend.ask('schedule.change', { changes })).outcomes[0] !== 'applied') continue
     }
     // A partition runs one job at a time anyway. A suspended replay would block the jobs that it waits for.
     const isInTopic = plan.job.keyHash !== undefined && plan.job.queue === job.queue
-    const count = isInTopic ? 0 : await countBlocking(context, ahead, job.id)
+    const count = isInTopic ? 0 : await countBlocking(context, earlierRuns, job.id)
     if (count === 0) return 0
     // Back off during a long wait, and spread out the checks of a bulk replay.
     return Math.min(DELAY_MS.max, Math.max(count * DELAY_MS.min, Math.round((nowMs - replayedAt) / 4)))
@@ -71,8 +71,12 @@ async function delayOf(
 }
 
 /** Jobs that wait for parents do not count, because they may be waiting for this replay. */
-async function countBlocking({ backend }: FiringContext, ahead: readonly JobId[], replay: JobId): Promise<number> {
-  const ids = ahead.filter((id) => id !== replay)
+async function countBlocking(
+  { backend }: FiringContext,
+  earlierRuns: readonly JobId[],
+  replay: JobId,
+): Promise<number> {
+  const ids = earlierRuns.filter((id) => id !== replay)
   if (ids.length === 0) return 0
   const { states } = await backend.ask('job.states', { ids })
   return states.filter((state) => state !== 'waiting').length

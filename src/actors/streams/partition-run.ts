@@ -60,7 +60,7 @@ export class PartitionRun {
   private readTo = 0
   private missed = 0
   private batch: BatchRun | null = null
-  private isEnding = false
+  private isStopping = false
   private crashes: CrashRecord = NO_CRASHES
   /** The crash record that came with the lease. Null once this run has replaced it with its own. */
   private inherited: CrashRecord | null = null
@@ -81,7 +81,7 @@ export class PartitionRun {
 
   /** Starts no more batches, and releases the partition when the running handler has finished. */
   end(): void {
-    this.isEnding = true
+    this.isStopping = true
     this.batch?.cancel()
     this.pause.end()
   }
@@ -97,12 +97,12 @@ export class PartitionRun {
 
   private async run(): Promise<void> {
     const { onError, settings } = this.env
-    while (!this.isEnding) {
+    while (!this.isStopping) {
       try {
         await this.step()
       } catch (error) {
         onError(error as HoldfastError)
-        if (!this.isEnding) await this.pause.take(settings.pollMs)
+        if (!this.isStopping) await this.pause.take(settings.pollMs)
       }
     }
   }
@@ -110,8 +110,8 @@ export class PartitionRun {
   private async step(): Promise<void> {
     const { pollMs, batch } = this.env.settings
     const lease = this.lease ?? ((await this.isFree()) ? await this.hold(this.env.consumer) : null)
-    if (lease === null || this.isEnding) {
-      if (!this.isEnding) await this.pause.take(pollMs)
+    if (lease === null || this.isStopping) {
+      if (!this.isStopping) await this.pause.take(pollMs)
       return
     }
     await this.countCrash(lease)
@@ -148,7 +148,7 @@ export class PartitionRun {
   }
 
   private isOver(lease: Lease): boolean {
-    return this.isEnding || lease.isLost
+    return this.isStopping || lease.isLost
   }
 
   /** Checks the group before acquiring the partition, because acquiring would recreate a deleted group. */
@@ -172,11 +172,11 @@ export class PartitionRun {
     const { outcomes, positions } = await calls.change(changes)
     this.lease?.unguard()
     const { offset, epoch, crashRecord } = positions[partition] ?? {}
-    const isHeld = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
-    if (!isHeld && outcomes.at(-1) !== 'held')
+    const isLeased = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
+    if (!isLeased && outcomes.at(-1) !== 'held')
       throw new HoldfastError('INVALID_STATE', `the stream ${calls.stream} no longer exists`)
     this.buffer.length = 0
-    if (!isHeld) {
+    if (!isLeased) {
       this.lease = null
       return null
     }

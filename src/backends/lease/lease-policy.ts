@@ -68,9 +68,9 @@ export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean =>
 /** Returns true if the main thread has been blocked for so long that its leases are left to expire. */
 export const isAbandoned = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
 
-/** Returns true if a lease of duration `lifeMs` was last confirmed too long ago to be relied on. */
-export const isOverdue = (sinceConfirmedMs: number, lifeMs: number): boolean =>
-  sinceConfirmedMs >= LOCAL_DEADLINE * lifeMs
+/** Returns true if a lease of duration `lifetimeMs` was last confirmed too long ago to be relied on. */
+export const isOverdue = (sinceConfirmedMs: number, lifetimeMs: number): boolean =>
+  sinceConfirmedMs >= LOCAL_DEADLINE * lifetimeMs
 
 export interface ActiveLease {
   /** The time just before the last successful claim or renewal was sent. */

@@ -54,9 +54,9 @@ export class LeaseThread {
   }
 
   keep(terms: LeaseTerms, scope?: number): LeaseTracking {
-    const keeping = this.tables.open(terms, scope)
+    const tracking = this.tables.open(terms, scope)
     this.start()
-    return keeping
+    return tracking
   }
 
   /** Asks the thread to close its connection, and waits for it to exit. */
@@ -94,16 +94,16 @@ export class LeaseThread {
     })
     worker.unref()
     this.worker = worker
-    let why: unknown = null
+    let cause: unknown = null
     worker.on('error', (error) => {
-      why ??= error
+      cause ??= error
     })
     worker.on('message', (message: FromKeeper) => {
       if (message.kind === 'ready') this.becomeReady()
       else if (message.kind === 'login') void this.sendLogin()
       else this.giveUp(message.message)
     })
-    worker.once('exit', () => this.ended(why))
+    worker.once('exit', () => this.ended(cause))
   }
 
   /** Sends nothing if the credentials cannot be read. The thread asks again later. */

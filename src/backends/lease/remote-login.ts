@@ -13,18 +13,18 @@ export class RemoteLogin {
   private waiting: ((login: Login) => void)[] = []
 
   constructor(
-    private readonly ask: () => void,
+    private readonly requestLogin: () => void,
     private readonly timers: Timers,
   ) {}
 
   async read(): Promise<Login> {
-    const answer = new Promise<Login>((resolve) => {
+    const reply = new Promise<Login>((resolve) => {
       this.waiting.push(resolve)
     })
-    this.ask()
+    this.requestLogin()
     const { last } = this
-    if (last === null) return answer
-    return withDeadline(answer, REPLY_TIMEOUT_MS, this.timers, () => new Error('the main loop is blocked')).catch(
+    if (last === null) return reply
+    return withDeadline(reply, REPLY_TIMEOUT_MS, this.timers, () => new Error('the main loop is blocked')).catch(
       () => last,
     )
   }

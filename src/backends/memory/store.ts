@@ -219,11 +219,11 @@ export class MemoryStore {
       if (queue === undefined || queue.pause !== null) continue
       queue.promoteDue(now)
       deadlined.push(...this.deadLetterExpired(queue, now, deadRetentionIn(claim, queue.name)))
-      const wanted = limit - rows.length
+      const requested = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
-      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, wanted, now, load })
-      for (const row of taken?.rows ?? upTo(wanted, ready, load)) {
+      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, now, load })
+      for (const row of taken?.rows ?? upTo(requested, ready, load)) {
         this.startLease(row, claim, now, rows.length)
         queue.topic?.start(row)
         rows.push(row)
@@ -246,10 +246,10 @@ export class MemoryStore {
   private takeLimited(
     queue: Queue,
     limiter: Limiter,
-    { ready, wanted, now, load }: { ready: ReadyRows; wanted: number; now: number; load: Load },
+    { ready, requested, now, load }: { ready: ReadyRows; requested: number; now: number; load: Load },
   ): Taken {
     const running = this.running.list().filter(({ definition }) => definition.queue === queue.name)
-    const taken = limiter.take(ready, wanted, { running, now, load })
+    const taken = limiter.take(ready, requested, { running, now, load })
     queue.tidy()
     return taken
   }

@@ -63,7 +63,7 @@ interface Parts {
   readonly schema: string
   readonly schemaVersion: number
   readonly wake: Wake
-  readonly ends: FinishNotifications
+  readonly finishNotifications: FinishNotifications
   readonly transactional: PostgresTransactional
   readonly maintenance: Maintenance
   readonly sweep: Sweep
@@ -102,12 +102,12 @@ export class PostgresBackend implements Backend {
     return openedInTime(options, (rest) => PostgresBackend.openOnce(rest))
   }
 
-  private static async openOnce(given: PostgresBackendOptions): Promise<PostgresBackend> {
-    const { namespace } = given
-    const db = await openDatabase(given.location, given)
+  private static async openOnce(backendOptions: PostgresBackendOptions): Promise<PostgresBackend> {
+    const { namespace } = backendOptions
+    const db = await openDatabase(backendOptions.location, backendOptions)
     try {
-      const location = await resolveSchema(db, given.location)
-      const options = { ...given, location }
+      const location = await resolveSchema(db, backendOptions.location)
+      const options = { ...backendOptions, location }
       const { version } = await migrate(db, options)
       const statements = new Statements(location.schema)
       const ns = await namespaceOf(new Runner(db, statements, NO_NAMESPACE), namespace)
@@ -117,14 +117,14 @@ export class PostgresBackend implements Backend {
       const { clock, warn } = options
       const maintenance = new Maintenance({ db, schema: location.schema, clock, warn })
       if (location.isMigrating) await maintenance.prepare()
-      const { wake, ends } = await openWake(db, options)
+      const { wake, finishNotifications } = await openWake(db, options)
       const notify = (queue: string): void => wake.ready(queue)
-      const notifyPublished = (hint: string): void => ends.published(hint)
+      const notifyPublished = (hint: string): void => finishNotifications.published(hint)
       const transactional = new PostgresTransactional({ statements, mark, server, notify, notifyPublished })
       const { schema } = location
       const sweep = new Sweep(db, schema, options.clock)
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const rest = { wake, ends, transactional, maintenance, sweep, options, leases }
+      const rest = { wake, finishNotifications, transactional, maintenance, sweep, options, leases }
       return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...rest })
     } catch (error) {
       await db.close()
@@ -148,9 +148,10 @@ export class PostgresBackend implements Backend {
 
   private async answer<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     const reply = await this.run(type as PlannedType, request)
-    const { wake, ends } = this.parts
-    if (type === 'stream.publish') ends.published(streamHint((request as Request<'stream.publish'>).stream))
-    else if (ends.isAwaited) ends.ended(queuesWithFinishedJobs(type, request))
+    const { wake, finishNotifications } = this.parts
+    if (type === 'stream.publish')
+      finishNotifications.published(streamHint((request as Request<'stream.publish'>).stream))
+    else if (finishNotifications.isAwaited) finishNotifications.ended(queuesWithFinishedJobs(type, request))
     if (type === 'job.ackAndClaim') wake.shares(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
@@ -200,7 +201,7 @@ export class PostgresBackend implements Backend {
   }
 
   onJobsFinished(queue: string, listener: () => void): () => void {
-    return this.parts.ends.add(queue, listener)
+    return this.parts.finishNotifications.add(queue, listener)
   }
 
   onChange(listener: () => Promise<void>): () => void {
@@ -213,7 +214,7 @@ export class PostgresBackend implements Backend {
 
   async close(): Promise<void> {
     this.isClosed = true
-    this.parts.ends.close()
+    this.parts.finishNotifications.close()
     await Promise.all([this.parts.leases?.close(), this.parts.wake.close()])
     await this.parts.db.close()
   }
@@ -255,7 +256,8 @@ async function namespaceOf(runner: Runner, name: string): Promise<number> {
   const known = await find()
   if (known !== undefined) return known
   await runner.run(() => change('namespace_add', [{ name }]))
-  const made = await find()
-  if (made === undefined) throw new HoldfastError('INTERNAL', `the namespace ${name} was not found after creating it`)
-  return made
+  const created = await find()
+  if (created === undefined)
+    throw new HoldfastError('INTERNAL', `the namespace ${name} was not found after creating it`)
+  return created
 }

@@ -62,7 +62,7 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
   const missing = missingMigrations(target.migrations, ledger, target.named)
   const version = lastVersion(target.migrations, ledger)
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
-  if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, why: 'migrate=off' })
+  if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, reason: 'migrate=off' })
   const limits = { statementMs: timeoutMs, lockMs: timeoutMs, idleMs: timeoutMs, repeatMs: timeoutMs }
   const single = location.kind === 'url' ? { ...location, connections: 1 } : location
   // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
@@ -72,7 +72,8 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
     const applied = await worker.transaction((query) => apply(query, target, timeoutMs))
     return { version, applied }
   } catch (error) {
-    if (sqlStateOf(error) === '42501') throw notMigrated(target, { ledger, why: 'this role may not change it', error })
+    if (sqlStateOf(error) === '42501')
+      throw notMigrated(target, { ledger, reason: 'this role may not change it', error })
     if (sqlStateOf(error) === '42704') throw invalidArgument('role', `there is no role '${target.role}'`)
     throw error
   } finally {
@@ -129,11 +130,11 @@ function targetOf(db: PostgresDatabase, { location, role, migrations = readMigra
 
 function notMigrated(
   { named, migrations }: Target,
-  { ledger, why, error }: { ledger: readonly LedgerRow[]; why: string; error?: unknown },
+  { ledger, reason, error }: { ledger: readonly LedgerRow[]; reason: string; error?: unknown },
 ): HoldfastError {
   const [have, need] = [lastVersion(ledger), lastVersion(migrations)]
   const detail = error instanceof Error ? ` (${error.message})` : ''
-  const message = `${named.store} is at version ${have}, this release needs ${need}, and ${why}: run 'holdfast migrate' as a role that may create tables${detail}`
+  const message = `${named.store} is at version ${have}, this release needs ${need}, and ${reason}: run 'holdfast migrate' as a role that may create tables${detail}`
   return new HoldfastError('UNSUPPORTED', message, {
     details: { outcome: 'refused', code: 'NOT_MIGRATED', ...named.details, version: have, neededVersion: need },
     cause: error,
@@ -229,12 +230,12 @@ function recordOf({ version, name, checksum, isBreaking }: Migration, schema: st
  * owner creates later.
  */
 export function grantsFor(schema: string, role: string): string {
-  const [where, who] = [quoted(schema), quoted(role)]
+  const [quotedSchema, quotedRole] = [quoted(schema), quoted(role)]
   const rights = 'SELECT, INSERT, UPDATE, DELETE'
   return [
-    `GRANT USAGE ON SCHEMA ${where} TO ${who};`,
-    `GRANT ${rights} ON ALL TABLES IN SCHEMA ${where} TO ${who};`,
-    `REVOKE INSERT, UPDATE, DELETE ON ${where}.migration FROM ${who};`,
-    `ALTER DEFAULT PRIVILEGES IN SCHEMA ${where} GRANT ${rights} ON TABLES TO ${who};`,
+    `GRANT USAGE ON SCHEMA ${quotedSchema} TO ${quotedRole};`,
+    `GRANT ${rights} ON ALL TABLES IN SCHEMA ${quotedSchema} TO ${quotedRole};`,
+    `REVOKE INSERT, UPDATE, DELETE ON ${quotedSchema}.migration FROM ${quotedRole};`,
+    `ALTER DEFAULT PRIVILEGES IN SCHEMA ${quotedSchema} GRANT ${rights} ON TABLES TO ${quotedRole};`,
   ].join('\n')
 }

@@ -1,7 +1,7 @@
 /** Executes plans. Each step is one statement in autocommit mode, unless the plan runs as a transaction. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
-import type { Answer, Database } from './connection/database.ts'
+import type { Database, QueryReply } from './connection/database.ts'
 import { hasExpectedPlanMode } from './connection/own-pool.ts'
 import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
@@ -56,9 +56,9 @@ export class Runner {
   private async executeAutocommit<T>(plan: Plan<T>): Promise<T> {
     let hasWritten = false
     const alone: Database['query'] = async (statement, ...rest) => {
-      const answer = await this.db.query(statement, ...rest)
+      const result = await this.db.query(statement, ...rest)
       hasWritten ||= statement.isWriting === true
-      return answer
+      return result
     }
     const atomic = async (step: AtomicStep): Promise<unknown> => {
       const value = await this.db.transaction((query) => this.execute(step.plan(), query), {
@@ -80,9 +80,9 @@ export class Runner {
     const mode = step.kind === 'write' ? 'array' : statement.mode
     // A statement locks its jobs in the order of its input rows.
     const rows = statement.rows.some(({ name }) => name === 'token') ? inClaimOrder(step.rows) : step.rows
-    const answer = await query(statement, valuesFor(statement, this.ns, { ...step, rows }), mode)
-    if (step.kind === 'write') return writtenOf(step, rows, answer)
-    return step.kind === 'change' ? answer.count : (answer.rows as readonly Row[])
+    const result = await query(statement, valuesFor(statement, this.ns, { ...step, rows }), mode)
+    if (step.kind === 'write') return writtenOf(step, rows, result)
+    return step.kind === 'change' ? result.count : (result.rows as readonly Row[])
   }
 }
 
@@ -91,7 +91,7 @@ function withUnknownOutcome({ code, message, details, cause }: HoldfastError): H
 }
 
 /** Maps the positions in the result, which refer to `sent`, back to the order of the step's rows. */
-function writtenOf({ name, rows }: Step, sent: readonly Row[], { rows: places }: Answer): Written {
+function writtenOf({ name, rows }: Step, sent: readonly Row[], { rows: places }: QueryReply): Written {
   const written = rows.map(() => false)
   let now = 0
   for (const place of places as readonly (readonly [number, number])[]) {

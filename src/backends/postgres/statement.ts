@@ -60,16 +60,16 @@ const STATEMENT_TEXTS = statementsIn(TEXTS)
 const files = new Map<StatementName, Omit<Statement, 'name'>>(
   [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
     const file = textAt(STATEMENT_TEXTS, name).trim()
-    const whole = withIncludes(file)
+    const expanded = withIncludes(file)
     return [
       name,
       {
-        text: `${whole}\n`.replace(COMMENT, '').trim(),
+        text: `${expanded}\n`.replace(COMMENT, '').trim(),
         args: columnsOf(file, 'args'),
         rows: columnsOf(file, 'rows'),
         mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
         isClaiming: CLAIMING.has(name),
-        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(whole),
+        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(expanded),
       },
     ]
   }),
@@ -82,17 +82,17 @@ export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"
 export const inSchema = (text: string, schema: string): string => text.replace(SCHEMA, `${quoted(schema)}.`)
 
 export class Statements {
-  private readonly made = new Map<StatementName, Statement>()
+  private readonly cached = new Map<StatementName, Statement>()
 
   constructor(readonly schema: string) {}
 
   get(name: StatementName): Statement {
-    let statement = this.made.get(name)
+    let statement = this.cached.get(name)
     if (statement === undefined) {
       const file = files.get(name)
       if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
       statement = { ...file, name, text: inSchema(file.text, this.schema) }
-      this.made.set(name, statement)
+      this.cached.set(name, statement)
     }
     return statement
   }

@@ -121,13 +121,13 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 
   private textOf({ name, text }: Statement, isRead: boolean): string {
-    let made = this.texts.get(name)
-    if (made === undefined) {
+    let cached = this.texts.get(name)
+    if (cached === undefined) {
       const inText = castToText(text, inSchema(NAMESPACE, this.options.statements.schema))
-      made = isRead ? asJson(inText) : inText
-      this.texts.set(name, made)
+      cached = isRead ? asJson(inText) : inText
+      this.texts.set(name, cached)
     }
-    return made
+    return cached
   }
 
   toError(cause: unknown): HoldfastError {
@@ -191,11 +191,11 @@ const readRow = (rows: TransactionRows): Row => JSON.parse(String(firstValue(row
 /**
  * Reads each result row as the position of a written row and the store's time. Some libraries return them as strings.
  */
-function writtenOf({ rows }: Step, answers: TransactionRows): StepResult {
+function writtenOf({ rows }: Step, results: TransactionRows): StepResult {
   const written = rows.map(() => false)
   let now = 0
-  for (const answer of answers) {
-    const [i, at] = Object.values(answer).map(Number)
+  for (const result of results) {
+    const [i, at] = Object.values(result).map(Number)
     written[(i ?? 0) - 1] = true
     now = at ?? 0
   }

@@ -64,7 +64,7 @@ interface Parts {
   readonly servers: RedisServers
   readonly store: RedisStore
   readonly wake: Wake
-  readonly ends: FinishNotifications
+  readonly finishNotifications: FinishNotifications
   readonly leases: LeaseThread | null
   readonly location: RedisLocation
 }
@@ -111,11 +111,16 @@ export class RedisBackend implements Backend {
     const session = new RedisSession(servers, namespace)
     const wake = new Wake({ session, clock, timers, random })
     const placesOf = (stream: string) => store.streams.placesOf(stream)
-    const ends = new FinishNotifications({ session, clock, timers, placesOf })
-    const store = new RedisStore(session, { clock, timers, queues: wake, onFinished: (queue) => ends.ended(queue) })
+    const finishNotifications = new FinishNotifications({ session, clock, timers, placesOf })
+    const store = new RedisStore(session, {
+      clock,
+      timers,
+      queues: wake,
+      onFinished: (queue) => finishNotifications.ended(queue),
+    })
     const { login, ...plain } = location
     const leases = openLeaseThread({ kind: 'redis', location: plain, namespace }, { ...options, timers, login })
-    return new RedisBackend({ servers, store, wake, ends, leases, location })
+    return new RedisBackend({ servers, store, wake, finishNotifications, leases, location })
   }
 
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
@@ -130,7 +135,7 @@ export class RedisBackend implements Backend {
   }
 
   onJobsFinished(queue: string, listener: () => void): () => void {
-    return this.parts.ends.add(queue, listener)
+    return this.parts.finishNotifications.add(queue, listener)
   }
 
   onChange(listener: () => Promise<void>): () => void {
@@ -144,7 +149,7 @@ export class RedisBackend implements Backend {
   async close(): Promise<void> {
     this.isClosed = true
     this.parts.wake.close()
-    this.parts.ends.close()
+    this.parts.finishNotifications.close()
     await Promise.all([this.parts.leases?.close(), this.parts.servers.close()])
   }
 }

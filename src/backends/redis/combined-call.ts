@@ -5,7 +5,7 @@ const isNotDone = (error: unknown): error is HoldfastError =>
   isHoldfastError(error) && error.details.outcome === 'notDone'
 
 /** Waits for all calls. If one was not applied but others may have been, the outcome of the whole call is `unknown`. */
-export async function together<T>(calls: readonly Promise<T>[]): Promise<readonly T[]> {
+export async function awaitAll<T>(calls: readonly Promise<T>[]): Promise<readonly T[]> {
   const outcomes = await Promise.allSettled(calls)
   const failures = outcomes.flatMap((each) => (each.status === 'rejected' ? [each.reason as unknown] : []))
   if (failures.length === 0) return Promise.all(calls)

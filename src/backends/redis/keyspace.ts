@@ -33,8 +33,8 @@ export async function openKeyspace(servers: RedisServers, options: KeyspaceOptio
   const current = steps.length + 1
   const key = keyspaceKey(namespace)
   // Read before writing: a server at maxmemory rejects the SET, and workers must still be able to connect and drain it.
-  const isThere = (await servers.command('GET', key, [key])) !== null
-  if (!isThere) await servers.command('SET', key, [key, current, 'NX'])
+  const exists = (await servers.command('GET', key, [key])) !== null
+  if (!exists) await servers.command('SET', key, [key, current, 'NX'])
   for (;;) {
     const version = Number(optionalText(await servers.command('GET', key, [key])) ?? current)
     if (version === current) return
@@ -54,8 +54,8 @@ async function migrateOnce(servers: RedisServers, migration: Migration): Promise
   const key = keyspaceKey(namespace)
   const lock = `${key}:lock`
   const token = nonce(random)
-  const isMine = (await servers.command('SET', lock, [lock, token, 'NX', 'PX', LOCK_MS])) !== null
-  if (!isMine) return delay(LOCK_POLL_MS, timers)
+  const hasLock = (await servers.command('SET', lock, [lock, token, 'NX', 'PX', LOCK_MS])) !== null
+  if (!hasLock) return delay(LOCK_POLL_MS, timers)
   let next: number | '' = ''
   try {
     const found = Number(optionalText(await servers.command('GET', key, [key])))

@@ -31,7 +31,7 @@ export class QueueRegistry {
   /** The queue names and timestamps at the time when the topics were last read. */
   private seen = ''
   private names: readonly string[] = []
-  private linked: readonly string[] = []
+  private withDependencies: readonly string[] = []
   /** When this process registered each queue that has job dependencies. */
   private readonly dependenciesRegisteredAt = new Map<string, number>()
 
@@ -52,8 +52,8 @@ export class QueueRegistry {
     const at = this.clock.monotonic()
     // Enabling the feed sets the flag first and lists the queues afterwards. So either that process sees this queue, or
     // this call sees the flag.
-    const fed = numberOf(await this.addMember(this.key, queue))
-    if (fed > 0) await this.session.run('queue_feed', queue, [1, fed === 2 ? 1 : '-'])
+    const feedMode = numberOf(await this.addMember(this.key, queue))
+    if (feedMode > 0) await this.session.run('queue_feed', queue, [1, feedMode === 2 ? 1 : '-'])
     this.registeredAt.set(queue, at)
   }
 
@@ -122,7 +122,7 @@ export class QueueRegistry {
 
   /** The queues that recently had dependencies, as of the last call to `list`. */
   get dependencyQueues(): readonly string[] {
-    return this.linked
+    return this.withDependencies
   }
 
   /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies. */
@@ -133,7 +133,7 @@ export class QueueRegistry {
       const names = (await this.read(topicsKey(this.session.namespace))).filter(isName)
       for (const topic of names) this.session.markTopic(topic)
       this.names = names.sort()
-      this.linked = (await this.read(dependencyQueuesKey(this.session.namespace))).filter(isName)
+      this.withDependencies = (await this.read(dependencyQueuesKey(this.session.namespace))).filter(isName)
       this.seen = state
     }
     return queues.filter(isName).sort()
@@ -159,7 +159,7 @@ export class QueueRegistry {
       const isDropped = numberOf(await this.session.run('queue_drop', queue, [])) === 1
       if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, before])
     }
-    for (const queue of this.linked) {
+    for (const queue of this.withDependencies) {
       const meta = this.session.keys(queue).key('meta')
       const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
       if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, before])

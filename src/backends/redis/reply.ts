@@ -5,9 +5,9 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import type { RedisReply } from './connection/servers.ts'
 
-function unexpected(what: string, reply: RedisReply | undefined): HoldfastError {
-  const got = reply === undefined ? 'nothing' : Array.isArray(reply) ? 'a list' : typeof reply
-  return new HoldfastError('INTERNAL', `a Redis script returned ${got} instead of ${what}`, {
+function unexpected(subject: string, reply: RedisReply | undefined): HoldfastError {
+  const actual = reply === undefined ? 'nothing' : Array.isArray(reply) ? 'a list' : typeof reply
+  return new HoldfastError('INTERNAL', `a Redis script returned ${actual} instead of ${subject}`, {
     details: { outcome: 'unknown' },
   })
 }

@@ -139,9 +139,9 @@ export class RedisSession {
     keys: QueueKeys,
     args: readonly RedisArgument[],
   ): Promise<RedisReply> {
-    const [answer = null, ...extra] = listOf(await this.servers.run(script, keys.of(script), args))
+    const [reply = null, ...extra] = listOf(await this.servers.run(script, keys.of(script), args))
     this.dependencyQueues.readReply(keys.queue, extra)
-    return answer
+    return reply
   }
 }
 

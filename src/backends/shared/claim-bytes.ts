@@ -24,11 +24,11 @@ export class Load {
     return this.left === Number.POSITIVE_INFINITY ? {} : { bytes: Math.max(1, this.left) }
   }
 
-  /** Estimates how many of the `wanted` jobs still fit, from the average payload size so far. */
-  next(wanted: number): number {
-    if (this.left === Number.POSITIVE_INFINITY) return wanted
+  /** Estimates how many of the `requested` jobs still fit, from the average payload size so far. */
+  next(requested: number): number {
+    if (this.left === Number.POSITIVE_INFINITY) return requested
     const likely = this.count === 0 ? FIRST_BATCH : Math.floor(this.left / (this.bytes / this.count + 1))
-    return Math.max(1, Math.min(wanted, likely))
+    return Math.max(1, Math.min(requested, likely))
   }
 }
 

@@ -36,8 +36,8 @@ export class FinishListeners {
 
 const NONE: ReadonlySet<string> = new Set()
 /** Feed consumers are woken through the same listeners as result waiters. */
-const FED = streamHint(FEED)
-const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
+const FEED_HINT = streamHint(FEED)
+const FINISHING_MESSAGES: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.ackAndClaim',
   'lease.reap',
   'job.cancel',
@@ -48,22 +48,24 @@ const ENDING: ReadonlySet<MessageType> = new Set<MessageType>([
 export function queuesWithFinishedJobs(type: MessageType, request: object): ReadonlySet<string> | null {
   if (type === 'store.maintain') return null
   if (type === 'stream.publish') return new Set([streamHint((request as Request<'stream.publish'>).stream)])
-  if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FED])
+  if (type === 'queue.purge') return new Set([(request as Request<'queue.purge'>).queue, FEED_HINT])
   if (type === 'dependency.notify')
-    return new Set((request as Request<'dependency.notify'>).notifications.map(({ child }) => queueOf(child))).add(FED)
+    return new Set((request as Request<'dependency.notify'>).notifications.map(({ child }) => queueOf(child))).add(
+      FEED_HINT,
+    )
   const { acks, decisions, ids } = request as {
     readonly acks?: readonly { readonly id: string }[]
     readonly decisions?: readonly { readonly id: string }[]
     readonly ids?: readonly string[]
   }
-  if (!ENDING.has(type)) return NONE
-  const ended = (acks ?? decisions)?.map(({ id }) => id) ?? ids ?? []
-  return ended.length === 0 ? NONE : new Set(ended.map(queueOf)).add(FED)
+  if (!FINISHING_MESSAGES.has(type)) return NONE
+  const finishedIds = (acks ?? decisions)?.map(({ id }) => id) ?? ids ?? []
+  return finishedIds.length === 0 ? NONE : new Set(finishedIds.map(queueOf)).add(FEED_HINT)
 }
 
 /** Returns the hints of the streams that a message may have written to. */
 export function streamsWritten(type: MessageType, request: object): ReadonlySet<string> {
   const queues = queuesWithFinishedJobs(type, request)
   if (type === 'stream.publish' && queues !== null) return queues
-  return queues === null || queues.has(FED) ? new Set([FED]) : NONE
+  return queues === null || queues.has(FEED_HINT) ? new Set([FEED_HINT]) : NONE
 }

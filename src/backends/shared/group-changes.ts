@@ -28,11 +28,11 @@ interface Changed {
 export function changeGroup(
   before: readonly StoredPosition[] | null,
   changes: readonly GroupChange[],
-  surroundings: Environment,
+  environment: Environment,
 ): Changed {
   let positions = before
   const outcomes = changes.map((change) => {
-    const step = apply(positions, change, surroundings)
+    const step = apply(positions, change, environment)
     positions = step.positions
     return step.outcome
   })
@@ -66,7 +66,7 @@ const placeOf = (from: number | GroupStart, { first, end }: StreamPartition): nu
 const joined = (from: GroupStart, { partitions }: Environment): readonly StoredPosition[] =>
   partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0, crashRecord: null }))
 
-const isHeld = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
+const isLeased = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
 
 type Move = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
@@ -92,7 +92,7 @@ function move(
     case 'ack':
       // @guard stream-ack-checks-epoch
       if (change.epoch !== null && change.epoch !== epoch) return 'lost'
-      if (change.epoch === null && isHeld(position, now)) return 'held'
+      if (change.epoch === null && isLeased(position, now)) return 'held'
       if (change.offset < 0 || change.offset > part.end) return 'beyond'
       return { ...position, offset: Math.max(position.offset, change.offset) }
     default:
@@ -107,13 +107,13 @@ function hold(
 ): StoredPosition | GroupOutcome {
   const isOwn = position.holder === holder
   if (epoch !== null && (!isOwn || position.epoch !== epoch)) return 'lost'
-  if (!isOwn && isHeld(position, now)) return 'held'
+  if (!isOwn && isLeased(position, now)) return 'held'
   return { ...position, holder, until: now + leaseMs, epoch: isOwn ? position.epoch : nextEpoch(position.epoch, now) }
 }
 
 export function positionOf(position: StoredPosition, now: number): GroupPosition {
   const { offset, epoch, holder, until, crashRecord } = position
-  const held = isHeld(position, now)
-  const shown = { offset, epoch, holder: held ? holder : null, heldMs: held ? until - now : null }
+  const leased = isLeased(position, now)
+  const shown = { offset, epoch, holder: leased ? holder : null, heldMs: leased ? until - now : null }
   return crashRecord === null ? shown : { ...shown, crashRecord }
 }

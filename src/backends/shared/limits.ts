@@ -77,7 +77,7 @@ export function allowanceOf(limits: QueueLimits, bucket: Bucket, inFlight: numbe
 }
 
 export interface Outcome {
-  readonly wanted: number
+  readonly requested: number
   readonly granted: number
   /** The queue has more ready jobs that the claim did not examine. */
   readonly hasReady: boolean
@@ -86,15 +86,15 @@ export interface Outcome {
 
 /** Returns the limit that made a claim return fewer jobs than requested although work remained, or null if none did. */
 export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): ThrottleReason | null {
-  const { wanted, granted, hasReady, hasParked } = outcome
-  if (granted >= wanted || !(hasReady || hasParked)) return null
+  const { requested, granted, hasReady, hasParked } = outcome
+  if (granted >= requested || !(hasReady || hasParked)) return null
   if (granted < Math.min(slots, tokens)) return hasReady ? null : 'KEY_LIMIT_EXCEEDED'
   return slots <= tokens ? 'IN_FLIGHT_EXCEEDED' : 'RATE_EXCEEDED'
 }
 
 /** Returns whether repeating the claim might return more jobs. */
 export function mayClaimMore({ slots, tokens }: Allowance, outcome: Outcome): boolean {
-  const { wanted, granted, hasReady, hasParked } = outcome
+  const { requested, granted, hasReady, hasParked } = outcome
   if (granted >= Math.min(slots, tokens)) return false
-  return granted >= wanted ? hasReady || hasParked : hasReady
+  return granted >= requested ? hasReady || hasParked : hasReady
 }

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { HoldfastError } from '../../core/errors.ts'
-import { HERE } from '../../worker-file.ts'
+import { MODULE_URL } from '../../worker-file.ts'
 
 export type PackageManager = 'npm' | 'pnpm' | 'yarn' | 'yarn 1'
 
@@ -20,7 +20,7 @@ const MARKS: readonly (readonly [file: string, manager: PackageManager])[] = [
 /**
  * Detects the package manager that installed `file`. Defaults to npm if there is no marker, for example in a bundle.
  */
-export function packageManagerOf(file: string = fileURLToPath(HERE)): PackageManager {
+export function packageManagerOf(file: string = fileURLToPath(MODULE_URL)): PackageManager {
   const [project, inside] = file.split(/[\\/]node_modules[\\/]/)
   if (project === undefined || inside === undefined) return 'npm'
   return MARKS.find(([mark]) => existsSync(join(project, 'node_modules', mark)))?.[1] ?? 'npm'
@@ -33,8 +33,8 @@ const ADD: Readonly<Record<PackageManager, string>> = {
   'yarn 1': 'yarn add',
 }
 
-export function commandToAdd(what: string, manager: PackageManager): string {
-  return `${ADD[manager]} ${what}`
+export function commandToAdd(subject: string, manager: PackageManager): string {
+  return `${ADD[manager]} ${subject}`
 }
 
 /** Returns the commands that approve a package's install script, in case it was blocked, and run it. */

@@ -36,8 +36,8 @@ export function filterSchedules(
   { due, after, limit }: ScheduleQuery,
   nowMs: number,
 ): readonly StoredSchedule[] {
-  const wanted = due
+  const selected = due
     ? found.filter((one) => checkAtOf(one) <= nowMs).sort((a, b) => checkAtOf(a) - checkAtOf(b))
     : found.filter(({ id }) => after === null || id > after).sort((a, b) => (a.id < b.id ? -1 : 1))
-  return wanted.slice(0, limit)
+  return selected.slice(0, limit)
 }

@@ -32,10 +32,10 @@ export class Pruning {
     const { through, events, force, limit } = this.request
     const slowest = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))
     const unwanted = Math.max(through?.[partition] ?? 0, events === null ? 0 : end - events, firstYoung - 1)
-    const wanted = Math.max(0, Math.min(slowest, unwanted) + 1 - first)
-    const count = Math.min(wanted, limit - this.removed)
+    const prunable = Math.max(0, Math.min(slowest, unwanted) + 1 - first)
+    const count = Math.min(prunable, limit - this.removed)
     this.removed += count
-    this.more ||= count < wanted
+    this.more ||= count < prunable
     for (const { group, offset } of groups) {
       const lost = first + count - 1 - Math.max(offset, first - 1)
       if (lost > 0) this.missed.set(group, (this.missed.get(group) ?? 0) + lost)

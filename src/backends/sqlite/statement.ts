@@ -61,7 +61,7 @@ export interface Scope {
 }
 
 /** The statements that remove jobs from the hot table. */
-const ENDING: ReadonlySet<StatementName> = new Set(['job_delete', 'job_finish'])
+const FINISHING_STATEMENTS: ReadonlySet<StatementName> = new Set(['job_delete', 'job_finish'])
 
 /** Runs plans on one connection, inside the open transaction. */
 export class Statements {
@@ -79,10 +79,10 @@ export class Statements {
     if (step.kind === 'atomic') return { value: this.run(step.plan(), scope) }
     const { kind, name, rows } = step
     if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
-    const isFed = ENDING.has(name) && this.isFed(scope)
+    const writesFeed = FINISHING_STATEMENTS.has(name) && this.isFed(scope)
     // Only `job_finish` writes feed events. Reporting nothing as written makes the caller fall back to it.
-    if (isFed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
-    const parts = isFed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
+    if (writesFeed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
+    const parts = writesFeed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
     if (kind === 'read') {
       if (rows.length === 1) return select(parts, rows[0] ?? {}, scope)
       return rows.flatMap((row) => select(parts, row, scope))
@@ -116,7 +116,7 @@ function changesOf(parts: readonly Prepared[], rows: readonly Row[], scope: Scop
   for (const row of rows) {
     let changed = 0
     for (const { part, statement } of parts)
-      if (isWanted(part, row)) changed = statement.run(valuesFor(part, row, scope)).changes
+      if (matches(part, row)) changed = statement.run(valuesFor(part, row, scope)).changes
     changes.push(changed)
   }
   return changes
@@ -125,7 +125,7 @@ function changesOf(parts: readonly Prepared[], rows: readonly Row[], scope: Scop
 function select(parts: readonly Prepared[], row: Row, scope: Scope): readonly Row[] {
   let rows: readonly Row[] = []
   for (const { part, statement, isReading } of parts) {
-    if (!isWanted(part, row)) continue
+    if (!matches(part, row)) continue
     const values = valuesFor(part, row, scope)
     if (isReading) rows = statement.all(values) as Row[]
     else statement.run(values)
@@ -133,7 +133,7 @@ function select(parts: readonly Prepared[], row: Row, scope: Scope): readonly Ro
   return rows
 }
 
-const isWanted = ({ when }: Part, row: Row): boolean =>
+const matches = ({ when }: Part, row: Row): boolean =>
   when.length === 0 || when.every((name) => row[name] !== null && row[name] !== 0)
 
 function valuesFor({ bind }: Part, row: Row, { ns, now }: Scope): unknown {

@@ -32,9 +32,9 @@ export class SqliteStore {
     clock: { monotonic: () => this.clock.monotonic() },
   })
 
-  constructor(options: SqliteStoreOptions, surroundings: Environment) {
-    this.connection = new Connection(options, surroundings)
-    this.clock = surroundings.clock
+  constructor(options: SqliteStoreOptions, environment: Environment) {
+    this.connection = new Connection(options, environment)
+    this.clock = environment.clock
     try {
       this.ns = this.namespaceOf(options.namespace)
     } catch (error) {
@@ -90,9 +90,9 @@ export class SqliteStore {
     // The namespace has no data and this connection cannot create it, so use an id that matches no row.
     if (connection.isReadonly) return -1
     connection.write(() => connection.sql.run(change('namespace_add', [{ name }]), scope))
-    const made = find()
-    if (made === undefined) throw new HoldfastError('INTERNAL', `could not create the namespace ${name}`)
-    return made
+    const created = find()
+    if (created === undefined) throw new HoldfastError('INTERNAL', `could not create the namespace ${name}`)
+    return created
   }
 
   private health({ rights = false }: Request<'store.health'>): Reply<'store.health'> {

@@ -123,18 +123,18 @@ function* runStep(step: Step | AtomicStep, scope: Scope): TransactionSteps<StepR
   if (step.kind === 'atomic') return { value: yield* through(step.plan(), scope) }
   const { kind, name, rows } = step
   const isRead = kind === 'read'
-  const answers: TransactionRows[] = []
-  for (const row of rows) answers.push(yield* run(name, { ...row, ...scope }, isRead ? '' : WRITTEN))
-  if (isRead) return answers.flat() as readonly Row[]
-  if (kind === 'change') return answers.flat().length
-  return { written: answers.map(({ length }) => length > 0), now: scope.now }
+  const results: TransactionRows[] = []
+  for (const row of rows) results.push(yield* run(name, { ...row, ...scope }, isRead ? '' : WRITTEN))
+  if (isRead) return results.flat() as readonly Row[]
+  if (kind === 'change') return results.flat().length
+  return { written: results.map(({ length }) => length > 0), now: scope.now }
 }
 
-function* run(name: StatementName, row: Row, ending = ''): TransactionSteps<TransactionRows> {
+function* run(name: StatementName, row: Row, suffix = ''): TransactionSteps<TransactionRows> {
   let rows: TransactionRows = []
   for (const part of partsOf(name)) {
     const { text, names } = positional(part)
-    rows = yield { text: text + ending, values: names.map((each) => toValue(row[each])) }
+    rows = yield { text: text + suffix, values: names.map((each) => toValue(row[each])) }
   }
   return rows
 }

@@ -100,12 +100,12 @@ class Assembly {
   constructor(
     private readonly packed: Buffer,
     leaves: readonly Leaf[],
-    room: number,
+    reservedBytes: number,
   ) {
-    let size = room + packed.length - leaves.length * PLACEHOLDER_BYTES.length
+    let size = reservedBytes + packed.length - leaves.length * PLACEHOLDER_BYTES.length
     for (const { data } of leaves) size += headSize(data.length) + data.length
     this.whole = new Uint8Array(size)
-    this.to = room
+    this.to = reservedBytes
     for (const leaf of leaves) {
       const offset = this.nextPlaceholder()
       this.put(packed, this.from, offset)
@@ -155,17 +155,17 @@ class Assembly {
   }
 }
 
-/** Packs one value and leaves `room` free bytes at the start. */
-function packTree(value: unknown, room: number): Uint8Array {
+/** Packs one value and leaves `reservedBytes` free bytes at the start. */
+function packTree(value: unknown, reservedBytes: number): Uint8Array {
   const skeleton = new Skeleton()
   const packed = packr.encode(skeleton.of(value))
-  return new Assembly(packed, skeleton.leaves, room).whole
+  return new Assembly(packed, skeleton.leaves, reservedBytes).whole
 }
 
 /** `isMarked` must be true if the value contains a type that needs the marked format. */
 export function packValue(value: unknown, isMarked: boolean): Uint8Array {
   if (!isMarked) return packTree(value, 0)
-  const whole = packTree(value, 2)
-  whole.set([MARK, FORM])
-  return whole
+  const packed = packTree(value, 2)
+  packed.set([MARK, FORM])
+  return packed
 }

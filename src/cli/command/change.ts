@@ -88,8 +88,8 @@ export const retryCommand: Command = {
       await store.retryNow(found)
       return { id: found, wait: before?.state === 'scheduled' ? before.steps?.waits[0] : undefined }
     })
-    const how = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
-    const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${how}`
+    const outcomeText = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
+    const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${outcomeText}`
     context.output.result({ id, ready: true, ...(wait && { ended: wait.name }) }, () => context.output.line(line))
     return 0
   },

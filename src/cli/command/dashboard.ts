@@ -115,7 +115,7 @@ const cookieOf = (headers: Headers, name: string): string | null =>
     .find((each) => each.startsWith(`${name}=`))
     ?.slice(name.length + 1) ?? null
 
-const isKey = (given: string | null, key: string): boolean =>
-  given !== null &&
-  given.length === key.length &&
-  timingSafeEqual(Buffer.from(given.padEnd(key.length)), Buffer.from(key))
+const isKey = (rawValue: string | null, key: string): boolean =>
+  rawValue !== null &&
+  rawValue.length === key.length &&
+  timingSafeEqual(Buffer.from(rawValue.padEnd(key.length)), Buffer.from(key))

@@ -138,11 +138,11 @@ const finishedCount = ({ counts }: Stats): number => counts.completed + counts.c
 async function untilDone({ context, store, signals }: Demo, run: Run): Promise<Stats | null> {
   for (;;) {
     const stats = await store.stats(run.queue)
-    const ended = finishedCount(stats)
+    const finished = finishedCount(stats)
     const { running, retry_wait: retrying, scheduled, dlq } = stats.counts
     const note = `${running} running, ${retrying} retrying, ${scheduled} scheduled, ${dlq} dead`
-    context.bar.update({ done: ended, total: stats.total, note })
-    if (ended === stats.total && stats.total > 0) return stats
+    context.bar.update({ done: finished, total: stats.total, note })
+    if (finished === stats.total && stats.total > 0) return stats
     await Promise.race([pause(PROGRESS_POLL_MS), signals.first])
     if (signals.isStopping) return null
   }

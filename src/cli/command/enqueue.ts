@@ -64,13 +64,13 @@ export const enqueueCommand: Command = {
     if (json === undefined) throw missing(enqueueCommand)
     if (word !== undefined && flag !== undefined)
       throw new UsageError('pass the input either as an argument or with --input, not both')
-    const given = await readJson(context, json, 'JSON')
+    const rawValue = await readJson(context, json, 'JSON')
     const options = toOptions(flags)
     const add = async (store: Holdfast) => {
       await warnOfCaseTypo(context, store, options.queue)
       const after = await Promise.all((listFlag(flags, 'after') ?? []).map((id) => findJob(store, id)))
       const withParents = after.length === 0 ? options : { ...options, after }
-      const job = await store.enqueue(type, await inputFor(context, store, type, given), withParents)
+      const job = await store.enqueue(type, await inputFor(context, store, type, rawValue), withParents)
       const advice = job.deduplicated
         ? null
         : await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')

@@ -160,7 +160,7 @@ function showPage({ output }: CommandContext, page: JobPage): void {
 function toRow(job: JobRecord): readonly Cell[] {
   // Earlier failures of a completed job are shown by `job` and `explain`, not in the list.
   const failure = job.state === 'completed' ? null : job.lastFailure
-  const why = job.dlqCode ?? failure?.code ?? ''
+  const reason = job.dlqCode ?? failure?.code ?? ''
   const message = failure?.message ?? ''
   return [
     { text: job.id, style: 'id' },
@@ -168,7 +168,7 @@ function toRow(job: JobRecord): readonly Cell[] {
     stateCell(job.state),
     `${job.attempts}/${job.maxAttempts}`,
     showSpan(Math.max(0, Date.now() - job.createdAt)),
-    shorten(message === '' ? why : `${why}: ${message}`, 60),
+    shorten(message === '' ? reason : `${reason}: ${message}`, 60),
   ]
 }
 

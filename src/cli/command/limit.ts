@@ -82,8 +82,8 @@ export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: QueueP
 export function pauseText({ paused, pause }: QueuePolicy): string {
   if (!paused || pause === undefined) return paused ? 'paused' : ''
   const { by, reason, since } = pause
-  const who = by === null ? '' : ` by ${by}`
-  return `paused for ${showSpan(Math.max(0, Date.now() - since))}${who}${reason === null ? '' : `: ${reason}`}`
+  const byText = by === null ? '' : ` by ${by}`
+  return `paused for ${showSpan(Math.max(0, Date.now() - since))}${byText}${reason === null ? '' : `: ${reason}`}`
 }
 
 export function showPolicy(output: Output, report: QueuePolicyReport): void {

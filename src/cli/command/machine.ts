@@ -22,9 +22,9 @@ interface Step {
   readonly times: number
 }
 
-function stepsWith(way: readonly Move[]): readonly Step[] {
+function stepsWith(transitions: readonly Move[]): readonly Step[] {
   const timesOf = (from: Place, to: string): number =>
-    way.find((move) => (move.from ?? 'new') === from && move.to === to)?.times ?? 0
+    transitions.find((move) => (move.from ?? 'new') === from && move.to === to)?.times ?? 0
   return (['new', ...JOB_STATES] as const).flatMap((from) => {
     const seen = new Set<string>()
     return [...jobMachine.states[from].transitions].flatMap(([event, [transition]]) => {
@@ -40,20 +40,20 @@ function stepsWith(way: readonly Move[]): readonly Step[] {
 
 const times = (count: number): string => (count > 1 ? ` × ${count}` : '')
 
-function toMermaid(way: readonly Move[]): string {
+function toMermaid(transitions: readonly Move[]): string {
   const name = (place: Place): string => (place === 'new' ? '[*]' : place)
-  const moves = stepsWith(way).map(
+  const moves = stepsWith(transitions).map(
     ({ from, event, to, times: count }) => `  ${name(from)} --> ${to}: ${event}${times(count)}`,
   )
-  const been = [...visitedStates(way)].filter((place) => place !== 'new')
+  const been = [...visitedStates(transitions)].filter((place) => place !== 'new')
   const marks =
     been.length === 0 ? [] : ['  classDef way stroke-width:3px,font-weight:bold', `  class ${been.join(',')} way`]
   return ['stateDiagram-v2', ...moves, ...marks].join('\n')
 }
 
 /** The format that XState's `createMachine` and the Stately editor accept. */
-function toXState(way: readonly Move[]): string {
-  const steps = stepsWith(way)
+function toXState(transitions: readonly Move[]): string {
+  const steps = stepsWith(transitions)
   const states = (['new', ...JOB_STATES] as const).map((state) => {
     const own = steps.filter(({ from }) => from === state)
     const on = own.map(({ event, to, times: count }) => [
@@ -67,26 +67,26 @@ function toXState(way: readonly Move[]): string {
 
 const COLOURS = { way: '#026d93', rest: '#7b8696', text: '#14181f', box: '#ffffff' } as const
 
-function toSvg(way: readonly Move[]): string {
-  const been = visitedStates(way)
+function toSvg(transitions: readonly Move[]): string {
+  const been = visitedStates(transitions)
   const { width, height, boxWidth, boxHeight } = PICTURE
-  const pen = (isOn: boolean): string =>
+  const edgeStyle = (isOn: boolean): string =>
     isOn ? `stroke="${COLOURS.way}" stroke-width="3"` : `stroke="${COLOURS.rest}" stroke-width="1"`
   const arrow = ({ path, at, times: count }: Line & { readonly times: number }): string => {
     const label = count > 1 ? `<text x="${at.x}" y="${at.y}">${count}</text>` : ''
-    return `  <path d="${path}" fill="none" ${pen(count > 0)} marker-end="url(#${count > 0 ? 'way' : 'rest'})"/>${label}`
+    return `  <path d="${path}" fill="none" ${edgeStyle(count > 0)} marker-end="url(#${count > 0 ? 'way' : 'rest'})"/>${label}`
   }
   const box = ([place, { x, y }]: [string, { readonly x: number; readonly y: number }]): string => {
     const wide = place === 'new' ? 52 : boxWidth
     const frame = `x="${x - wide / 2}" y="${y - boxHeight / 2}" width="${wide}" height="${boxHeight}" rx="6"`
-    return `  <rect ${frame} fill="${COLOURS.box}" ${pen(been.has(place as Place))}/><text x="${x}" y="${y + 4}">${place}</text>`
+    return `  <rect ${frame} fill="${COLOURS.box}" ${edgeStyle(been.has(place as Place))}/><text x="${x}" y="${y + 4}">${place}</text>`
   }
   const head = (id: 'way' | 'rest'): string =>
     `    <marker id="${id}" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0L8 4L0 8z" fill="${COLOURS[id]}"/></marker>`
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif" font-size="12" text-anchor="middle" fill="${COLOURS.text}">`,
     ...['  <title>The lifecycle of a job</title>', '  <defs>', head('way'), head('rest'), '  </defs>'],
-    ...linesFor(way).map(arrow),
+    ...linesFor(transitions).map(arrow),
     ...Object.entries(PLACES).map(box),
     '</svg>',
   ].join('\n')
@@ -106,12 +106,12 @@ export const machineCommand: Command = {
   wordFlag: 'id',
   async run(context) {
     const { flags, output, words } = context
-    const wanted = textFlag(flags, 'format')?.trim().toLowerCase() ?? 'mermaid'
-    const format = FORMATS.find((each) => each === wanted)
-    if (format === undefined) throw new UsageError(`--format: expected one of ${FORMATS.join(', ')}; got ${wanted}`)
-    const way = words.length === 0 ? [] : await loadTransitions(context)
-    const text = MACHINE_FORMATS[format](way)
-    output.result({ format, text, way }, () => {
+    const requested = textFlag(flags, 'format')?.trim().toLowerCase() ?? 'mermaid'
+    const format = FORMATS.find((each) => each === requested)
+    if (format === undefined) throw new UsageError(`--format: expected one of ${FORMATS.join(', ')}; got ${requested}`)
+    const transitions = words.length === 0 ? [] : await loadTransitions(context)
+    const text = MACHINE_FORMATS[format](transitions)
+    output.result({ format, text, way: transitions }, () => {
       for (const line of text.split('\n')) output.line(line)
     })
     return 0

@@ -125,10 +125,10 @@ export const streamCommand: Command = {
       throw new UsageError(`unknown action '${name}'${hint}; usage: holdfast ${streamCommand.usage}`)
     }
     if (typed === undefined) throw missing(streamCommand)
-    const stray = Object.keys(streamCommand.options ?? {}).find(
+    const unexpectedOption = Object.keys(streamCommand.options ?? {}).find(
       (flag) => context.flags[flag] !== undefined && !action.flags.includes(flag),
     )
-    if (stray !== undefined) throw new UsageError(`stream ${name} does not accept --${stray}`)
+    if (unexpectedOption !== undefined) throw new UsageError(`stream ${name} does not accept --${unexpectedOption}`)
     await withStore(context, async (store) => {
       const info = await findStream(store, typed)
       await action.run({ context, info, stream: store.stream(info.stream), words })
@@ -200,11 +200,11 @@ async function reset({ context: { flags, output }, info, stream, words: [typed] 
   const to = textFlag(flags, 'to')
   if (typed === undefined || to === undefined) throw missing(streamCommand)
   const { group } = findGroup(info, typed)
-  const isWhole = to === 'start' || to === 'end'
-  if (isWhole && flags.partition !== undefined)
+  const isEndpoint = to === 'start' || to === 'end'
+  if (isEndpoint && flags.partition !== undefined)
     throw new UsageError('--partition requires an offset; start and end apply to all partitions')
-  if (!isWhole && !/^\d+$/.test(to)) throw new UsageError(`--to: expected start, end or an offset; got '${to}'`)
-  await stream.seek(group, isWhole ? to : { partition: partitionOf(flags, info), offset: Number(to) })
+  if (!isEndpoint && !/^\d+$/.test(to)) throw new UsageError(`--to: expected start, end or an offset; got '${to}'`)
+  await stream.seek(group, isEndpoint ? to : { partition: partitionOf(flags, info), offset: Number(to) })
   const behind = await stream.lag(group)
   output.result({ stream: info.stream, group, lag: behind }, () =>
     output.line(`the lag of ${group} on ${info.stream} is now ${showNumber(behind)} events`),

@@ -119,11 +119,13 @@ function splitAtZeros(bytes: Buffer): readonly Buffer[] {
 }
 
 async function* walk(root: string, excluded: readonly string[], inside: Buffer | null = null): AsyncGenerator<Buffer> {
-  const here = inside === null ? root : absolutePath(root, inside)
-  const folder = await opendir(here, { encoding: 'buffer' as BufferEncoding }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT' && inside !== null) return null
-    throw error
-  })
+  const directory = inside === null ? root : absolutePath(root, inside)
+  const folder = await opendir(directory, { encoding: 'buffer' as BufferEncoding }).catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT' && inside !== null) return null
+      throw error
+    },
+  )
   if (folder === null) return
   for await (const entry of folder) {
     const name = Buffer.from(entry.name)

@@ -140,7 +140,7 @@ function checkDetails({
 
 /** Enqueues a delayed job that no worker can claim, then cancels it. With `keepCancelled: 0`, that removes it. */
 async function checkWritable(store: Holdfast): Promise<Check> {
-  const trial = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
-  await store.cancel(trial.id)
+  const probe = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
+  await store.cancel(probe.id)
   return ok('writable', 'a test job was stored and removed')
 }

@@ -111,11 +111,11 @@ async function checkNewest(store: Holdfast, now: number): Promise<Check> {
   const { jobs } = await store.list({ limit: NEWEST_MAX })
   const newest = jobs.find(({ queue }) => queue !== PROBE_QUEUE)
   if (newest === undefined) return ok('newest job', 'none')
-  const aheadMs = newest.createdAt - now
+  const skewMs = newest.createdAt - now
   const found = new Date(newest.createdAt).toISOString()
-  if (aheadMs <= CLOCK_BACK_MS) return ok('newest job', found)
+  if (skewMs <= CLOCK_BACK_MS) return ok('newest job', found)
   const advice = "the store's clock was set back; check its time settings"
-  return wrong('newest job', `${found}, ${showSpan(aheadMs)} ahead of the store's clock`, advice)
+  return wrong('newest job', `${found}, ${showSpan(skewMs)} ahead of the store's clock`, advice)
 }
 
 async function checkDeadLetters(store: Holdfast): Promise<Check> {

@@ -10,17 +10,17 @@ import { parseJson, putDates, revive, reviveWithSource } from './json.ts'
 import { readStandardInput, readTextFile } from './read-text.ts'
 
 /** `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. */
-export async function readJson({ warn }: CommandContext, typed: string, what: string): Promise<unknown> {
+export async function readJson({ warn }: CommandContext, typed: string, subject: string): Promise<unknown> {
   const onLong = (digits: string): void =>
     warn(`${digits} is stored as a bigint, because a number would lose precision`)
   if (typed === '-') return parseJson(await readStandardInput(), 'standard input', onLong)
   const path = typed.replace(/^@/, '')
   if (path !== typed) return parseJson(await readTextFile(path), path, onLong)
-  if (typed.includes('\ufffd')) warn(`${what}: the argument contains invalid characters; set the terminal to UTF-8`)
+  if (typed.includes('\ufffd')) warn(`${subject}: the argument contains invalid characters; set the terminal to UTF-8`)
   try {
-    return parseJson(typed, what, onLong)
+    return parseJson(typed, subject, onLong)
   } catch (error) {
-    throw existsSync(typed) ? new UsageError(`${what}: not valid JSON; use @${typed} to read the file`) : error
+    throw existsSync(typed) ? new UsageError(`${subject}: not valid JSON; use @${typed} to read the file`) : error
   }
 }
 
@@ -43,16 +43,19 @@ export async function inputFor(
   { warn }: CommandContext,
   store: Holdfast,
   type: string,
-  given: unknown,
+  rawValue: unknown,
 ): Promise<unknown> {
-  if (isPrintedJob(given, type)) return inputFromSource(await read(store, given.id), given)
-  return revive(given, (place) => warn(`${place} contains ***, which is stored literally`))
+  if (isPrintedJob(rawValue, type)) return inputFromSource(await read(store, rawValue.id), rawValue)
+  return revive(rawValue, (place) => warn(`${place} contains ***, which is stored literally`))
 }
 
 /** Input for a replay of the job with this ID. */
-export async function replacementInput(store: Holdfast, id: string, given: unknown): Promise<unknown> {
+export async function replacementInput(store: Holdfast, id: string, rawValue: unknown): Promise<unknown> {
   const source = await read(store, id)
-  return inputFromSource(source, source !== null && isPrintedJob(given, source.type) ? given : { input: given })
+  return inputFromSource(
+    source,
+    source !== null && isPrintedJob(rawValue, source.type) ? rawValue : { input: rawValue },
+  )
 }
 
 /** Returns null if the job cannot be read, because a corrupt input must still be replaceable. */

@@ -16,14 +16,14 @@ const MAY_NOT_FIT = /\d{16}|[eE]\+?\d{3}/
  * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onLong`
  * with the first such integer.
  */
-export function parseJson(text: string, what: string, onLong: (digits: string) => void): unknown {
+export function parseJson(text: string, subject: string, onLong: (digits: string) => void): unknown {
   // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
-  const value = parseText(json, what)
+  const value = parseText(json, subject)
   if (!MAY_NOT_FIT.test(json)) return value
   const long: string[] = []
   const exact = json.replace(TOKEN, (token) => {
-    if (fits(token, what)) return token
+    if (fits(token, subject)) return token
     long.push(token)
     return `{"$bigint":"${token}"}`
   })
@@ -31,18 +31,18 @@ export function parseJson(text: string, what: string, onLong: (digits: string) =
   return JSON.parse(exact)
 }
 
-function parseText(json: string, what: string): unknown {
+function parseText(json: string, subject: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
-    throw new UsageError(`${what}: not valid JSON: ${error instanceof Error ? error.message : ''}${adviceOn(json)}`)
+    throw new UsageError(`${subject}: not valid JSON: ${error instanceof Error ? error.message : ''}${adviceOn(json)}`)
   }
 }
 
-function fits(token: string, what: string): boolean {
+function fits(token: string, subject: string): boolean {
   if (token.startsWith('"')) return true
   const value = Number(token)
-  if (!Number.isFinite(value)) throw new UsageError(`${what}: ${token} is out of range for a number`)
+  if (!Number.isFinite(value)) throw new UsageError(`${subject}: ${token} is out of range for a number`)
   // An integer fits if JavaScript prints it back unchanged, even if it is beyond the safe integer range.
   return /[.eE]/.test(token) || token === '-0' || String(value) === token
 }

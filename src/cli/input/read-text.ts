@@ -16,21 +16,21 @@ export async function readTextFile(path: string): Promise<string> {
 }
 
 /** JSON starts with ASCII, so the position of a zero in the first two bytes identifies the encoding. */
-export function decodeText(bytes: Buffer, what: string): string {
+export function decodeText(bytes: Buffer, subject: string): string {
   const [first, second] = bytes
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return decodeAs('utf-16le', bytes, what)
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return decodeAs('utf-16le', bytes, subject)
   const isSwapped = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && second !== undefined)
   // Node builds with small ICU data do not support utf-16be.
-  if (isSwapped && bytes.length % 2 === 0) return decodeAs('utf-16le', Buffer.from(bytes).swap16(), what)
-  return decodeAs('utf-8', bytes, what)
+  if (isSwapped && bytes.length % 2 === 0) return decodeAs('utf-16le', Buffer.from(bytes).swap16(), subject)
+  return decodeAs('utf-8', bytes, subject)
 }
 
-function decodeAs(encoding: string, bytes: Buffer, what: string): string {
+function decodeAs(encoding: string, bytes: Buffer, subject: string): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
     throw new UsageError(
-      `${what}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
+      `${subject}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
     )
   }
 }

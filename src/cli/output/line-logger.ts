@@ -5,11 +5,11 @@ type Logger = NonNullable<ConnectOptions['logger']>
 
 export function lineLogger(warn: (line: string) => void): Logger {
   const drop = (): void => undefined
-  const say = (_fields: object, message?: string): void => {
+  const write = (_fields: object, message?: string): void => {
     if (message !== undefined) warn(message)
   }
   const logger = {
-    ...{ trace: drop, debug: drop, info: drop, warn: say, error: say, fatal: say },
+    ...{ trace: drop, debug: drop, info: drop, warn: write, error: write, fatal: write },
     isLevelEnabled: (level: string) => !['trace', 'debug', 'info'].includes(level),
     child: () => logger,
   }

@@ -41,15 +41,15 @@ export const withParents = (job: JobDefinition): JobDefinition =>
   job.after === undefined ? job : { ...job, metadata: withOrigin(job.metadata, { parents: job.after.parents }) }
 
 /**
- * Registers the jobs with the parents that `isWanted` selects. Returns the jobs with only the parents that they must
+ * Registers the jobs with the parents that `matches` selects. Returns the jobs with only the parents that they must
  * still wait for. Rejects with JOB_NOT_FOUND if a parent does not exist, before any job is stored.
  */
 export async function registerWithParents(
   jobs: readonly JobDefinition[],
   { backend, namespace }: ParentsContext,
-  isWanted: (parent: JobId) => boolean = () => true,
+  matches: (parent: JobId) => boolean = () => true,
 ): Promise<readonly JobDefinition[]> {
-  const dependencies = dependenciesOf(jobs).filter(({ parent }) => isWanted(parent))
+  const dependencies = dependenciesOf(jobs).filter(({ parent }) => matches(parent))
   if (dependencies.length === 0) return jobs
   const statuses = await createDependencies(dependencies, backend)
   const missing = dependencies.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))

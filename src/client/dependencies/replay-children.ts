@@ -78,7 +78,7 @@ class ReplayPlan {
   readonly #source: StoredJob
   readonly #replay: JobDefinition
   readonly #context: Context
-  readonly #room: BatchSizeGuard
+  readonly #sizeGuard: BatchSizeGuard
   /** Maps a job to its replay, which is planned or stored. A failed replay has an entry of its own. */
   readonly #next = new Map<JobId, JobId>()
   /** Maps each failed job that was read to the job that it is a replay of. */
@@ -86,7 +86,7 @@ class ReplayPlan {
   readonly #children = new Map<JobId, readonly JobId[]>()
   readonly #planned: JobDefinition[] = []
   /** The links from the visited descendants to their parents. A parent past its retention no longer lists its children. */
-  readonly #links: Dependency[] = []
+  readonly #dependencies: Dependency[] = []
   /** The replays of jobs with several parents, planned or stored. */
   readonly #joins: JobId[] = []
   /** Dependencies that retain the replays through which the parents of a waiting join are resolved. */
@@ -96,7 +96,7 @@ class ReplayPlan {
     this.#source = source
     this.#replay = replay
     this.#context = context
-    this.#room = new BatchSizeGuard(context.definition.payloadBytesMax)
+    this.#sizeGuard = new BatchSizeGuard(context.definition.payloadBytesMax)
   }
 
   /** Returns the replay of the source first. */
@@ -165,7 +165,7 @@ class ReplayPlan {
       const newer = state === null ? randomIds.get(id) : undefined
       this.#next.set(id, newer === undefined ? definition.id : sourceOf(newer))
       this.#children.set(id, children)
-      this.#links.push(...parentIdsOf(definition).map((parent) => ({ parent, child: id })))
+      this.#dependencies.push(...parentIdsOf(definition).map((parent) => ({ parent, child: id })))
       visited.push(id)
       if (state === null && newer === undefined) this.#planned.push(definition)
       if (parentIdsOf(definition).length > 1) this.#joins.push(definition.id)
@@ -177,12 +177,12 @@ class ReplayPlan {
     )
   }
 
-  async #read(ids: readonly JobId[], isWanted: (job: StoredJob) => boolean): Promise<readonly Planned[]> {
+  async #read(ids: readonly JobId[], matches: (job: StoredJob) => boolean): Promise<readonly Planned[]> {
     const found: Planned[] = []
     for await (const job of eachJob(ids, this.#context.backend)) {
       if (job.state === 'waiting' && awaitsReplays(job)) this.#requireSameQueue(job.id, job.openParents ?? [])
-      if (!isWanted(job)) continue
-      this.#room.take(job.payload)
+      if (!matches(job)) continue
+      this.#sizeGuard.take(job.payload)
       this.#failed.set(job.id, job.replayOf)
       const definition = { ...replayed(job, {}, this.#context), id: onceIdOf(job) }
       found.push({ definition, children: await childrenOf(job, this.#context.backend) })
@@ -275,7 +275,7 @@ class ReplayPlan {
       for (const child of children) set.add(this.#replayIdOf(child) ?? child)
       sets.set(replay, set)
     }
-    for (const { parent, child } of this.#links)
+    for (const { parent, child } of this.#dependencies)
       sets.get(this.#replayIdOf(parent) ?? parent)?.add(this.#replayIdOf(child) ?? child)
     for (const { id, after } of descendants) for (const parent of after?.parents ?? []) sets.get(parent)?.delete(id)
     return new Map([...sets].map(([id, set]) => [id, [...set]]))

@@ -63,7 +63,7 @@ async function prepareAll(
   requests: readonly EnqueueRequest[],
   { definition: context }: EnqueueManyContext,
 ): Promise<readonly JobDefinition[]> {
-  const room = new BatchSizeGuard(context.payloadBytesMax)
+  const sizeGuard = new BatchSizeGuard(context.payloadBytesMax)
   const checked = new Map<number, EnqueueTarget>()
   const definitions = requests.map((request, index) => {
     const definition = inEntry(index, () => {
@@ -72,7 +72,7 @@ async function prepareAll(
       if (target.input !== null) checked.set(index, target)
       return prepareJob(target, request.input, request.options ?? {}, context)
     })
-    room.takeJob(definition, request.as !== undefined)
+    sizeGuard.takeJob(definition, request.as !== undefined)
     return definition
   })
   if (checked.size > 0) await checkAll(checked, definitions)

@@ -194,8 +194,11 @@ function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null
  * value.
  */
 function asJson(this: object, key: string, value: unknown): unknown {
-  const given: unknown = Reflect.get(this, key)
-  const isLost = typeof given === 'number' ? !Number.isFinite(given) : typeof given === 'bigint' || isBox(given)
+  const optionValue: unknown = Reflect.get(this, key)
+  const isLost =
+    typeof optionValue === 'number'
+      ? !Number.isFinite(optionValue)
+      : typeof optionValue === 'bigint' || isBox(optionValue)
   if (!isLost) return value
   throw new HoldfastError(
     'INVALID_PAYLOAD',

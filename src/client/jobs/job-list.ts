@@ -53,14 +53,14 @@ export interface ListContext {
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
   const { query, limit, cursor: first, filter, since, withinMs } = parseList(withCurrentNames(options))
-  const endsAt = clock.monotonic() + withinMs
+  const deadline = clock.monotonic() + withinMs
   const readPage = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
-    const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, endsAt - clock.monotonic()) }
+    const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, deadline - clock.monotonic()) }
     return backend.ask('job.list', { ...query, ...budget, limit: size, cursor })
   }
   const jobs: StoredJob[] = []
   let cursor = first
-  let looked = 0
+  let scanned = 0
   let size = filter === null ? limit : Math.max(limit, PAGE_MIN)
   do {
     let page = await readPage(cursor, size)
@@ -71,12 +71,12 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
       matches = page.jobs.filter(filter ?? (() => true))
     }
     jobs.push(...matches)
-    looked += page.looked ?? page.jobs.length
+    scanned += page.looked ?? page.jobs.length
     const isPast = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
     cursor = isPast ? null : page.cursor
     if (filter !== null) size = LIMITS.listLimit
-  } while (cursor !== null && jobs.length < (filter === null ? 1 : limit) && clock.monotonic() < endsAt)
-  return { jobs: jobs.map(toRecord), cursor, looked }
+  } while (cursor !== null && jobs.length < (filter === null ? 1 : limit) && clock.monotonic() < deadline)
+  return { jobs: jobs.map(toRecord), cursor, looked: scanned }
 }
 
 /** Validates the options before the store is called. */
@@ -110,18 +110,18 @@ function filterOf(
   if (since !== undefined || until !== undefined)
     rules.push(({ createdAt }) => createdAt >= times.since && createdAt < times.until)
   if (key !== undefined) {
-    const wanted = parseText(key, 'key', LIMITS.idempotencyKeyChars)
-    rules.push(({ concurrencyKey, idempotencyKey }) => concurrencyKey === wanted || idempotencyKey === wanted)
+    const expected = parseText(key, 'key', LIMITS.idempotencyKeyChars)
+    rules.push(({ concurrencyKey, idempotencyKey }) => concurrencyKey === expected || idempotencyKey === expected)
   }
   if (worker !== undefined) {
-    const wanted = parseText(worker, 'worker', LIMITS.idempotencyKeyChars)
-    rules.push(({ workerId }) => workerId === wanted)
+    const expected = parseText(worker, 'worker', LIMITS.idempotencyKeyChars)
+    rules.push(({ workerId }) => workerId === expected)
   }
   if (metadata !== undefined) {
-    const wanted = parseMetadata(metadata)
+    const expected = parseMetadata(metadata)
     rules.push((job) => {
       const own = ownMetadata(job.metadata)
-      return own !== null && wanted.every(([name, text]) => Object.hasOwn(own, name) && textOf(own[name]) === text)
+      return own !== null && expected.every(([name, text]) => Object.hasOwn(own, name) && textOf(own[name]) === text)
     })
   }
   return rules.length === 0 ? null : (job) => rules.every((rule) => rule(job))

@@ -30,32 +30,32 @@ export async function replayOnce(
   const replayed: ReplayedOnce[] = []
   for (const some of chunksOf(ids, () => 1, { size: SOURCES_AT_ONCE })) {
     const found = await readJobs(some.filter(isJobId), context.backend)
-    const wanted = await Promise.all(
+    const planned = await Promise.all(
       some.map((id, index) => planReplay(found.get(id), { ...options, index: replayed.length + index }, context)),
     )
-    const made = await withoutOlder(wanted, options.askedAt, context.backend)
-    const jobs = made.flatMap((job) => (typeof job === 'string' ? [] : [job]))
+    const replays = await withoutOlder(planned, options.askedAt, context.backend)
+    const jobs = replays.flatMap((job) => (typeof job === 'string' ? [] : [job]))
     await store(await retainParents(jobs, context.backend), context.backend)
-    replayed.push(...made.map((job): ReplayedOnce => (typeof job === 'string' ? job : { id: job.id })))
+    replayed.push(...replays.map((job): ReplayedOnce => (typeof job === 'string' ? job : { id: job.id })))
   }
   return replayed
 }
 
-type Wanted = JobDefinition | Exclude<ReplayedOnce, object>
+type PlannedReplay = JobDefinition | Exclude<ReplayedOnce, object>
 
 /**
  * Skips jobs that an earlier request replayed. Dead letters stay listed after a replay, so a user may press the button
  * again.
  */
 async function withoutOlder(
-  wanted: readonly Wanted[],
+  planned: readonly PlannedReplay[],
   askedAt: number | undefined,
   backend: BackendActor,
-): Promise<readonly Wanted[]> {
-  if (askedAt === undefined) return wanted
-  const ids = wanted.flatMap((job) => (typeof job === 'string' ? [] : [job.id]))
+): Promise<readonly PlannedReplay[]> {
+  if (askedAt === undefined) return planned
+  const ids = planned.flatMap((job) => (typeof job === 'string' ? [] : [job.id]))
   const known = await readJobs(ids, backend)
-  return wanted.map((job) =>
+  return planned.map((job) =>
     typeof job !== 'string' && (known.get(job.id)?.createdAt ?? askedAt) < askedAt ? 'before' : job,
   )
 }
@@ -64,7 +64,7 @@ async function planReplay(
   source: StoredJob | undefined,
   { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
   { backend, clock, payloadBytesMax }: Context,
-): Promise<Wanted> {
+): Promise<PlannedReplay> {
   if (source === undefined) return 'gone'
   if (!isTerminal(source.state)) return 'open'
   const isForAll = askedAt !== undefined && source.state === 'dlq'

@@ -70,9 +70,9 @@ class Feed implements ProgressFeed {
             this.waiting = { resolve, reject }
             this.owner.follow(this)
           })
-    const answer = this.last.then(next, next)
-    this.last = answer
-    return answer
+    const reply = this.last.then(next, next)
+    this.last = reply
+    return reply
   }
 
   return(): Promise<IteratorReturnResult<void>> {
@@ -150,8 +150,8 @@ export class ProgressFeeds {
   }
 
   /** Called when a job has finished, to poll it immediately. */
-  notify(ended: JobId): void {
-    if (this.waiting.size > 0) this.pollEarly((id) => id === ended, this.options.clock.monotonic())
+  notify(finishedId: JobId): void {
+    if (this.waiting.size > 0) this.pollEarly((id) => id === finishedId, this.options.clock.monotonic())
   }
 
   close(): void {

@@ -209,10 +209,10 @@ export class ResultWaiters {
 
   private onPolled(id: JobId, state: JobState | null): void {
     const waiters = this.waiters.get(id) ?? new Set()
-    const hasEnded = state !== null && isTerminal(state)
-    if (hasEnded) this.hints.ended(id)
+    const hasFinished = state !== null && isTerminal(state)
+    if (hasFinished) this.hints.ended(id)
     const needsFailure = state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ isLate }) => isLate)
-    if (hasEnded || needsFailure) this.fetch(id)
+    if (hasFinished || needsFailure) this.fetch(id)
     else for (const waiter of waiters) this.keepWaiting(waiter, state)
   }
 

@@ -83,20 +83,20 @@ export class ScheduleOperations {
     this.#requireSchedules()
     checkNames(options, ENQUEUE_OPTIONS)
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
-    const habits = parseBehaviour(options, parseTiming(options, 0, cron))
+    const behaviour = parseBehaviour(options, parseTiming(options, 0, cron))
     const template = await this.#template(job, input, options)
-    const { answer } = await this.#change<Scheduled>(name, async (found, now) => {
+    const { answer: reply } = await this.#change<Scheduled>(name, async (found, now) => {
       const timing = timingFrom(found, parseTiming(options, now, cron), [now, this.#context.definition.now()])
-      const plan = { ...timing, ...habits, job: template }
+      const plan = { ...timing, ...behaviour, job: template }
       const { outcome, schedule } = registered(found, plan, now)
       return {
         ...(outcome !== 'unchanged' && { to: await this.#withUntrackedJobs(name, found, schedule) }),
         answer: { id: name, outcome, nextAt: nextOf(schedule) },
       }
     })
-    if (answer.outcome === 'changed')
-      this.#context.logger.info({ schedule_id: name, next_at: answer.nextAt }, 'a schedule was changed by this process')
-    return answer
+    if (reply.outcome === 'changed')
+      this.#context.logger.info({ schedule_id: name, next_at: reply.nextAt }, 'a schedule was changed by this process')
+    return reply
   }
 
   /** Jobs from before overlap was forbidden, or from a removed schedule with this id, also have to finish before the next tick. */
@@ -153,10 +153,10 @@ export class ScheduleOperations {
   }
 
   async remove(id: string): Promise<boolean> {
-    const { answer } = await this.#change(parseId(id), (found) =>
+    const { answer: reply } = await this.#change(parseId(id), (found) =>
       found === null ? { answer: false } : { to: null, answer: true },
     )
-    return answer
+    return reply
   }
 
   async pause(id: string): Promise<void> {
@@ -182,7 +182,7 @@ export class ScheduleOperations {
   async run(id: string): Promise<JobHandle> {
     const { backend, random, waiters } = this.#context
     const mark = nonce(random)
-    const { answer, isRefused } = await this.#change(parseId(id), (found, now) => {
+    const { answer: reply, isRefused } = await this.#change(parseId(id), (found, now) => {
       const { plan, progress } = existing(found, id)
       const atOnce = { ...plan, jitterMs: 0, job: { ...plan.job, delayMs: 0 } }
       const job = occurrenceOf(atOnce, { scheduleId: id, at: now, now, mark })
@@ -190,9 +190,9 @@ export class ScheduleOperations {
       return { to: { plan, progress: after }, jobs: [job], answer: job }
     })
     // A direct enqueue gives the reason why the queue rejected the job.
-    const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [answer] })).results : []
+    const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [reply] })).results : []
     requireAccepted(results)
-    return createHandle({ id: answer.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
+    return createHandle({ id: reply.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
   }
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */

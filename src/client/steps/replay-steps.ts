@@ -46,10 +46,10 @@ async function unconsumedSignals(
 /** Drops failed steps and unfinished waits, so that the replay runs them again. */
 function succeeded(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = stored.map(headOf)
-  const ended = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
+  const finished = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
   return stored.filter((_, index) => {
     const head = heads[index]
-    return head !== undefined && head.outcome !== 'failed' && ended.has(head.name)
+    return head !== undefined && head.outcome !== 'failed' && finished.has(head.name)
   })
 }
 

@@ -66,8 +66,8 @@ export class StreamGroups {
 
   async read(reads: readonly { readonly partition: number; readonly after: number; readonly limit: number }[]) {
     const stream = this.#log.name
-    const wanted = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
-    const { parts } = await this.#backend.ask('stream.read', { reads: wanted })
+    const requests = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
+    const { parts } = await this.#backend.ask('stream.read', { reads: requests })
     return parts.map((part, index): Part => {
       const { partition = 0, after = 0 } = reads[index] ?? {}
       return { partition, after, read: part ?? { events: [], first: 1, end: 0 } }
@@ -182,8 +182,8 @@ interface GroupRequest {
 }
 
 /** Parses one position or an array of positions. An event is also a valid position. */
-export function toPlaces(given: unknown, field: string): readonly EventPlace[] {
-  const places: readonly unknown[] = Array.isArray(given) ? given : [given]
+export function toPlaces(rawValue: unknown, field: string): readonly EventPlace[] {
+  const places: readonly unknown[] = Array.isArray(rawValue) ? rawValue : [rawValue]
   return places.map((place) => {
     if (typeof place !== 'object' || place === null)
       throw invalidArgument(field, `expected events, or { partition, offset }; got ${show(place)}`)

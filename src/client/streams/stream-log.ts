@@ -65,7 +65,7 @@ export class StreamLog {
       throw invalidArgument('partitions', `the stream ${this.name} has ${stored} partitions, not ${partitions}`, {
         stored,
       })
-    if (isForEver(found)) this.#prunedAt = this.#context.clock.monotonic()
+    if (isForever(found)) this.#prunedAt = this.#context.clock.monotonic()
     return stored
   }
 
@@ -132,12 +132,12 @@ export class StreamLog {
   }
 
   async prune(
-    wanted: Pick<Request<'stream.prune'>, 'through' | 'olderThanMs' | 'events' | 'force'>,
+    bounds: Pick<Request<'stream.prune'>, 'through' | 'olderThanMs' | 'events' | 'force'>,
   ): Promise<PruneResult> {
     const { backend } = this.#context
     const missed = new Map<string, number>()
     for (let removed = 0; ; ) {
-      const reply = await backend.ask('stream.prune', { stream: this.name, ...wanted, limit: PRUNE_STEP })
+      const reply = await backend.ask('stream.prune', { stream: this.name, ...bounds, limit: PRUNE_STEP })
       removed += reply.removed
       for (const { group, events } of reply.missed) missed.set(group, (missed.get(group) ?? 0) + events)
       if (!reply.more) return { removed, missed: [...missed].map(([group, events]) => ({ group, events })) }
@@ -158,10 +158,10 @@ export class StreamLog {
   /** Applies the stored retention settings, which another process may have changed. */
   async pruneOld(force = false): Promise<PruneResult> {
     const found = await this.describe()
-    if (isForEver(found)) return { removed: 0, missed: [] }
+    if (isForever(found)) return { removed: 0, missed: [] }
     const { ageMs: olderThanMs, events } = found.keep
     return this.prune({ through: null, olderThanMs, events, force })
   }
 }
 
-const isForEver = ({ keep }: Stream): boolean => keep.ageMs === null && keep.events === null
+const isForever = ({ keep }: Stream): boolean => keep.ageMs === null && keep.events === null

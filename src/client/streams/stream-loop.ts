@@ -26,7 +26,7 @@ type Next = IteratorResult<StreamEvent, void>
 
 const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
 
-interface Offer {
+interface PendingEvent {
   readonly event: StreamEvent
   readonly taken: () => void
   readonly signal: AbortSignal
@@ -38,12 +38,12 @@ export type StartLoop = (handler: ConsumeHandler, onStopped: () => void) => Prom
 export class StreamLoop implements EventLoop {
   readonly #start: StartLoop
   #consumer: Promise<Consumer> | null = null
-  #offer: Offer | null = null
+  #pending: PendingEvent | null = null
   /** The event that the loop body is processing. */
-  #current: Offer | null = null
+  #current: PendingEvent | null = null
   #waiting: ((next: Next) => void) | null = null
   #last: Promise<unknown> = Promise.resolve()
-  #hasEnded = false
+  #isFinished = false
 
   readonly #cancel: AbortSignal | null
   /** Backs `signal`. It is created on first use, once for each event. */
@@ -73,20 +73,20 @@ export class StreamLoop implements EventLoop {
   /** Concurrent calls are answered in order. */
   next(): Promise<Next> {
     const next = (): Promise<Next> => this.#next()
-    const answer = this.#last.then(next, next)
-    this.#last = answer
-    return answer
+    const reply = this.#last.then(next, next)
+    this.#last = reply
+    return reply
   }
 
   async #next(): Promise<Next> {
     this.#current?.taken()
     this.#current = null
-    const next = this.#hasEnded || this.#cancel?.aborted ? DONE : await this.#nextOffer()
+    const next = this.#isFinished || this.#cancel?.aborted ? DONE : await this.#nextPending()
     // A cancelled loop ends only after its acknowledgements are stored and its partitions are released.
     return next.done && this.#cancel?.aborted ? this.return() : next
   }
 
-  async #nextOffer(): Promise<Next> {
+  async #nextPending(): Promise<Next> {
     this.#consumer ??= this.#startConsumer()
     await this.#consumer
     return new Promise((resolve) => {
@@ -111,11 +111,11 @@ export class StreamLoop implements EventLoop {
   /** Resolves when the loop has finished processing the event. */
   #take(event: StreamEvent, { signal }: ConsumeContext): Promise<void> {
     return new Promise((resolve, reject) => {
-      const offer = { event, taken: resolve, signal }
-      this.#offer = offer
+      const pending = { event, taken: resolve, signal }
+      this.#pending = pending
       signal.addEventListener('abort', () => {
-        if (this.#offer === offer) this.#offer = null
-        if (this.#current === offer) this.#controller?.abort(signal.reason)
+        if (this.#pending === pending) this.#pending = null
+        if (this.#current === pending) this.#controller?.abort(signal.reason)
         reject(signal.reason)
       })
       this.#match()
@@ -123,22 +123,22 @@ export class StreamLoop implements EventLoop {
   }
 
   #match(): void {
-    const [waiting, offer] = [this.#waiting, this.#offer]
+    const [waiting, pending] = [this.#waiting, this.#pending]
     if (waiting === null) return
-    if (this.#hasEnded) {
+    if (this.#isFinished) {
       this.#waiting = null
       waiting(DONE)
-    } else if (offer !== null) {
+    } else if (pending !== null) {
       this.#waiting = null
-      this.#offer = null
-      this.#current = offer
+      this.#pending = null
+      this.#current = pending
       this.#controller = null
-      waiting({ done: false, value: offer.event })
+      waiting({ done: false, value: pending.event })
     }
   }
 
   #end(): void {
-    this.#hasEnded = true
+    this.#isFinished = true
     this.#cancel?.removeEventListener('abort', this.#onCancel)
     this.#match()
   }

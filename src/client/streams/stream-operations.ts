@@ -161,12 +161,12 @@ function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: numbe
   if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
   if (events.length > LIMITS.enqueueBatch * 100)
     throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} events per call`)
-  const room = new BatchSizeGuard(payloadBytesMax)
+  const sizeGuard = new BatchSizeGuard(payloadBytesMax)
   return events.map((event, index) => {
     try {
       checkEventInput(event)
       const own = prepareEvent(event, payloadBytesMax)
-      room.take(own.payload)
+      sizeGuard.take(own.payload)
       return own
     } catch (error) {
       throw inEntry(index, error)
@@ -192,7 +192,7 @@ function inEntry(index: number, error: unknown): unknown {
 async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions = {}): Promise<readonly StreamEvent[]> {
   refuseUnknown(options, READ_OPTIONS, 'options')
   const { partition, after = 0, limit = READ_DEFAULT } = options
-  const wanted = { after: parseInteger(after, 'after', 0, Number.MAX_SAFE_INTEGER), limit: parseLimit(limit) }
+  const bounds = { after: parseInteger(after, 'after', 0, Number.MAX_SAFE_INTEGER), limit: parseLimit(limit) }
   const count = await log.open()
   if (partition === undefined && count > 1)
     throw invalidArgument(
@@ -200,7 +200,7 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
       `the stream ${log.name} has ${count} partitions. Pass a partition, or use readNext with a group`,
     )
   const chosen = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, count - 1)
-  const [part] = await groups.read([{ partition: chosen, ...wanted }])
+  const [part] = await groups.read([{ partition: chosen, ...bounds }])
   return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name))
 }
 

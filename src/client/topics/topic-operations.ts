@@ -60,11 +60,11 @@ export class TopicOperations {
 
   /** Registers the topics from the options of `connect`, and checks their partition counts against the stored ones. */
   async register(): Promise<void> {
-    const wanted = [...this.#context.topics]
-    if (wanted.length === 0) return
-    const changes = wanted.map(([topic, partitions]) => ({ topic, partitions, kind: 'register' as const }))
+    const requested = [...this.#context.topics]
+    if (requested.length === 0) return
+    const changes = requested.map(([topic, partitions]) => ({ topic, partitions, kind: 'register' as const }))
     const topics = await this.#describe(changes, [])
-    for (const [name, partitions] of wanted) {
+    for (const [name, partitions] of requested) {
       const stored = topics.find(({ topic }) => topic === name)?.partitions
       if (stored === partitions) continue
       if (stored === undefined)
@@ -119,11 +119,11 @@ export class TopicOperations {
 
   async repartition(name: string, partitions: number): Promise<void> {
     const topic = parseName(name, 'topic')
-    const wanted = parseInteger(partitions, 'partitions', 1, PARTITIONS_MAX)
-    const topics = await this.#describe([{ topic, partitions: wanted, kind: 'repartition' }], [topic])
+    const requested = parseInteger(partitions, 'partitions', 1, PARTITIONS_MAX)
+    const topics = await this.#describe([{ topic, partitions: requested, kind: 'repartition' }], [topic])
     const now = topics.find((each) => each.topic === topic)
     if (now === undefined) throw misplaced(topic, false)
-    if (now.partitions === wanted) return
+    if (now.partitions === requested) return
     const left = (now.lines ?? []).filter(({ isOld }) => isOld).reduce((sum, { depth }) => sum + depth, 0)
     const problem = `topic ${topic} still has ${left} jobs in its previous ${now.partitionsBefore} partitions. Wait for them to finish before repartitioning again`
     throw new HoldfastError('INVALID_STATE', problem, { details: { topic, left } })
@@ -174,9 +174,9 @@ interface NoHead {
 }
 
 function noHead({ topic, partition, heads: [head], id }: NoHead): HoldfastError {
-  const what = head === undefined ? 'is empty' : `has the head ${head}, not ${id}`
+  const description = head === undefined ? 'is empty' : `has the head ${head}, not ${id}`
   const details = { topic, partition, head: head ?? null }
-  return new HoldfastError('INVALID_STATE', `partition ${partition} of ${topic} ${what}`, { details })
+  return new HoldfastError('INVALID_STATE', `partition ${partition} of ${topic} ${description}`, { details })
 }
 
 /** Throws UNSUPPORTED if the store does not support topics. */

@@ -117,8 +117,9 @@ const ADVICE = byName(ADVICE_GROUPS)
 /** The hint that precedes the list of known options in an error message. Empty if there is none. */
 export function insteadOf(name: string, known: ReadonlySet<string>): string {
   const { names = [], difference } = EQUIVALENTS.get(name) ?? {}
-  const meant = names.find((each) => known.has(each))
-  if (meant !== undefined) return `did you mean ${meant}? ${difference === undefined ? '' : `${difference}; `}`
+  const suggestion = names.find((each) => known.has(each))
+  if (suggestion !== undefined)
+    return `did you mean ${suggestion}? ${difference === undefined ? '' : `${difference}; `}`
   const advice = ADVICE.get(name)
   if (advice !== undefined) return `${advice}; `
   const near = nearest(name, [...known])

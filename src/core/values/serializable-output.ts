@@ -63,8 +63,8 @@ class Salvage {
     return copy
   }
 
-  private omit(path: string, why: string): typeof OMITTED {
-    this.problems.push(`${path}: ${why}`)
+  private omit(path: string, reason: string): typeof OMITTED {
+    this.problems.push(`${path}: ${reason}`)
     return OMITTED
   }
 
@@ -145,8 +145,8 @@ export function salvage(value: unknown): Salvaged {
   const { problems } = salvaging
   if (problems.length === 0) return { value: copy, leftOut: null }
   const more = problems.length - REPORTED_PATHS_MAX
-  const why = problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (more > 0 ? `; and ${more} more` : '')
+  const reason = problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (more > 0 ? `; and ${more} more` : '')
   return copy === OMITTED
-    ? { value: undefined, leftOut: { why, isAll: true } }
-    : { value: copy, leftOut: { why, isAll: false } }
+    ? { value: undefined, leftOut: { why: reason, isAll: true } }
+    : { value: copy, leftOut: { why: reason, isAll: false } }
 }

@@ -26,9 +26,9 @@ function read(value: object): Placeholder | null {
 }
 
 function original(value: object): unknown {
-  const standIn = read(value)
-  if (standIn === null) return null
-  const [tag, content] = standIn
+  const placeholder = read(value)
+  if (placeholder === null) return null
+  const [tag, content] = placeholder
   if (String(tag) === 'url') return new URL(content as string)
   const { buffer, byteOffset, byteLength } = content as Uint8Array
   return Buffer.from(buffer, byteOffset, byteLength)
@@ -36,8 +36,8 @@ function original(value: object): unknown {
 
 /** Restores the Buffers and URLs in a received value. */
 export function fromCloneable(value: unknown): unknown {
-  const standIn = typeof value === 'object' && value !== null ? read(value) : null
-  return standIn === null ? value : new Replacer(original).of(standIn[1])
+  const placeholder = typeof value === 'object' && value !== null ? read(value) : null
+  return placeholder === null ? value : new Replacer(original).of(placeholder[1])
 }
 
 /** Prepares a value on the main thread for sending. Returns the value itself if it needs no stand-ins. */

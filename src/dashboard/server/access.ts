@@ -24,8 +24,8 @@ export async function accessOf(
 }
 
 function toAccess(result: unknown, showInputs: boolean | null): Access {
-  const person = userOf(result)
-  const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = person
+  const user = userOf(result)
+  const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = user
   return {
     name,
     can: new Set(can === 'all' ? ABILITIES : can),

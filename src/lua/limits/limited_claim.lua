@@ -28,14 +28,14 @@ local function limited_claims(limits_text)
   end
 
   local function update_parked(found)
-    local members, aside_members, gone, seen = {}, {}, {}, {}
+    local members, index_members, gone, seen = {}, {}, {}, {}
     for _, each in ipairs(found.parks) do
       local id = string.sub(each.order, 38)
       if not seen[each.to] then has_new_label = is_empty_label(each.to) or has_new_label end
       has_label = has_label or is_label(each.to)
       seen[each.to] = seen[each.to] or redis.sha1hex(each.to)
       add(members, 0, seen[each.to] .. each.order)
-      if each.is_fresh then add(aside_members, string.sub(each.order, 24, 37), id) end
+      if each.is_fresh then add(index_members, string.sub(each.order, 24, 37), id) end
       gone[#gone + 1] = each.member
       set_parked_under(id, each.place, each.to)
     end
@@ -45,11 +45,11 @@ local function limited_claims(limits_text)
       if each.own ~= nil then set_parked_under(found.ids[index], each.place, each.own) end
     end
     write('ZADD', parked, members)
-    write('ZADD', aside, aside_members)
+    write('ZADD', aside, index_members)
     write('ZREM', parked, gone)
   end
 
-  local DIGESTS_MAX, SCAN_MAX, PARKED_READ_MAX, AHEAD = 100, 400, 1000, 20
+  local DIGESTS_MAX, SCAN_MAX, PARKED_READ_MAX, LOOKAHEAD = 100, 400, 1000, 20
 
   -- Counts running jobs by the digest of their concurrency key. Jobs that this call completed still have their leases,
   -- and are not counted.
@@ -104,7 +104,7 @@ local function limited_claims(limits_text)
       is_truncated = is_truncated or free > most
       if free > 0 then
         -- The first jobs of a key may be of types that this worker does not handle.
-        local wanted = math.min(types and free + AHEAD or free, most)
+        local wanted = math.min(types and free + LOOKAHEAD or free, most)
         local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, wanted)
         for _, member in ipairs(members) do
           found[#found + 1] = { order = string.sub(member, 41), member = member, place = parked_under(member) }

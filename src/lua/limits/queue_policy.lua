@@ -1,12 +1,12 @@
 --! keys: meta parked
---! args: paused in_flight rate per_key gate note
+--! args: paused in_flight rate per_key enqueue_rate note
 --! flags: allow-oom
 --! returns: 1
 -- Changes a queue's policy. It also runs when Redis is out of memory, because an operator may need it just then. For
 -- each argument, `-` leaves the setting unchanged and an empty string removes it.
 -- - paused: 1 or 0. `note` says who paused the queue and why, and is stored after the time of the pause.
 -- - rate: `<limit> <per ms> <burst>`, for job starts.
--- - gate: `<limit> <per ms>`, for enqueues.
+-- - enqueue_rate: `<limit> <per ms>`, for enqueues.
 --@include lib/now
 --@include lib/sequence_flags
 --@include lib/permissions
@@ -29,13 +29,13 @@ if is_limited or (is_parked and before[1]) then
 else
   redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
 end
-local new_gate = gate ~= '' and gate
-if gate == '-' then new_gate = before[2] end
-if new_gate ~= before[2] then redis.call('HDEL', meta, 'arrivals') end
-if new_gate then redis.call('HSET', meta, 'gate', new_gate) else redis.call('HDEL', meta, 'gate') end
-if new_gate and not before[2] then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
-if before[2] and not new_gate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
-if not (is_limited or new_gate or (is_parked and before[1])) then
+local new_enqueue_rate = enqueue_rate ~= '' and enqueue_rate
+if enqueue_rate == '-' then new_enqueue_rate = before[2] end
+if new_enqueue_rate ~= before[2] then redis.call('HDEL', meta, 'arrivals') end
+if new_enqueue_rate then redis.call('HSET', meta, 'gate', new_enqueue_rate) else redis.call('HDEL', meta, 'gate') end
+if new_enqueue_rate and not before[2] then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
+if before[2] and not new_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
+if not (is_limited or new_enqueue_rate or (is_parked and before[1])) then
   redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
 end
 return 1

@@ -9,7 +9,7 @@
 local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
 local limit_, per, burst, per_key = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) (%d*)$')
 -- `gate` is the enqueue rate limit, stored as `<limit> <period>`.
-local gate_limit, gate_per = string.match(state[3] or '', '^(%d+) (%d+)$')
+local enqueue_limit, enqueue_per = string.match(state[3] or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
   if not rate.limit or rate.limit == '' then return '' end
   local numbers = { limit = tonumber(rate.limit), per = tonumber(rate.per), burst = tonumber(rate.burst) }
@@ -29,6 +29,6 @@ table.sort(full)
 while #full > tonumber(keys_max) do table.remove(full) end
 return {
   redis.call('ZCARD', leases), redis.call('ZCARD', parked), tokens({ limit = limit_, per = per, burst = burst }, state[2]),
-  tokens({ limit = gate_limit, per = gate_per, burst = gate_limit }, state[4]), full,
+  tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, state[4]), full,
   state[5], state[6], state[7], state[8],
 }

@@ -57,7 +57,7 @@ local function state_of(id, header)
 end
 
 -- Definitions include their payloads, so they are read one by one, up to a byte limit.
-local function purge_aside()
+local function purge_indexes()
   local found, count, bytes = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), 0, 0
   for index = 1, #found, 2 do
     local id = found[index]
@@ -75,5 +75,5 @@ local function purge_aside()
 end
 
 if source == 'f' then return purge_fifo() end
-if source == 'a' then return purge_aside() end
+if source == 'a' then return purge_indexes() end
 return purge_finished(({ c = completed, k = cancelled, d = dlq })[source])

@@ -15,8 +15,8 @@ end
 
 local ids, left = {}, {}
 if kind == 'd' then
-  local until_now = string.format('%.0f', now)
-  for _, member in ipairs(redis.call('ZRANGEBYSCORE', schedule_looks, '-inf', until_now, 'LIMIT', 0, limit)) do
+  local now_score = string.format('%.0f', now)
+  for _, member in ipairs(redis.call('ZRANGEBYSCORE', schedule_looks, '-inf', now_score, 'LIMIT', 0, limit)) do
     local list = string.sub(member, 1, 1) == 'j' and left or ids
     list[#list + 1] = string.sub(member, 2)
   end

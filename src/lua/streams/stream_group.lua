@@ -17,22 +17,22 @@ local start = last - redis.call('XLEN', events)
 local record_field = group .. '\ncrashes'
 local text, stored_record = unpack(redis.call('HMGET', positions, group, record_field))
 local record = stored_record
-local joined, offset, epoch, held_until, holder = string.match(text or '', '^(%d+) (%d+) (%d+) (%d+) (.*)$')
+local joined, offset, epoch, leased_until, holder = string.match(text or '', '^(%d+) (%d+) (%d+) (%d+) (.*)$')
 if joined ~= join then
   local is_later = tonumber(joined or 0) > tonumber(join)
   if from == '' or is_later and joined ~= seen then return { joined or '' } end
-  if not is_later then offset, held_until, holder = from == 's' and start or last, 0, '' end
+  if not is_later then offset, leased_until, holder = from == 's' and start or last, 0, '' end
 end
-offset, epoch, held_until = math.min(tonumber(offset), last), tonumber(epoch or 0), tonumber(held_until)
+offset, epoch, leased_until = math.min(tonumber(offset), last), tonumber(epoch or 0), tonumber(leased_until)
 
 local function next_epoch() return math.max(epoch + 1, now_us) end
 
 local function hold(known, lease_ms, who)
   local is_own = holder == who
   if known ~= '' and not (is_own and tonumber(known) == epoch) then return 'l' end
-  if not is_own and holder ~= '' and held_until > now then return 'h' end
+  if not is_own and holder ~= '' and leased_until > now then return 'h' end
   if not is_own then epoch = next_epoch() end
-  holder, held_until = who, now + lease_ms
+  holder, leased_until = who, now + lease_ms
   return 'd'
 end
 
@@ -56,7 +56,7 @@ local function change(kind, known, number, who)
     record = who ~= '' and join .. ' ' .. who
     return 'd'
   end
-  if known == '' and holder ~= '' and held_until > now then return 'h' end
+  if known == '' and holder ~= '' and leased_until > now then return 'h' end
   if tonumber(number) < 0 or tonumber(number) > last then return 'b' end
   offset = math.max(offset, tonumber(number))
   return 'd'
@@ -64,7 +64,7 @@ end
 
 local letters = ''
 for at = args_read + 1, #ARGV, 4 do letters = letters .. change(unpack(ARGV, at, at + 3)) end
-local where = string.format('%s %.0f %.0f %.0f %s', join, offset, epoch, held_until, holder)
+local where = string.format('%s %.0f %.0f %.0f %s', join, offset, epoch, leased_until, holder)
 if where ~= text then redis.call('HSET', positions, group, where) end
 if record and record ~= stored_record then redis.call('HSET', positions, record_field, record) end
 if stored_record and not record then redis.call('HDEL', positions, record_field) end

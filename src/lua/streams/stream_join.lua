@@ -6,13 +6,13 @@
 -- position in each partition afterwards.
 local record = redis.call('HGET', streams, stream)
 if not record then return false end
-local is_there = false
+local exists = false
 local changed = string.gsub(record, '%d+ [se] ([^\n]+)\n', function(name)
   if name ~= group then return nil end
-  is_there = true
+  exists = true
   return from == '' and '' or nil
 end)
-if is_there == (from ~= '') then return record end
+if exists == (from ~= '') then return record end
 if from ~= '' then
   local joins = string.match(record, ' (%d+)\n') + 1
   changed = string.gsub(changed, ' %d+\n', ' ' .. joins .. '\n', 1) .. joins .. ' ' .. from .. ' ' .. group .. '\n'

@@ -6,7 +6,7 @@
 -- - `places` maps an id to the same string without the id, followed by the job's 13-digit run time.
 -- - `heads` holds `<sequence><partition><id>` for the first job of each partition, scored by run time, unless that job
 --   is running or delayed.
-local AHEAD = string.rep(' ', 28)
+local FRONT_POSITION = string.rep(' ', 28)
 redis.call('ZCARD', line)
 redis.call('ZCARD', heads)
 redis.call('HLEN', places)

@@ -27,7 +27,7 @@ end
 
 -- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
 -- recomputes the head afterwards.
-local function make_way(partition, member)
+local function keep_started_first(partition, member)
   local first = first_in_partition(partition)
   if not first or first < member then return end
   local id = string.sub(first, 32)
@@ -37,8 +37,8 @@ local function make_way(partition, member)
   -- A `run` record with no token after its state letter belongs to a job that was never claimed.
   if not text or string.find(text, '^.|') then return end
   redis.call('ZREM', line, first)
-  redis.call('ZADD', line, 0, partition .. AHEAD .. id)
-  redis.call('HSET', places, id, partition .. AHEAD .. string.sub(place, 32, 44) .. string.sub(place, 4, 31))
+  redis.call('ZADD', line, 0, partition .. FRONT_POSITION .. id)
+  redis.call('HSET', places, id, partition .. FRONT_POSITION .. string.sub(place, 32, 44) .. string.sub(place, 4, 31))
 end
 
 local count, ids, seen = #ARGV / 5, {}, {}
@@ -56,7 +56,7 @@ for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('H
 check_permissions(meta, MOVE_COMMANDS)
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, has_head = {}, {}, false
-local stored, positions, later, aside_members, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
+local stored, positions, later, index_members, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index, id in ipairs(ids) do
   local spec, number = specs[index], string.format('%014.0f', sequence + index)
   if existing[index] or seen[id] then
@@ -74,13 +74,13 @@ for index, id in ipairs(ids) do
     local partition, place = partition_for(ARGV[count * 3 + index * 2 - 1], generation, partitions), number
     if source ~= '' then
       partition, place = source_place(source, partition)
-      make_way(partition, partition .. place .. number)
+      keep_started_first(partition, partition .. place .. number)
     end
     -- Earlier jobs of this call are not in `line` yet.
     if source ~= '' or not first_in_partition(partition) then vacated[partition] = true end
     add(members, 0, partition .. place .. number .. id)
     add(positions, id, partition .. place .. number .. string.format('%013.0f', at))
-    add(aside_members, number, id)
+    add(index_members, number, id)
     if at > now then add(later, at_text, number .. '0:' .. id) end
     if spec.deadline ~= '' then add(limits, spec.deadline, id) end
     if spec.name ~= '' then
@@ -92,7 +92,7 @@ for index, id in ipairs(ids) do
   end
 end
 for key, list in pairs({ [defs] = stored, [places] = positions, [idempotency] = keys, [keyed] = names, [concurrency] = shares }) do write('HSET', key, list) end
-for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = aside_members, [deadlines] = limits }) do write('ZADD', key, list) end
+for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = index_members, [deadlines] = limits }) do write('ZADD', key, list) end
 has_head = next(vacated) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(letters) end

@@ -20,13 +20,13 @@ const NO_PARENTS: readonly FinishedParent[] = []
 export class ParentIndex {
   private readonly entries = new Map<JobId, ParentEntry>()
   /** Finished parents with pending notifications. */
-  private readonly withPending = new Set<JobId>()
+  private readonly pendingParents = new Set<JobId>()
   /** Maps a failed parent to the completed replay that resolved it. */
   private readonly resolvingReplays = new Map<JobId, JobId>()
   /** Parents that retention would remove. */
   private readonly expiring = new BackoffSchedule()
   /** Parents that have finished since the last reply that reported finished parents. */
-  private fresh: JobId[] = []
+  private unreported: JobId[] = []
 
   constructor(private readonly jobs: ReadonlyMap<JobId, JobRow>) {}
 
@@ -85,15 +85,15 @@ export class ParentIndex {
   }
 
   private markPending(id: JobId): void {
-    this.withPending.add(id)
-    this.fresh.push(id)
+    this.pendingParents.add(id)
+    this.unreported.push(id)
   }
 
   /** Returns and clears the parents to report in the next reply. */
   takeFinished(): readonly FinishedParent[] {
-    if (this.fresh.length === 0) return NO_PARENTS
-    const ended = this.fresh.flatMap((id) => this.entryOf(id))
-    this.fresh = []
+    if (this.unreported.length === 0) return NO_PARENTS
+    const ended = this.unreported.flatMap((id) => this.entryOf(id))
+    this.unreported = []
     return ended
   }
 
@@ -121,7 +121,7 @@ export class ParentIndex {
   }
 
   isDue(now: number): boolean {
-    return this.withPending.size > 0 || this.expiring.isDue(now)
+    return this.pendingParents.size > 0 || this.expiring.isDue(now)
   }
 
   due(
@@ -139,7 +139,7 @@ export class ParentIndex {
       finishedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
       children: this.childIdsOf(parent).slice(0, CHILDREN_MAX),
     }))
-    return { ended: firstOf(this.withPending, limit).flatMap((id) => this.entryOf(id)), expiring }
+    return { ended: firstOf(this.pendingParents, limit).flatMap((id) => this.entryOf(id)), expiring }
   }
 
   private markNotified(parent: JobId, children: readonly JobId[]): void {
@@ -147,13 +147,13 @@ export class ParentIndex {
     if (entry === undefined) return
     for (const child of children) if (entry.pending.delete(child)) entry.notified.add(child)
     if (entry.pending.size > 0) return
-    this.withPending.delete(parent)
+    this.pendingParents.delete(parent)
     if (!this.jobs.has(parent)) this.entries.delete(parent)
   }
 
   private drop(parent: JobId): void {
     this.entries.delete(parent)
-    this.withPending.delete(parent)
+    this.pendingParents.delete(parent)
     this.expiring.delete(parent)
   }
 

@@ -20,7 +20,7 @@ export interface Controlled {
   ended(row: JobRow): void
 }
 
-interface Ending {
+interface FinishDetails {
   readonly now: number
   readonly keepMs: number | null
   /** The failure to dead-letter the job with. If absent, the job is cancelled. */
@@ -47,7 +47,7 @@ export function cancel(
   return { outcomes }
 }
 
-function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: Ending): void {
+function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: FinishDetails): void {
   const wasRunning = row.state === 'running'
   if (dead === undefined) {
     row.move('cancel', now)

@@ -121,10 +121,10 @@ export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: Readon
   return { isFor, firstReady, takeReady, defer: (row) => deferred.add(row) }
 }
 
-/** Takes up to `wanted` jobs, stopping early at the byte limit. */
-export function upTo(wanted: number, ready: ReadyRows, load: Load): readonly JobRow[] {
+/** Takes up to `requested` jobs, stopping early at the byte limit. */
+export function upTo(requested: number, ready: ReadyRows, load: Load): readonly JobRow[] {
   const rows: JobRow[] = []
-  while (rows.length < wanted && !load.isFull) {
+  while (rows.length < requested && !load.isFull) {
     const row = ready.takeReady()
     if (row === undefined) break
     load.add(row.definition.payload.length)

@@ -14,7 +14,7 @@ export interface Listed {
   page: Page<this> | null
 }
 
-export interface Wanted {
+export interface JobFilter {
   /** Null matches any value. */
   readonly states: readonly JobState[] | null
   readonly type: string | null
@@ -57,7 +57,7 @@ export class Page<Row extends Listed> {
     else counts[state] += change
   }
 
-  mayHave({ states, type, before }: Wanted): boolean {
+  mayHave({ states, type, before }: JobFilter): boolean {
     if (states?.some((state) => this.counts[state] > 0) === false) return false
     return (type === null || this.types.has(type)) && (this.rows[0]?.sequence ?? before) < before
   }
@@ -66,7 +66,7 @@ export class Page<Row extends Listed> {
 const isStored = (row: Listed): boolean => row.page !== null
 const isQueued = (row: Listed): boolean => row.state === 'queued' && isStored(row)
 
-const fits = (row: Listed, { states, type, before }: Wanted): boolean =>
+const fits = (row: Listed, { states, type, before }: JobFilter): boolean =>
   (states === null || states.includes(row.state)) &&
   row.sequence < before &&
   isStored(row) &&
@@ -127,13 +127,13 @@ export class JobIndex<Row extends Listed> {
     for (const { counts, rows } of this.pages) if (counts.queued > 0) yield* rows.filter(isQueued)
   }
 
-  *newest(wanted: Wanted): Generator<Row, undefined> {
+  *newest(filter: JobFilter): Generator<Row, undefined> {
     for (let at = this.pages.length - 1; at >= 0; at -= 1) {
       const page = this.pages[at] as Page<Row>
-      if (!page.mayHave(wanted)) continue
+      if (!page.mayHave(filter)) continue
       for (let index = page.rows.length - 1; index >= 0; index -= 1) {
         const row = page.rows[index] as Row
-        if (fits(row, wanted)) yield row
+        if (fits(row, filter)) yield row
       }
     }
   }

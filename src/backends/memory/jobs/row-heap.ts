@@ -63,9 +63,9 @@ export class RowQueue {
 
   private first(): Entry | undefined {
     const sorted = this.run[this.head]
-    const heaped = this.heap.peek()
-    if (sorted === undefined || heaped === undefined) return sorted ?? heaped
-    return this.order(sorted, heaped) <= 0 ? sorted : heaped
+    const heapTop = this.heap.peek()
+    if (sorted === undefined || heapTop === undefined) return sorted ?? heapTop
+    return this.order(sorted, heapTop) <= 0 ? sorted : heapTop
   }
 
   private drop(entry: Entry): void {

@@ -135,10 +135,10 @@ export class JobRow implements Member {
   }
 }
 
-type Ending = Pick<AttemptRecord, 'outcome' | 'durationMs' | 'failure'>
+type FinishDetails = Pick<AttemptRecord, 'outcome' | 'durationMs' | 'failure'>
 
 /** Appends the finishing attempt to the history. */
-export function record({ run }: JobRow, now: number, { outcome, durationMs, failure }: Ending): void {
+export function record({ run }: JobRow, now: number, { outcome, durationMs, failure }: FinishDetails): void {
   run.history ??= []
   run.history.push({
     attempt: run.attempts,

@@ -6,13 +6,13 @@ import { TopicRow } from '../topics/topic.ts'
 import { noJobs } from './job-index.ts'
 import type { Queue } from './queue.ts'
 
-/** A null `wanted` selects all queues. */
+/** A null `selected` selects all queues. */
 export function statsOf(
-  wanted: readonly string[] | null,
+  selected: readonly string[] | null,
   queues: ReadonlyMap<string, Queue>,
   now: number,
 ): QueueStats[] {
-  return [...new Set(wanted ?? queues.keys())].sort().map((name) => {
+  return [...new Set(selected ?? queues.keys())].sort().map((name) => {
     const queue = queues.get(name)
     if (queue === undefined) return { queue: name, paused: false, counts: noJobs(), oldestReadyMs: null }
     let readyFrom = (queue.topic ?? queue.index).readyFrom()

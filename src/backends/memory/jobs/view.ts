@@ -183,15 +183,15 @@ function isBefore(a: JobRow, b: JobRow): boolean {
 
 /** Returns one page of matching jobs, newest first. */
 export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
-  const sought = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
-  const meant = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
-  const lists = meant.flatMap((queue) => queue?.index.newest(sought) ?? [])
+  const filter = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
+  const selected = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
+  const lists = selected.flatMap((queue) => queue?.index.newest(filter) ?? [])
   // One extra row shows whether there is a next page.
-  const wanted = newestOf(lists, query.limit + 1)
-  const page = wanted.slice(0, query.limit)
+  const newest = newestOf(lists, query.limit + 1)
+  const page = newest.slice(0, query.limit)
   const last = page.at(-1)
   return {
     jobs: page.map((row) => storedOf(row, false)),
-    cursor: last === undefined || wanted.length <= query.limit ? null : String(last.sequence),
+    cursor: last === undefined || newest.length <= query.limit ? null : String(last.sequence),
   }
 }

@@ -86,19 +86,22 @@ export class Limiter {
     return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.arrivals, now)
   }
 
-  /** Takes up to `wanted` jobs in run order, as far as the limits allow. */
+  /** Takes up to `requested` jobs in run order, as far as the limits allow. */
   take(
     ready: ReadyRows,
-    wanted: number,
+    requested: number,
     { running, now, load }: { running: Iterable<JobRow>; now: number; load: Load },
   ): Taken {
     const { inFlight, keys } = tally(running)
     const allowance = allowanceOf(this.limits, this.starts, inFlight, now)
-    const { rows, isKeyBlocked } = this.pick(ready, Math.min(wanted, allowance.slots, allowance.tokens), { keys, load })
+    const { rows, isKeyBlocked } = this.pick(ready, Math.min(requested, allowance.slots, allowance.tokens), {
+      keys,
+      load,
+    })
     const { rate } = this.limits
     if (rate !== null && rows.length > 0) this.starts = taken(rate, this.starts, now, rows.length)
     const hasReady = ready.firstReady() !== undefined || (load.isFull && this.hasParked)
-    const outcome = { wanted, granted: rows.length, hasReady, hasParked: isKeyBlocked || this.hasParked }
+    const outcome = { requested, granted: rows.length, hasReady, hasParked: isKeyBlocked || this.hasParked }
     const reason = throttleOf(allowance, outcome)
     if (reason !== null) this.count(reason, now)
     const inMs = reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null

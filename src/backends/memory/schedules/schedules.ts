@@ -43,12 +43,12 @@ export class Schedules {
   }
 
   list({ ids, due, after, limit }: Request<'schedule.list'>, now: number): Reply<'schedule.list'> {
-    const isWanted = (id: string, { checkAt }: ScheduleRecord): boolean =>
+    const matches = (id: string, { checkAt }: ScheduleRecord): boolean =>
       due ? checkAt !== null && checkAt <= now : after === null || id > after
     const schedules = [...new Set(ids ?? this.records.keys())]
       .flatMap((id) => {
         const record = this.records.get(id)
-        return record !== undefined && isWanted(id, record) ? [{ id, ...record }] : []
+        return record !== undefined && matches(id, record) ? [{ id, ...record }] : []
       })
       .sort((a, b) => (due ? (a.checkAt ?? 0) - (b.checkAt ?? 0) : 0) || (a.id < b.id ? -1 : 1))
     return { schedules: schedules.slice(0, limit), nowMs: now, nextInMs: this.nextInMs(now) }

@@ -51,9 +51,9 @@ export class Streams {
 
   describe({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
     for (const change of changes) this.change(change)
-    const wanted = names ?? [...this.logs.keys()].sort(compare)
+    const selected = names ?? [...this.logs.keys()].sort(compare)
     return {
-      streams: wanted.flatMap((stream) => {
+      streams: selected.flatMap((stream) => {
         const log = this.logs.get(stream)
         return log === undefined ? [] : viewOf(stream, log, now)
       }),

@@ -150,19 +150,19 @@ export class TopicPartitions {
     }
   }
 
-  private open(wanted: ReadonlySet<number>): readonly PartitionQueue[] {
-    const isWanted = ({ partition }: PartitionQueue): boolean => wanted.has(partition)
-    if (!this.isDraining) return this.lines.filter(isWanted)
+  private open(partitionNumbers: ReadonlySet<number>): readonly PartitionQueue[] {
+    const isRequested = ({ partition }: PartitionQueue): boolean => partitionNumbers.has(partition)
+    if (!this.isDraining) return this.lines.filter(isRequested)
     const counts = { before: this.oldLines.length, count: this.lines.length }
     const isOpen = ({ partition }: PartitionQueue): boolean =>
       partitionsBefore(partition, counts).every((old) => this.oldLines[old]?.head === undefined)
-    return [...this.oldLines.filter(isWanted), ...this.lines.filter(isWanted).filter(isOpen)]
+    return [...this.oldLines.filter(isRequested), ...this.lines.filter(isRequested).filter(isOpen)]
   }
 
-  describe(now: number, isWanted: boolean): Topic {
+  describe(now: number, isRequested: boolean): Topic {
     const { topic, isDraining } = this
     const counts = { partitions: this.lines.length, partitionsBefore: isDraining ? this.oldLines.length : null }
-    if (!isWanted) return { topic, ...counts }
+    if (!isRequested) return { topic, ...counts }
     const lines = [...this.oldLines, ...this.lines].flatMap((line) => lineOf(line, this.oldLines.includes(line), now))
     return { topic, ...counts, lines }
   }

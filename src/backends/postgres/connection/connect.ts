@@ -20,15 +20,15 @@ export interface OpenOptions extends BackendOptions {
   readonly timers?: Timers
   readonly limits?: Partial<Limits>
   /** The caller's total timeout across all retries. `openDeadlineMs` is the part that remains. */
-  readonly wholeDeadlineMs?: number
+  readonly totalDeadlineMs?: number
 }
 
 export async function openDatabase(location: PostgresLocation, options: OpenOptions): Promise<PostgresDatabase> {
   const wiring = wiringOf(options)
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const source = await openSource(location, wiring, deadlines)
-  const { openDeadlineMs, wholeDeadlineMs } = options
-  return databaseOver({ source, wiring, deadlines, isPooled: location.isPooled }, openDeadlineMs, wholeDeadlineMs)
+  const { openDeadlineMs, totalDeadlineMs } = options
+  return databaseOver({ source, wiring, deadlines, isPooled: location.isPooled }, openDeadlineMs, totalDeadlineMs)
 }
 
 export interface DatabaseParts {
@@ -41,14 +41,14 @@ export interface DatabaseParts {
 export async function databaseOver(
   parts: DatabaseParts,
   openDeadlineMs: number,
-  wholeDeadlineMs = openDeadlineMs,
+  totalDeadlineMs = openDeadlineMs,
 ): Promise<PostgresDatabase> {
   const { source, wiring } = parts
   const settings = new SettingsCheck(source.server, wiring.warn)
   const db = new PostgresDatabase({ ...parts, settings })
   source.onIdleError((error) => db.idleLost(error))
   try {
-    await untilConnected(db, wiring, { timeoutMs: openDeadlineMs, wholeMs: wholeDeadlineMs })
+    await untilConnected(db, wiring, { timeoutMs: openDeadlineMs, wholeMs: totalDeadlineMs })
     return db
   } catch (error) {
     await db.close()
@@ -61,12 +61,12 @@ export async function databaseOver(
  * connection at any time. Retrying is safe because every step of opening a store is idempotent.
  */
 export async function openedInTime<O extends OpenOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
-  const { clock, random, timers = systemTimers, openDeadlineMs, wholeDeadlineMs = openDeadlineMs } = options
+  const { clock, random, timers = systemTimers, openDeadlineMs, totalDeadlineMs = openDeadlineMs } = options
   const untilMs = clock.monotonic() + openDeadlineMs
   for (let failures = 0; ; failures += 1) {
     try {
       const leftMs = Math.max(1, Math.round(untilMs - clock.monotonic()))
-      return await open({ ...options, openDeadlineMs: leftMs, wholeDeadlineMs })
+      return await open({ ...options, openDeadlineMs: leftMs, totalDeadlineMs })
     } catch (error) {
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
       const isLost = isHoldfastError(error) && error.code === 'STORE_UNAVAILABLE'

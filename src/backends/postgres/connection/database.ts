@@ -20,7 +20,7 @@ import { backOffMs, beginStatement, type Wiring } from './wiring.ts'
 export type { Prepared } from './exchange.ts'
 
 /** A query result. `count` is the number of rows changed or returned. */
-export interface Answer {
+export interface QueryReply {
   /** Objects, or arrays in column order if the row mode is `array`. */
   readonly rows: readonly unknown[]
   readonly count: number
@@ -48,7 +48,7 @@ export interface TransactionOptions {
 
 export interface Database {
   /** Rejects with a HoldfastError. */
-  query(statement: Prepared, values: readonly unknown[], mode?: RowMode): Promise<Answer>
+  query(statement: Prepared, values: readonly unknown[], mode?: RowMode): Promise<QueryReply>
   /**
    * Runs `run` in a transaction, and calls it again after a conflict unless `isRepeated` is false. Its `query` argument
    * must not be used after the transaction ends.
@@ -128,7 +128,7 @@ export class PostgresDatabase implements Database {
     if (classifyError(error, this.source.server, 'connect').isCrash) this.watch.suspectCrash()
   }
 
-  query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<Answer> {
+  query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<QueryReply> {
     return this.withRetries(async () => {
       const client = await this.borrow(statement.isClaiming === true)
       return this.withRelease(client, () => this.send(client, { statement, values, mode }, 'statement'))
@@ -160,7 +160,7 @@ export class PostgresDatabase implements Database {
     client: PoolClient,
     { statement, values, mode }: { statement: Prepared; values: readonly unknown[]; mode: RowMode },
     stage: 'statement' | 'transaction',
-  ): Promise<Answer> {
+  ): Promise<QueryReply> {
     const query = {
       text: statement.text,
       values: values as unknown[],

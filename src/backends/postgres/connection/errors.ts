@@ -247,11 +247,11 @@ export function classifyError(thrown: unknown, server: string, stage: Stage): Cl
 }
 
 function connectionLost(server: string, error: Error, outcome: FailedCallOutcome): HoldfastError {
-  const what =
+  const subject =
     outcome === 'unknown' ? 'was lost while a statement was in flight' : 'was lost before anything was committed'
   return new HoldfastError(
     'STORE_UNAVAILABLE',
-    `PostgreSQL at ${server}: the connection ${what} (${safeMessage(error)})`,
+    `PostgreSQL at ${server}: the connection ${subject} (${safeMessage(error)})`,
     {
       details: { outcome, server },
       cause: sanitized(error),

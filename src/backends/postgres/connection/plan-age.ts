@@ -13,20 +13,20 @@ const SLOW_MS = 25
 const BETWEEN_MS = 1000
 
 export class PlanAge {
-  private readonly madeAt = new WeakMap<PoolClient, number>()
+  private readonly plannedAt = new WeakMap<PoolClient, number>()
   /** Plans made before this time are stale. */
   private oldBefore = Number.NEGATIVE_INFINITY
 
   constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
 
   isOld(client: PoolClient): boolean {
-    const madeAt = this.madeAt.get(client)
-    return madeAt !== undefined && (madeAt < this.oldBefore || this.clock.monotonic() - madeAt >= OLD_MS)
+    const plannedAt = this.plannedAt.get(client)
+    return plannedAt !== undefined && (plannedAt < this.oldBefore || this.clock.monotonic() - plannedAt >= OLD_MS)
   }
 
   /** Records that the connection has no cached plans, because it is new or has just discarded them. */
   renewed(client: PoolClient): void {
-    this.madeAt.set(client, this.clock.monotonic())
+    this.plannedAt.set(client, this.clock.monotonic())
   }
 
   /** Records the duration of a statement, including one that timed out. */

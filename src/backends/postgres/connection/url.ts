@@ -45,8 +45,8 @@ export function isPostgresUrl(url: unknown): boolean {
 
 export function parsePostgresUrl(url: string): UrlLocation {
   const { target, parameters } = parse(url, [...TARGET_PARAMETERS, ...STORE_PARAMETERS])
-  const given = parameters.get('schema') ?? DEFAULT_SCHEMA
-  const schema = given === PRISMA_SCHEMA ? DEFAULT_SCHEMA : given
+  const schemaParameter = parameters.get('schema') ?? DEFAULT_SCHEMA
+  const schema = schemaParameter === PRISMA_SCHEMA ? DEFAULT_SCHEMA : schemaParameter
   const problem = schemaProblem(schema)
   if (problem !== null) throw refuseUrl(`schema: ${problem}`)
   const pooler = readChoice<PoolerMode>(parameters, 'pooler', ['transaction', 'session']) ?? poolerOf(target)
@@ -54,7 +54,7 @@ export function parsePostgresUrl(url: string): UrlLocation {
     kind: 'url',
     target: pooler === 'session' ? { ...target, isSessionPooled: true } : target,
     schema,
-    ...(given === PRISMA_SCHEMA && { earlierSchema: PRISMA_SCHEMA }),
+    ...(schemaParameter === PRISMA_SCHEMA && { earlierSchema: PRISMA_SCHEMA }),
     isPooled: pooler === 'transaction',
     isMigrating: readSwitch(parameters, 'migrate'),
     isNotifying: readSwitch(parameters, 'notify'),

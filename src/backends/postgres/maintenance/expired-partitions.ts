@@ -84,12 +84,12 @@ export class ExpiredPartitions {
     for (const day of this.known.keys()) if (!days.includes(day)) this.known.delete(day)
     const { clock } = this.parts
     const until = clock.monotonic() + this.terms.spendMs
-    let gone = 0
+    let deleted = 0
     for (const day of [...days].sort((a, b) => a - b)) {
       if (clock.monotonic() >= until) break
-      gone += await this.work(this.dayOf(day), isOwner, until)
+      deleted += await this.work(this.dayOf(day), isOwner, until)
     }
-    return gone
+    return deleted
   }
 
   private dayOf(day: number): DayProgress {
@@ -102,49 +102,54 @@ export class ExpiredPartitions {
 
   private async work(day: DayProgress, isOwner: boolean, until: number): Promise<number> {
     const { after, isFirstScan } = day
-    const { gone, problem } = await this.scan(day, until)
-    if (!isOwner) return gone
-    let why = problem
+    const { deleted, problem } = await this.scan(day, until)
+    if (!isOwner) return deleted
+    let cause = problem
     if (day.isScanned) {
       const dropped = await this.tried(this.drop(day))
       if (typeof dropped === 'number') {
         this.known.delete(day.day)
-        return gone + dropped
+        return deleted + dropped
       }
-      why = dropped
+      cause = dropped
       // If a lock blocked the drop, only the drop is retried. If keys remain or the count timed out, the scan restarts.
-      if (why === null || isTimeout(why)) Object.assign(day, { after: '', isScanned: false, isFirstScan: false })
-      if (why !== null && isTimeout(why)) day.deletesAll = true
+      if (cause === null || isTimeout(cause)) Object.assign(day, { after: '', isScanned: false, isFirstScan: false })
+      if (cause !== null && isTimeout(cause)) day.deletesAll = true
     }
-    const hasMoved = gone > 0 || (isFirstScan && day.after > after)
+    const hasMoved = deleted > 0 || (isFirstScan && day.after > after)
     day.idleRuns = hasMoved ? 0 : day.idleRuns + 1
-    if (day.idleRuns === IDLE_RUNS_MAX) this.warnOfNoProgress(day, why)
-    return gone
+    if (day.idleRuns === IDLE_RUNS_MAX) this.warnOfNoProgress(day, cause)
+    return deleted
   }
 
   /** Deletes at least one batch, and continues until the scan is complete or the time is up. */
-  private async scan(day: DayProgress, until: number): Promise<{ gone: number; problem: HoldfastError | null }> {
-    let gone = 0
+  private async scan(day: DayProgress, until: number): Promise<{ deleted: number; problem: HoldfastError | null }> {
+    let deleted = 0
     while (!day.isScanned) {
-      const answer = await this.tried(this.removeBatch(day))
-      if (isHoldfastError(answer)) {
-        if (isTimeout(answer)) day.batch = Math.max(BATCH_MIN, day.batch >> 2)
-        return { gone, problem: answer }
+      const result = await this.tried(this.removeBatch(day))
+      if (isHoldfastError(result)) {
+        if (isTimeout(result)) day.batch = Math.max(BATCH_MIN, day.batch >> 2)
+        return { deleted, problem: result }
       }
-      gone += answer.gone
+      deleted += result.deleted
       day.batch = Math.min(this.terms.batch, day.batch * 2)
-      if (answer.last === null) day.isScanned = true
-      else day.after = answer.last
+      if (result.last === null) day.isScanned = true
+      else day.after = result.last
       if (this.parts.clock.monotonic() >= until) break
     }
-    return { gone, problem: null }
+    return { deleted, problem: null }
   }
 
   /**
    * Deletes records with their keys and counts in one statement. It goes through `archive`, because other roles have
    * privileges only on the parent table.
    */
-  private removeBatch({ day, after, batch, deletesAll }: DayProgress): Promise<{ gone: number; last: string | null }> {
+  private removeBatch({
+    day,
+    after,
+    batch,
+    deletesAll,
+  }: DayProgress): Promise<{ deleted: number; last: string | null }> {
     const text = `WITH seen AS MATERIALIZED (
       SELECT walk.place, walk.id FROM (
         SELECT old.ctid AS place, old.id, old.idempotency_key FROM holdfast.archive AS old
@@ -165,13 +170,15 @@ export class ExpiredPartitions {
       DELETE FROM holdfast.key AS key USING gone WHERE key.ns = ANY (ARRAY[gone.ns]) AND key.lane = gone.lane
         AND key.key = gone.idempotency_key AND key.id = gone.id
     )
-    SELECT (SELECT count(*) FROM gone) AS gone, CASE WHEN (SELECT count(*) FROM seen) = $2::bigint THEN (SELECT max(id) FROM seen)
+    SELECT (SELECT count(*) FROM gone) AS deleted, CASE WHEN (SELECT count(*) FROM seen) = $2::bigint THEN (SELECT max(id) FROM seen)
       ELSE (SELECT old.id FROM holdfast.archive AS old WHERE old.expiry_day = ${day} AND old.id > $1::text
         ORDER BY old.id OFFSET $3::bigint - 1 LIMIT 1) END AS last`
     return this.transaction(async (query) => {
       await query(once(`${SHORT_LOCK_TIMEOUT}; ${BY_INDEX}`), [])
       const { rows } = await query(this.statement(text), [after, batch, batch * SCAN_FACTOR])
-      return (rows as readonly { readonly gone: number; readonly last: string | null }[])[0] ?? { gone: 0, last: null }
+      return (
+        (rows as readonly { readonly deleted: number; readonly last: string | null }[])[0] ?? { deleted: 0, last: null }
+      )
     })
   }
 
@@ -224,11 +231,11 @@ export class ExpiredPartitions {
     }
   }
 
-  private warnOfNoProgress({ day }: DayProgress, why: HoldfastError | null): void {
+  private warnOfNoProgress({ day }: DayProgress, cause: HoldfastError | null): void {
     const { server } = this.parts.db.facts
-    const reason = why?.message ?? 'another session has locked some of its rows'
-    const what = `still has the expired partition archive_d${day}: ${IDLE_RUNS_MAX} maintenance runs made no progress`
-    const message = `PostgreSQL at ${server} ${what}; check for long-running transactions (${reason})`
+    const reason = cause?.message ?? 'another session has locked some of its rows'
+    const description = `still has the expired partition archive_d${day}: ${IDLE_RUNS_MAX} maintenance runs made no progress`
+    const message = `PostgreSQL at ${server} ${description}; check for long-running transactions (${reason})`
     this.parts.warn({ code: 'OLD_DAY', server }, message)
   }
 }

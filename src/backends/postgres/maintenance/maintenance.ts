@@ -96,19 +96,19 @@ export class Maintenance {
 
   private async inspect(): Promise<PartitionState | null> {
     const archive = `${quoted(this.schema)}.archive`
-    const answer = await this.tried(this.db.query(this.statement(INSPECT), [archive]))
-    return (answer?.rows[0] as PartitionState | undefined) ?? null
+    const result = await this.tried(this.db.query(this.statement(INSPECT), [archive]))
+    return (result?.rows[0] as PartitionState | undefined) ?? null
   }
 
   private async makeDays(state: PartitionState, days: readonly number[]): Promise<void> {
     const { today, last_rest } = state
-    const ahead = isLarge(state) ? DAYS_NEEDED : DAYS_AHEAD
+    const daysAhead = isLarge(state) ? DAYS_NEEDED : DAYS_AHEAD
     const known = new Set(days)
-    const wanted = Array.from({ length: ahead + 1 }, (_, index) => today + index)
+    const requiredDays = Array.from({ length: daysAhead + 1 }, (_, index) => today + index)
     // A longer retention is in use. Existing records stay in `archive_rest`, and the following days get partitions.
     if (last_rest !== null && last_rest > today + DAYS_AHEAD && last_rest < today + DAYS_AHEAD_MAX)
-      wanted.push(last_rest + 1, last_rest + 2)
-    for (const day of wanted) if (!known.has(day)) await this.tried(this.make(day))
+      requiredDays.push(last_rest + 1, last_rest + 2)
+    for (const day of requiredDays) if (!known.has(day)) await this.tried(this.make(day))
   }
 
   private make(day: number): Promise<void> {

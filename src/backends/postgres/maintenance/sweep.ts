@@ -38,7 +38,7 @@ const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, coun
   + coalesce(pg_column_size(progress_bytes), 0) + coalesce(pg_column_size(metadata), 0)
   + coalesce(pg_column_size(last_failure), 0)
 ), 0)::bigint AS bytes FROM holdfast.job`
-const KEEP = 'CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.job'
+const COPY_LIVE_ROWS = 'CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.job'
 const EMPTY = 'TRUNCATE holdfast.job'
 const REFILL = 'INSERT INTO holdfast.job OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live'
 
@@ -92,7 +92,7 @@ export class Sweep {
     if (!needsSweep(await this.measure(query))) return false
     await query(this.statement(LOCK), [])
     if (!needsSweep(await this.measure(query))) return false
-    for (const text of [KEEP, EMPTY, REFILL]) await query(this.statement(text), [])
+    for (const text of [COPY_LIVE_ROWS, EMPTY, REFILL]) await query(this.statement(text), [])
     return true
   }
 

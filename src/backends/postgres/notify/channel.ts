@@ -37,12 +37,12 @@ export const probeOf = (nonce: string): string => PROBE + nonce
 
 /** The prefixes for "results are awaited" and "jobs have finished". */
 export const WAITING = '+'
-export const ENDED = '-'
+export const FINISHED = '-'
 
-/** Encodes a set of marks, each prefixed with `WAITING` or `ENDED`. */
+/** Encodes a set of marks, each prefixed with `WAITING` or `FINISHED`. */
 export function finishPayloadOf(entries: ReadonlySet<string | null>): string {
   const all = [...entries].flatMap((entry) => entry ?? [])
-  const parts = [WAITING, ENDED].flatMap((prefix) => {
+  const parts = [WAITING, FINISHED].flatMap((prefix) => {
     const marks = all.filter((entry) => entry.startsWith(prefix)).map((entry) => entry.slice(prefix.length))
     return marks.length === 0 ? [] : [prefix + (marks.length > MARKS_MAX ? '' : marks.join(','))]
   })
@@ -63,14 +63,14 @@ export type ChannelMessage =
 export function parsePayload(payload: string): ChannelMessage {
   if (payload.startsWith(PROBE)) return { kind: 'probe', nonce: payload.slice(PROBE.length) }
   if (payload === CANCELLED) return { kind: 'cancelled' }
-  if (ENDS.test(payload)) {
+  if (FINISH_PAYLOAD.test(payload)) {
     const parts = payload.split(';')
-    return { kind: 'ends', waiting: marksAfter(WAITING, parts), ended: marksAfter(ENDED, parts) }
+    return { kind: 'ends', waiting: marksAfter(WAITING, parts), ended: marksAfter(FINISHED, parts) }
   }
   return { kind: 'ready', marks: marksIn(payload) }
 }
 
-const ENDS = /^[+-][0-9a-f,]*(?:;-[0-9a-f,]*)?$/
+const FINISH_PAYLOAD = /^[+-][0-9a-f,]*(?:;-[0-9a-f,]*)?$/
 
 function marksIn(text: string): Marks {
   const marks = text.split(',')

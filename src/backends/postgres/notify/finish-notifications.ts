@@ -5,7 +5,7 @@
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
-import { ENDED, type Marks, markOf, WAITING } from './channel.ts'
+import { FINISHED, type Marks, markOf, WAITING } from './channel.ts'
 
 const ANNOUNCE_EVERY_MS = 10_000
 const WAITER_TTL_MS = 30_000
@@ -57,7 +57,7 @@ export class FinishNotifications {
     for (const [mark, until] of this.waitedUntil) if (until <= now) this.waitedUntil.delete(mark)
     const isAny = this.waitedUntil.has(ANY)
     const marks = queues === null ? [...this.waitedUntil.keys()] : [...queues].map(markOf)
-    for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.notify(ENDED + mark)
+    for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.notify(FINISHED + mark)
   }
 
   /**
@@ -66,7 +66,7 @@ export class FinishNotifications {
    */
   published(hint: string): void {
     if (this.options.isReceiving()) this.ended(new Set([hint]))
-    else this.options.notifier?.notify(ENDED + markOf(hint))
+    else this.options.notifier?.notify(FINISHED + markOf(hint))
   }
 
   received({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {

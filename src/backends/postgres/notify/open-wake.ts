@@ -21,7 +21,7 @@ export interface OpenWakeOptions extends OpenOptions {
 export async function openWake(
   db: PostgresDatabase,
   options: OpenWakeOptions,
-): Promise<{ wake: Wake; ends: FinishNotifications }> {
+): Promise<{ wake: Wake; finishNotifications: FinishNotifications }> {
   const { location, namespace } = options
   const wiring = wiringOf(options)
   const { clock, timers } = wiring
@@ -30,14 +30,14 @@ export async function openWake(
   const source = location.isNotifying ? await listeningTo(location, { db, wiring, channel }) : null
   const finishNotifier = notifier && new Notifier({ db, channel, clock, timers, payloadOf: finishPayloadOf })
   if (source === null) {
-    const ends = new FinishNotifications({
+    const finishNotifications = new FinishNotifications({
       clock,
       timers,
       notifier: finishNotifier,
       listen: null,
       isReceiving: () => false,
     })
-    return { wake: new Wake({ clock, notifier, listener: null }), ends }
+    return { wake: new Wake({ clock, notifier, listener: null }), finishNotifications }
   }
   let onHint = (_marks: readonly string[] | null): void => {}
   let onCancelled = (): void => {}
@@ -48,19 +48,19 @@ export async function openWake(
     sendProbe: (payload) => db.query(NOTIFY, [channel, payload]),
     onHint: (marks) => onHint(marks),
     onCancelled: () => onCancelled(),
-    onFinishes: (message) => ends.received(message),
+    onFinishes: (message) => finishNotifications.received(message),
   })
   const wake = new Wake({ clock, notifier, listener })
   onHint = (marks) => wake.received(marks)
   onCancelled = () => wake.receivedCancel()
-  const ends = new FinishNotifications({
+  const finishNotifications = new FinishNotifications({
     clock,
     timers,
     notifier: finishNotifier,
     listen: () => listener.start(),
     isReceiving: () => listener.isReliable,
   })
-  return { wake, ends }
+  return { wake, finishNotifications }
 }
 
 interface Source {

@@ -20,9 +20,9 @@ class PhysicalConnection {
 
   /** Runs queries one at a time, as the driver requires. */
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }> {
-    const answer = this.last.then(() => this.client.query(text, values))
-    this.last = answer.catch(() => {})
-    return answer
+    const result = this.last.then(() => this.client.query(text, values))
+    this.last = result.catch(() => {})
+    return result
   }
 }
 
@@ -81,9 +81,9 @@ class SharedClient extends EventEmitter implements ListeningClient {
 
   private async answered<T>(work: Promise<T>): Promise<T> {
     this.unanswered += 1
-    const answer = await work
+    const result = await work
     this.unanswered -= 1
-    return answer
+    return result
   }
 
   ended(): void {

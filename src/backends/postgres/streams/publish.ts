@@ -57,8 +57,8 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
     taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 1 })
   }
   if (taken.length === 0) return { offsets: null }
-  const firsts = new Map(taken.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
-  return { offsets: offsetsFrom(firsts, events) }
+  const firstOffsets = new Map(taken.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
+  return { offsets: offsetsFrom(firstOffsets, events) }
 }
 
 /** Numbers each event within its partition, starting at 1. */

@@ -36,8 +36,8 @@ const DRIVER_OPTIONS = [
 ] as const satisfies readonly (keyof DriverOptions)[]
 
 /** Throws INVALID_ARGUMENT for an invalid option. */
-export function locationOfClient(client: RedisClient, given?: ClientOptions): RedisLocation {
-  return { ...placeOf(client), ...parseClientOptions(given) }
+export function locationOfClient(client: RedisClient, clientOptions?: ClientOptions): RedisLocation {
+  return { ...placeOf(client), ...parseClientOptions(clientOptions) }
 }
 
 type Place = Omit<RedisLocation, keyof ClientSettings>

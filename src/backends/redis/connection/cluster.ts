@@ -58,7 +58,7 @@ export class Cluster implements RedisServers {
     this.waiter = new Waiter(
       (list) => this.ownerOf(list),
       wiring,
-      (list, error) => this.learn(slotOf(list), error),
+      (list, error) => this.updateSlotMap(slotOf(list), error),
     )
     this.subscriber = new Subscriber((channel) => this.ownerOf(channel), wiring)
     this.waitReplicas = location.waitReplicas
@@ -143,7 +143,7 @@ export class Cluster implements RedisServers {
 
   /** Returns the next destination after an error. Rethrows the error if the call must not be retried. */
   private async nextStep({ redirects }: Step, slot: number, error: unknown): Promise<Step> {
-    this.learn(slot, error)
+    this.updateSlotMap(slot, error)
     const word = replyWordOf(error)
     if (word === 'TRYAGAIN' || word === 'CLUSTERDOWN') {
       await delay(TRY_AGAIN_MS * (0.5 + this.wiring.random.next()), this.wiring.timers)
@@ -155,7 +155,7 @@ export class Cluster implements RedisServers {
   }
 
   /** Updates or refreshes the slot map after an error. */
-  private learn(slot: number, error: unknown): void {
+  private updateSlotMap(slot: number, error: unknown): void {
     const address = redirectOf(error)
     if (replyWordOf(error) === 'MOVED' && address !== undefined) this.nodes.moved(slot, address)
     else if (replyWordOf(error) !== 'ASK' && error instanceof HoldfastError && error.retryable) this.nodes.refreshSoon()

@@ -108,8 +108,8 @@ export function commandError(error: unknown, server: string): HoldfastError {
 }
 
 export function notConnected(server: string, cause?: unknown): HoldfastError {
-  const why = cause instanceof Error ? ` (${cause.message})` : ''
-  return new HoldfastError('STORE_UNAVAILABLE', `Redis at ${server} is not connected${why}`, {
+  const reason = cause instanceof Error ? ` (${cause.message})` : ''
+  return new HoldfastError('STORE_UNAVAILABLE', `Redis at ${server} is not connected${reason}`, {
     details: { outcome: 'notDone', server },
     cause,
   })
@@ -142,8 +142,8 @@ export function cannotConnect(server: string, cause: unknown): HoldfastError {
   if (problem !== null) return untrusted(server, error, CERTIFICATE_ADVICE[problem])
   // When all addresses of a host name fail, Node's error has a code but no message.
   const driverCode = 'code' in error ? String(error.code) : ''
-  const why = `${error.message || driverCode || error.name}${driverCode === NO_TLS ? NO_TLS_HINT : REJECTIONS.has(driverCode) ? REJECTED_HINT : ''}`
-  const message = error instanceof HoldfastError ? why : `Redis at ${server} cannot be reached: ${why}`
+  const reason = `${error.message || driverCode || error.name}${driverCode === NO_TLS ? NO_TLS_HINT : REJECTIONS.has(driverCode) ? REJECTED_HINT : ''}`
+  const message = error instanceof HoldfastError ? reason : `Redis at ${server} cannot be reached: ${reason}`
   return new HoldfastError('STORE_UNAVAILABLE', message, {
     details: { ...(error instanceof HoldfastError ? error.details : {}), outcome: 'notDone', server },
     cause: withoutArguments(error),

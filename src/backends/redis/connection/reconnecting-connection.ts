@@ -52,7 +52,7 @@ export class ReconnectingConnection {
   private attempt = newAttempt()
   private lastError: unknown
   private wake: () => void = () => {}
-  private life: Promise<void> = Promise.resolve()
+  private runLoop: Promise<void> = Promise.resolve()
   private lastReport: ServerReport | undefined
 
   constructor(
@@ -76,7 +76,7 @@ export class ReconnectingConnection {
   nextAttempt(): Promise<void> {
     if (this.state === 'closed') return Promise.reject(closed(`Redis at ${this.server}`))
     if (this.isReady) return Promise.resolve()
-    if (this.state === 'idle') this.life = this.live()
+    if (this.state === 'idle') this.runLoop = this.live()
     return this.attempt.outcome
   }
 
@@ -106,7 +106,7 @@ export class ReconnectingConnection {
     this.attempt.fail(closed(`Redis at ${this.server}`))
     this.connection?.drop()
     this.wake()
-    await this.life
+    await this.runLoop
   }
 
   private async live(): Promise<void> {

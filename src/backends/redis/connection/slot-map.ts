@@ -15,14 +15,14 @@ export class SlotMap {
     private readonly owners: (string | undefined)[] = new Array(SLOTS),
   ) {}
 
-  /** `asked` is the node that replied. It reports no host for itself until it has learned its own address. */
-  static read(reply: RedisReply, asked: Endpoint): SlotMap {
+  /** `queried` is the node that replied. It reports no host for itself until it has learned its own address. */
+  static read(reply: RedisReply, queried: Endpoint): SlotMap {
     const owners = new Array<string | undefined>(SLOTS)
     for (const range of list(reply)) {
       const [first, last, owner] = list(range)
       const [host, port] = list(owner)
       const name = host === null || host === undefined ? '' : String(host)
-      const address = addressOf({ host: name === '' || name === '?' ? asked.host : name, port: Number(port) })
+      const address = addressOf({ host: name === '' || name === '?' ? queried.host : name, port: Number(port) })
       owners.fill(address, Number(first), Number(last) + 1)
     }
     return new SlotMap(owners)

@@ -127,8 +127,8 @@ function readQuery(query: string, isTls: boolean): Parameters {
 const isHostDurability = (word: string): word is HostDurability =>
   HOST_DURABILITIES.some((durability) => durability === word)
 
-function wordIn(parameters: URLSearchParams, name: string, what: string): string | undefined {
+function wordIn(parameters: URLSearchParams, name: string, subject: string): string | undefined {
   const value = parameters.get(name) ?? undefined
-  if (value === '') throw refuseUrl(`${name} must be ${what}`)
+  if (value === '') throw refuseUrl(`${name} must be ${subject}`)
   return value
 }

@@ -39,15 +39,15 @@ export async function createDependencies(
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
-      const answers = listOf(await session.runNamed('dependency_create', queue, args, isUnknown)).map(textOf)
+      const replies = listOf(await session.runNamed('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, place) => {
-        const answer = answers[place] ?? ''
-        const state = meaningOf(STATES, answer[0])
-        const by = answer.length > 1 && { resolvedBy: `${queue}/${answer.slice(1)}` }
+        const code = replies[place] ?? ''
+        const state = meaningOf(STATES, code[0])
+        const by = code.length > 1 && { resolvedBy: `${queue}/${code.slice(1)}` }
         parents[index] = state === null ? null : { state, isResolvedByReplay: by !== false, ...by }
       })
       // The queue is registered only if it has a parent, so a nonexistent queue is never listed. Children poll anyway.
-      if (answers.some((answer) => answer !== 'n')) {
+      if (replies.some((code) => code !== 'n')) {
         session.dependencyQueues.add(queue)
         await registry.registerDependencies(queue)
       }
@@ -64,10 +64,10 @@ const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
   d: 'dead',
   g: 'gone',
 }
-const ENDED = { well: 'w', badly: 'b', unknown: 'u' } as const
+const OUTCOME_CODES = { well: 'w', badly: 'b', unknown: 'u' } as const
 
 function notificationArguments(notification: ParentNotification): readonly RedisArgument[] {
-  const letter = ENDED[notification.ended]
+  const letter = OUTCOME_CODES[notification.ended]
   if (notification.ended === 'well') return [notification.parent, letter, '', '', '', '']
   const { parent, keepCancelledMs, keepDeadMs, failure } = notification
   return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
@@ -96,9 +96,9 @@ export async function notifyChildren(
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(OUTCOMES, letters[place])
       })
-      const hasEnded = /[cd]/.test(letters)
-      if (letters.includes('r') || (hasEnded && session.isTopic(queue))) queues.ready(queue)
-      if (hasEnded) onFinished(queue)
+      const hasFinished = /[cd]/.test(letters)
+      if (letters.includes('r') || (hasFinished && session.isTopic(queue))) queues.ready(queue)
+      if (hasFinished) onFinished(queue)
     }
   })
   await Promise.all(calls)
@@ -107,7 +107,7 @@ export async function notifyChildren(
 
 const POLICIES: Readonly<Record<ParentPolicy, string>> = { cancel: 'c', run: 'r', wait: 'w' }
 
-export const isHeld = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
+export const hasParents = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
 /** A replay counts too, because the children of the original job may be waiting for it. */
 export const hasDependencies = (job: JobDefinition): boolean =>

@@ -4,7 +4,11 @@ import type { FinishedParent, WithFinishedParents } from '../../protocol/index.t
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 
-export const ENDED: Readonly<Record<string, TerminalState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
+export const TERMINAL_STATE_CODES: Readonly<Record<string, TerminalState>> = {
+  C: 'completed',
+  K: 'cancelled',
+  D: 'dlq',
+}
 
 /** The size of the buffer. `dependency.due` finds any further finished parents. */
 const BUFFERED_MAX = 1000
@@ -15,7 +19,7 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
     const [id = '', state = '', ...children] = listOf(each).map(textOf)
     return {
       parent: `${queue}/${id}`,
-      state: meaningOf(ENDED, state[0]),
+      state: meaningOf(TERMINAL_STATE_CODES, state[0]),
       isResolvedByReplay: state.endsWith('g'),
       children,
     }

@@ -50,8 +50,8 @@ export async function dependenciesDue(
   const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
     // A queue is visited again if it has more due polls. That visit must not return the other kinds a second time.
-    const wanted = queues.indexOf(queue) < index ? [polls] : [ended, polls, expiring]
-    const left = [ended, polls, expiring].map((each) => (wanted.includes(each) ? limit - each.length : 0))
+    const sections = queues.indexOf(queue) < index ? [polls] : [ended, polls, expiring]
+    const left = [ended, polls, expiring].map((each) => (sections.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
     const [over, duePolls, dueExpiring, now, hasMorePolls] = listOf(await session.run('dependency_due', queue, left))
     if (numberOf(hasMorePolls) === 1) queues.push(queue)
@@ -65,8 +65,8 @@ export async function dependenciesDue(
       else polls.push({ child: nameOf(child), parents: parents.map(textOf) })
     }
     for (const entry of listOf(dueExpiring)) {
-      const [parent, endedAt, ...children] = listOf(entry)
-      const finishedAgoMs = numberOf(now) - numberOf(endedAt)
+      const [parent, finishedAt, ...children] = listOf(entry)
+      const finishedAgoMs = numberOf(now) - numberOf(finishedAt)
       expiring.push({ parent: nameOf(parent), finishedAgoMs, children: children.map(textOf) })
     }
   }

@@ -10,11 +10,11 @@ export async function getJobs(
 ): Promise<Reply<'job.get'>> {
   const views = await readJobs(session, ids, 'values')
   const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
-  const linked = views.filter((view): view is JobView => view?.hasDependencies === true)
-  if (linked.length === 0) return { jobs }
+  const withDependencies = views.filter((view): view is JobView => view?.hasDependencies === true)
+  if (withDependencies.length === 0) return { jobs }
   const limit = childrenAfter === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX
   const found = new Map<string, StoredJob>()
-  const calls = groupByQueue(linked, ({ job }) => job.id).flatMap(({ queue, items }) =>
+  const calls = groupByQueue(withDependencies, ({ job }) => job.id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
       const locals = chunk.map(({ local }) => local)
       const replies = listOf(await session.run('dependency_read', queue, [limit, childrenAfter ?? '', ...locals]))

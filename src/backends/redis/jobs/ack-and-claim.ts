@@ -166,7 +166,7 @@ export class AckAndClaimCall {
         sections = new AckSections(items, !sections.hasDependencies)
       return ackAndClaimArguments(claimArgs, sections)
     }
-    const isGone = (answer: RedisReply): boolean => textOf(listOf(answer)[0]).includes('g')
+    const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes('g')
     const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, place) => {
@@ -307,9 +307,9 @@ const FIRST_QUEUES = 32
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 
 /** Encodes the count, partitions and types of a topic claim, as `claim_heads.lua` reads them. */
-function limitInTopic(wanted: QueueClaim | null): string {
-  if (wanted === null) return '-1'
-  const { claim, queue, limit } = wanted
+function limitInTopic(queueClaim: QueueClaim | null): string {
+  if (queueClaim === null) return '-1'
+  const { claim, queue, limit } = queueClaim
   const { partitions, types } = claim
   const named = (partitions?.[queue] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
   const known = types?.length === 0 ? [''] : (types ?? [])

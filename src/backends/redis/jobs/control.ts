@@ -59,8 +59,8 @@ export async function cancel(
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
-      const how = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
-      const args = [...how, ...chunk.map(({ local }) => local)]
+      const cancelArguments = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
+      const args = [...cancelArguments, ...chunk.map(({ local }) => local)]
       const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
       if ((force || session.isTopic(queue)) && letters.includes('c')) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
@@ -121,10 +121,10 @@ export async function maintain(
     total.promoted += promoted
     total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
     if (promoted > 0) onReady(queue)
-    const room = Math.min(left - pruned - dropped, BATCH.acks)
-    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: room })
+    const remaining = Math.min(left - pruned - dropped, BATCH.acks)
+    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: remaining })
     total.pruned += trimmed
-    total.more ||= trimmed > 0 && trimmed >= room
+    total.more ||= trimmed > 0 && trimmed >= remaining
     if (hasDeadlines === 1) {
       const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
       total.deadlined += expired.length
@@ -235,7 +235,7 @@ export async function purge(
   onFinished: (queue: string) => void,
 ): Promise<Reply<'queue.purge'>> {
   const { order, after } = placeAt(cursor)
-  const sources = SOURCES.filter(([, there]) => there.some((state) => states.includes(state)))
+  const sources = SOURCES.filter(([, sourceStates]) => sourceStates.some((state) => states.includes(state)))
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
   const most = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)

@@ -2,10 +2,10 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { together } from '../combined-call.ts'
+import { awaitAll } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { dependencyArguments, hasDependencies, isHeld } from '../dependencies/dependencies.ts'
+import { dependencyArguments, hasDependencies, hasParents } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
@@ -58,7 +58,7 @@ async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enque
     if (ordered.length > 0) storing.push(storeInOrder(context, queue, { chunk: ordered.map(packed), jobs, results }))
     return storing
   })
-  await together(calls)
+  await awaitAll(calls)
   return { results: results.every(isFinal) ? results : await withExistingJobs(context, results, jobs) }
 }
 
@@ -154,7 +154,7 @@ async function misplace({ statesOf }: EnqueueContext, storing: Storing, isTopic:
 
 function stateOf(letter: string, job: JobDefinition | undefined): JobState {
   if (letter === 'q') return 'queued'
-  return job !== undefined && isHeld(job) ? 'waiting' : 'scheduled'
+  return job !== undefined && hasParents(job) ? 'waiting' : 'scheduled'
 }
 
 function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
@@ -188,8 +188,8 @@ async function withExistingJobs(
     if (result === null) return { outcome: 'created' as const, id: jobs[index]?.id ?? '' }
     return result.outcome === 'deduplicated' ? { outcome: result.outcome, id: result.id } : null
   })
-  const wanted = existing.flatMap((each) => each?.id ?? [])
-  const states = await statesOf(wanted)
+  const existingIds = existing.flatMap((each) => each?.id ?? [])
+  const states = await statesOf(existingIds)
   let next = 0
   return results.flatMap((result, index) => {
     const each = existing[index]

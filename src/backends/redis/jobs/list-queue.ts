@@ -21,7 +21,7 @@ const SOURCES: Readonly<Record<JobState, string>> = {
   dlq: 'd',
 }
 /** The states that share the `aside` index, as letters for `job_list.lua`. */
-const ASIDE: Readonly<Partial<Record<JobState, string>>> = {
+const SECONDARY_INDEXES: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   scheduled: 's',
   queued: 'q',
@@ -40,11 +40,11 @@ export interface Filter {
 export const isFiltering = ({ aside, type }: Filter): boolean => aside !== '' || type !== ''
 
 export function filterOf({ states, type }: Request<'job.list'>): Filter {
-  const wanted = states ?? (Object.keys(SOURCES) as JobState[])
-  const aside = wanted.flatMap((state) => ASIDE[state] ?? [])
+  const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
+  const aside = selectedStates.flatMap((state) => SECONDARY_INDEXES[state] ?? [])
   return {
-    sources: [...new Set(wanted.flatMap((state) => [...SOURCES[state]]))].join(''),
-    aside: aside.length === Object.keys(ASIDE).length ? '' : aside.join(''),
+    sources: [...new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))].join(''),
+    aside: aside.length === Object.keys(SECONDARY_INDEXES).length ? '' : aside.join(''),
     type: type ?? '',
   }
 }
@@ -77,14 +77,15 @@ export async function openScans(
   queues: readonly string[],
   { place, sources }: { readonly place: ListPlace | null; readonly sources: string },
 ): Promise<readonly QueueScan[]> {
-  const whole = (queue: string, before: number): QueueScan => ({
+  const fullScan = (queue: string, before: number): QueueScan => ({
     queue,
     found: [],
     before,
     createdBy: Number.POSITIVE_INFINITY,
   })
-  if (place === null && queues.length <= FEW_QUEUES) return queues.map((queue) => whole(queue, Number.MAX_SAFE_INTEGER))
-  if (place !== null && 'queues' in place) return queues.map((queue) => whole(queue, place.queues.get(queue) ?? 0))
+  if (place === null && queues.length <= FEW_QUEUES)
+    return queues.map((queue) => fullScan(queue, Number.MAX_SAFE_INTEGER))
+  if (place !== null && 'queues' in place) return queues.map((queue) => fullScan(queue, place.queues.get(queue) ?? 0))
   const most = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const parts = chunksOf(queues, most, () => 0).map(async (part) => {
     const keys = part.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
@@ -129,7 +130,7 @@ export async function continueScan(session: RedisSession, scan: QueueScan, reque
     numberOf(listOf(reply as never)[4]) === 0 && numberOf(listOf(reply as never)[6]) === 0
   const reply = listOf(await session.runNamed('job_list', queue, args, isNothing))
   const [ids = [], sequences = [], times = [], sizes = []] = reply.slice(0, 4).map(listOf)
-  const [next = 0, createdBy = 0, looked = 0] = reply.slice(4).map(numberOf)
+  const [next = 0, createdBy = 0, scanned = 0] = reply.slice(4).map(numberOf)
   scan.found = ids.map((id, index) => ({
     id: `${queue}/${textOf(id)}`,
     sequence: numberOf(sequences[index]),
@@ -139,7 +140,7 @@ export async function continueScan(session: RedisSession, scan: QueueScan, reque
   scan.before = next
   // The time is 0 if none of the scanned jobs had a definition.
   if (createdBy > 0) scan.createdBy = createdBy
-  return looked
+  return scanned
 }
 
 // Encodes the cursor of a job listing. With few queues it holds a position in each. Otherwise it holds one creation

@@ -28,7 +28,7 @@ export async function listJobs(
   query: Request<'job.list'>,
   queues: readonly string[],
 ): Promise<Reply<'job.list'>> {
-  const endsAt = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
+  const deadline = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
   const filter = filterOf(query)
   const place = query.cursor === null ? null : readCursor(query.cursor)
   const merge = new Merge(session, filter, await openScans(session, queues, { place, sources: filter.sources }))
@@ -36,11 +36,11 @@ export async function listJobs(
   let isOver = false
   do {
     const picked: Candidate[] = []
-    const room = query.limit - jobs.length
+    const remaining = query.limit - jobs.length
     // Reading one extra job shows whether there is a next page.
-    while (!merge.pick(picked, room) && !isOver) {
-      await merge.readMore(room + 1 - picked.length)
-      isOver = clock.monotonic() >= endsAt
+    while (!merge.pick(picked, remaining) && !isOver) {
+      await merge.readMore(remaining + 1 - picked.length)
+      isOver = clock.monotonic() >= deadline
     }
     jobs.push(...(await readPicked(session, picked, query)))
     // Some jobs may have been removed or changed state since the scan.
@@ -116,10 +116,10 @@ class Merge {
     const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
     const request = { ...this.filter, count: isRare ? count : share, since, isRare }
     const scanCounts = await Promise.all(open.map((scan) => continueScan(this.session, scan, request)))
-    const looked = scanCounts.reduce((sum, each) => sum + each, 0)
-    this.looked += looked
-    if (looked < FEW_SCANNED) this.reach *= 4
-    else if (looked > MANY_SCANNED) this.reach = Math.max(1, this.reach / 4)
+    const scanned = scanCounts.reduce((sum, each) => sum + each, 0)
+    this.looked += scanned
+    if (scanned < FEW_SCANNED) this.reach *= 4
+    else if (scanned > MANY_SCANNED) this.reach = Math.max(1, this.reach / 4)
   }
 
   get cursor(): string | null {

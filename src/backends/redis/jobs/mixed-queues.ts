@@ -12,20 +12,20 @@ import { sendOtherAcks } from './ack.ts'
 const REMEMBERED_MS = 60_000
 
 export class MixedQueues {
-  private readonly metAt = new Map<string, number>()
+  private readonly seenAt = new Map<string, number>()
 
   constructor(private readonly clock: Clock) {}
 
   met(queue: string): void {
-    this.metAt.set(queue, this.clock.monotonic())
+    this.seenAt.set(queue, this.clock.monotonic())
   }
 
   /** Returns whether the claim must send its types to this queue. */
   isMixed({ types }: Claim, queue: string): boolean {
-    const at = types === undefined ? undefined : this.metAt.get(queue)
+    const at = types === undefined ? undefined : this.seenAt.get(queue)
     if (at === undefined) return false
     if (this.clock.monotonic() - at < REMEMBERED_MS) return true
-    this.metAt.delete(queue)
+    this.seenAt.delete(queue)
     return false
   }
 

@@ -49,7 +49,8 @@ interface Named {
 }
 
 function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisReply[]): JobView {
-  const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, linked] = reply
+  const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, dependencies] =
+    reply
   const runText = optionalText(run)
   const parsed = runText === null ? null : parseRun(runText)
   const dueAt = optionalNumber(placedAt)
@@ -105,7 +106,7 @@ function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisRe
   return {
     job,
     sequence: stored.sequence,
-    hasDependencies: linked === 1,
+    hasDependencies: dependencies === 1,
     attempts: attemptsOf(job, columns, pastOf(textOf(history), numberOf(behind))),
   }
 }

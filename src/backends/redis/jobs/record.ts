@@ -21,10 +21,10 @@ export interface Run {
   readonly updatedAt: number
   readonly runAt: number
   /** Set only for a finished job, whose `updatedAt` is its finish time. */
-  readonly ending: Ending | null
+  readonly ending: FinishDetails | null
 }
 
-export interface Ending {
+export interface FinishDetails {
   readonly cancelRequested: boolean
   /** The handler returned undefined, and that result is retained. */
   readonly isOutputNothing: boolean
@@ -33,8 +33,8 @@ export interface Ending {
   readonly dlqCode: string | null
 }
 
-function damaged(what: string): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', `A job in Redis has a corrupt ${what} record`, {
+function damaged(subject: string): HoldfastError {
+  return new HoldfastError('STORE_CORRUPT', `A job in Redis has a corrupt ${subject} record`, {
     details: { outcome: 'refused' },
   })
 }
@@ -82,11 +82,11 @@ export function termsText({ retry, maxAttempts }: Terms): string {
 export const parseTerms = (text: string): Terms => parseJson<Terms>(text, 'terms')
 export const parseFailure = (text: string): Failure => parseJson<Failure>(text, 'failure')
 
-export function parseJson<T>(text: string, what: string): T {
+export function parseJson<T>(text: string, subject: string): T {
   try {
     return JSON.parse(text) as T
   } catch {
-    throw damaged(what)
+    throw damaged(subject)
   }
 }
 

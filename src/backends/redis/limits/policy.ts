@@ -37,12 +37,12 @@ export async function policy(
 }
 
 /** The argument that leaves a setting unchanged. */
-const KEEP = '-'
+const UNCHANGED = '-'
 
 function changeArguments(change: PolicyChange): readonly string[] {
   const { paused, pause, maxInFlight, rate, maxPerKey, enqueueRate } = change
   const part = <T>(value: T | null | undefined, pack: (value: T) => string): string =>
-    value === undefined ? KEEP : value === null ? '' : pack(value)
+    value === undefined ? UNCHANGED : value === null ? '' : pack(value)
   return [
     part(paused, (is) => (is ? '1' : '0')),
     part(maxInFlight, String),
@@ -56,12 +56,12 @@ function changeArguments(change: PolicyChange): readonly string[] {
 async function policyOf(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
   const meta = session.keys(queue).key('meta')
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, 'paused', 'limits', 'gate']))
-  const [paused, limits, gate] = fields.map(optionalText)
+  const [paused, limits, enqueueRate] = fields.map(optionalText)
   const policy: QueuePolicy = {
     queue,
     paused: paused !== null,
     ...limitsOf(limits ?? null),
-    enqueueRate: enqueueRateOf(gate ?? null),
+    enqueueRate: enqueueRateOf(enqueueRate ?? null),
     ...pauseOf(paused ?? null),
   }
   const isAny = policy.paused || [policy.maxInFlight, policy.rate, policy.maxPerKey, policy.enqueueRate].some(Boolean)

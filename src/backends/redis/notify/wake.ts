@@ -56,7 +56,7 @@ export class Wake implements QueueListener {
   /** The subscribers that the current pop serves, or null if no pop is in flight. */
   private popping: readonly Subscriber[] | null = null
   private isWakeSignalled = false
-  private readonly nudge: string
+  private readonly wakeSignal: string
   /** Pushes a token. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly hint: LuaScript
   private isClosed = false
@@ -65,7 +65,7 @@ export class Wake implements QueueListener {
 
   constructor(private readonly options: WakeOptions) {
     this.hint = { ...options.session.scripts.wake_push, isWriting: false }
-    this.nudge = wakeSignalKey(options.session.namespace, nonce(options.random))
+    this.wakeSignal = wakeSignalKey(options.session.namespace, nonce(options.random))
   }
 
   /** In a Cluster, wake lists and queues are in different slots, so the enqueue script cannot push a token. */
@@ -170,10 +170,10 @@ export class Wake implements QueueListener {
     }
     this.popping = idle
     const { session } = this.options
-    const all = [this.nudge].concat(...idle.map((each) => each.lists))
+    const all = [this.wakeSignal].concat(...idle.map((each) => each.lists))
     const lists = idle.length === 1 ? all : [...new Set(all)]
     session.servers.pop(lists, WAIT_MS).then(
-      (popped) => this.popped(popped === null || popped.list === this.nudge ? null : queueOfWakeKey(popped.list)),
+      (popped) => this.popped(popped === null || popped.list === this.wakeSignal ? null : queueOfWakeKey(popped.list)),
       () => this.failed(),
     )
   }
@@ -183,8 +183,8 @@ export class Wake implements QueueListener {
     this.isWakeSignalled = true
     const { servers } = this.options.session
     Promise.all([
-      servers.run(this.hint, [this.nudge], [TOKENS_MAX]),
-      servers.command('PEXPIRE', this.nudge, [this.nudge, 2 * WAIT_MS]),
+      servers.run(this.hint, [this.wakeSignal], [TOKENS_MAX]),
+      servers.command('PEXPIRE', this.wakeSignal, [this.wakeSignal, 2 * WAIT_MS]),
     ]).catch(() => {
       // The pop still ends at its timeout.
     })
@@ -208,14 +208,14 @@ export class Wake implements QueueListener {
    * of topics are left alone, because they may be meant for another worker.
    */
   private takeAllTokens(queue: string): void {
-    const taker = [...this.subscribers].find(({ isWanted, queues }) => isWanted && queues.has(queue))
-    if (taker === undefined || taker.queues.size <= TOKENS_ONE_BY_ONE) return
-    taker.tokens += 1
-    if (taker.tokens % TOKENS_ONE_BY_ONE !== 0) return
+    const subscriber = [...this.subscribers].find(({ isWanted, queues }) => isWanted && queues.has(queue))
+    if (subscriber === undefined || subscriber.queues.size <= TOKENS_ONE_BY_ONE) return
+    subscriber.tokens += 1
+    if (subscriber.tokens % TOKENS_ONE_BY_ONE !== 0) return
     const { session } = this.options
-    const lists = taker.lists.filter((list) => !session.isTopic(queueOfWakeKey(list)))
-    const checkAll = (): void => taker.listener(null)
-    if (lists.length > 0) session.servers.command('DEL', this.nudge, lists).then(checkAll, checkAll)
+    const lists = subscriber.lists.filter((list) => !session.isTopic(queueOfWakeKey(list)))
+    const checkAll = (): void => subscriber.listener(null)
+    if (lists.length > 0) session.servers.command('DEL', this.wakeSignal, lists).then(checkAll, checkAll)
   }
 
   private failed(): void {

@@ -26,10 +26,10 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
   let nowMs = 0
   const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
     for (let done = 0; done < items.length; ) {
-      const asked = items.slice(done, done + BATCH.reads)
-      const args = [STEPS_PAGE, BATCH.bytes, ...asked.flatMap(({ item, local }) => [local, item.after])]
+      const batch = items.slice(done, done + BATCH.reads)
+      const args = [STEPS_PAGE, BATCH.bytes, ...batch.flatMap(({ item, local }) => [local, item.after])]
       const [now, ...pages] = listOf(await session.runNamed('job_steps', queue, args, hasNone))
-      asked.slice(0, pages.length).forEach(({ index }, place) => {
+      batch.slice(0, pages.length).forEach(({ index }, place) => {
         jobs[index] = pages[place] === null ? null : pageOf(listOf(pages[place]))
       })
       // Cluster nodes have different clocks. Use the earliest, so that no wait is considered over too soon.
@@ -138,10 +138,10 @@ export async function enqueueWithSteps(
   request: Request<'job.enqueue'>,
 ): Promise<Reply<'job.enqueue'>> {
   const { session, registry } = context
-  const heirs = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
+  const inheritors = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
     items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
   )
-  for (const { queue, local, item } of heirs) {
+  for (const { queue, local, item } of inheritors) {
     if (!(await session.detectTopic(queue))) await registry.register(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
       await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
@@ -154,7 +154,7 @@ export async function enqueueWithSteps(
     }
   }
   const reply = await enqueue(context, request)
-  for (const { queue, local, index } of heirs) {
+  for (const { queue, local, index } of inheritors) {
     // Delete the unused checkpoints. A failure must not hide the enqueue's result, and maintenance cleans up later.
     if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
   }

@@ -10,7 +10,7 @@ import { toStored } from '../../../core/lane-aliases.ts'
 import { hashOfKey, partitionOf } from '../../../partitions/partition.ts'
 import { FEED, type JobChange, streamHint } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { ENDED } from '../dependencies/dependency-queues.ts'
+import { TERMINAL_STATE_CODES } from '../dependencies/dependency-queues.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
@@ -28,7 +28,7 @@ export interface FeedOptions {
 }
 
 const STATES: Readonly<Record<string, JobState>> = {
-  ...ENDED,
+  ...TERMINAL_STATE_CODES,
   H: 'waiting',
   S: 'scheduled',
   Q: 'queued',
@@ -199,8 +199,8 @@ function readChange(
   const [about = '', code = '', type = ''] = text.split('\n')
   const state = meaningOf(STATES, about[0])
   const at = Number.parseInt(place, 10)
-  const [whole, attempt] = [`${queue}/${id}`, Number(about.slice(1))]
+  const [jobId, attempt] = [`${queue}/${id}`, Number(about.slice(1))]
   return code === ''
-    ? { id: whole, queue, type, state, attempt, at }
-    : { id: whole, queue, type, state, attempt, code, at }
+    ? { id: jobId, queue, type, state, attempt, at }
+    : { id: jobId, queue, type, state, attempt, code, at }
 }

@@ -5,7 +5,7 @@
  */
 import { delay, type Timers } from '../../../core/clock.ts'
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
-import { together } from '../combined-call.ts'
+import { awaitAll } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
@@ -40,7 +40,7 @@ export class GroupCall {
   private record: StreamRecord | null = null
   /** True if the group's membership was read from Redis during this call. */
   private isFresh = false
-  private learning: Promise<void> | null = null
+  private refreshing: Promise<void> | null = null
   private pending: Pending[] = []
 
   constructor(
@@ -55,7 +55,7 @@ export class GroupCall {
     this.record = await this.context.records.find(stream)
     if (this.record === null) return { outcomes: this.outcomes, positions: [] }
     // Another process may have dropped the group. A call that does not join learns that from the partitions.
-    if (this.member === undefined || changes.some(isJoining)) await this.learn(this.record)
+    if (this.member === undefined || changes.some(isJoining)) await this.refreshRecord(this.record)
     for (const [index, change] of changes.entries()) await this.prepare(change, index)
     const positions = await this.flush(true)
     return { outcomes: this.outcomes, positions }
@@ -98,36 +98,36 @@ export class GroupCall {
     this.isFresh = true
     const join = this.record?.joins ?? 0
     const places = Array.from({ length: this.partitions }, (_, partition) => placeOf(stream, partition))
-    await together(places.map((place) => session.run('stream_leave', place, [group, join])))
+    await awaitAll(places.map((place) => session.run('stream_leave', place, [group, join])))
   }
 
   /** Rereads the stream's record, unless it has already been replaced since `seen`. */
-  private async learn(seen: StreamRecord | null): Promise<void> {
+  private async refreshRecord(seen: StreamRecord | null): Promise<void> {
     if (this.record !== seen) return
-    this.learning ??= this.context.records.read(this.request.stream).then((record) => {
+    this.refreshing ??= this.context.records.read(this.request.stream).then((record) => {
       this.record = record
       this.isFresh = true
-      this.learning = null
+      this.refreshing = null
     })
-    await this.learning
+    await this.refreshing
   }
 
   /** Sends the pending changes. With `isWhole`, also reads the positions of all other partitions. */
   private async flush(isWhole: boolean): Promise<readonly GroupPosition[]> {
     const { pending } = this
     this.pending = []
-    const asked = new Set(pending.map(({ change }) => change.partition))
+    const requested = new Set(pending.map(({ change }) => change.partition))
     const mustReply = (partition: number): boolean =>
-      asked.has(partition) || this.request.changes.length === 0 || !this.context.session.servers.facts().isCluster
+      requested.has(partition) || this.request.changes.length === 0 || !this.context.session.servers.facts().isCluster
     const partitions = Array.from({ length: this.partitions }, (_, partition) => partition)
     const calls = partitions
-      .filter((partition) => isWhole || asked.has(partition))
+      .filter((partition) => isWhole || requested.has(partition))
       .map((partition) => {
         const own = pending.filter(({ change }) => change.partition === partition)
         const position = this.change(partition, own)
         return mustReply(partition) ? position : this.orLastSeen(position, partition)
       })
-    return (await together(calls)).flatMap((position) => position ?? [])
+    return (await awaitAll(calls)).flatMap((position) => position ?? [])
   }
 
   /**
@@ -136,8 +136,8 @@ export class GroupCall {
    */
   private async orLastSeen(position: Promise<GroupPosition | null>, partition: number): Promise<GroupPosition | null> {
     const { member } = this
-    const begun = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
-    const last = this.context.seen.get(`${this.nameIn(partition)} ${member?.join}`) ?? begun
+    const initialPosition = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
+    const last = this.context.seen.get(`${this.nameIn(partition)} ${member?.join}`) ?? initialPosition
     if (last === undefined) return position
     const late = delay(PARTITION_WAIT_MS, this.context.timers, true).then(() => last)
     return Promise.race([position.catch(() => last), late])
@@ -173,7 +173,7 @@ export class GroupCall {
       const reply = listOf(await session.run('stream_group', place, [member.group, member.join, later, from, ...args]))
       if (reply.length === 1) {
         later = textOf(reply[0])
-        await this.learn(record)
+        await this.refreshRecord(record)
         continue
       }
       const view: PartitionView = readView(reply)

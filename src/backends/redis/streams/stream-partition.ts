@@ -98,12 +98,12 @@ export function positionOf(
   if (!(Number(joined) >= join))
     return { offset: from === 'start' ? first - 1 : end, epoch: 0, holder: null, heldMs: null }
   const heldMs = Number(until) - nowMs
-  const isHeld = holder !== '' && heldMs > 0
+  const isLeased = holder !== '' && heldMs > 0
   return {
     offset: Math.min(Number(offset), end),
     epoch: Number(epoch),
-    holder: isHeld ? holder : null,
-    heldMs: isHeld ? heldMs : null,
+    holder: isLeased ? holder : null,
+    heldMs: isLeased ? heldMs : null,
     // Release 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
     ...(record?.startsWith(`${joined} `) === true && { crashRecord: record.slice(`${joined} `.length) }),
   }
@@ -120,8 +120,8 @@ async function eventsWithin(session: RedisSession, read: EventRead): Promise<rea
   const load = new Load(read.bytes)
   const events: StoredEvent[] = []
   while (events.length < read.limit && !load.isFull) {
-    const wanted = Math.min(read.limit - events.length, Math.max(1, events.length) * GROWTH)
-    const limit = load.next(wanted)
+    const requested = Math.min(read.limit - events.length, Math.max(1, events.length) * GROWTH)
+    const limit = load.next(requested)
     const found = await eventsAfter(session, { ...read, after: events.at(-1)?.offset ?? read.after, limit })
     for (const event of found) {
       if (load.isFull) break

@@ -84,8 +84,8 @@ export class StreamRecords {
   }
 
   async make({ stream, partitions, keep }: StreamChange): Promise<void> {
-    const kept = keep === null ? '' : `${keep.ageMs ?? '-'} ${keep.events ?? '-'}`
-    this.take(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, kept]))
+    const retentionText = keep === null ? '' : `${keep.ageMs ?? '-'} ${keep.events ?? '-'}`
+    this.take(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, retentionText]))
   }
 
   /** Adds a group. An existing group is unchanged. */

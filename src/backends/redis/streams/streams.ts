@@ -12,7 +12,7 @@ import {
   streamHint,
 } from '../../protocol/index.ts'
 import { feedPruning } from '../../shared/stream-pruning.ts'
-import { together } from '../combined-call.ts'
+import { awaitAll } from '../combined-call.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
@@ -95,7 +95,7 @@ export class Streams {
       if (part === undefined) parts.set(event.partition, [event])
       else part.push(event)
     }
-    const next = new Map(await together([...parts].map((part) => this.append(request, part))))
+    const next = new Map(await awaitAll([...parts].map((part) => this.append(request, part))))
     const offsets = events.map(({ partition }) => {
       const offset = next.get(partition) ?? 0
       next.set(partition, offset + 1)

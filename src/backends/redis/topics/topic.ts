@@ -25,7 +25,7 @@ export async function describeTopics(
 }
 
 /** The keys that can remain in a queue without unfinished jobs. Registering a topic moves them to the topic's keys. */
-const KEPT = [
+const PRESERVED = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
   ...['parents', 'children', 'untold', 'leaving', 'feed'],
@@ -37,7 +37,7 @@ async function register({ session, registry }: TopicContext, { topic, partitions
   if (!(await session.detectTopic(topic))) {
     const [queue, own] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
     const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => queue.key(role))
-    const moved = KEPT.flatMap((role) => [queue.key(role), own.key(role)])
+    const moved = PRESERVED.flatMap((role) => [queue.key(role), own.key(role)])
     await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
     if (!(await session.detectTopic(topic))) return
   }
@@ -49,11 +49,11 @@ async function repartition({ session }: TopicContext, { topic, partitions }: Top
 }
 
 /** Returns null if the topic's keys were deleted manually. */
-async function topicOf(session: RedisSession, topic: string, isWanted: boolean): Promise<Topic | null> {
-  const reply = listOf(await session.run('topic_describe', topic, [isWanted ? 1 : 0]))
+async function topicOf(session: RedisSession, topic: string, isRequested: boolean): Promise<Topic | null> {
+  const reply = listOf(await session.run('topic_describe', topic, [isRequested ? 1 : 0]))
   if (reply.length === 0) return null
   const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
-  return isWanted ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }
+  return isRequested ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }
 }
 
 /** The reply has the two partition counts and the time, followed by four values for each partition. */

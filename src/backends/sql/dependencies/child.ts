@@ -14,10 +14,10 @@ import {
   type Reply,
   type Request,
 } from '../../protocol/index.ts'
-import { ENDING, type Ending } from '../jobs/finish.ts'
+import { FINISH_DEFAULTS, type JobFinish } from '../jobs/finish.ts'
 import { writeObject } from '../jobs/row.ts'
 import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
-import { end } from './parent.ts'
+import { finishJobs } from './parent.ts'
 import { type ChildRow, type Waits, waitsIn } from './release.ts'
 
 /** Returns the exponential backoff before the next dependency poll, after `count` earlier polls. */
@@ -65,7 +65,7 @@ function* notifyAll(
     'child_release',
     of('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
   )
-  const { finishedParents } = yield* end(all.flatMap(({ ending }) => ending ?? []))
+  const { finishedParents } = yield* finishJobs(all.flatMap(({ ending: jobFinish }) => jobFinish ?? []))
   return { outcomes, ...finishedParentsField(finishedParents) }
 }
 
@@ -78,7 +78,7 @@ export const finishedParentsField = (
 class Child {
   waits: Waits
   outcome: NotificationOutcome = 'waits'
-  ending: Ending | null = null
+  ending: JobFinish | null = null
   private hasChanged = false
 
   constructor(readonly row: ChildRow) {
@@ -116,11 +116,11 @@ class Child {
 
   private end(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: ParentFailed): void {
     const { id, token } = this.row
-    const how = { ...ENDING, id, from: 'waiting', token, failure }
+    const finishFields = { ...FINISH_DEFAULTS, id, from: 'waiting', token, failure }
     this.outcome = outcome
     this.ending =
       outcome === 'dead'
-        ? { ...how, to: 'dlq', keepMs: keepDeadMs, dlqCode: failure.code }
-        : { ...how, to: 'cancelled', keepMs: keepCancelledMs }
+        ? { ...finishFields, to: 'dlq', keepMs: keepDeadMs, dlqCode: failure.code }
+        : { ...finishFields, to: 'cancelled', keepMs: keepCancelledMs }
   }
 }

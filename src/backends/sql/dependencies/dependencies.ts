@@ -8,7 +8,7 @@ import { CONFLICT_RETRIES_MAX, concurrentChangeError } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { openParentsIn, pollBackoff } from './child.ts'
-import { childrenIn, ENDED, inOrder, type ParentRow, RESOLVED, withChildren } from './parent.ts'
+import { childrenIn, FINISHED, inOrder, type ParentRow, RESOLVED, withChildren } from './parent.ts'
 import { markNotified } from './release.ts'
 
 interface ParentStatusRow {
@@ -62,7 +62,7 @@ export const markRow = (id: JobId): Row => ({ id, waits: 0 })
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
   if (row === undefined) return []
-  const level = row.made_good_by === null ? ENDED : RESOLVED
+  const level = row.made_good_by === null ? FINISHED : RESOLVED
   return [{ parent, child, told: isLive(row) ? 0 : level }]
 }
 

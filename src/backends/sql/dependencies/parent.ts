@@ -5,7 +5,7 @@
 import type { JobId, TerminalState } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
-import { type Ending, finishRow } from '../jobs/finish.ts'
+import { finishRow, type JobFinish } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
@@ -13,7 +13,7 @@ import { markNotified, removeCompletedParents } from './release.ts'
  * The notification levels in the `news` and `told` columns: the parent has finished, or it failed and a replay has
  * since resolved it.
  */
-export const ENDED = 1
+export const FINISHED = 1
 export const RESOLVED = 2
 
 export interface ParentRow {
@@ -22,22 +22,22 @@ export interface ParentRow {
   readonly news: number
 }
 
-export interface Ended extends Written {
+export interface FinishResult extends Written {
   readonly finishedParents: readonly FinishedParent[]
 }
 
-export function* end(endings: readonly Ending[]): Plan<Ended> {
+export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
   const plain = yield* write(
     'job_finish',
-    endings.map((ending) => finishRow(ending)),
+    finishes.map((jobFinish) => finishRow(jobFinish)),
   )
-  const left = missed(endings, plain)
+  const left = missed(finishes, plain)
   const found = yield* read<RelatedRow>('parent_find', byId(left.map(({ id }) => id)))
   if (found.length === 0) return { ...plain, finishedParents: [] }
   const rows = new Map(found.map((row) => [row.id, row]))
   const related = left.filter(({ id }) => rows.has(id))
   const { done, finishedParents } = yield* atomically(() => finishRelated(related, rows))
-  const written = endings.map((ending, index) => plain.written[index] === true || done.includes(ending))
+  const written = finishes.map((jobFinish, index) => plain.written[index] === true || done.includes(jobFinish))
   return { ...plain, written, finishedParents }
 }
 
@@ -54,23 +54,23 @@ interface RelatedRow extends Replay {
   readonly is_parent: number
 }
 
-interface RelatedEnd {
-  readonly done: readonly Ending[]
+interface RelatedFinish {
+  readonly done: readonly JobFinish[]
   readonly finishedParents: readonly FinishedParent[]
 }
 
-function* finishRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedEnd> {
-  const isParent = ({ id }: Ending): boolean => rows.get(id)?.is_parent === 1
+function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId, RelatedRow>): Plan<RelatedFinish> {
+  const isParent = ({ id }: JobFinish): boolean => rows.get(id)?.is_parent === 1
   // A parent's record is pinned until its children have finished, unless the parent is being removed.
-  const isPinned = (ending: Ending): boolean => isParent(ending) && ending.isRemoval !== true
+  const isPinned = (jobFinish: JobFinish): boolean => isParent(jobFinish) && jobFinish.isRemoval !== true
   const outcome = yield* write(
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
-    endings.map((ending) =>
-      finishRow(isPinned(ending) ? { ...ending, keepMs: null, keepOutputMs: null } : ending, true),
+    finishes.map((jobFinish) =>
+      finishRow(isPinned(jobFinish) ? { ...jobFinish, keepMs: null, keepOutputMs: null } : jobFinish, true),
     ),
   )
-  const done = endings.filter((_, index) => outcome.written[index] === true)
+  const done = finishes.filter((_, index) => outcome.written[index] === true)
   yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
   const parents = done.filter(isParent)
   yield* change('parent_finish', parents.map(parentRow))
@@ -79,8 +79,8 @@ function* finishRelated(endings: readonly Ending[], rows: ReadonlyMap<JobId, Rel
     if (to === 'completed')
       resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
   const { fullyNotified, released } = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
-  const ended = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: ENDED }]))
-  return { done, finishedParents: [...released, ...(yield* withChildren([...ended, ...resolved]))] }
+  const finished = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
+  return { done, finishedParents: [...released, ...(yield* withChildren([...finished, ...resolved]))] }
 }
 
 /**
@@ -99,7 +99,7 @@ function* release(parents: readonly JobId[]): Plan<Notified> {
   const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
   const dependencies = yield* read<Dependency>(
     'dependency_pending',
-    parents.map((id) => ({ id, news: ENDED, limit })),
+    parents.map((id) => ({ id, news: FINISHED, limit })),
   )
   const children = childrenIn(dependencies)
   const fullyNotified = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
@@ -122,9 +122,9 @@ export const inOrder = (a: Dependency, b: Dependency): number =>
  * Returns the parameters of `parent_finish`: how long the record and the output would be retained if the job had no
  * children, and the shorter of the two times.
  */
-function parentRow({ id, to, isRemoval, output, ...ending }: Ending): Row {
-  const keepMs = isRemoval === true ? null : ending.keepMs
-  const keepOutputMs = output === null ? null : ending.keepOutputMs
+function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row {
+  const keepMs = isRemoval === true ? null : jobFinish.keepMs
+  const keepOutputMs = output === null ? null : jobFinish.keepOutputMs
   const leaveMs = Math.min(keepMs ?? Number.POSITIVE_INFINITY, keepOutputMs ?? Number.POSITIVE_INFINITY)
   const isLeaving = leaveMs < Number.POSITIVE_INFINITY
   return {

@@ -6,9 +6,9 @@
 import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
 import { STATES_AFTER } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
-import { ENDING, type Ending } from './finish.ts'
+import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 import { storeFinalUpdates } from './update.ts'
 
@@ -77,9 +77,9 @@ function* apply(group: readonly Ack[], ifExpired: boolean): Plan<Applied> {
     case 'complete':
       return yield* complete(ofKind(group, kind))
     case 'dead':
-      return yield* end(ofKind(group, kind).map((one) => ({ ...deathOf(one), ifExpired })))
+      return yield* finishJobs(ofKind(group, kind).map((one) => ({ ...deathOf(one), ifExpired })))
     case 'cancel':
-      return yield* end(ofKind(group, kind).map((one) => ({ ...cancellationOf(one), ifExpired })))
+      return yield* finishJobs(ofKind(group, kind).map((one) => ({ ...cancellationOf(one), ifExpired })))
     case 'retry':
       return yield* write('job_retry', ofKind(group, kind).map(retryRow(ifExpired)))
     case 'release':
@@ -127,7 +127,7 @@ function* explain(rest: readonly Ack[], { ifExpired, parents }: ExplainOptions):
     else if (row.state === 'running' && row.cancel_requested === 1) cancelled.push(ack)
     else ackResults.set(ack, isAfter(ack, row) ? 'alreadyApplied' : 'leaseLost')
   }
-  const outcome = yield* end(cancelled.map((one) => ({ ...cancellationOf(one), ifExpired })))
+  const outcome = yield* finishJobs(cancelled.map((one) => ({ ...cancellationOf(one), ifExpired })))
   parents.push(...outcome.finishedParents)
   cancelled.forEach((ack, index) => {
     ackResults.set(ack, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
@@ -143,29 +143,29 @@ function* complete(acks: readonly Complete[]): Plan<Applied> {
   const deleted = yield* write('job_delete', unretained.map(deletionOf))
   const done = new Set(unretained.filter((_, index) => deleted.written[index] === true))
   const rest = acks.filter((ack) => !done.has(ack))
-  const ended = yield* end(rest.map(completionOf))
-  const missing = new Set(missed(rest, ended))
-  return { written: acks.map((ack) => !missing.has(ack)), finishedParents: ended.finishedParents }
+  const finished = yield* finishJobs(rest.map(completionOf))
+  const missing = new Set(missed(rest, finished))
+  return { written: acks.map((ack) => !missing.has(ack)), finishedParents: finished.finishedParents }
 }
 
 const deletionOf = ({ id, token }: Complete): Row => ({ id, from: 'running', token })
 
-function completionOf({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): Ending {
-  return { ...ENDING, id, from: 'running', token, to: 'completed', keepMs, durationMs, output, keepOutputMs }
+function completionOf({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): JobFinish {
+  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'completed', keepMs, durationMs, output, keepOutputMs }
 }
 
-function deathOf({ id, token, keepMs, durationMs, failure, crashes, code }: Kind<'dead'>): Ending {
+function deathOf({ id, token, keepMs, durationMs, failure, crashes, code }: Kind<'dead'>): JobFinish {
   const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
   const attempt = { outcome: hasCrashed ? 'crashed' : 'failed', failure } as const
-  const ending = { ...ENDING, id, from: 'running', token, to: 'dlq', keepMs, durationMs, attempt } as const
-  return { ...ending, failure, crashes, dlqCode: code }
+  const jobFinish = { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'dlq', keepMs, durationMs, attempt } as const
+  return { ...jobFinish, failure, crashes, dlqCode: code }
 }
 
-function cancellationOf(ack: Ack): Ending {
+function cancellationOf(ack: Ack): JobFinish {
   const { id, token, keepMs, durationMs } = ack
   const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
   const attempt = { outcome: 'cancelled', failure } as const
-  return { ...ENDING, id, from: 'running', token, to: 'cancelled', keepMs, durationMs, attempt, failure }
+  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'cancelled', keepMs, durationMs, attempt, failure }
 }
 
 const flag = (is: boolean): number => (is ? 1 : 0)

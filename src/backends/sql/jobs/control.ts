@@ -3,10 +3,10 @@ import { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
-import { ENDING, type Ending } from './finish.ts'
+import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
 /** How often an operation starts over because a job changed between the read and the write. */
@@ -36,8 +36,8 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
 }
 
 /** The outcome is unknown because some of the jobs may have been changed. Repeating the call reports which. */
-export const concurrentChangeError = (count: number, what: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
-  new HoldfastError('STORE_BUSY', `${count} jobs could not be ${what} because they kept changing; try again`, {
+export const concurrentChangeError = (count: number, subject: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
+  new HoldfastError('STORE_BUSY', `${count} jobs could not be ${subject} because they kept changing; try again`, {
     details: { outcome: 'unknown' },
   })
 
@@ -56,35 +56,35 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
   const found = yield* read<FoundRow>('job_find', byId(ids))
   const rows = new Map(found.map((row) => [row.id, row]))
   const requests: JobId[] = []
-  const endings: Ending[] = []
+  const finishes: JobFinish[] = []
   for (const id of ids) {
     const row = rows.get(id)
     if (row === undefined) outcomes.set(id, 'not_found')
     else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
     else if (row.state === 'running' && !options.force) requests.push(id)
-    else endings.push(finishOf(row, options))
+    else finishes.push(finishOf(row, options))
   }
   const requested = yield* write('cancel_request', byId(requests))
   requests.forEach((id, index) => {
     if (requested.written[index] === true) outcomes.set(id, 'requested')
   })
-  const ended = yield* end(endings)
-  options.parents.push(...ended.finishedParents)
-  endings.forEach(({ id }, index) => {
-    if (ended.written[index] === true) outcomes.set(id, 'cancelled')
+  const finished = yield* finishJobs(finishes)
+  options.parents.push(...finished.finishedParents)
+  finishes.forEach(({ id }, index) => {
+    if (finished.written[index] === true) outcomes.set(id, 'cancelled')
   })
   return outcomes
 }
 
-function finishOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): Ending {
+function finishOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): JobFinish {
   const isRunning = state === 'running'
-  const ending = { ...ENDING, id, from: state, token, keepMs, keepsToken: false } as const
+  const jobFinish = { ...FINISH_DEFAULTS, id, from: state, token, keepMs, keepsToken: false } as const
   if (dead !== undefined) {
     const attempt = isRunning ? ({ outcome: 'failed', failure: dead } as const) : null
-    return { ...ending, to: 'dlq', attempt, failure: dead, dlqCode: dead.code }
+    return { ...jobFinish, to: 'dlq', attempt, failure: dead, dlqCode: dead.code }
   }
   const failure = { code: 'CANCELLED', message: 'cancelled by force while it ran' }
-  return { ...ending, to: 'cancelled', attempt: isRunning ? { outcome: 'cancelled', failure } : null }
+  return { ...jobFinish, to: 'cancelled', attempt: isRunning ? { outcome: 'cancelled', failure } : null }
 }
 
 export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {

@@ -1,8 +1,8 @@
 /** Dead-letters a job whose row cannot be decoded, so that it does not block its queue forever. */
 import type { JobId } from '../../../core/job.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import type { Plan } from '../plan.ts'
-import { ENDING } from './finish.ts'
+import { FINISH_DEFAULTS } from './finish.ts'
 
 export interface CorruptJob {
   readonly id: JobId
@@ -14,5 +14,5 @@ export interface CorruptJob {
 export function* deadLetterCorrupt({ problem, ...row }: CorruptJob): Plan<void> {
   const dlqCode = 'STORE_CORRUPT'
   const failure = { code: dlqCode, message: problem }
-  yield* end([{ ...ENDING, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])
+  yield* finishJobs([{ ...FINISH_DEFAULTS, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])
 }

@@ -3,9 +3,9 @@ import type { JobId } from '../../../core/job.ts'
 import type { DeadRetention } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
 import { deadRetentionIn, queueOf } from '../../shared/retention.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import { byQueue, change, type Plan, read } from '../plan.ts'
-import { ENDING, type Ending } from './finish.ts'
+import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import type { FoundRow } from './row.ts'
 
 /** The most jobs per queue that one claim promotes or dead-letters. The next claim handles the rest. */
@@ -26,9 +26,9 @@ export interface ExpiryScan {
 /** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
 export function* deadLetterExpired({ queues, limit, keepDead }: ExpiryScan): Plan<readonly JobId[]> {
   const rows = yield* read<Pick<FoundRow, 'id' | 'state' | 'token'>>('deadline_passed', byQueue(queues, { limit }))
-  const endings = rows.map(
-    ({ id, state, token }): Ending => ({
-      ...ENDING,
+  const finishes = rows.map(
+    ({ id, state, token }): JobFinish => ({
+      ...FINISH_DEFAULTS,
       id,
       from: state,
       token,
@@ -38,6 +38,6 @@ export function* deadLetterExpired({ queues, limit, keepDead }: ExpiryScan): Pla
       dlqCode: DEADLINE_FAILURE.code,
     }),
   )
-  const { written } = yield* end(endings)
+  const { written } = yield* finishJobs(finishes)
   return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
 }

@@ -7,7 +7,7 @@ import { markRow } from '../dependencies/dependencies.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
-import { ENDING, finishRow } from './finish.ts'
+import { FINISH_DEFAULTS, finishRow } from './finish.ts'
 import { corrupt, readState } from './row.ts'
 
 /** How often an enqueue is retried because the job that had its idempotency key disappeared. */
@@ -150,8 +150,8 @@ function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
 
 /** Finds the jobs that an earlier send of this request created and that have finished since. */
 function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
-  const ended = yield* read<{ id: string; state: string }>('archive_find', byId(jobs.map(({ id }) => id)))
-  const states = new Map(ended.map(({ id, state }) => [id, readState(state, id)]))
+  const finished = yield* read<{ id: string; state: string }>('archive_find', byId(jobs.map(({ id }) => id)))
+  const states = new Map(finished.map(({ id, state }) => [id, readState(state, id)]))
   return new Map(
     jobs.flatMap((job) => {
       const state = states.get(job.id)
@@ -167,7 +167,7 @@ function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
  */
 function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findFinished(created)
-  const withdrawal = { ...ENDING, token: null, to: 'cancelled', keepMs: 0 } as const
+  const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', keepMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
     ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, true)),
   )

@@ -7,7 +7,7 @@ import type { AttemptOutcome, Failure, JobId, Payload, TerminalState } from '../
 import type { Row } from '../plan.ts'
 import { writeObject } from './row.ts'
 
-export interface Ending {
+export interface JobFinish {
   readonly id: JobId
   /** The state that the job must be in. Its token must equal `token`, too. */
   readonly from: string
@@ -33,8 +33,8 @@ export interface Ending {
   readonly isRemoval?: true
 }
 
-/** Default values for an `Ending`. */
-export const ENDING = {
+/** Default values for an `JobFinish`. */
+export const FINISH_DEFAULTS = {
   attempt: null,
   durationMs: null,
   failure: null,
@@ -45,37 +45,37 @@ export const ENDING = {
   keepOutputMs: null,
   keepsToken: true,
   ifExpired: false,
-} as const satisfies Partial<Ending>
+} as const satisfies Partial<JobFinish>
 
 /** The output to write. A job with children is ended without retention times (`parent.ts`), so its output is written. */
-export const retainedOutput = (ending: Pick<Ending, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
-  ending.keepMs === 0 || ending.keepOutputMs === 0 ? null : ending.output
+export const retainedOutput = (jobFinish: Pick<JobFinish, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
+  jobFinish.keepMs === 0 || jobFinish.keepOutputMs === 0 ? null : jobFinish.output
 
 /**
  * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
  * jobs (see `parent.ts`).
  */
-export function finishRow({ attempt, ...ending }: Ending, hasDependents = false): Row {
-  const isRetained = ending.keepMs === null || ending.keepMs > 0
+export function finishRow({ attempt, ...jobFinish }: JobFinish, hasDependents = false): Row {
+  const isRetained = jobFinish.keepMs === null || jobFinish.keepMs > 0
   return {
-    id: ending.id,
-    from: ending.from,
-    token: ending.token,
-    to: ending.to,
-    keep_ms: ending.keepMs,
+    id: jobFinish.id,
+    from: jobFinish.from,
+    token: jobFinish.token,
+    to: jobFinish.to,
+    keep_ms: jobFinish.keepMs,
     kept: isRetained ? 1 : 0,
     dropped: isRetained ? 0 : 1,
     outcome: attempt?.outcome ?? null,
     attempt_failure: writeObject(attempt?.failure ?? null),
-    duration_ms: ending.durationMs,
-    failure: writeObject(ending.failure),
-    failure_if_none: writeObject(ending.failureIfNone),
-    crashes: ending.crashes,
-    dlq_code: ending.dlqCode,
-    output: retainedOutput(ending),
-    keep_output_ms: ending.keepOutputMs,
-    keeps_token: ending.keepsToken ? 1 : 0,
-    if_expired: ending.ifExpired ? 1 : 0,
+    duration_ms: jobFinish.durationMs,
+    failure: writeObject(jobFinish.failure),
+    failure_if_none: writeObject(jobFinish.failureIfNone),
+    crashes: jobFinish.crashes,
+    dlq_code: jobFinish.dlqCode,
+    output: retainedOutput(jobFinish),
+    keep_output_ms: jobFinish.keepOutputMs,
+    keeps_token: jobFinish.keepsToken ? 1 : 0,
+    if_expired: jobFinish.ifExpired ? 1 : 0,
     linked: hasDependents ? 1 : 0,
   }
 }

@@ -13,7 +13,7 @@ import { type JobRow, readJob, writeObject } from './row.ts'
 const FIRST_WINDOW = 5_000
 const SCANNED = { few: 10_000, many: 40_000 } as const
 /** Up to this many live jobs, the state indexes are faster than a table scan. */
-const FEW = 5_000
+const CANDIDATES_MAX = 5_000
 
 export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'>): Plan<Reply<'job.list'>> {
   const before = sequenceBefore(query.cursor)
@@ -48,13 +48,13 @@ const ALL_QUEUES = { first: '', last: '~' } as const
 function* filterOf(query: ListQuery): Plan<Filter> {
   const { states, queue } = query
   const live = states?.filter((state) => !isTerminal(state)) ?? null
-  const ended = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
-  if (live?.length === 0) return { query, live, ended, few: [] }
-  if (live === null && queue === null) return { query, live, ended, few: null }
+  const finished = TERMINAL_STATES.filter((state) => states === null || states.includes(state))
+  if (live?.length === 0) return { query, live, ended: finished, few: [] }
+  if (live === null && queue === null) return { query, live, ended: finished, few: null }
   const queues = queue === null ? ALL_QUEUES : { first: queue, last: queue }
-  const row = { ...queues, states: JSON.stringify(live ?? LIVE_STATES), limit: FEW }
+  const row = { ...queues, states: JSON.stringify(live ?? LIVE_STATES), limit: CANDIDATES_MAX }
   const [found] = yield* read<{ seqs: string | null }>('list_few', [row])
-  return { query, live, ended, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
+  return { query, live, ended: finished, few: JSON.parse(found?.seqs ?? 'null') as readonly number[] | null }
 }
 
 /** Returns true if the query may have to scan many jobs per match. */
@@ -95,23 +95,26 @@ function* listWithin(filter: Filter, { before: first, endsAt, clock }: Limits): 
 }
 
 /** Returns true if the query scans the whole archive without an index. */
-const scansArchive = ({ query, ended }: Filter): boolean => query.queue === null && ended.includes('completed')
+const scansArchive = ({ query, ended: finished }: Filter): boolean =>
+  query.queue === null && finished.includes('completed')
 
 /** Returns the sequence number of the next job that the scan would reach, plus one. */
 function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
   const query = { ...filter.query, type: null }
-  const ended = scansArchive(filter) ? TERMINAL_STATES : filter.ended
+  const finished = scansArchive(filter) ? TERMINAL_STATES : filter.ended
   const live = yield* liveRows({ ...filter, query: { ...query, queue: null }, live: null }, bounds)
-  const archived = yield* archivedRows({ ...filter, query, ended }, bounds)
+  const archived = yield* archivedRows({ ...filter, query, ended: finished }, bounds)
   return Math.max(0, ...[...live, ...archived].map(({ seq }) => seq)) + 1
 }
 
 function* countBetween(filter: Filter, before: number, floor: number): Plan<number> {
-  const { query, ended, few } = filter
+  const { query, ended: finished, few } = filter
   const every = scansArchive(filter)
   const row = { queue: query.queue, before, floor, live: few === null ? 1 : 0, every: every ? 1 : 0 }
-  const [probe] = yield* read<{ jobs: number }>('list_probe', [{ ...row, states: JSON.stringify(every ? [] : ended) }])
+  const [probe] = yield* read<{ jobs: number }>('list_probe', [
+    { ...row, states: JSON.stringify(every ? [] : finished) },
+  ])
   return (probe?.jobs ?? 0) + between(few ?? [], { before, floor }).length
 }
 
@@ -144,17 +147,17 @@ function* liveRows({ query: { queue, type }, live, few }: Filter, bounds: Bounds
 }
 
 /** Picks the index that fits the query, because the archive may contain millions of jobs. */
-function* archivedRows({ query: { queue, type }, ended }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
+function* archivedRows({ query: { queue, type }, ended: finished }: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, type }
   if (queue !== null)
     return yield* read<JobRow>(
       'archive_list_queue',
-      ended.map((state) => ({ ...row, queue, state })),
+      finished.map((state) => ({ ...row, queue, state })),
     )
-  if (ended.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
+  if (finished.length === TERMINAL_STATES.length) return yield* read<JobRow>('archive_list', [{ ...row, state: null }])
   // Most archived jobs are completed, so a scan from the newest finds them quickly. The other states have an index.
   const rowsIn = (isCompleted: boolean): readonly Row[] =>
-    ended.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
+    finished.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
   return [
     ...(yield* read<JobRow>('archive_list', rowsIn(true))),
     ...(yield* read<JobRow>('archive_list_state', rowsIn(false))),

@@ -5,10 +5,10 @@
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
 import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import { byId, change, missed, type Plan, read, write } from '../plan.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
-import { ENDING } from './finish.ts'
+import { FINISH_DEFAULTS } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
 export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
@@ -24,11 +24,11 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
   }
   if (open.length > 0) throw concurrentChangeError(open.length, 'removed')
   // A duplicate id finds the job already removed.
-  const isGone = new Set<JobId>()
+  const removedIds = new Set<JobId>()
   return {
     outcomes: ids.map((id) => {
-      const outcome = isGone.has(id) ? 'not_found' : (outcomes.get(id) ?? 'not_found')
-      if (outcome === 'removed') isGone.add(id)
+      const outcome = removedIds.has(id) ? 'not_found' : (outcomes.get(id) ?? 'not_found')
+      if (outcome === 'removed') removedIds.add(id)
       return outcome
     }),
   }
@@ -41,19 +41,19 @@ type Found = Pick<FoundRow, 'id' | 'state' | 'token'>
  * other tables, so the cheap `job_delete` is tried first.
  */
 function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
-  const ended = found.filter(({ id, state }) => isTerminal(readState(state, id)))
-  const waiting = found.filter((row) => !ended.includes(row) && row.state !== 'running')
-  const deleted = yield* write('archive_remove', byId(ended.map(({ id }) => id)))
-  yield* change('parent_drop', byId(ended.map(({ id }) => id)))
+  const finished = found.filter(({ id, state }) => isTerminal(readState(state, id)))
+  const waiting = found.filter((row) => !finished.includes(row) && row.state !== 'running')
+  const deleted = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
+  yield* change('parent_drop', byId(finished.map(({ id }) => id)))
   const plain = yield* write(
     'job_delete',
     waiting.map(({ id, state, token }) => ({ id, from: state, token })),
   )
   const rest = missed(waiting, plain)
-  const how = { ...ENDING, to: 'cancelled', keepMs: 0, isRemoval: true } as const
-  const withdrawn = yield* end(rest.map(({ id, state, token }) => ({ ...how, id, from: state, token })))
-  const left = new Set([...missed(ended, deleted), ...missed(rest, withdrawn)])
-  return [...ended, ...waiting].flatMap((row) => (left.has(row) ? [] : [row.id]))
+  const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', keepMs: 0, isRemoval: true } as const
+  const withdrawn = yield* finishJobs(rest.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })))
+  const left = new Set([...missed(finished, deleted), ...missed(rest, withdrawn)])
+  return [...finished, ...waiting].flatMap((row) => (left.has(row) ? [] : [row.id]))
 }
 
 interface ScannedRow extends Found {

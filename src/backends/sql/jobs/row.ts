@@ -219,8 +219,8 @@ export function readAttempt(row: AttemptRow, id: string): AttemptRecord {
 }
 
 /** Creates the error for stored data that Holdfast would not have written. */
-export function corrupt(what: string, details: Readonly<Record<string, unknown>>, cause?: unknown): HoldfastError {
-  return new HoldfastError('STORE_CORRUPT', `the store contains a corrupt ${what}`, {
+export function corrupt(subject: string, details: Readonly<Record<string, unknown>>, cause?: unknown): HoldfastError {
+  return new HoldfastError('STORE_CORRUPT', `the store contains a corrupt ${subject}`, {
     details: { ...details, outcome: 'refused' },
     cause,
   })

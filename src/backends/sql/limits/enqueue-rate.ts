@@ -28,11 +28,11 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
-    const gates = yield* read<EnqueueRateRow>('gate_lock', byQueue(queues))
+    const enqueueRates = yield* read<EnqueueRateRow>('gate_lock', byQueue(queues))
     for (const queue of queues) {
       const ofQueue = jobs.filter((job) => job.queue === queue)
-      const gate = gates.find((row) => row.lane === queue)
-      for (const [job, result] of yield* admitTo(gate, ofQueue, steps)) results.set(job, result)
+      const enqueueRate = enqueueRates.find((row) => row.lane === queue)
+      for (const [job, result] of yield* admitTo(enqueueRate, ofQueue, steps)) results.set(job, result)
     }
     return results
   })
@@ -40,17 +40,17 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
 
 /** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
 function* admitTo(
-  gate: EnqueueRateRow | undefined,
+  enqueueRate: EnqueueRateRow | undefined,
   all: readonly JobDefinition[],
   { store, findKnown, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
-  const isTopic = (gate?.partitions ?? null) !== null
+  const isTopic = (enqueueRate?.partitions ?? null) !== null
   const jobs = all.filter((job) => isForTopic(job) === isTopic)
   const results = new Map<JobDefinition, EnqueueResult>()
   for (const job of all)
     if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
   if (jobs.length === 0) return results
-  if (gate === undefined) {
+  if (enqueueRate === undefined) {
     // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
     // created the job, which has since run and been deleted.
     const gone = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
@@ -64,24 +64,24 @@ function* admitTo(
     keys.add(idempotencyKey)
     return isFirst
   })
-  const rate = enqueueRateOf(gate)
-  let bucket = bucketOf(gate)
-  const tokens = rate === null ? first.length : tokensAt(rate, bucket, gate.now)
+  const rate = enqueueRateOf(enqueueRate)
+  let bucket = bucketOf(enqueueRate)
+  const tokens = rate === null ? first.length : tokensAt(rate, bucket, enqueueRate.now)
   const { created } = yield* store(first.slice(0, tokens), true)
   for (const [job, result] of created) results.set(job, result)
   const rest = jobs.filter((job) => !results.has(job))
   for (const [job, result] of yield* findKnown(rest)) results.set(job, result)
   if (rate === null) return results
   if (created.size > 0) {
-    bucket = taken(rate, bucket, gate.now, created.size)
+    bucket = taken(rate, bucket, enqueueRate.now, created.size)
     yield* change(isTopic ? 'topic_rate' : 'gate_set', [
-      { ...gate, queue: gate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
+      { ...enqueueRate, queue: enqueueRate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
     ])
   }
   const refused = jobs.filter((job) => !results.has(job))
   if (refused.length === 0) return results
-  yield* change('throttle_add', [{ queue: gate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
-  const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, gate.now))
+  yield* change('throttle_add', [{ queue: enqueueRate.lane, reason: 'ENQUEUE_RATE_EXCEEDED', count: refused.length }])
+  const retryAfterMs = Math.max(1, nextTokenInMs(rate, bucket, enqueueRate.now))
   for (const job of refused) results.set(job, { outcome: 'refused', id: job.id, retryAfterMs })
   return results
 }

@@ -44,7 +44,7 @@ export interface Candidate {
 export interface QueueClaim {
   readonly claim: Claim
   readonly queue: string
-  readonly wanted: number
+  readonly requested: number
   /** The position of the first claimed job within the whole claim. It becomes part of the lease token. */
   readonly ordinal: number
   /** The payload bytes of the whole claim, across its queues. */
@@ -80,21 +80,21 @@ export function* claimLimited(
   queueClaim: QueueClaim,
   lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<QueueClaimResult> {
-  const { queue, wanted } = queueClaim
+  const { queue, requested } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
   const limits = limitsOf(row, undefined)
   const { inFlight, keys } = yield* runningCounts(queue)
   const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
-  const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
+  const allowed = Math.min(requested, allowance.slots, allowance.tokens)
   const picker = new JobPicker(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
   const after = allowed > 0 ? yield* picker.pick(allowed, row.parked_after) : row.parked_after
   const jobs = picker.picked.length > 0 ? yield* lease(picker.picked, queueClaim) : []
   const isReady = (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
   const hasReady = isReady || picker.isTruncated
   const hasParked = yield* isAnyParked(queue, AFTER_LABELS)
-  const outcome = { wanted, granted: picker.picked.length, hasReady, hasParked }
+  const outcome = { requested, granted: picker.picked.length, hasReady, hasParked }
   let bucket = bucketOf(row)
   if (limits.rate !== null && jobs.length > 0) bucket = taken(limits.rate, bucket, row.now, jobs.length)
   const reason = throttleOf(allowance, outcome)
@@ -112,8 +112,8 @@ export function* claimLimited(
 /** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
 function* dropUnusedRows(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
-  const gates = yield* read<EnqueueRateRow>('gate_list', [{}])
-  if (!gates.some((gate) => gate.lane === queue && enqueueRateOf(gate) !== null))
+  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
+  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && enqueueRateOf(enqueueRate) !== null))
     yield* change('throttle_drop', [{ queue }])
 }
 

@@ -57,8 +57,8 @@ export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bu
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
 }
 
-export function limitsOf(row: QueueRow | undefined, gate: EnqueueRateRow | undefined): QueueLimits {
-  const enqueueRate = gate === undefined ? null : enqueueRateOf(gate)
+export function limitsOf(row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): QueueLimits {
+  const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
   if (row === undefined) return { ...NO_LIMITS, enqueueRate }
   const { rate_limit: limit, rate_per_ms: perMs, rate_burst: burst } = row
   const rate = limit === null || perMs === null || burst === null ? null : { limit, perMs, burst }

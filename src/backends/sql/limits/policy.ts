@@ -29,22 +29,22 @@ export function* policy(
     })
   }
   const rows = yield* read<QueueRow>('queue_list', [{}])
-  const gates = yield* read<EnqueueRateRow>('gate_list', [{}])
+  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
   const used: QueueUsage[] = []
   for (const queue of usage) {
     const same = (row: { readonly lane: string }): boolean => row.lane === queue
-    used.push(yield* usageOf(queue, rows.find(same), gates.find(same)))
+    used.push(yield* usageOf(queue, rows.find(same), enqueueRates.find(same)))
   }
-  return { policies: policiesOf(rows, gates), usage: used }
+  return { policies: policiesOf(rows, enqueueRates), usage: used }
 }
 
-function policiesOf(rows: readonly QueueRow[], gates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
-  const queues = [...new Set([...rows, ...gates].map(({ lane }) => lane))]
+function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
+  const queues = [...new Set([...rows, ...enqueueRates].map(({ lane }) => lane))]
   return queues.flatMap((queue) => {
     const row = rows.find((each) => each.lane === queue)
     const limits = limitsOf(
       row,
-      gates.find((each) => each.lane === queue),
+      enqueueRates.find((each) => each.lane === queue),
     )
     const paused = row?.paused === 1
     const pause = pauseOf(row)
@@ -61,27 +61,27 @@ function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange):
   return paused ? { pause: { by: null, reason: null, ...pause, since: before?.since ?? NOW } } : {}
 }
 
-function* changeQueue(wanted: PolicyChange): Plan<void> {
-  const { queue, paused } = wanted
+function* changeQueue(requested: PolicyChange): Plan<void> {
+  const { queue, paused } = requested
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const [gate] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
-  const before = limitsOf(row, gate)
-  const after = changed(before, wanted)
+  const [rateRow] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
+  const before = limitsOf(row, rateRow)
+  const after = changed(before, requested)
   const isPaused = paused ?? row?.paused === 1
   const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
   const needsLimitedClaim = limitsClaims(after) || hasParked
   if (isPaused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
-    const policy = { queue, paused: isPaused, ...pauseAfter(row, wanted), ...after }
+    const policy = { queue, paused: isPaused, ...pauseAfter(row, requested), ...after }
     const set = { ...queueRow(policy, bucket), limited: needsLimitedClaim ? 1 : 0 }
     yield* change('queue_set', [set])
   } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
-  const isTopic = (gate?.partitions ?? null) !== null
+  const isTopic = (rateRow?.partitions ?? null) !== null
   if (after.enqueueRate !== null || isTopic) {
     const rate = after.enqueueRate
-    const bucket = gate === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(gate))
+    const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(rateRow))
     yield* change(isTopic ? 'topic_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
-  } else if (gate !== undefined) yield* change('gate_drop', [{ queue }])
+  } else if (rateRow !== undefined) yield* change('gate_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
 
@@ -110,18 +110,19 @@ interface ThrottleRow {
   readonly last_at: number
 }
 
-function* usageOf(queue: string, row: QueueRow | undefined, gate: EnqueueRateRow | undefined): Plan<QueueUsage> {
-  const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, gate)
+function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
+  const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
   const { inFlight, keys } = yield* runningCounts(queue)
   const full = [...keys].filter(([, running]) => maxPerKey !== null && running >= maxPerKey).map(([key]) => key)
   const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
-  const enqueueRate = gate === undefined ? null : enqueueRateOf(gate)
+  const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
   const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
   return {
     queue,
     inFlight,
     tokens: row === undefined || rate === null ? null : tokensAt(rate, bucketOf(row), row.now),
-    enqueueTokens: gate === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(gate), gate.now),
+    enqueueTokens:
+      rateRow === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(rateRow), rateRow.now),
     fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
     parked: parked?.jobs ?? 0,
     throttles: throttles.map(({ reason, count, first_at, last_at }) => ({

@@ -6,10 +6,10 @@ import type { JobId } from '../../../core/job.ts'
 import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type TypeReport } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
-import { end } from '../dependencies/parent.ts'
+import { finishJobs } from '../dependencies/parent.ts'
 import { isLabel, labelOf, typeIn } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
-import { ENDING } from '../jobs/finish.ts'
+import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
 import { byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
@@ -23,8 +23,8 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   if (request.isContinuation !== true) trim.forget()
   let pruned = yield* change('archive_prune', [{ limit }])
   const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
-  const room = limit - pruned - outputsDropped
-  if (keepCounts !== undefined && room > 0) pruned += yield* trim.run(keepCounts, room)
+  const remaining = limit - pruned - outputsDropped
+  if (keepCounts !== undefined && remaining > 0) pruned += yield* trim.run(keepCounts, remaining)
   let promoted = 0
   for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
@@ -131,13 +131,13 @@ function* deadLetterType(
   const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= old.before)
   const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, old.limit)
   const failureIfNone = unknownTypeFailure(type)
-  const how = {
+  const finishFields = {
     from: 'queued',
     to: 'dlq',
     keepMs: deadRetentionIn(request, queue),
     failureIfNone,
     dlqCode: failureIfNone.code,
   } as const
-  const { written } = yield* end(rows.map((row) => ({ ...ENDING, ...how, ...row })))
+  const { written } = yield* finishJobs(rows.map((row) => ({ ...FINISH_DEFAULTS, ...finishFields, ...row })))
   return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
 }

@@ -40,11 +40,11 @@ export class Trim {
     const key = JSON.stringify(rule)
     const range = this.#left.get(key) ?? (yield* surplusOf(rule))
     if (range === undefined) return 0
-    const gone = yield* read<{ seq: number }>('archive_trim', [{ ...rule, ...range, limit }])
-    const after = gone.reduce((latest, { seq }) => Math.max(latest, seq), range.after)
-    if (gone.length < limit) this.#left.delete(key)
+    const deleted = yield* read<{ seq: number }>('archive_trim', [{ ...rule, ...range, limit }])
+    const after = deleted.reduce((latest, { seq }) => Math.max(latest, seq), range.after)
+    if (deleted.length < limit) this.#left.delete(key)
     else this.#left.set(key, { after, last: range.last })
-    return gone.length
+    return deleted.length
   }
 }
 

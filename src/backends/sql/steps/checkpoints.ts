@@ -138,8 +138,8 @@ const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
 function* signalOne({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
   const [job] = yield* read<LockedRow>('signal_lock', byId([id]))
   if (job === undefined) return yield* signalFinished(id, key)
-  const sought = { seq: job.seq, key }
-  const [found] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [sought], sought)
+  const lookup = { seq: job.seq, key }
+  const [found] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [lookup], lookup)
   if (found?.is_known === 1) return 'stored'
   if ((found?.waiting ?? 0) >= SIGNALS_MAX || (found?.bytes ?? 0) >= SIGNAL_BYTES_MAX) return 'full'
   const awaits = readObject<readonly string[]>(job.awaits, id, 'awaits') ?? []

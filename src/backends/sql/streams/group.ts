@@ -31,8 +31,8 @@ interface FoundGroup {
 /** Returns the groups of these streams, ordered by name within each stream. */
 export function* groupsOf(streamIds: readonly number[]): Plan<readonly FoundGroup[]> {
   const groups: (FoundGroup & { readonly positions: StoredPosition[] })[] = []
-  const wanted = streamIds.map((stream_id) => ({ stream_id }))
-  for (const row of yield* read<GroupRow>('group_list', wanted)) {
+  const parameters = streamIds.map((stream_id) => ({ stream_id }))
+  for (const row of yield* read<GroupRow>('group_list', parameters)) {
     const { stream_id, name } = row
     let group = groups.at(-1)
     if (group?.stream_id !== stream_id || group.name !== name) {
@@ -115,10 +115,10 @@ function* changeLocked({ stream, group: name, changes }: GroupRequest): Plan<Gro
   const partitions = (yield* listParts([stream_id])).map(({ first, last }) => ({ first, end: last }))
   const before = rows.length === 0 ? null : rows
   const { outcomes, positions } = changeGroup(before, changes, { partitions, now })
-  const isGone = before !== null && changes.some(({ kind }) => kind === 'drop')
-  if (isGone) yield* change('group_drop', [{ stream_id, name }])
+  const isDropped = before !== null && changes.some(({ kind }) => kind === 'drop')
+  if (isDropped) yield* change('group_drop', [{ stream_id, name }])
   const moved = (positions ?? []).flatMap((position, partition) =>
-    isGone || position !== before?.[partition] ? [rowOf(position, { stream_id, name, partition })] : [],
+    isDropped || position !== before?.[partition] ? [rowOf(position, { stream_id, name, partition })] : [],
   )
   yield* change('group_set', moved)
   return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
@@ -172,8 +172,8 @@ function* firstYoung(
   { olderThanMs, limit }: Request<'stream.prune'>,
 ): Plan<ReadonlyMap<number, number>> {
   if (olderThanMs === null) return new Map()
-  const wanted = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
-  const found = yield* read<{ part: number; place: number }>('event_young', wanted)
+  const parameters = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
+  const found = yield* read<{ part: number; place: number }>('event_young', parameters)
   const oldest = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
   return new Map([...oldest, ...found.map(({ part, place }) => [part, place] as const)])
 }

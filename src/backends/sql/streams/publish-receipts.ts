@@ -17,8 +17,11 @@ export function parseFirstOffsets(text: string, stream: string): FirstOffsets {
 }
 
 /** Returns the offset of each event. Events in the same partition have consecutive offsets. */
-export function offsetsFrom(firsts: FirstOffsets, events: readonly Pick<NewEvent, 'partition'>[]): readonly number[] {
-  const next = new Map(firsts)
+export function offsetsFrom(
+  firstOffsets: FirstOffsets,
+  events: readonly Pick<NewEvent, 'partition'>[],
+): readonly number[] {
+  const next = new Map(firstOffsets)
   return events.map(({ partition }) => {
     const offset = next.get(partition) ?? 0
     next.set(partition, offset + 1)

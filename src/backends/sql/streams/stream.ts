@@ -13,8 +13,8 @@ export function* describeStreams(
     yield* apply(one)
     if (one.isFed !== undefined) yield* feed(one, fence)
   }
-  const wanted = names === null ? [{}] : names.map((stream) => ({ stream }))
-  const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', wanted)
+  const parameters = names === null ? [{}] : names.map((stream) => ({ stream }))
+  const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', parameters)
   const ids = [...new Set(rows.map(({ stream_id }) => stream_id))]
   // Read the groups before the partitions, so that no acknowledged offset appears to be past the end of its partition.
   const groups = yield* groupsOf(ids)
@@ -75,14 +75,14 @@ type EventRow = readonly [
 ]
 
 export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stream.read'>> {
-  const wanted = reads.map(({ stream, partition, after, limit, bytes = null }, i) => {
+  const parameters = reads.map(({ stream, partition, after, limit, bytes = null }, i) => {
     return { i, stream, partition, limit, after: Math.max(0, after), bytes }
   })
-  const rows = yield* read<EventRow>('event_list', wanted)
+  const rows = yield* read<EventRow>('event_list', parameters)
   const waiting = rows.flatMap((row) => (row[1] === null && row[8] > 0 ? [row[8]] : []))
   if (waiting.length === 0) return { parts: gather(reads, rows) }
   yield* assignOffsets(waiting)
-  return { parts: gather(reads, yield* read<EventRow>('event_list', wanted)) }
+  return { parts: gather(reads, yield* read<EventRow>('event_list', parameters)) }
 }
 
 function gather(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {

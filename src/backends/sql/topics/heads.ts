@@ -54,7 +54,7 @@ export function* claimHeads(
   queueClaim: QueueClaim,
   lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<HeadClaimResult> {
-  const { claim, queue, wanted, load } = queueClaim
+  const { claim, queue, requested, load } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const topic = linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
   if (topic === null || row?.paused === 1) return NOTHING
@@ -65,7 +65,7 @@ export function* claimHeads(
   const { inFlight, keys } = limitsClaims(limits) ? yield* runningCounts(queue) : NONE_RUNNING
   const bucket = bucketOf(row ?? { rate_debt: 0, rate_at: 0 })
   const allowance = allowanceOf(limits, bucket, inFlight, topic.now)
-  const allowed = Math.min(wanted, allowance.slots, allowance.tokens)
+  const allowed = Math.min(requested, allowance.slots, allowance.tokens)
   const picked: Candidate[] = []
   let scanned = 0
   for (const head of ready) {
@@ -81,7 +81,7 @@ export function* claimHeads(
   }
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
   const hasParked = scanned > picked.length
-  const outcome = { wanted, granted: picked.length, hasReady: scanned < ready.length, hasParked }
+  const outcome = { requested, granted: picked.length, hasReady: scanned < ready.length, hasParked }
   const more = mayClaimMore(allowance, outcome)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
@@ -95,11 +95,11 @@ export function* claimHeads(
 }
 
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */
-function* eligibleHeads(topic: TopicLines, wanted: readonly number[]): Plan<readonly HeadRow[]> {
+function* eligibleHeads(topic: TopicLines, requested: readonly number[]): Plan<readonly HeadRow[]> {
   const { queue, partitions, before, firstLine } = topic
-  if (before === null) return yield* headsIn(queue, linesOf(topic, wanted))
+  if (before === null) return yield* headsIn(queue, linesOf(topic, requested))
   const heads = yield* headsIn(queue, allLines(topic))
   if (!heads.some(({ line }) => isOld(topic, line)))
     yield* change('topic_set', [{ queue, partitions, partitions_before: null, first_line: firstLine }])
-  return openHeads(topic, heads).filter(({ line }) => wanted.includes(partitionIn(line)))
+  return openHeads(topic, heads).filter(({ line }) => requested.includes(partitionIn(line)))
 }

@@ -16,9 +16,9 @@ export interface TopicLines {
 }
 
 /** Returns null if the queue is not a topic. */
-export function linesIn(gate: EnqueueRateRow | undefined): TopicLines | null {
-  if (gate === undefined || gate.partitions === null) return null
-  const { lane: queue, partitions, partitions_before: before, first_line, now } = gate
+export function linesIn(enqueueRate: EnqueueRateRow | undefined): TopicLines | null {
+  if (enqueueRate === undefined || enqueueRate.partitions === null) return null
+  const { lane: queue, partitions, partitions_before: before, first_line, now } = enqueueRate
   return { queue, partitions, before, firstLine: first_line ?? 0, now }
 }
 
@@ -36,8 +36,11 @@ export const isOld = ({ firstLine }: TopicLines, line: number): boolean => line 
 export const isLate = ({ firstLine, before }: TopicLines, line: number): boolean =>
   line < (before === null ? firstLine : firstLine - PARTITIONS_MAX)
 
-export const linesOf = ({ partitions, firstLine }: TopicLines, wanted: readonly number[]): readonly number[] =>
-  wanted.filter((partition) => partition < partitions).map((partition) => firstLine + partition)
+export const linesOf = (
+  { partitions, firstLine }: TopicLines,
+  partitionNumbers: readonly number[],
+): readonly number[] =>
+  partitionNumbers.filter((partition) => partition < partitions).map((partition) => firstLine + partition)
 
 /** Returns the lines of the previous partition count, followed by the current ones. */
 export function allLines(topic: TopicLines): readonly number[] {
@@ -61,7 +64,7 @@ export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]
   const { partitions: count, before } = topic
   if (before === null) return heads
   const old = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionIn(line)))
-  const held = new Set(
+  const occupied = new Set(
     heads
       .filter((head) => !isOld(topic, head.line) && head.lease_epoch > 0)
       .flatMap(({ line }) => partitionsBefore(partitionIn(line), { before, count })),
@@ -71,7 +74,7 @@ export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]
     const partition = partitionIn(line)
     if (isOld(topic, line)) {
       // @guard sql-new-partition-waits-for-old-jobs
-      return !held.has(partition)
+      return !occupied.has(partition)
     }
     return partitionsBefore(partition, { before, count }).every((each) => !old.has(each))
   })

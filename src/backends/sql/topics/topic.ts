@@ -16,7 +16,7 @@ export function* describeTopics({ changes, lines }: Request<'topic.describe'>): 
 }
 
 export function* listTopics(): Plan<readonly TopicLines[]> {
-  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((gate) => linesIn(gate) ?? [])
+  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((enqueueRate) => linesIn(enqueueRate) ?? [])
 }
 
 function* find(queue: string): Plan<TopicLines | null> {
@@ -50,13 +50,13 @@ const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('l
 /** Returns the partition queues that contain at least one job. */
 const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
 
-function* describe(topic: TopicLines, isWanted: boolean): Plan<Topic> {
+function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
-  const counts = isWanted ? yield* countLines(queue) : []
-  const occupied = isWanted || before === null ? counts : yield* linesOf(queue)
+  const counts = isRequested ? yield* countLines(queue) : []
+  const occupied = isRequested || before === null ? counts : yield* linesOf(queue)
   const isDraining = occupied.some(({ line }) => isOld(topic, line))
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
-  if (!isWanted) return summary
+  if (!isRequested) return summary
   const heads = yield* headsIn(
     queue,
     counts.map(({ line }) => line),

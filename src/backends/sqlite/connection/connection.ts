@@ -72,14 +72,14 @@ export class Connection {
 
   constructor(
     options: ConnectionOptions,
-    private readonly surroundings: Environment,
+    private readonly environment: Environment,
   ) {
     this.isMemory = options.path === MEMORY_PATH
     // SQLite never interprets an absolute path as a URI.
     this.path = this.isMemory ? MEMORY_PATH : resolve(options.path)
     this.isReadonly = options.readonly === true
-    const { busyDeadlineMs: given } = options
-    this.busyDeadlineMs = given === undefined ? BUSY_DEADLINE_MS : { open: given, begin: given }
+    const { busyDeadlineMs: busyOption } = options
+    this.busyDeadlineMs = busyOption === undefined ? BUSY_DEADLINE_MS : { open: busyOption, begin: busyOption }
     const driver = loadDriver()
     if (!this.isMemory) checkPath(this.path, { isReadonly: this.isReadonly, mayCreate: options.create !== false })
     const opening = { readonly: this.isReadonly, fileMustExist: !this.isMemory, timeout: BUSY_TIMEOUT_MS }
@@ -127,9 +127,9 @@ export class Connection {
   }
 
   private migrate(): number {
-    const { database, path, isReadonly, surroundings } = this
+    const { database, path, isReadonly, environment } = this
     const write = (run: () => void): void => this.write(run)
-    return this.attempt('open', () => migrate({ database, path, isReadonly, nowMs: surroundings.clock.now(), write }))
+    return this.attempt('open', () => migrate({ database, path, isReadonly, nowMs: environment.clock.now(), write }))
   }
 
   /**
@@ -195,7 +195,7 @@ export class Connection {
 
   /** Retries `run` while another connection holds the lock, until the deadline. */
   private attempt<T>(stage: 'open' | 'begin', run: () => T): T {
-    const { clock, random, pause } = this.surroundings
+    const { clock, random, pause } = this.environment
     const startedAt = clock.monotonic()
     for (let longest = PAUSE_MS_MIN; ; longest = Math.min(longest * 2, PAUSE_MS_MAX)) {
       try {

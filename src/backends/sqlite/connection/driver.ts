@@ -8,7 +8,7 @@ import { createRequire } from 'node:module'
 import { delimiter, join } from 'node:path'
 import type Database from 'better-sqlite3'
 import type { HoldfastError } from '../../../core/errors.ts'
-import { HERE } from '../../../worker-file.ts'
+import { MODULE_URL } from '../../../worker-file.ts'
 import {
   commandsToBuild,
   commandToAdd,
@@ -49,8 +49,8 @@ const TOOLS = [
 export function isCompilerMissing(path = process.env.PATH ?? '', platform: string = process.platform): boolean {
   if (platform === 'win32') return false
   const folders = path.split(delimiter).filter((folder) => folder !== '')
-  const isThere = (tool: string): boolean => folders.some((folder) => existsSync(join(folder, tool)))
-  return TOOLS.some((names) => !names.some(isThere))
+  const exists = (tool: string): boolean => folders.some((folder) => existsSync(join(folder, tool)))
+  return TOOLS.some((names) => !names.some(exists))
 }
 
 /** The getters run only when an error message is built. */
@@ -117,7 +117,10 @@ function loadProblem(cause: unknown): string {
  * Checks the package version, then loads the package. It opens a database to load the native addon, which the package
  * loads lazily. Tests pass `load` in place of `require`.
  */
-export function loadDriver(load: (name: string) => unknown = createRequire(HERE), machine = THIS_MACHINE): Driver {
+export function loadDriver(
+  load: (name: string) => unknown = createRequire(MODULE_URL),
+  machine = THIS_MACHINE,
+): Driver {
   let manifest: unknown
   try {
     manifest = load(`${NAME}/package.json`)

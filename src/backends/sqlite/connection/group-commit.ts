@@ -12,9 +12,9 @@ export type Call = {
   [T in MessageType]: { readonly type: T; readonly request: Request<T>; readonly nowMs: number | null }
 }[MessageType]
 
-export type Answer = { readonly reply: Reply<MessageType> } | { readonly error: HoldfastError }
+export type CallResult = { readonly reply: Reply<MessageType> } | { readonly error: HoldfastError }
 
-export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly Answer[] {
+export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly CallResult[] {
   const [first] = calls
   if (first === undefined) return []
   if (calls.length === 1) return [runSingly(store, first)]
@@ -32,7 +32,7 @@ export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly A
   }
 }
 
-function runSingly(store: SqliteStore, { type, request, nowMs }: Call): Answer {
+function runSingly(store: SqliteStore, { type, request, nowMs }: Call): CallResult {
   try {
     return { reply: store.call(type, request, nowMs) }
   } catch (error) {

@@ -21,30 +21,30 @@ export class StoreHost {
   /** Throws if the store cannot be opened. */
   constructor(
     private readonly options: SqliteStoreOptions,
-    private readonly surroundings: Environment,
+    private readonly environment: Environment,
     private readonly post: (message: FromThread) => void,
   ) {
-    this.store = new SqliteStore(options, surroundings)
+    this.store = new SqliteStore(options, environment)
   }
 
   /** Runs calls that arrived together, and posts a reply or an error for each. */
   run(calls: readonly NumberedCall[]): void {
     let store: SqliteStore
     try {
-      store = this.store ?? new SqliteStore(this.options, this.surroundings)
+      store = this.store ?? new SqliteStore(this.options, this.environment)
       this.store = store
     } catch (error) {
       const wire = toWire(storeError(error, this.options.path, 'open'))
       for (const { id } of calls) this.post({ kind: 'error', id, error: wire })
       return
     }
-    const answers = runGroup(store, calls)
-    answers.forEach((answer, index) => {
+    const results = runGroup(store, calls)
+    results.forEach((result, index) => {
       const id = calls[index]?.id ?? -1
-      if ('reply' in answer) this.post({ kind: 'reply', id, reply: answer.reply })
-      else this.post({ kind: 'error', id, error: toWire(answer.error) })
+      if ('reply' in result) this.post({ kind: 'reply', id, reply: result.reply })
+      else this.post({ kind: 'error', id, error: toWire(result.error) })
     })
-    const hasUnknownOutcome = answers.some((answer) => 'error' in answer && answer.error.details.outcome === 'unknown')
+    const hasUnknownOutcome = results.some((result) => 'error' in result && result.error.details.outcome === 'unknown')
     const mustReopen = hasUnknownOutcome || !store.connection.isUsable
     if (mustReopen && this.options.path !== MEMORY_PATH) this.discard(store)
     else if (calls.some(({ type }) => type === 'store.maintain')) this.maintainWal(store)

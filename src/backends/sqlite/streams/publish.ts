@@ -11,19 +11,21 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
   const { stream_id } = found
   const [sent] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
   if (sent !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(sent.firsts, stream), events) }
-  const firsts = yield* append(stream_id, events)
-  yield* change('sent_add', [{ stream_id, nonce, firsts: JSON.stringify([...firsts]), keep_ms: PUBLISH_DEDUP_MS }])
-  return { offsets: offsetsFrom(firsts, events) }
+  const firstOffsets = yield* append(stream_id, events)
+  yield* change('sent_add', [
+    { stream_id, nonce, firsts: JSON.stringify([...firstOffsets]), keep_ms: PUBLISH_DEDUP_MS },
+  ])
+  return { offsets: offsetsFrom(firstOffsets, events) }
 }
 
 /** Appends events. Their partitions must exist. */
 export function* append(stream_id: number, events: readonly NewEvent[]): Plan<FirstOffsets> {
-  const firsts = new Map<number, number>()
+  const firstOffsets = new Map<number, number>()
   for (const [partition, some] of groupBy(events, (event) => event.partition)) {
-    const wanted = { stream_id, partition, events: some.length }
-    const [taken] = yield* read<{ part: number; before: number }>('event_take', [wanted])
+    const parameters = { stream_id, partition, events: some.length }
+    const [taken] = yield* read<{ part: number; before: number }>('event_take', [parameters])
     const { part, before } = taken ?? { part: 0, before: 0 }
-    firsts.set(partition, before + 1)
+    firstOffsets.set(partition, before + 1)
     yield* change(
       'event_add',
       some.map(({ type, key, payload, trace = null }, index) => ({
@@ -36,5 +38,5 @@ export function* append(stream_id: number, events: readonly NewEvent[]): Plan<Fi
       })),
     )
   }
-  return firsts
+  return firstOffsets
 }

@@ -61,9 +61,9 @@ const contains = (value: string | null | undefined, text: string): boolean =>
   value?.toLowerCase().includes(text) ?? false
 
 const hasText =
-  (wanted: string): Predicate =>
+  (expected: string): Predicate =>
   (job) => {
-    const text = wanted.toLowerCase()
+    const text = expected.toLowerCase()
     return (
       [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.lastFailure?.message].some((value) =>
         contains(value, text),
@@ -92,6 +92,6 @@ export function matches(filter: JobFilter, shown: (job: JobRecord) => JobRecord 
     cause !== undefined && ((job) => causeOfJob(job)?.id === cause),
     text !== undefined && ((job) => hasText(text)(shown(job))),
   ]
-  const wanted = tests.filter((test) => test !== false)
-  return (job) => wanted.every((test) => test(job))
+  const expected = tests.filter((test) => test !== false)
+  return (job) => expected.every((test) => test(job))
 }

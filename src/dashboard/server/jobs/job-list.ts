@@ -77,7 +77,7 @@ async function searchJobs({ ctx: { source, access }, filter, limit, cursor: firs
   const endAt = performance.now() + WITHIN_MS
   const jobs: JobRecord[] = []
   let cursor = first
-  let looked = 0
+  let scanned = 0
   do {
     const left = limit - jobs.length
     const within = Math.max(1, endAt - performance.now())
@@ -88,10 +88,10 @@ async function searchJobs({ ctx: { source, access }, filter, limit, cursor: firs
     // fits.
     if (indexes.length > left) page = await fetchPage((indexes[left - 1] ?? 0) + 1)
     jobs.push(...page.jobs.filter(matches))
-    looked += page.looked ?? page.jobs.length
+    scanned += page.looked ?? page.jobs.length
     cursor = page.cursor
   } while (cursor !== null && jobs.length < limit && performance.now() < endAt)
-  return { jobs, cursor, looked }
+  return { jobs, cursor, looked: scanned }
 }
 
 /** Returns the total from the cached counts, or null if the filter uses more than state and queue. */
@@ -106,8 +106,11 @@ async function countOf({ source, access }: RouteContext, filter: JobFilter): Pro
       canView(access, each.queue) && (queue === undefined ? each.queue !== OPERATIONS_QUEUE : each.queue === queue),
   )
   const counts = countsOf(queues)
-  const wanted = (states ?? JOB_STATES).map((state) => counts[state])
-  return { count: wanted.reduce((sum, { count }) => sum + count, 0), isMore: wanted.some(({ isMore }) => isMore) }
+  const stateCounts = (states ?? JOB_STATES).map((state) => counts[state])
+  return {
+    count: stateCounts.reduce((sum, { count }) => sum + count, 0),
+    isMore: stateCounts.some(({ isMore }) => isMore),
+  }
 }
 
 /**

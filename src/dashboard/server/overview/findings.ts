@@ -244,13 +244,13 @@ function topicFindings({ topic, partitions }: Topics[number]): readonly Weighted
 function overdueSchedule(schedule: Schedules[number], { nowMs, workers }: Facts): readonly WeightedFinding[] {
   const { id, nextAt } = schedule
   if (nextAt === null || !isOverdue(schedule, nowMs)) return []
-  const why = workers.some(isAcceptingJobs)
+  const reason = workers.some(isAcceptingJobs)
     ? 'the previous run has not finished'
     : 'schedules need a live worker, and there is none'
   return [
     {
       ...{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1 },
-      text: `overdue by ${span(nowMs - nextAt)}; ${why}`,
+      text: `overdue by ${span(nowMs - nextAt)}; ${reason}`,
       acts: [open('View schedules', '/schedules')],
     },
   ]

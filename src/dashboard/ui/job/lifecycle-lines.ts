@@ -77,14 +77,14 @@ function alongBottom(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): L
 export type DrawnLine = Line & { readonly times: number }
 
 /** Returns the lines to draw for a job. The transitions that it took come last, so that they are drawn on top. */
-export function linesFor(way: readonly Move[]): readonly DrawnLine[] {
+export function linesFor(transitions: readonly Move[]): readonly DrawnLine[] {
   const timesOf = ({ from, to }: Line): number =>
-    way.reduce((sum, move) => ((move.from ?? 'new') === from && move.to === to ? sum + move.times : sum), 0)
+    transitions.reduce((sum, move) => ((move.from ?? 'new') === from && move.to === to ? sum + move.times : sum), 0)
   return LINES.map((each) => ({ ...each, times: timesOf(each) }))
     .filter(({ isRare, times }) => !isRare || times > 0)
     .sort((one, other) => Math.sign(one.times) - Math.sign(other.times))
 }
 
 /** Returns the states that the job has visited. */
-export const visitedStates = (way: readonly Move[]): ReadonlySet<Place> =>
-  new Set(way.flatMap(({ from, to }) => [from ?? 'new', to]))
+export const visitedStates = (transitions: readonly Move[]): ReadonlySet<Place> =>
+  new Set(transitions.flatMap(({ from, to }) => [from ?? 'new', to]))

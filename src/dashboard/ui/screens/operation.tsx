@@ -95,10 +95,10 @@ function statusText(operation: Operation): string {
   if (state === 'failed')
     return 'The operation failed before it finished. It is safe to start it again: processed jobs are skipped.'
   if (state === 'done') return 'Finished.'
-  const ranMs = (storeTime.value ?? storeNow()) - (startedAt ?? Infinity)
+  const elapsedMs = (storeTime.value ?? storeNow()) - (startedAt ?? Infinity)
   const processed = done + skipped + failed
-  if (total === null || processed === 0 || ranMs < ESTIMATE_AFTER_MS) return 'Running.'
-  return `Running at ${number(Math.round((processed / ranMs) * 1_000))} jobs/s. Time remaining: about ${span(((total - processed) / processed) * ranMs)}.`
+  if (total === null || processed === 0 || elapsedMs < ESTIMATE_AFTER_MS) return 'Running.'
+  return `Running at ${number(Math.round((processed / elapsedMs) * 1_000))} jobs/s. Time remaining: about ${span(((total - processed) / processed) * elapsedMs)}.`
 }
 
 const Figure = ({ name, value, hint }: { name: string; value: number; hint?: string }) => (

@@ -176,9 +176,9 @@ const byUrgency = (one: WorkerRow, other: WorkerRow): number =>
 /** Returns the job types that will have no handler once the stopping workers have exited. */
 function typesLosingHandlers(workers: readonly WorkerRow[]): readonly string[] {
   const alive = workers.filter(({ isAlive }) => isAlive)
-  const staying = alive.filter(({ isStopping }) => !isStopping)
-  if (staying.some(({ moreTypes }) => moreTypes > 0)) return []
-  const stillHandled = new Set(staying.flatMap(({ types }) => types))
+  const notStopping = alive.filter(({ isStopping }) => !isStopping)
+  if (notStopping.some(({ moreTypes }) => moreTypes > 0)) return []
+  const stillHandled = new Set(notStopping.flatMap(({ types }) => types))
   const leaving = alive.filter(({ isStopping }) => isStopping).flatMap(({ types }) => types)
   return [...new Set(leaving)].filter((type) => !stillHandled.has(type)).sort()
 }

@@ -18,7 +18,7 @@ local function ack_retained()
 --@end
   local texts = read('HMGET', run, ids)
   local done, runs, output_fields, order, expiries, output_expiries = {}, {}, {}, {}, {}, {}
-  local keep_end = keep_ms ~= '' and string.format('%.0f', now + keep_ms)
+  local retained_until = keep_ms ~= '' and string.format('%.0f', now + keep_ms)
   local output_end = keep_output_ms ~= '' and string.format('%.0f', now + keep_output_ms)
   for index, id in ipairs(ids) do
     local at = args_read + index * 4
@@ -45,7 +45,7 @@ local function ack_retained()
           add(output_fields, id, string.sub(output, 2))
           if keep_output_ms ~= '' then add(output_expiries, output_end, id) end
         end
-        if keep_ms ~= '' then expiries[pair - 1], expiries[pair] = keep_end, id end
+        if keep_ms ~= '' then expiries[pair - 1], expiries[pair] = retained_until, id end
       end
     else
       ack_results[#ack_results + 1] = unapplied_result(id, text, token, 'complete')

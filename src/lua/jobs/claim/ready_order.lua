@@ -26,13 +26,13 @@ local function first_waiting(limit, removed)
   local window = limit + math.min(removed, REMOVED_SKIPPED_MAX)
   local fresh = redis.call('LRANGE', fifo, 0, window - 1)
   if #prior == 0 and removed == 0 then return fresh, {}, {}, { 0, #fresh } end
-  local is_whole = #fresh < window
+  local is_complete = #fresh < window
   local entries, is_ready, fifo_taken, p, f = {}, {}, {}, 1, 1
   while #entries < limit do
     while fresh[f] and #fresh[f] == 27 do f = f + 1 end
     local entry, score, next_fresh = prior[p], tonumber(prior[p + 1]), fresh[f]
     local n = #entries + 1
-    if entry and (score < 0 or (not next_fresh and is_whole) or (score == 0 and next_fresh and entry < next_fresh)) then
+    if entry and (score < 0 or (not next_fresh and is_complete) or (score == 0 and next_fresh and entry < next_fresh)) then
       p = p + 2
       entries[n], is_ready[n] = entry, score
     elseif next_fresh then

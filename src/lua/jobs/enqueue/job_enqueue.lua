@@ -47,7 +47,7 @@ local existing = read('HMGET', defs, ids)
 local specs, owners = read_specs(#ids, is_plain)
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, first_at = {}, {}, nil
-local stored, fresh, prior, later, aside_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
+local stored, fresh, prior, later, index_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index = 1, #ids do
   local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
   -- @guard redis-enqueue-deduplicates-id
@@ -70,13 +70,13 @@ for index = 1, #ids do
     add(stored, id, now_text .. ' ' .. number .. ' ' .. priority .. ' ' .. deadline .. ' ' .. at_text .. '\n' .. body)
     if at > now then
       add(later, at_text, number .. priority .. ':' .. id)
-      add(aside_members, number, id)
+      add(index_members, number, id)
       first_at = math.min(first_at or at, at)
     elseif priority == '0' and at == now and is_plain then
       fresh[#fresh + 1] = now_text .. number .. id
     else
       add(prior, -priority, string.format('%013.0f', at) .. number .. id)
-      add(aside_members, number, id)
+      add(index_members, number, id)
     end
     if deadline ~= '' then add(limits, deadline, id) end
     if name ~= '' then
@@ -99,7 +99,7 @@ write('HSET', defs, stored)
 write('RPUSH', fifo, fresh)
 write('ZADD', ready, prior)
 write('ZADD', scheduled, later)
-write('ZADD', aside, aside_members)
+write('ZADD', aside, index_members)
 write('ZADD', deadlines, limits)
 write('HSET', idempotency, keys)
 write('HSET', keyed, names)

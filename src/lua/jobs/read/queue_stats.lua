@@ -36,9 +36,9 @@ local time = string.format('%.0f', now)
 local counts = {}
 for at = 1, #KEYS, 11 do
   local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans')
-  local set_aside = redis.call('ZCARD', KEYS[at + 9])
+  local deferred_count = redis.call('ZCARD', KEYS[at + 9])
   local oldest = oldest_of(KEYS[at + 2], oldest_fresh(KEYS[at + 1]))
-  if set_aside > 0 then
+  if deferred_count > 0 then
     for _, member in ipairs(redis.call('ZRANGE', KEYS[at + 9], 0, 999)) do oldest = earlier(oldest, string.sub(member, 51, 63)) end
   end
   local due = { 0, 0 }
@@ -52,7 +52,7 @@ for at = 1, #KEYS, 11 do
   end
   counts[#counts + 1] = state[1] and 1 or 0
   counts[#counts + 1] = tonumber(state[3] or 0) or 0
-  counts[#counts + 1] = redis.call('LLEN', KEYS[at + 1]) + redis.call('ZCARD', KEYS[at + 2]) + set_aside - (tonumber(state[2] or 0) or 0)
+  counts[#counts + 1] = redis.call('LLEN', KEYS[at + 1]) + redis.call('ZCARD', KEYS[at + 2]) + deferred_count - (tonumber(state[2] or 0) or 0)
   for place = 3, 8 do counts[#counts + 1] = redis.call('ZCARD', KEYS[at + place]) end
   counts[#counts + 1] = oldest or ''
   counts[#counts + 1] = time

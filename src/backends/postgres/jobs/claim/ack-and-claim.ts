@@ -51,13 +51,13 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
   const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
   for (const queue of claim.queues) {
     if (partitionsOf(claim, queue) === null) continue
-    const wanted = load.isFull ? 0 : claim.limit - jobs.length
+    const requested = load.isFull ? 0 : claim.limit - jobs.length
     // With no capacity left, the only purpose of continuing is to find out whether more jobs are ready.
-    if (wanted === 0 && more) break
-    const given = yield* claimTopic({ claim, queue, wanted, ordinal: firstOrdinal + jobs.length, load })
-    jobs.push(...given.jobs)
-    more ||= given.more
-    if (given.throttle !== null) throttled.push(given.throttle)
+    if (requested === 0 && more) break
+    const claimed = yield* claimTopic({ claim, queue, requested, ordinal: firstOrdinal + jobs.length, load })
+    jobs.push(...claimed.jobs)
+    more ||= claimed.more
+    if (claimed.throttle !== null) throttled.push(claimed.throttle)
   }
   const limit = claim.limit - jobs.length
   const rest =
@@ -73,9 +73,9 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
 }
 
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
-  const { claim, queue, wanted, ordinal, load } = queueClaim
+  const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = partitionsOf(claim, queue)
-  const args = { ...claimArgs(claim, wanted, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
+  const args = { ...claimArgs(claim, requested, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
   const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
   if (batch.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
   for (const { payload } of batch.result.jobs) load.add(payload.length)

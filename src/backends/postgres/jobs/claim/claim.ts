@@ -177,23 +177,23 @@ function* claimRest(claim: Claim, first: ClaimBatch): Plan<ClaimResult> {
   }
   take(first)
   for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
-    const wanted = claim.limit - jobs.length
+    const requested = claim.limit - jobs.length
     // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
     // longer has a limit is still visited, so that those jobs are unparked.
-    if (wanted === 0 && more && (limited.has(queue) || !separate.has(queue))) at += 1
+    if (requested === 0 && more && (limited.has(queue) || !separate.has(queue))) at += 1
     else if (queue === mixed || separate.has(queue)) {
-      const queueClaim = { claim, queue, wanted, ordinal: jobs.length, load }
+      const queueClaim = { claim, queue, requested, ordinal: jobs.length, load }
       const claimQueue = queue === mixed ? claimMixed : claimLimited
-      const given = yield* atomically(() => claimQueue(queueClaim, leasePicked), true)
-      jobs.push(...given.jobs)
-      more ||= given.more
-      if (given.throttle !== null) throttled.push(given.throttle)
-      if (given.isLimited) limited.add(queue)
-      if (given.isForOthers) forOthers.push(queue)
+      const claimed = yield* atomically(() => claimQueue(queueClaim, leasePicked), true)
+      jobs.push(...claimed.jobs)
+      more ||= claimed.more
+      if (claimed.throttle !== null) throttled.push(claimed.throttle)
+      if (claimed.isLimited) limited.add(queue)
+      if (claimed.isForOthers) forOthers.push(queue)
       at += 1
     } else {
       const plain = { ...claim, queues: queues.slice(at, nextSeparate()), ...load.rest }
-      take(yield* claimOnce(claimArgs(plain, wanted, true, jobs.length)))
+      take(yield* claimOnce(claimArgs(plain, requested, true, jobs.length)))
     }
   }
   return {

@@ -57,8 +57,8 @@ function* addUniform(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
   return { results: jobs.map((job) => createdAs(job, added.now)) }
 }
 
-const fieldsWith = (wanted: 'batch' | 'unset'): readonly (keyof JobDefinition)[] =>
-  JOB_FIELD_LIST.flatMap(([name, { bulk }]) => (bulk === wanted ? [name] : []))
+const fieldsWith = (kind: 'batch' | 'unset'): readonly (keyof JobDefinition)[] =>
+  JOB_FIELD_LIST.flatMap(([name, { bulk }]) => (bulk === kind ? [name] : []))
 const SHARED = fieldsWith('batch')
 const UNSET = fieldsWith('unset')
 

@@ -61,7 +61,7 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
     const expiry = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
     deadlined.push(...(yield* deadLetterExpired(expiry)))
     if (partitionsOf(claim, queue) !== null) {
-      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const queueClaim = { claim, queue, requested: limit - jobs.length, ordinal: jobs.length, load }
       const claimed = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
       jobs.push(...claimed.jobs)
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
@@ -69,7 +69,7 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
     }
     const isLimited = policy?.limited === 1
     if (isLimited || !(yield* claimReady({ claim, queue, now, limit, load }, jobs))) {
-      const queueClaim = { claim, queue, wanted: limit - jobs.length, ordinal: jobs.length, load }
+      const queueClaim = { claim, queue, requested: limit - jobs.length, ordinal: jobs.length, load }
       const claimQueue = isLimited ? claimLimited : claimMixed
       const claimed = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
       jobs.push(...claimed.jobs)
@@ -119,12 +119,12 @@ interface QueueReady {
 function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: ClaimedJob[]): Plan<boolean> {
   const { types } = claim
   while (jobs.length < limit && !load.isFull) {
-    const wanted = load.next(limit - jobs.length)
-    const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: wanted }])
+    const requested = load.next(limit - jobs.length)
+    const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: requested }])
     if (types !== undefined && !rows.every((row) => types.includes(row[2]))) return false
     yield* lease(rows, { claim, now }, jobs)
     for (const row of rows) load.add(sizeOf(row[4]))
-    if (rows.length < wanted) return true
+    if (rows.length < requested) return true
   }
   return true
 }
