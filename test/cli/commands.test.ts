@@ -142,7 +142,7 @@ describe('commands', () => {
 
   it('explain prints the summary, the timeline and the next action', async () => {
     const { stdout } = await holdfast('explain', dead)
-    expect(stdout).toMatch(/dead-lettered with PERMANENT_ERROR/)
+    expect(stdout).toMatch(/^ {2}dead-lettered with PERMANENT_ERROR/m)
     expect(stdout).toMatch(/attempt 1 failed after .*no such user/)
     expect(stdout).toMatch(/Next: nothing, unless you replay the job/)
     expect(await json('explain', dead)).toMatchObject({ jobId: dead, state: 'dlq', nextAction: { kind: 'replayable' } })

@@ -27,7 +27,7 @@ export const stateCell = (state: string, more = ''): Cell => {
 
 export function showExplanation(output: Output, explanation: Explanation): void {
   output.line({ text: explanation.type, style: 'bold' }, '  ', { text: explanation.jobId, style: 'id' })
-  output.line('  ', stateCell(explanation.state), `: ${explanation.summary}`)
+  output.line('  ', ...summaryCells(explanation))
   const startedAt = explanation.events[0]?.at ?? 0
   for (const event of pickEvents(explanation.events)) {
     if (event === null) output.line({ text: `    …${omittedText(explanation.events)}`, style: 'dim' })
@@ -44,6 +44,16 @@ export function showExplanation(output: Output, explanation: Explanation): void 
   for (const { kind, text } of explanation.blockers) output.line('  ', { text: `${kind}: `, style: 'yellow' }, text)
   if (explanation.replayedAs === undefined) output.line(`  Next: ${nextOf(explanation, startedAt + totalMs)}`)
   if (explanation.suggestedAction !== null) output.line(`  Advice: ${explanation.suggestedAction}`)
+}
+
+const LEADING_STATE = /^(?:ready|waiting|completed|cancelled|dead-lettered)\b/
+
+/** The state and the summary. A summary that begins with the state is printed alone, with that word in colour. */
+function summaryCells({ state, summary }: Explanation): readonly Cell[] {
+  const word = LEADING_STATE.exec(summary)?.[0]
+  if (word === undefined) return [stateCell(state), `: ${summary}`]
+  const style = STATE_STYLE[state]
+  return style === undefined ? [summary] : [{ text: word, style }, summary.slice(word.length)]
 }
 
 function pickEvents(events: readonly ExplainEvent[]): readonly (ExplainEvent | null)[] {
