@@ -5,9 +5,13 @@ import { callHandler, disconnectSignal, send, type WebHandler } from './http-exc
 export type { WebHandler } from './http-exchange.ts'
 
 /** Returns a `node:http` request listener: `createServer(toNodeHandler(hf.dashboard()))`. */
-export function toNodeHandler(handler: WebHandler): (incoming: IncomingMessage, outgoing: ServerResponse) => void {
+export function toNodeHandler(
+  handler: (...args: Parameters<WebHandler>) => Response | Promise<Response>,
+): (incoming: IncomingMessage, outgoing: ServerResponse) => void {
+  // Hono's `app.fetch` can return its response synchronously.
+  const asyncHandler: WebHandler = async (request, from) => handler(request, from)
   return (incoming, outgoing) => {
-    respond(handler, incoming, outgoing).catch(() => {
+    respond(asyncHandler, incoming, outgoing).catch(() => {
       if (outgoing.headersSent) outgoing.destroy()
       else outgoing.writeHead(500).end()
     })
