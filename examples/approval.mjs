@@ -21,7 +21,7 @@ const refunder = handle(refund, async ({ order, euros }, ctx) => {
     console.log(`mail to the manager: please decide at ${origin}/${ctx.jobId}?secret=${secret}`),
   )
   const answer = await ctx.waitFor('decision', { timeout: '3d' })
-  if (answer === undefined) return 'nobody answered in time'
+  if (answer === undefined) return 'the approval timed out'
   if (!answer.isApproved) return `declined by ${answer.by}`
   await ctx.step('pay', ({ key }) => console.log(`the bank pays ${euros} € for ${order}, idempotency key ${key}`))
   return `approved by ${answer.by}`

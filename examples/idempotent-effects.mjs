@@ -18,7 +18,7 @@ shop.exec(`
 const remember = shop.prepare('INSERT INTO effect (key) VALUES (?) ON CONFLICT DO NOTHING')
 const pay = shop.prepare('INSERT INTO payment (order_id, cents) VALUES (?, ?)')
 
-/** True when this call made the payment, false when an earlier run had made it. */
+/** Returns true if this call made the payment, and false if an earlier run already made it. */
 const payOnce = shop.transaction(({ key, orderId, cents }) => {
   if (remember.run(key).changes === 0) return false
   pay.run(orderId, cents)

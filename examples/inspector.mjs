@@ -18,7 +18,7 @@ const jobs = await hf.enqueueMany(['Ada', 'Grace', 'Linus'].map((name) => ({ job
 await hf.worker({
   handlers: [
     handle(parcel, async ({ name }, { attempt }) => {
-      if (name === 'Linus' && attempt === 1) throw new Error('nobody at home')
+      if (name === 'Linus' && attempt === 1) throw new Error('the greeting service is unavailable')
       return `${name} has it at attempt ${attempt}`
     }),
   ],

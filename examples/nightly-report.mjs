@@ -51,9 +51,9 @@ async function main() {
   console.log(`${pulses.length} runs for ${ticks.size} ticks`)
 
   const [{ next }] = await hf.schedules({ next: 3 })
-  console.log('the next reports:', next.map((at) => new Date(at).toISOString()).join(', '))
+  console.log('next reports:', next.map((at) => new Date(at).toISOString()).join(', '))
   const byHand = await hf.runSchedule('nightly-report')
-  console.log('made by hand:', await byHand.result())
+  console.log('manual run:', await byHand.result())
 
   for (const worker of workers) worker.send('stop')
   await Promise.all(workers.map((worker) => new Promise((resolve) => worker.once('exit', resolve))))

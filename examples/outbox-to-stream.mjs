@@ -14,7 +14,7 @@ const KILLS = 3
 
 const connectionString = process.env.DATABASE_URL
 if (!connectionString) {
-  console.error('DATABASE_URL: expected a database of PostgreSQL, such as postgres://localhost/shop')
+  console.error('DATABASE_URL: expected a PostgreSQL URL, such as postgres://localhost/shop')
   process.exit(2)
 }
 const schema = process.env.SHOP_SCHEMA ?? `shop_${randomBytes(4).toString('hex')}`

@@ -13,7 +13,7 @@ const greet = defineJob('greet', { retry: retry.fixed(3, '100ms'), timeout: '5s'
 
 const hf = await connect(`sqlite:${join(folder, 'jobs.db')}`)
 
-// A producer: the job is on disk when this resolves. The same key never makes a second job.
+// The job is on disk when enqueue resolves. The idempotency key prevents a duplicate job.
 const job = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ada' })
 const again = await hf.enqueue(greet, { name: 'Ada' }, { idempotencyKey: 'greet:ada' })
 console.log(`enqueued ${job.id}; enqueueing again returns the same job: ${again.id === job.id}`)
@@ -22,7 +22,7 @@ console.log(`enqueued ${job.id}; enqueueing again returns the same job: ${again.
 const worker = await hf.worker({
   handlers: [
     handle(greet, ({ name }, ctx) => {
-      if (ctx.attempt === 1) throw new Error('the greeter is still asleep')
+      if (ctx.attempt === 1) throw new Error('the greeting service is unavailable')
       return `hello ${name}`
     }),
   ],

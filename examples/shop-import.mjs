@@ -31,7 +31,7 @@ const importer = handle(importShop, async ({ shop }, ctx) => {
 
 async function get(url, signal) {
   const response = await fetch(url, { signal })
-  if (!response.ok) throw new Error(`the shop answered ${response.status}`)
+  if (!response.ok) throw new Error(`the shop returned HTTP ${response.status}`)
   return response.json()
 }
 

@@ -1,4 +1,4 @@
-// The handler module of threads.mjs: its default export runs in a thread of its own.
+// The handler module for threads.mjs. Its default export runs in a worker thread.
 export default function run(input) {
   if (input.exit) process.exit(1)
   while (input.loop) {

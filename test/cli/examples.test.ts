@@ -28,7 +28,7 @@ describe('examples', () => {
     ['idempotent-effects.mjs', [/5 runs/, /1 payment/]],
     [
       'nightly-report.mjs',
-      [/(\d+) runs for \1 ticks/, /next reports: \S+T0[12]:00:00/, /by hand: the report for sales of 20/],
+      [/(\d+) runs for \1 ticks/, /next reports: \S+T0[12]:00:00/, /manual run: the report for sales of 20/],
     ],
     [
       'media-pipeline.mjs',
