@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { BOUNDS } from '../bench/all/bounds.mjs'
 import { figure, isBelowTarget } from '../bench/all/figure.mjs'
-import { filesOf, RESULT } from '../bench/all/page.mjs'
+import { filesOf, KEY_ROWS, RESULT } from '../bench/all/page.mjs'
 import { argumentsOf, PLAN } from '../bench/all/plan.mjs'
 import { readOptions, STORES } from '../bench/options.mjs'
 
@@ -26,7 +26,7 @@ test('every scenario has a row in the plan and a line on the page', () => {
 
 test('every row has a unique name and is a valid benchmark command', () => {
   const names = PLAN.map(({ id }) => id)
-  expect([...new Set([...names, ...Object.keys(BOUNDS)])]).toEqual(names)
+  expect([...new Set([...names, ...Object.keys(BOUNDS), ...Object.keys(KEY_ROWS)])]).toEqual(names)
   for (const row of PLAN) {
     for (const size of ['full', 'quick', 'tiny']) {
       const command = ['--store', row.store, '--scenario', row.scenario, ...argumentsOf(row, size)]
@@ -56,7 +56,7 @@ test('failed rows are reported, do not affect other rows, and can be rerun', { t
   const first = bench('--rows', 'memory/latency')
   const failed = ['memory/latency', 'memory/steps']
   expect(bench(...both, '--limit', '0.001')).toMatchObject({ status: 1, failed, rows: first.rows })
-  expect(read(out, 'docs/performance.md')).toContain('| memory/steps | no figure: not done in 0.001 s |')
+  expect(read(out, 'docs/performance.md')).toContain('| memory/steps | not measured: timed out after 0.001 s |')
 
   expect(bench(...both, '--missing')).toMatchObject({ status: 0, failed: [], rows: first.rows })
   expect(read(out, 'docs/performance.md')).toMatch(/\| memory\/steps \| \*\*[\d. k]+\*\* steps\/s/)

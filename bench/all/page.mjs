@@ -1,4 +1,4 @@
-// Renders a stored result as the table in docs/performance.md, its plots, and the figures in the README.
+// Renders a stored result as the tables in docs/performance.md, its plots, and the figures in the README.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BOUNDS } from './bounds.mjs'
@@ -10,15 +10,41 @@ export const RESULT = 'bench/result.json'
 const BEGIN = '<!-- written by npm run bench -- --all -->'
 const END = '<!-- end of what it writes -->'
 
+/** The rows that open the page. They are chosen by what users ask, not by how well Holdfast does in them. */
+export const KEY_ROWS = {
+  'redis/process/100': 'Redis: run jobs and delete them',
+  'redis/process/kept': 'Redis: run jobs and retain them (the default)',
+  'postgres/process/100': 'PostgreSQL: run jobs and delete them',
+  'postgres/process/kept': 'PostgreSQL: run jobs and retain them (the default)',
+  'sqlite/process/kept': 'SQLite: run jobs and retain them (the default)',
+  'redis/enqueue-one': 'Redis: enqueue, awaiting each call',
+  'postgres/enqueue-one': 'PostgreSQL: enqueue, awaiting each call',
+  'redis/latency': 'Redis: latency from enqueue to start',
+  'postgres/latency': 'PostgreSQL: latency from enqueue to start',
+  'postgres/steps': 'PostgreSQL: workflow steps, 100 jobs at once',
+}
+
+/** Plain wording for the units that scenarios store in their reports. */
+const UNITS = {
+  'times as long as with 10,000 events, the worst of three':
+    '× the time with 10,000 events (worst of three operations)',
+  'jobs/s with the feed of ends': 'jobs/s with the feed of finished jobs',
+  'of the rate of plain inserts, without notifications': '× the rate of plain inserts, without notifications',
+  'of the first rate': '× the initial throughput',
+  'times the claim p99 of the first minute, in the worst minute':
+    '× the claim p99 of the first minute, in the worst minute',
+  'ms to the first data of the slowest screen': 'ms until the slowest screen shows data',
+}
+
 /** The extra figures that the table shows for each scenario. The value replaces the #. */
 const ALSO = {
-  process: { nodeCpu: 'Node # µs', serverCpu: 'server # µs' },
+  process: { nodeCpu: 'Node CPU # µs/job', serverCpu: 'server CPU # µs/job' },
   processes: { ofOne: '# × one process' },
   backlog: { ofShort: '# × a short queue' },
   latency: { p99: 'p99 # ms' },
   signal: { p99: 'p99 # ms' },
   ordered: { ofUnordered: '# × unordered', one: 'one partition #' },
-  flow: { added: 'enqueued #', worked: 'worked off #', startMs: 'start # ms' },
+  flow: { added: 'enqueued #', worked: 'processed #', startMs: 'start # ms' },
   schedules: { p50: 'p50 # ms' },
   stream: {
     publishOfBare: 'published # × bare',
@@ -27,10 +53,10 @@ const ALSO = {
     publishTx: '`publishTx` #',
     publishManyTx: '`publishManyTx` #',
   },
-  dashboard: { answer: 'answer of the server # ms' },
-  feed: { endsOfOff: '# × without', allOfOff: 'all changes # ×' },
-  notify: { ofPlainNotified: '# with them' },
-  'held-xmin': { claimP99OfFirst: 'claim p99 # × the first' },
+  dashboard: { answer: 'server response # ms' },
+  feed: { endsOfOff: '# × no feed', allOfOff: 'all changes # ×' },
+  notify: { ofPlainNotified: '# × with notifications' },
+  'held-xmin': { claimP99OfFirst: 'claim p99 # × initial' },
   lanes: { startMs: 'start # ms', idleCpu: 'idle # ms of CPU/s' },
 }
 
@@ -57,7 +83,7 @@ function caption(measured, usual) {
     ...(server === undefined ? [] : [`${nameOf(store)} ${server[store].split(' ')[0]}`]),
     ...(/^\d+\./.test(peer?.version) && !peer.name.startsWith('bare') ? [`${nameOf(peer.name)} ${peer.version}`] : []),
   ])
-  return `Unless a row says otherwise: ${[...Object.values(usual), ...new Set(versions)].join(', ')}.`
+  return `Conditions, unless a row lists others: ${[...Object.values(usual), ...new Set(versions)].join(', ')}.`
 }
 
 function alsoOf({ scenario, ours, peer }) {
@@ -79,12 +105,12 @@ function cellsOf(row, usual) {
   const { id, report, args, error } = row
   const options = args.filter((word) => word !== '--quick').join(' ')
   const last = options && `\`${options}\``
-  if (report === undefined) return [id, `no figure: ${error}`, '', '', '', '', last]
+  if (report === undefined) return [id, `not measured: ${error}`, '', '', '', '', last]
   const { ours, peer, ratio, unit } = report
   const unusual = Object.entries(circumstancesOf(row)).filter(([key, text]) => text !== usual[key])
   return [
     id,
-    `**${figure(ours.median)}** ${unit}`,
+    `**${figure(ours.median)}** ${UNITS[unit] ?? unit}`,
     peer === undefined ? '' : `${row.isAgainst ? `commit ${peer.version}` : nameOf(peer.name)}: ${figure(peer.median)}`,
     peer === undefined ? '' : figure(ratio),
     targetOf(row),
@@ -93,19 +119,37 @@ function cellsOf(row, usual) {
   ]
 }
 
-function table(stored) {
+/** Wraps a paragraph or a list item at 120 columns. */
+function wrapped(text) {
+  return text.match(/\S.{0,117}(?= |$)/g).join(text.startsWith('- ') ? '\n  ' : '\n')
+}
+
+function keyRows(rows, usual) {
+  const lines = Object.entries(KEY_ROWS).map(([id, label]) => {
+    const row = rows.find((each) => each.id === id)
+    const [, ours, peer, ratio] = row === undefined ? [id, 'not measured', '', ''] : cellsOf(row, usual)
+    return `| ${label} | ${ours} | ${peer} | ${ratio} |`
+  })
+  return ['| Workload | Holdfast | Compared with | Ratio |', '|---|---|---|--:|', ...lines].join('\n')
+}
+
+function results(stored) {
   const rows = PLAN.filter(({ id }) => id in stored).map((row) => ({ ...row, ...stored[row.id] }))
   const measured = rows.filter(({ report }) => report !== undefined)
   const usual = usualOf(measured)
   return [
-    '![Jobs a second with 1, 10 and 100 slots on each store](performance-rate.svg)\n',
-    '![The share of jobs that an idle worker has started, by the time since their enqueue](performance-latency.svg)\n',
-    `${caption(measured, usual)}\n`,
-    '| store/scenario | Holdfast | other side | ratio | target | also (the other side) | options |',
+    `${keyRows(rows, usual)}\n`,
+    '![Throughput with 1, 10 and 100 slots on each store](performance-rate.svg)\n',
+    '![Latency distribution from enqueue to start, with an idle worker](performance-latency.svg)\n',
+    '## All results\n',
+    'Each row is named after its store and [scenario](#scenarios). Details in parentheses belong to the compared library.',
+    'A target is a goal that the project set for itself. "Bare" is the same work without Holdfast.\n',
+    `${wrapped(caption(measured, usual))}\n`,
+    '| Row | Holdfast | Compared with | Ratio | Target | Details | Options |',
     '|---|---|---|--:|---|---|---|',
     ...rows.map((row) => `| ${cellsOf(row, usual).join(' | ')} |`),
-    '\n### What bounds a row\n',
-    ...rows.filter(({ id }) => id in BOUNDS).map(({ id }) => `- **${id}.** ${BOUNDS[id]}`),
+    '\n### Bottlenecks\n',
+    ...rows.filter(({ id }) => id in BOUNDS).map(({ id }) => wrapped(`- **${id}.** ${BOUNDS[id]}`)),
   ].join('\n')
 }
 
@@ -133,7 +177,7 @@ export function filesOf(stored, root) {
   const reportOf = (id) => stored[id]?.report
   return {
     'README.md': between(join(root, 'README.md'), headlines(stored)),
-    'docs/performance.md': between(join(root, 'docs/performance.md'), table(stored)),
+    'docs/performance.md': between(join(root, 'docs/performance.md'), results(stored)),
     'docs/performance-rate.svg': ratePlot(reportOf),
     'docs/performance-latency.svg': latencyPlot(reportOf),
   }

@@ -49,7 +49,7 @@ function plot(title, panelOf) {
 }
 
 export function ratePlot(reportOf) {
-  return plot('Jobs a second of one worker, by its slots; each store has its own scale', (store) => {
+  return plot('Jobs per second by worker slots (each store has its own scale)', (store) => {
     const reports = SLOTS.map((slots) => reportOf(`${store}/process/${slots}`))
     const most = Math.max(...reports.flatMap((report) => sidesOf(report).map((side) => report[side].median)))
     const groups = reports.flatMap((report, index) => {
@@ -77,7 +77,7 @@ function ticksTo(most) {
 }
 
 export function latencyPlot(reportOf) {
-  return plot('Jobs that an idle worker has started, by the time since their enqueue; up to p99', (store) => {
+  return plot('Share of jobs started by an idle worker, by time since enqueue (up to p99)', (store) => {
     const report = reportOf(`${store}/latency`)
     if (report === undefined) return []
     const curves = sidesOf(report).map((side) => ({ side, times: curveOf(report[side]) }))

@@ -58,6 +58,6 @@ export async function runRow(args, { limitSeconds, parentFolder, signal }) {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
   const report = reportIn(heard.stdout)
   if (report !== null) return { report }
-  const error = isLate ? `not done in ${limitSeconds} s` : `ended with ${code ?? killedBy} and no figure`
+  const error = isLate ? `timed out after ${limitSeconds} s` : `exited with ${code ?? killedBy} and no result`
   return { error, log: heard.stderr.slice(-TOLD_CHARACTERS) }
 }

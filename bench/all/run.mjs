@@ -1,8 +1,8 @@
-// Runs the rows of the plan, stores the result after each, and writes the table, the plots and the figures of the README from it.
+// Runs the rows of the plan and stores each result. Then writes docs/performance.md, its plots and the README's figures.
 //   npm run bench -- --all [--quick] [--against DIR] [--json]
-//   npm run bench -- --all --rows 'redis/process'      those again, by a pattern; the others stay
-//   npm run bench -- --all --missing                   those that have no figure yet
-//   npm run bench -- --all --page                      measures nothing
+//   npm run bench -- --all --rows 'redis/process'      reruns the matching rows and keeps the others
+//   npm run bench -- --all --missing                   runs the rows that have no result yet
+//   npm run bench -- --all --page                      writes the pages without measuring
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -28,8 +28,9 @@ const size = ['tiny', 'quick'].find((name) => values[name]) ?? 'full'
 const rowSeconds = Number(values.limit ?? ROW_SECONDS[size])
 const out = values.out ?? root
 checkAgainst(values)
-if (!(rowSeconds > 0 && rowSeconds <= 86_400)) usage('--limit is the seconds that a row may take, up to 86400')
-if (values.tiny && values.out === undefined) usage('the figures of --tiny mean nothing: give them a folder, --out DIR')
+if (!(rowSeconds > 0 && rowSeconds <= 86_400)) usage('--limit is the time limit per row in seconds, at most 86400')
+if (values.tiny && values.out === undefined)
+  usage('--tiny needs --out DIR, so that its figures do not replace real results')
 
 function write(path, text) {
   const file = join(out, path)
@@ -52,7 +53,7 @@ function patternOf(text = '') {
   }
 }
 
-/** Rows with a target come first, should the time run out. */
+/** Rows with a target run first, in case time runs out. */
 function chosenRows(rows) {
   const pattern = patternOf(values.rows)
   const possible = PLAN.filter(({ isAgainst }) => !isAgainst || values.against !== undefined)
@@ -66,7 +67,7 @@ async function measure(row, signal) {
   const args = argumentsOf(row, size)
   const startedAt = process.uptime()
   const limitSeconds = Math.min(rowSeconds, size === 'quick' ? Math.floor(QUICK_SECONDS - startedAt) : Infinity)
-  if (limitSeconds <= 0) return { args, seconds: 0, error: 'the quarter of an hour was over' }
+  if (limitSeconds <= 0) return { args, seconds: 0, error: 'the 15-minute limit of --quick was reached' }
   const against = row.isAgainst ? ['--against', values.against] : []
   const command = ['--store', row.store, '--scenario', row.scenario, ...args, ...against]
   const outcome = await runRow(command, { limitSeconds, parentFolder: root, signal })
@@ -89,7 +90,7 @@ async function measureAll(rows) {
   for (const [index, row] of chosen.entries()) {
     process.stderr.write(`${index + 1}/${chosen.length} at ${Math.round(process.uptime())} s  ${row.id}  `)
     const { log, ...outcome } = await measure(row, stopping.signal)
-    if (stopping.signal.aborted) usage('stopped; the rows before are stored, and --missing does the others')
+    if (stopping.signal.aborted) usage('stopped; finished rows are stored, and --missing runs the rest')
     console.error(`${outcome.seconds} s  ${lineOf(row, outcome)}${log ? `\n${log}` : ''}`)
     if (outcome.report === undefined) failed.push(row.id)
     // A row that fails on a rerun keeps its previous figure.
@@ -107,8 +108,8 @@ for (const [path, text] of Object.entries(filesOf(rows, root))) write(path, text
 const below = PLAN.filter((row) => isBelowTarget(row, rows[row.id]?.report)).map(({ id }) => id)
 const unexplained = below.filter((id) => BOUNDS[id] === undefined)
 if (unexplained.length > 0) {
-  console.error(`below their targets, with no sentence in bench/all/bounds.mjs: ${unexplained.join(', ')}`)
+  console.error(`below their targets, with no explanation in bench/all/bounds.mjs: ${unexplained.join(', ')}`)
 }
-if (failed.length > 0) console.error(`failed; again with --rows '^(${failed.join('|')})$'`)
+if (failed.length > 0) console.error(`some rows failed; rerun them with --rows '^(${failed.join('|')})$'`)
 if (values.json) console.log(JSON.stringify({ seconds: Math.round(process.uptime()), failed, below, rows }))
 process.exitCode = failed.length === 0 ? 0 : 1
