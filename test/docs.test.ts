@@ -16,6 +16,20 @@ test('generated pages are up to date', () => {
   expect(status).toBe(0)
 })
 
+test('the API reference has a section for every run-time export and every method of the client', async () => {
+  const folder = join(root, 'docs/reference/api')
+  const text = readdirSync(folder)
+    .map((name) => readFileSync(join(folder, name), 'utf8'))
+    .join('\n')
+  const holdfast = await import('holdfast')
+  const hf = await holdfast.connect('memory:')
+  const members = Object.keys(hf).filter((name) => name !== 'lanes')
+  await hf.close()
+  expect(members).toContain('enqueue')
+  expect(Object.keys(holdfast).filter((name) => !new RegExp(`^## \\w+ ${name}$`, 'm').test(text))).toEqual([])
+  expect(members.filter((name) => !text.includes(`### \`hf.${name}()\``))).toEqual(['namespace', 'capabilities'])
+})
+
 test('every guarantee in docs/reference/guarantees.md cites test files and titles that exist', () => {
   const text = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
   const cited = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?:: ("[^"]+"(?:, "[^"]+")*))?/g)]
@@ -69,7 +83,9 @@ test('docs/README.md links to every page, directly or through the index of the d
   const nested = Object.entries({
     'docs/internals/decisions/README.md': 'docs/internals/decisions/',
     'docs/reference/api.md': 'docs/reference/api/',
-  }).flatMap(([page, folder]) => targetsOf(join(root, page)).filter((path) => path.startsWith(join(root, folder))))
+  })
+    .filter(([page]) => DOCS.includes(join(root, page)))
+    .flatMap(([page, folder]) => targetsOf(join(root, page)).filter((path) => path.startsWith(join(root, folder))))
   const linked = new Set([index, ...targetsOf(index), ...nested])
   expect(DOCS.filter((page) => !linked.has(page)).map((page) => relative(root, page))).toEqual([])
 })

@@ -1,0 +1,191 @@
+// Renders one declaration as Markdown: its signatures, its JSDoc, a table of its fields and a section per method.
+
+const KINDS = {
+  TSDeclareFunction: 'function',
+  TSInterfaceDeclaration: 'interface',
+  TSTypeAliasDeclaration: 'type',
+  ClassDeclaration: 'class',
+  VariableDeclarator: 'const',
+}
+/** The variable names that the guides use for these interfaces. */
+const RECEIVERS = [
+  [/^(Holdfast|(Schedule|Topic|Stream|Step|Metrics|Dashboard)Client)$/, 'hf'],
+  [/^(Job|Step)Context$/, 'ctx'],
+  [/^JobLogger$/, 'ctx.log'],
+  [/^EventStream$/, 'stream'],
+]
+const WIDTH = 110
+/** The type of a larger constant is its whole value, which another reference page presents as a table. */
+const MAX_CONSTANT_LENGTH = 400
+
+const typeOf = (node) => (node.id ?? node).typeAnnotation?.typeAnnotation
+const functionOf = (node) => {
+  if (typeOf(node)?.type === 'TSFunctionType') return typeOf(node)
+  return [node, node.value].find((each) => each?.params !== undefined)
+}
+
+export function kindOf({ nodes: [node], isValue }) {
+  // Users cannot construct a class that is exported only as a type.
+  if (node.type === 'ClassDeclaration' && !isValue) return 'interface'
+  return node.type === 'VariableDeclarator' && functionOf(node) ? 'function' : KINDS[node.type]
+}
+
+/** The heading includes the kind, because anchors ignore case and `jobMachine` must differ from `JobMachine`. */
+export function headingOf(declaration) {
+  const [entry = '', ...others] = declaration.entries
+  return `${kindOf(declaration)} ${declaration.name}${entry.includes('/') && others.length === 0 ? ` (${entry})` : ''}`
+}
+
+/** Returns source text without `readonly`, deprecated members and mixins that only add deprecated members. */
+function sourceOf(module, start, end) {
+  return module.text
+    .slice(start, end)
+    .replace(/ *\/\*\* @deprecated.*\n.*\n/g, '')
+    .replace(/ & (\w+)\b(?!<)|\b(\w+) & /g, (all, after, before) => (isEmpty(module.find(after ?? before)) ? '' : all))
+    .replace(/import\("[^"]+"\)\.|\breadonly (?=\[?[\w$]+\??(:| in ))/g, '')
+}
+
+function isEmpty(declaration) {
+  const members = declaration?.nodes[0].body?.body ?? []
+  return members.length > 0 && members.every((member) => declaration.module.isDeprecated(member))
+}
+
+function oneLine(module, node) {
+  if (!node) return ''
+  return sourceOf(module, node.start, node.end)
+    .replace(/\/\*[\s\S]*?\*\//g, '')
+    .replace(/\s+/g, ' ')
+    .replace(/; \}/g, ' }')
+}
+
+function signatureOf(module, name, { typeParameters, params, returnType }) {
+  const head = `${name}${oneLine(module, typeParameters)}(`
+  const parameters = params.map((param) => oneLine(module, param))
+  const tail = `)${returnType ? `: ${oneLine(module, returnType.typeAnnotation)}` : ''}`
+  const short = `${head}${parameters.join(', ')}${tail}`
+  if (short.length <= WIDTH || params.length === 0) return short
+  return [head, ...parameters.map((parameter) => `  ${parameter},`), tail].join('\n')
+}
+
+/** Returns the members of a declaration. Members of a base interface that is not exported count as its own. */
+function membersOf({ module, nodes: [node], isValue }) {
+  const own = (node.body?.body ?? (node.type === 'VariableDeclarator' ? typeOf(node)?.members : undefined) ?? [])
+    .filter((member) => !module.isDeprecated(member) && member.accessibility !== 'private')
+    .filter((member) => member.key?.type !== 'PrivateIdentifier')
+    .filter((member) => isValue || !(member.kind === 'constructor' || member.static))
+    .map((member) => ({ module, member }))
+  const hidden = (node.extends ?? []).map(({ expression }) => module.find(expression.name)).filter(isInlined)
+  return [...own, ...hidden.flatMap(membersOf)]
+}
+
+const isInlined = (base) => base?.entries.length === 0 && kindOf(base) === 'interface'
+
+function nameOf({ module, member }) {
+  if (member.type === 'TSIndexSignature') return `[${oneLine(module, member.parameters[0])}]`
+  return member.computed ? `[${oneLine(module, member.key)}]` : oneLine(module, member.key)
+}
+
+/** A function-valued option stays in the table with the other options. */
+function isMethod(declaration, { member }) {
+  if (member.kind === 'get') return false
+  return Boolean(kindOf(declaration) === 'const' ? functionOf(member) : (member.params ?? member.value?.params))
+}
+
+/** Returns the methods of a declaration with their overloads, by the name that a caller writes. */
+export function methodsOf(declaration) {
+  const { name } = declaration
+  const receiver = RECEIVERS.find(([pattern]) => pattern.test(name))?.[1] ?? name[0].toLowerCase() + name.slice(1)
+  const methods = new Map()
+  for (const each of membersOf(declaration).filter((one) => isMethod(declaration, one))) {
+    const key = nameOf(each)
+    const call = key === 'constructor' ? `new ${name}` : `${receiver}${key.startsWith('[') ? '' : '.'}${key}`
+    methods.set(call, [...(methods.get(call) ?? []), each])
+  }
+  return methods
+}
+
+const isLargeConstant = (declaration) =>
+  kindOf(declaration) === 'const' &&
+  methodsOf(declaration).size === 0 &&
+  oneLine(declaration.module, typeOf(declaration.nodes[0])).length > MAX_CONSTANT_LENGTH
+
+const code = (text) => `\`\`\`ts\n${text}\n\`\`\``
+const cell = (text) => text.replace(/\s+/g, ' ').replaceAll('|', '\\|')
+const span = (text) => (text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``)
+
+function table(rows) {
+  if (rows.some((row) => !row.endsWith('|  |')))
+    return ['| Field | Type | Description |', '|---|---|---|', ...rows].join('\n')
+  return ['| Field | Type |', '|---|---|', ...rows.map((row) => row.slice(0, -'  |'.length))].join('\n')
+}
+
+/** `linkTo` returns the address of a declaration. The caller uses it to learn which types need a section. */
+export function sectionOf(declaration, linkTo) {
+  const { name, module, nodes } = declaration
+  const [node] = nodes
+  const kind = kindOf(declaration)
+  const referencesIn = (from, part) => from.referencesIn(part).filter((each) => each !== declaration && !isEmpty(each))
+  const links = (found) => [...new Set(found)].map((each) => `[\`${each.name}\`](${linkTo(each)})`).join(', ')
+  const related = (found) => (found.length === 0 ? '' : `Types: ${links(found)}`.replace(/, (?=\[)/g, ',\n'))
+
+  const overloads = (call, all) => [
+    ...all.flatMap(({ module: from, member }) => [
+      code(signatureOf(from, call, functionOf(member))),
+      from.docOf(member),
+    ]),
+    related(all.flatMap(({ module: from, member }) => referencesIn(from, member))),
+  ]
+
+  function rowsOf({ module: from, member }, prefix = '') {
+    const path = `${prefix}${nameOf({ module: from, member })}`
+    const type = member.kind === 'get' ? (member.value ?? member).returnType.typeAnnotation : typeOf(member)
+    const row = (text, more = '') =>
+      `| \`${path}${member.optional ? '?' : ''}\` | ${cell(text)} | ${cell(`${from.docOf(member)} ${more}`).trim()} |`
+    if (type?.members?.some((each) => from.docOf(each) !== '')) {
+      const inner = type.members.filter((each) => !from.isDeprecated(each))
+      return [row('`object`'), ...inner.flatMap((each) => rowsOf({ module: from, member: each }, `${path}.`))]
+    }
+    const text = span(type ? oneLine(from, type) : oneLine(from, member.value ?? member))
+    const found = [...new Set(referencesIn(from, member))]
+    if (found.length === 1) return [row(`[${text}](${linkTo(found[0])})`)]
+    return [row(text, found.length === 0 ? '' : `See ${links(found)}.`)]
+  }
+
+  function body() {
+    if (kind === 'function') {
+      const current = nodes.filter((member) => !module.isDeprecated(member)).map((member) => ({ module, member }))
+      return overloads(name, current)
+    }
+    if (isLargeConstant(declaration)) return [module.docOf(node)]
+    if (kind === 'type' || (kind === 'const' && methodsOf(declaration).size === 0)) {
+      const text = sourceOf(module, node.start, node.end)
+        .replace(/^(export )?(declare )?|;$/gm, '')
+        .replace(/^( {4})+/gm, (indent) => indent.slice(indent.length / 2))
+      const isLongUnion = node.typeAnnotation?.type === 'TSUnionType' && text.length > WIDTH && !text.includes('/*')
+      const union = () => node.typeAnnotation.types.map((each) => `\n  | ${oneLine(module, each)}`).join('')
+      const shown = isLongUnion ? `type ${name}${oneLine(module, node.typeParameters)} =${union()}` : text
+      return [code(shown), module.docOf(node), related(referencesIn(module, node))]
+    }
+    const bases = (node.extends ?? []).filter(({ expression }) => !isInlined(module.find(expression.name)))
+    const parents = [...bases, node.superClass].filter(Boolean).map((base) => oneLine(module, base))
+    const head = `${kind} ${name}${oneLine(module, node.typeParameters)}`
+    const inherited = bases.flatMap((base) =>
+      [module.find(base.expression.name) ?? [], referencesIn(module, base)].flat(),
+    )
+    const rows = membersOf(declaration)
+      .filter((each) => !isMethod(declaration, each))
+      .flatMap((each) => rowsOf(each))
+    return [
+      parents.length > 0 || node.typeParameters
+        ? code([head, parents.join(', ')].filter(Boolean).join(' extends '))
+        : '',
+      module.docOf(node),
+      inherited.length === 0 ? '' : `Inherits fields and methods. See ${links(inherited)}.`.replace(/, (?=\[)/g, ',\n'),
+      rows.length === 0 ? '' : table(rows),
+      ...[...methodsOf(declaration)].flatMap(([call, all]) => [`### \`${call}()\``, ...overloads(call, all)]),
+    ]
+  }
+
+  const note = declaration.entries.length === 0 ? 'This name appears in signatures but is not exported.' : ''
+  return [`## ${headingOf(declaration)}`, ...body(), note].filter(Boolean).join('\n\n')
+}
