@@ -18,7 +18,7 @@ const rule = (category: ErrorCategory, retryable: boolean, meaning: string): Err
   meaning,
 })
 
-/** All codes of errors thrown by the API. Codes of failed attempts are in `FAILURE_CLASSES` (job.ts). */
+/** Maps each code that the API throws to its `category`, `retryable` and `meaning`. See `docs/reference/errors.md`. */
 export const ERROR_CODES = {
   INVALID_ARGUMENT: rule('caller', false, 'An option or argument is invalid. `details.field` names it.'),
   INVALID_URL: rule('caller', false, 'The store URL has an unknown scheme or is malformed.'),

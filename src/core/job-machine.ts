@@ -33,6 +33,7 @@ const machine = setup({ types: { events: {} as JobEvent } }).createMachine({
   },
 })
 
+/** The lifecycle of a job as an XState machine. */
 export const jobMachine = machine as unknown as JobMachine
 
 export type TransitionTable = Readonly<Record<MachineState, Readonly<Partial<Record<JobEventType, JobState>>>>>
