@@ -29,15 +29,9 @@ export interface Statement extends Prepared {
   readonly mode: RowMode
 }
 
-const read = (path: string): string => textAt(TEXTS, `${path}.sql`).trim()
-
-const INCLUDE = /^--@include (\w+)(,?)$/gm
 const COMMENT = /^--.*\n/gm
 /** Matches the schema qualifier. The files must not contain this text anywhere else. */
 const SCHEMA = /\bholdfast\./g
-
-const withIncludes = (text: string): string =>
-  text.replace(INCLUDE, (_line, name: string, comma: string) => withIncludes(read(`include/${name}`)) + comma)
 
 function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
   const line = new RegExp(`^--! ${field}: (.*)$`, 'm').exec(file)?.[1]
@@ -60,16 +54,15 @@ const STATEMENT_TEXTS = statementsIn(TEXTS)
 const files = new Map<StatementName, Omit<Statement, 'name'>>(
   [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
     const file = textAt(STATEMENT_TEXTS, name).trim()
-    const expanded = withIncludes(file)
     return [
       name,
       {
-        text: `${expanded}\n`.replace(COMMENT, '').trim(),
+        text: `${file}\n`.replace(COMMENT, '').trim(),
         args: columnsOf(file, 'args'),
         rows: columnsOf(file, 'rows'),
         mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
         isClaiming: CLAIMING.has(name),
-        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(expanded),
+        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
       },
     ]
   }),

@@ -12,10 +12,20 @@ export function textAt(texts: Texts, path: string): string {
   return text
 }
 
+const INCLUDE = /^--@include (\w+)(,?)$/gm
+
+/** Replaces each `--@include name` line with the contents of `include/name.sql`. A trailing comma is kept. */
+const withIncludes = (texts: Texts, text: string): string =>
+  text.replace(
+    INCLUDE,
+    (_line, name: string, comma: string) => withIncludes(texts, textAt(texts, `include/${name}.sql`).trim()) + comma,
+  )
+
 /**
- * Returns all statements by file name without the extension. Each file is in the folder of the feature that runs it.
+ * Returns all statements by file name without the extension, with their includes expanded. Each file is in the folder
+ * of the feature that runs it.
  */
 export function statementsIn(texts: Texts): Texts {
   const paths = Object.keys(texts).filter((path) => !/^(include|migration)\//.test(path))
-  return Object.fromEntries(paths.map((path) => [basename(path, '.sql'), textAt(texts, path)]))
+  return Object.fromEntries(paths.map((path) => [basename(path, '.sql'), withIncludes(texts, textAt(texts, path))]))
 }

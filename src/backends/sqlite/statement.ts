@@ -3,6 +3,7 @@
  * per connection on first use. A file may contain several statements, which run in order for each row. The last one
  * determines the result. Every statement can use `:ns` and `:now`, and may have these headers:
  *
+ * - `--@include name` inserts `include/name.sql`.
  * - `--! bind: a, b` binds parameters by position, which costs half as much as binding by name.
  * - `--! when: a b` runs the statement only for rows in which these parameters are neither null nor 0.
  * - `--! arrays` returns rows as arrays, which costs less than half as much as objects.

@@ -2,10 +2,7 @@
 -- reports that, and `heads.ts` claims under a lock instead. The columns match `job_claim` and are read by position.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[], bytes bigint
-WITH clock AS MATERIALIZED (
-  SELECT us / 1000 AS now, us AS now_us
-  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
-),
+--@include precise_clock,
 -- Makes `queue_fence` wait for this claim (see include/fence.sql).
 fence AS MATERIALIZED (
   SELECT 1 FROM holdfast.lane AS policy WHERE policy.ns = $1 AND policy.lane = '' FOR KEY SHARE

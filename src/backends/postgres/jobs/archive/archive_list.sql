@@ -11,11 +11,7 @@ WITH RECURSIVE lanes AS (
   FROM lanes WHERE lanes.lane IS NOT NULL
 )
 SELECT page.* FROM lanes CROSS JOIN LATERAL (
-SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, concurrency_key, metadata::text, trace_id, replay_of,
-  keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer, last_failure::text, line, key_hash,
-  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
-  NULL::bigint AS lease_expires_at, finished_at, dlq_code,
+--@include select_archived,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.archive AS archive
 WHERE archive.ns = $1 AND archive.lane = lanes.lane AND archive.seq < $2::bigint AND archive.seq >= $6::bigint

@@ -5,10 +5,7 @@
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint, types text[], bytes bigint
 --! rows: id text, token text, keep_ms bigint, duration_ms float, output value, keep_output_ms bigint
-WITH clock AS MATERIALIZED (
-  SELECT us / 1000 AS now, us AS now_us
-  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
-),
+--@include precise_clock,
 --@include fence,
 --@include feed,
 ended AS (

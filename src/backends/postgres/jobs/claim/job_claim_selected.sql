@@ -2,10 +2,7 @@
 -- `job_claim`, and is read by position.
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
-WITH clock AS MATERIALIZED (
-  SELECT us / 1000 AS now, us AS now_us
-  FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint AS us) AS tick
-),
+--@include precise_clock,
 claimed AS (
   UPDATE holdfast.job AS job SET
     state = 'running', parked = job.line IS NOT NULL, own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,

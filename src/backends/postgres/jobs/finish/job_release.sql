@@ -15,9 +15,7 @@ ended AS (
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.duration_ms, input.started
 ),
 attempted AS (
-  INSERT INTO holdfast.attempt (
-    job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
-  )
+--@include insert_attempt
   SELECT seq, lease_epoch, started_at, now, duration_ms, attempts + 1, 'released', worker_id, NULL FROM ended WHERE started <> 0
 )
 SELECT i, now FROM ended

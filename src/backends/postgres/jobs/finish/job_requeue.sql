@@ -17,9 +17,7 @@ ended AS (
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.failure
 ),
 attempted AS (
-  INSERT INTO holdfast.attempt (
-    job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
-  )
+--@include insert_attempt
   SELECT seq, lease_epoch, started_at, now, NULL, attempts, 'crashed', worker_id, failure::json FROM ended
 )
 SELECT i, now FROM ended

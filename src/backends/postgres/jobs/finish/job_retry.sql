@@ -20,9 +20,7 @@ ended AS (
     input.duration_ms, input.failure
 ),
 attempted AS (
-  INSERT INTO holdfast.attempt (
-    job_seq, lease_epoch, started_at, finished_at, duration_ms, attempt, outcome, worker_id, failure
-  )
+--@include insert_attempt
   SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, failure::json FROM ended
 )
 SELECT i, now FROM ended

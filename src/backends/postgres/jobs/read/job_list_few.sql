@@ -1,11 +1,6 @@
 -- Like `job_list`, but restricted to the JSON array `seqs`.
 --! args: seqs text, type text, queue text, states text, limit bigint
-SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
-  metadata::text, trace_id, replay_of,
-  keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer, last_failure::text, line, key_hash,
-  CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
-  lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code,
+--@include select_unfinished,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job
 WHERE seq = ANY (ARRAY(SELECT json_array_elements_text($2::text::json)::bigint))

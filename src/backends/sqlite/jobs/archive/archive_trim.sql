@@ -8,50 +8,30 @@ UPDATE holdfast_parent SET keep_until = :now, look_at = :now WHERE ns = :ns AND 
 );
 
 DELETE FROM holdfast_attempt WHERE job_seq IN (
-  SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-  WHERE ns = :ns AND lane = :queue AND state = :state AND NOT EXISTS (
-    SELECT 1 FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= :last
+--@include surplus_jobs
   ORDER BY seq LIMIT :limit
 );
 
 DELETE FROM holdfast_job_log WHERE job_seq IN (
-  SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-  WHERE ns = :ns AND lane = :queue AND state = :state AND NOT EXISTS (
-    SELECT 1 FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= :last
+--@include surplus_jobs
   ORDER BY seq LIMIT :limit
 );
 
 -- The limit is 0 if the table is empty, so a store without steps or signals skips these lookups.
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
-    SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-    WHERE ns = :ns AND lane = :queue AND state = :state AND NOT EXISTS (
-      SELECT 1 FROM holdfast_parent AS parent
-      WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = holdfast_archive.seq
-    ) AND seq <= :last
+--@include surplus_jobs
     ORDER BY seq LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
   ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
 );
 
 DELETE FROM holdfast_job_signal WHERE job_seq IN (
-  SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-  WHERE ns = :ns AND lane = :queue AND state = :state AND NOT EXISTS (
-    SELECT 1 FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= :last
+--@include surplus_jobs
   ORDER BY seq LIMIT iif((SELECT max(job_seq) FROM holdfast_job_signal) IS NULL, 0, :limit)
 );
 
 DELETE FROM holdfast_archive WHERE seq IN (
-  SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_lane
-  WHERE ns = :ns AND lane = :queue AND state = :state AND NOT EXISTS (
-    SELECT 1 FROM holdfast_parent AS parent
-    WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = holdfast_archive.seq
-  ) AND seq <= :last
+--@include surplus_jobs
   ORDER BY seq LIMIT :limit
 )
 RETURNING seq

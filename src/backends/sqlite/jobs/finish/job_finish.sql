@@ -4,9 +4,7 @@
 -- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
 -- dependencies and completed replays are skipped.
 --! when: outcome kept
-INSERT INTO holdfast_attempt (
-  job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
-)
+--@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
 FROM holdfast_job
 WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)

@@ -1,9 +1,7 @@
 -- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
 -- attempt history. `recorded` marks a job that has rows in other tables.
 --! when: started
-INSERT INTO holdfast_attempt (
-  job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
-)
+--@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
 FROM holdfast_job
 WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token AND cancel_requested = 0

@@ -1,7 +1,5 @@
 -- Returns a crashed job to the queue and stores the attempt. `recorded` marks a job that has rows in other tables.
-INSERT INTO holdfast_attempt (
-  job_seq, lease_epoch, attempt, outcome, worker_id, started_at, finished_at, duration_ms, failure
-)
+--@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'crashed', worker_id, started_at, :now, NULL, :failure
 FROM holdfast_job
 WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token AND cancel_requested = 0

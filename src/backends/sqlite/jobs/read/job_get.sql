@@ -1,17 +1,12 @@
 -- Reads a live or archived job in full. A `concurrency_key` that sorts below character 2 is a type label. For such jobs
 -- and for topic jobs, the real key is in `own_key`. `line` is a topic job's partition queue.
-SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,
-  metadata, trace_id, replay_of, keep_result_ms,
-  lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress, line, key_hash,
+--@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
   (SELECT waits FROM holdfast_child AS child WHERE child.ns = :ns AND child.id = :id) AS waits,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.ns = :ns AND parent.id = :id) AS is_parent
 FROM holdfast_job WHERE ns = :ns AND id = :id
 UNION ALL
-SELECT seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
-  max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, concurrency_key, metadata, trace_id, replay_of, keep_result_ms,
-  lease_epoch, worker_id, started_at, cancel_requested, last_failure, progress, line, key_hash,
+--@include select_archived,
   NULL, finished_at, dlq_code, payload, output, NULL,
   EXISTS (SELECT 1 FROM holdfast_parent AS parent WHERE parent.ns = :ns AND parent.id = :id)
 FROM holdfast_archive WHERE ns = :ns AND id = :id
