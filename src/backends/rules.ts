@@ -5,17 +5,10 @@
 
 import { type Failure, failureClass, type JobState, type RetryPolicy } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
-import type { Ack } from './protocol/index.ts'
+import type { Ack, ClaimedJob } from './protocol/index.ts'
 
 /** The attempt and crash counts of a job, with their limits. */
-export interface AttemptCounts {
-  /** The number of the attempt that just finished, from 1. */
-  readonly attempt: number
-  readonly maxAttempts: number
-  /** The number of consecutive crashes before this attempt. */
-  readonly crashes: number
-  readonly maxCrashes: number
-}
+export type AttemptCounts = Pick<ClaimedJob, 'attempt' | 'maxAttempts' | 'crashes' | 'maxCrashes'>
 
 export type FailureDecision =
   | { readonly next: 'retry'; readonly delayMs: number; readonly crashes: number }

@@ -1,16 +1,13 @@
 /** The injected dependencies of a client: backend, clock, timers and random source. Simulations replace them. */
+
 import type { Backend } from '../backends/backend.ts'
-import type { Clock, Timers } from '../core/clock.ts'
-import type { Random } from '../core/random.ts'
+import type { Clock, TimeAndRandom } from '../core/clock.ts'
 import { type Logger, limitWarnings, type Warn } from '../core/telemetry.ts'
 import type { Tracing } from '../observe/tracing.ts'
 import type { ConnectOptions } from './connect-options.ts'
 
-export interface Platform {
+export interface Platform extends TimeAndRandom {
   readonly backend: Backend
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
   readonly options?: ConnectOptions
   /** Receives the store's warnings. The client's warnings share its rate limit. */
   readonly warn?: Warn

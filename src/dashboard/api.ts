@@ -2,9 +2,12 @@
  * The request and response types of the data API under `BASE/api/`. Values use the CLI's JSON encoding (`$bigint`,
  * `$bytes`). Times are epoch milliseconds on the store's clock, and every response includes that clock as `nowMs`.
  */
+
 import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
-import type { JobId, JobState } from '../core/job.ts'
+import type { JobState } from '../core/job.ts'
 import type { GroupInfo, StreamInfo } from '../definitions/stream.ts'
+import type { PartitionInfo } from '../definitions/topic.ts'
+import type { ScheduleInfo } from '../schedules/schedule-info.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
 
@@ -181,39 +184,21 @@ export interface Workers extends ApiResponse {
   readonly workers: readonly (WorkerInfo & { readonly jobs: readonly JobRow[] })[]
 }
 
+interface ScheduleRow
+  extends Pick<ScheduleInfo, 'id' | 'type' | 'queue' | 'cron' | 'everyMs' | 'timeZone' | 'overlap' | 'catchUp'>,
+    Pick<ScheduleInfo, 'isPaused' | 'nextAt' | 'next' | 'skipped' | 'missed'> {
+  /** The most recent run, if it is still stored. */
+  readonly last: JobRow | null
+}
+
 /** `GET schedules`; `POST schedules/:id/run|pause|resume`. */
 export interface Schedules extends ApiResponse {
-  readonly schedules: readonly {
-    readonly id: string
-    readonly type: string
-    readonly queue: string
-    readonly cron: string | null
-    readonly everyMs: number | null
-    readonly timeZone: string | null
-    readonly overlap: string
-    readonly catchUp: string
-    readonly isPaused: boolean
-    readonly nextAt: number | null
-    readonly next: readonly number[]
-    readonly skipped: number
-    readonly missed: number
-    /** The most recent run, if it is still stored. */
-    readonly last: JobRow | null
-  }[]
+  readonly schedules: readonly ScheduleRow[]
 }
 
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */
 export interface Topics extends ApiResponse {
-  readonly topics: readonly {
-    readonly topic: string
-    readonly partitions: readonly {
-      readonly partition: number
-      readonly depth: number
-      readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
-      readonly owner: string | null
-      readonly epoch: number | null
-    }[]
-  }[]
+  readonly topics: readonly { readonly topic: string; readonly partitions: readonly PartitionInfo[] }[]
 }
 
 export interface StreamGroupRow extends GroupInfo {

@@ -10,6 +10,7 @@ export interface Cause {
   readonly id: string
   readonly code: string
   readonly text: string
+  /** The first application frame of the stack trace. */
   readonly frame: string | null
 }
 

@@ -3,6 +3,7 @@
 import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { Explanation } from '../explain/explain.ts'
+import type { Cause } from './causes.ts'
 
 export interface ApiResponse {
   readonly nowMs: number
@@ -161,12 +162,7 @@ export interface JobActionResult extends ApiResponse {
 }
 
 /** A group of dead letters with the same cause. See `causes.ts` for the grouping rules. */
-export interface CauseInfo {
-  readonly id: string
-  readonly code: string
-  readonly text: string
-  /** The first application frame of the stack trace. */
-  readonly frame: string | null
+export interface CauseInfo extends Cause {
   readonly types: readonly string[]
   readonly count: number
   readonly firstAt: number

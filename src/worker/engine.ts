@@ -3,16 +3,15 @@
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
-import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
-import type { Clock, Timers } from '../core/clock.ts'
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
-import type { Logger, LogLevel, Warn } from '../core/telemetry.ts'
+import type { Logger, LogLevel } from '../core/telemetry.ts'
 import type { Handler, RetryOption } from '../definitions/job-definition.ts'
 import type { Retention } from '../definitions/retention.ts'
 import type { PublishEvent } from '../definitions/stream.ts'
@@ -53,14 +52,9 @@ export interface LogRetention {
 }
 
 /** The services and settings that a worker shares with its client. */
-export interface Engine {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
+export interface Engine extends ActorServices {
   readonly random: Random
   readonly logger: Logger
-  /** Rate-limited logging for store failures, so that an outage does not flood the log. */
-  readonly warn: Warn
   readonly retention: Retention
   /** How long a job waits for a worker that handles its type. Null means forever. */
   readonly unknownTypeMs: number | null

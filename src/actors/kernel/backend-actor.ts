@@ -3,6 +3,7 @@
  * batches. It also applies a deadline to every call, retries where that is safe, and records when the store last
  * responded.
  */
+
 import type { Backend } from '../../backends/backend.ts'
 import type { Claim, FinishedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
@@ -11,11 +12,19 @@ import { HoldfastError } from '../../core/errors.ts'
 import { UNSENT_BYTES_MAX } from '../../core/heap.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-import type { Random } from '../../core/random.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
-import { closed, type OutageTracker, StoreCaller, type StoreContact, unanswered, unsent } from './store-call.ts'
+import {
+  closed,
+  type OutageTracker,
+  StoreCaller,
+  type StoreCallOptions,
+  type StoreContact,
+  unanswered,
+  unsent,
+} from './store-call.ts'
 
 /**
  * The number of concurrent calls of each kind. Two enqueues overlap so that the next batch forms while one commits.
@@ -40,11 +49,16 @@ function weigh(jobs: readonly Pick<JobDefinition, 'payload'>[]): number {
   return weight
 }
 
-export interface BackendActorOptions {
-  readonly backend: Backend
+/** What an actor needs to call the store periodically. */
+export interface ActorServices {
+  readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
-  readonly random: Random
+  /** Rate-limited logging for store failures, so that an outage does not flood the log. */
+  readonly warn: Warn
+}
+
+export interface BackendActorOptions extends Omit<StoreCallOptions, 'callDeadlineMs'> {
   /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
   /** Called with the finished parent jobs that a reply reports. */

@@ -2,12 +2,12 @@
  * Makes calls to a store with a deadline, and retries them with full-jitter backoff while the store is unavailable. A
  * call with an unknown outcome is resent with the same ids and tokens, so a retry cannot apply it twice.
  */
+
 import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
 import type { FinishedParent, MessageType, Reply, Request, WithFinishedParents } from '../../backends/protocol/index.ts'
-import type { Clock, Timers } from '../../core/clock.ts'
+import type { TimeAndRandom } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { InFlightSet, type Member } from '../../core/in-flight-set.ts'
-import type { Random } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 
 const BACKOFF_BASE_MS = 20
@@ -15,11 +15,8 @@ const BACKOFF_CAP_MS = 1_000
 /** The margin by which a lock wait may exceed the previous one. */
 const LOCK_SLACK_MS = 250
 
-export interface StoreCallOptions {
+export interface StoreCallOptions extends TimeAndRandom {
   readonly backend: Backend
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
   /** The time limit for one try. */
   readonly callDeadlineMs: number
   /** Called with the finished parent jobs that a reply reports. */

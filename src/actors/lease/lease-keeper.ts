@@ -11,6 +11,7 @@
  * - catching up: there was a gap, such as a blocked event loop or a suspended machine. All leases are renewed first.
  * The worker waits for `afterGap` before it starts, acknowledges, claims or reaps jobs.
  */
+
 import type { LeaseTracking } from '../../backends/backend.ts'
 import {
   heartbeatEveryMs,
@@ -22,14 +23,13 @@ import {
 } from '../../backends/lease/lease-policy.ts'
 import { LeaseTable } from '../../backends/lease/lease-table.ts'
 import type { RenewOutcome } from '../../backends/protocol/index.ts'
-import { type Clock, delay, type TimerHandle, type Timers } from '../../core/clock.ts'
+import { delay, type TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { InFlightSet } from '../../core/in-flight-set.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { abortReason, cancellationOf } from '../attempt/abort-reason.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { Actor } from '../kernel/actor.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 
 /** A heartbeat timer that is later than this is reported as a blocked event loop. */
 const BLOCKED_MS = 1_000
@@ -44,11 +44,7 @@ type KeeperMessage =
     }
   | { readonly type: 'renewalFailed'; readonly error: HoldfastError }
 
-export interface LeaseKeeperOptions {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly warn: Warn
+export interface LeaseKeeperOptions extends ActorServices {
   readonly terms: LeaseTerms
   /** Called once for each event loop block or machine suspension that is longer than `BLOCKED_MS`. */
   readonly onBlocked: (blockedMs: number) => void

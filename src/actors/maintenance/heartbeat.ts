@@ -4,14 +4,14 @@
  *
  * The sender alternates between waiting for its timer and having one heartbeat in flight.
  */
+
 import type { Heartbeat, Reply, SeriesPoint } from '../../backends/protocol/index.ts'
-import { type Clock, type TimerHandle, type Timers, withDeadline } from '../../core/clock.ts'
+import { type TimerHandle, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { Actor } from '../kernel/actor.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 import type { AttemptCounts } from './attempt-counts.ts'
 
 const JITTER = 0.1
@@ -24,12 +24,8 @@ export interface WorkerIdentity
   readonly leaseMs: number
 }
 
-export interface HeartbeatOptions {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
+export interface HeartbeatOptions extends ActorServices {
   readonly random: Random
-  readonly warn: Warn
   readonly identity: WorkerIdentity
   /** The attempt counts that are sent with each heartbeat. */
   readonly ends: Pick<AttemptCounts, 'take' | 'putBack'>

@@ -9,15 +9,14 @@
 import type { AckResult, ExpiredLease, ReapDecision, TypeReport } from '../../backends/protocol/index.ts'
 import { decideExpiry, expiryFailure } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { Actor } from '../kernel/actor.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
 import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
 import { classifyTypes } from './unknown-types.ts'
@@ -27,12 +26,8 @@ export interface Reaped {
   readonly ack: ReapDecision
 }
 
-export interface ReaperOptions {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
+export interface ReaperOptions extends ActorServices {
   readonly random: Random
-  readonly warn: Warn
   readonly retention: Retention
   /** How long jobs wait for a worker with a handler for their type. Null means no limit. */
   readonly unknownTypeMs: number | null

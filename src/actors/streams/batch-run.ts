@@ -2,14 +2,14 @@
  * Runs a consumer's handler on one batch of events. Each attempt gets its own context, and failed attempts are retried
  * by the retry policy. A consumer that cannot wait any longer can abandon the run.
  */
+
 import type { StoredEvent } from '../../backends/protocol/index.ts'
 import { decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimeAndRandom, TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
-import type { Random } from '../../core/random.ts'
 import type { Logger } from '../../core/telemetry.ts'
 import { retryDelay } from '../../core/time/retry-delay.ts'
 import type { ConsumeContext, ConsumeHandler, ConsumeSettings } from '../../definitions/consumer.ts'
@@ -32,12 +32,9 @@ export interface BatchFailure {
 }
 
 /** The dependencies and settings that all batches of a consumer share. */
-export interface BatchEnvironment {
+export interface BatchEnvironment extends TimeAndRandom {
   readonly stream: string
   readonly group: string
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
   readonly logger: Logger
   readonly inContext: InContext
   readonly settings: ConsumeSettings

@@ -4,20 +4,16 @@
  *
  * Ownership is only a preference (see `WorkStealing`). The order of jobs never depends on it.
  */
+
 import type { Claim, StoredWorker, Topic } from '../../backends/protocol/index.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { type Choose, loadRendezvous } from '../../partitions/rendezvous.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices } from '../kernel/backend-actor.ts'
 
-export interface PartitionAssignmentOptions {
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly warn: Warn
+export interface PartitionAssignmentOptions extends ActorServices {
   readonly queues: readonly string[]
   /** The queues that the application declares as topics. The store is asked once which other queues are topics. */
   readonly declared: readonly string[]

@@ -1,6 +1,5 @@
 /** The minimal store connection that the lease thread needs. It can only renew leases. */
-import type { Clock, Timers } from '../../core/clock.ts'
-import type { Random } from '../../core/random.ts'
+import type { TimeAndRandom } from '../../core/clock.ts'
 import type { Reply, Request } from '../protocol/index.ts'
 import type { ReadLogin } from '../shared/login.ts'
 import type { RenewPartitions } from './partition-leases.ts'
@@ -12,10 +11,7 @@ export interface Renewer {
   close(): Promise<void>
 }
 
-export interface RenewerOptions {
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
+export interface RenewerOptions extends TimeAndRandom {
   /** Overrides the credentials in the connection settings. */
   readonly login?: ReadLogin
 }

@@ -169,25 +169,16 @@ export interface Claim extends DeadRetention {
 }
 
 /** A job with a new lease. Times are on the store's clock. */
-export interface ClaimedJob {
-  readonly id: JobId
-  readonly type: string
-  readonly queue: string
-  readonly payload: Payload
+export interface ClaimedJob
+  extends Pick<JobDefinition, 'id' | 'type' | 'queue' | 'payload' | 'metadata' | 'traceId' | 'keepResultMs'>,
+    Pick<JobDefinition, 'maxAttempts' | 'maxAttemptsFixed' | 'maxCrashes' | 'retry' | 'timeoutMs' | 'deadlineAt'> {
   readonly token: LeaseToken
+  /** The number of this attempt, from 1. */
   readonly attempt: number
-  readonly maxAttempts: number
-  readonly maxAttemptsFixed: boolean
+  /** The number of consecutive crashes before this attempt. */
   readonly crashes: number
-  readonly maxCrashes: number
-  readonly retry: RetryPolicy | null
-  readonly timeoutMs: number | null
-  readonly deadlineAt: number | null
   /** The time remaining until the deadline when the job was claimed, on the store's clock. */
   readonly deadlineInMs: number | null
-  readonly metadata: Readonly<Record<string, unknown>> | null
-  readonly traceId: string | null
-  readonly keepResultMs: number | null
   /** The time from `runAt` to the claim, never negative. Absent if the store does not report it. */
   readonly waitedMs?: number
   /** The job may have checkpoints from an earlier run. Absent if it has none. */
@@ -229,12 +220,8 @@ export interface LeaseRef {
 /** `cancelRequested` means that the lease was renewed and the job has been asked to cancel. */
 export type RenewOutcome = 'renewed' | 'cancelRequested' | 'leaseLost' | 'gone'
 
-export interface ExpiredLease extends LeaseRef {
+export interface ExpiredLease extends LeaseRef, Pick<ClaimedJob, 'attempt' | 'maxAttempts' | 'crashes' | 'maxCrashes'> {
   readonly workerId: string
-  readonly attempt: number
-  readonly maxAttempts: number
-  readonly crashes: number
-  readonly maxCrashes: number
   readonly cancelRequested: boolean
   readonly startedAt: number
   readonly expiredForMs: number

@@ -3,7 +3,7 @@
  */
 
 import { nearest } from '../../core/options/nearest.ts'
-import type { Holdfast, JobDetail, JobId, JobState, ScheduleInfo } from '../../index.ts'
+import type { Holdfast, JobDetail, JobRecord, ScheduleInfo } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import { missing, UsageError } from '../input/arguments.ts'
 import { stateCell } from '../output/explanation.ts'
@@ -15,11 +15,7 @@ const ERROR_CHARS = 200
 /** The last run is looked up for at most this many schedules. */
 const LAST_MAX = 500
 
-interface LastRun {
-  readonly id: JobId
-  readonly state: JobState
-  readonly createdAt: number
-  readonly finishedAt: number | null
+interface LastRun extends Pick<JobRecord, 'id' | 'state' | 'createdAt' | 'finishedAt'> {
   readonly error: string | null
 }
 

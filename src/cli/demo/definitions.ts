@@ -2,7 +2,7 @@
  * The demo's job definitions, inputs and outputs. All jobs of a run share one queue, named after the folder and the run
  * number. Every process therefore finds the same run, and the queue's counts are the run's counts.
  */
-import { defineJob, type JobId, type JobState, retry } from '../../index.ts'
+import { defineJob, type JobRecord, retry } from '../../index.ts'
 
 /** A digest is idempotent, so its limits are high enough that killing the process never dead-letters it. */
 const MANY_ATTEMPTS = 5_000
@@ -55,11 +55,7 @@ export interface LargeFile {
   readonly sha256: string
 }
 
-export interface ExtraJob {
-  readonly id: JobId
-  readonly state: JobState
-  readonly attempts: number
-  readonly dlqCode: string | null
+export interface ExtraJob extends Pick<JobRecord, 'id' | 'state' | 'attempts' | 'dlqCode'> {
   /** Time from creation to the last start. Null if the job never ran. */
   readonly waitedMs: number | null
 }

@@ -1,7 +1,7 @@
 /**
  * The dependencies shared by a store's connection code: clock, timers, randomness, timeouts and the warning callback.
  */
-import type { Clock, Timers } from '../../../core/clock.ts'
+import type { TimeAndRandom } from '../../../core/clock.ts'
 import type { Random } from '../../../core/random.ts'
 import type { Warn } from '../../../core/telemetry.ts'
 
@@ -47,10 +47,7 @@ export const beginStatement = ({ statementMs, lockMs, idleMs }: Limits): string 
     `SET LOCAL idle_in_transaction_session_timeout = ${idleMs}`,
   ].join('; ')
 
-export interface Wiring {
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
+export interface Wiring extends TimeAndRandom {
   readonly warn: Warn
   readonly limits: Limits
 }

@@ -1,18 +1,16 @@
 /**
  * The dependencies and settings that all connections of a store share, and the description of a server to connect to.
  */
+
 import { isIP } from 'node:net'
 import type { RedisOptions } from 'ioredis'
-import type { Clock, Timers } from '../../../core/clock.ts'
+import type { TimeAndRandom } from '../../../core/clock.ts'
 import type { Random } from '../../../core/random.ts'
 import type { ReadLogin } from '../../shared/login.ts'
 import { addressOf, type Endpoint, type RedisLocation } from './location.ts'
 import type { SettingsCheck } from './settings-check.ts'
 
-export interface Wiring {
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
+export interface Wiring extends TimeAndRandom {
   /** The timeout for one call. */
   readonly callTimeoutMs: number
   /** The name shown by CLIENT LIST. */

@@ -58,15 +58,11 @@ function packPlaces(job: JobDefinition): string {
 }
 
 /** The parts of a definition that a claim needs. */
-export interface ClaimedDefinition {
+export interface ClaimedDefinition
+  extends Pick<JobDefinition, 'type' | 'payload' | 'deadlineAt' | 'maxAttempts' | 'maxCrashes'> {
   /** The time from which the first attempt could start. */
   readonly runAt: number
-  readonly deadlineAt: number | null
-  readonly type: string
-  readonly maxAttempts: number
-  readonly maxCrashes: number
   readonly options: Options
-  readonly payload: Payload
 }
 
 /** A fully decoded definition. */

@@ -5,8 +5,8 @@
  *
  * States: idle (no worker wants hints), waiting (one blocking pop for all wanted queues), backing off (the pop failed).
  */
-import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
-import { nonce, type Random } from '../../../core/random.ts'
+import type { TimeAndRandom, TimerHandle } from '../../../core/clock.ts'
+import { nonce } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { HintListener, HintSubscription } from '../../backend.ts'
 import { queueOfWakeKey, wakeKey, wakeSignalKey } from '../key.ts'
@@ -41,11 +41,8 @@ interface Subscriber {
   tokens: number
 }
 
-export interface WakeOptions {
+export interface WakeOptions extends TimeAndRandom {
   readonly session: RedisSession
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
 }
 
 export class Wake implements QueueListener {

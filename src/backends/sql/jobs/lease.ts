@@ -1,10 +1,11 @@
 /** Renews leases, reaps expired ones, and recovers the leases of a resent claim. */
+
 import type { Claim, ClaimedJob, ExpiredLease, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, missed, type Plan, read, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
-import { readClaimed, type TimedRow } from './row.ts'
+import { type JobRow, readClaimed, type TimedRow } from './row.ts'
 import { knownIds, leaseName } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
@@ -44,16 +45,12 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   }
 }
 
-interface ExpiredRow {
-  readonly id: string
+interface ExpiredRow
+  extends Pick<
+    JobRow,
+    'id' | 'worker_id' | 'attempts' | 'max_attempts' | 'crashes' | 'max_crashes' | 'cancel_requested' | 'started_at'
+  > {
   readonly token: string | null
-  readonly worker_id: string | null
-  readonly attempts: number
-  readonly max_attempts: number
-  readonly crashes: number
-  readonly max_crashes: number
-  readonly cancel_requested: number
-  readonly started_at: number | null
   readonly lease_expires_at: number
   readonly now: number
 }

@@ -3,6 +3,7 @@
  * job progress. After a crash, the next attempt resumes from that checkpoint. Repeating a batch is safe: replays have
  * deterministic IDs, and other actions change the state of their jobs.
  */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import { HoldfastError, isHoldfastError, PermanentError } from '../../../core/errors.ts'
 import { toFailure } from '../../../core/failure.ts'
@@ -10,20 +11,17 @@ import type { JobId, JobRecord } from '../../../core/job.ts'
 import { chunksOf } from '../../../core/values/chunks.ts'
 import type { JobContext } from '../../../definitions/job-definition.ts'
 import type { ReplayOptions } from '../../../definitions/job-requests.ts'
+import type { Operation } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
 import { listOptionsOf } from '../jobs/job-filter.ts'
 import { redactRecord } from '../jobs/job-view.ts'
 import { isSelected, requireExpected, STATES, type Task } from './operation-request.ts'
 
-export interface Checkpoint {
+export interface Checkpoint extends Pick<Operation, 'done' | 'skipped' | 'failed' | 'total'> {
   /** The cursor of the next batch, or null to start at the newest job. */
   readonly cursor: string | null
   readonly startedAt: number
-  readonly done: number
-  readonly skipped: number
-  readonly failed: number
-  readonly total: number | null
 }
 
 type Tally = Pick<Checkpoint, 'done' | 'skipped' | 'failed'>
