@@ -5,7 +5,7 @@
  */
 
 import type { Backend } from '../../backends/backend.ts'
-import type { Claim, FinishedParent, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
+import type { Claim, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -61,8 +61,6 @@ export interface ActorServices {
 export interface BackendActorOptions extends Omit<StoreCallOptions, 'callDeadlineMs'> {
   /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
-  /** Called with the finished parent jobs that a reply reports. */
-  readonly onFinishedParents?: (parents: readonly FinishedParent[]) => void
   readonly meter?: MeterSwitch
 }
 

@@ -2,23 +2,18 @@
  * The message that starts one attempt in a handler thread or process, with its encoder and decoder. It travels as a tuple, because
  * cloning property names costs as much as cloning values. Handler threads load this file, so it must not import the rest of the engine.
  */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { ErrorCode } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 
 /** The job data behind a handler's `ctx`. Times are in epoch milliseconds. */
-export interface JobInfo {
+export interface JobInfo
+  extends Pick<ClaimedJob, 'type' | 'queue' | 'attempt' | 'maxAttempts' | 'deadlineAt' | 'metadata' | 'traceId'> {
   readonly jobId: JobId
-  readonly type: string
-  readonly queue: string
-  readonly attempt: number
-  readonly maxAttempts: number
   readonly leaseEpoch: number
   readonly workerId: string
-  readonly deadlineAt: number | null
   readonly scheduleId: string | null
   readonly scheduledFor: number | null
-  readonly metadata: Readonly<Record<string, unknown>> | null
-  readonly traceId: string | null
 }
 
 /** Why a task was aborted. The thread turns it into a HoldfastError. */

@@ -2,22 +2,20 @@
  * Fires due schedules. It reads them, evaluates them with `src/schedules/`, and stores the new jobs and the next tick
  * atomically. Any number of processes can do this at once, because the store accepts only one change per revision.
  */
+
 import type { ScheduleChange, StoredSchedule } from '../../backends/protocol/index.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobId } from '../../core/job.ts'
 import { nonce, type Random } from '../../core/random.ts'
-import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { evaluate, fired, isDue } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
-import { type BackendActor, weightOf } from '../kernel/backend-actor.ts'
+import { type ActorServices, type BackendActor, weightOf } from '../kernel/backend-actor.ts'
 import { unfinishedOf } from './unfinished-runs.ts'
 
-export interface FiringContext {
-  readonly backend: BackendActor
+export interface FiringContext extends Pick<ActorServices, 'backend' | 'warn'> {
   readonly random: Random
-  readonly warn: Warn
 }
 
 export interface FiringQuery {

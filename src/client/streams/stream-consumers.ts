@@ -24,7 +24,7 @@ import { defineJob, handle, type InlineHandler, type JobContract } from '../../d
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
 import { Consumer } from '../../worker/consumer.ts'
-import { ConsumerRuntime } from '../../worker/consumer-runtime.ts'
+import { type ConsumerConfig, ConsumerRuntime } from '../../worker/consumer-runtime.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { defaultId, type Worker, type WorkerOptions } from '../../worker/worker.ts'
 import { type DefinitionContext, prepareJob, toTarget } from '../jobs/enqueue.ts'
@@ -197,10 +197,4 @@ function replayWorker(
   }
 }
 
-interface Replaying {
-  readonly id: string
-  readonly stream: string
-  readonly group: string
-  readonly settings: ConsumeSettings
-  readonly handler: ConsumeHandler
-}
+type Replaying = Pick<ConsumerConfig, 'id' | 'stream' | 'group' | 'settings' | 'handler'>

@@ -1,6 +1,7 @@
 /** Codecs for the mutable records of a job: its run, retry terms and attempts. See also `lib/job_record.lua`. */
+
 import { HoldfastError } from '../../../core/errors.ts'
-import type { AttemptOutcome, AttemptRecord, Failure, RetryPolicy } from '../../../core/job.ts'
+import type { AttemptOutcome, AttemptRecord, Failure, JobRecord, RetryPolicy } from '../../../core/job.ts'
 import type { Ack } from '../../protocol/index.ts'
 
 /**
@@ -9,17 +10,11 @@ import type { Ack } from '../../protocol/index.ts'
  */
 export type RunState = 'R' | 'X' | 'Q' | 'W' | 'C' | 'K' | 'D'
 
-export interface Run {
+export interface Run
+  extends Pick<JobRecord, 'leaseEpoch' | 'workerId' | 'attempts' | 'crashes' | 'startedAt' | 'updatedAt' | 'runAt'> {
   readonly state: RunState
   /** The full token, the epoch and worker of a revoked token, or empty. */
   readonly token: string
-  readonly leaseEpoch: number | null
-  readonly workerId: string | null
-  readonly attempts: number
-  readonly crashes: number
-  readonly startedAt: number | null
-  readonly updatedAt: number
-  readonly runAt: number
   /** Set only for a finished job, whose `updatedAt` is its finish time. */
   readonly ending: FinishDetails | null
 }

@@ -53,13 +53,9 @@ export function* states({ ids, withProgress }: Request<'job.states'>): Plan<Repl
   return { states, progress: ids.map((id) => values.get(id) ?? null) }
 }
 
-interface LastAttemptRow extends Omit<AttemptRow, 'outcome' | 'failure' | 'started_at' | 'finished_at' | 'worker_id'> {
-  readonly id: string
-  readonly state: string
-  readonly worker_id: string | null
-  readonly started_at: number | null
-  readonly updated_at: number
-  readonly finished_at: number | null
+interface LastAttemptRow
+  extends Omit<AttemptRow, 'outcome' | 'failure' | 'started_at' | 'finished_at' | 'worker_id'>,
+    Pick<JobRow, 'id' | 'state' | 'worker_id' | 'started_at' | 'updated_at' | 'finished_at'> {
   /** How many attempts were trimmed from the history. Null if none. */
   readonly left_out: number | null
 }

@@ -13,20 +13,18 @@ import {
   taken,
   throttleOf,
 } from '../../shared/limits.ts'
+import type { JobRow } from '../jobs/row.ts'
 import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
 import { runningCounts } from '../limits/policy.ts'
 import { bucketOf, type EnqueueRateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
 
-export interface HeadRow extends Omit<Candidate, 'isParked' | 'place'> {
+export interface HeadRow
+  extends Omit<Candidate, 'isParked' | 'place'>,
+    Pick<JobRow, 'state' | 'created_at' | 'updated_at' | 'worker_id' | 'lease_epoch'> {
   readonly line: number
-  readonly state: string
   readonly token: string | null
-  readonly created_at: number
-  readonly updated_at: number
-  readonly worker_id: string | null
-  readonly lease_epoch: number
   readonly now: number
 }
 
