@@ -148,12 +148,11 @@ export class StepRun implements RunningSteps {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
       if (known === null && (cache.isReplaying || !order.isEmpty)) await order.whenEmpty()
-      await this.#requireRunnable()
+      return this.#requireRunnable() ?? known
     } catch (error) {
       cache.free(name)
       throw error
     }
-    return known
   }
 
   /**
@@ -167,14 +166,15 @@ export class StepRun implements RunningSteps {
 
   /**
    * Throws if the attempt is over or was aborted. If the worker is stopping, the handler gets no error: the job is
-   * released, and the call never returns.
+   * released, and the returned promise never settles. Not async, because every promise runs the async context hooks.
    */
-  async #requireRunnable(): Promise<void> {
+  #requireRunnable(): Promise<never> | null {
     const { abortedBy, isOver, env } = this.#owner
-    if (this.failure !== null) await forever()
+    if (this.failure !== null) return forever()
     const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
-    if (isStopping && !isOver) await this.#release()
+    if (isStopping && !isOver) return this.#release()
     this.#checkpoints.requireActive()
+    return null
   }
 
   async #call(call: StepCall, name: string): Promise<unknown> {

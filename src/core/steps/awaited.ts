@@ -54,6 +54,7 @@ interface Group {
   endsOnRejection: boolean
 }
 
+const RESOLVED = Promise.resolve()
 const groups = new WeakMap<object, Group>()
 /** The `ctx.race` branches that the current code runs in, outermost first. */
 const branches = new AsyncLocalStorage<readonly Contest[]>()
@@ -94,9 +95,13 @@ export class Awaited<T> extends Promise<T> {
   }
 
   /** The promise may be left alone: its rejection is never reported as unhandled. */
-  static of<T>(work: Promise<T>, listener: InterestListener): Awaited<T> {
+  static of<T>(work: Promise<T>, listener: InterestListener, onFulfilled?: () => void): Awaited<T> {
     const promise: Awaited<T> = new Awaited<T>((resolve, reject) => {
-      work.then(resolve, (error: unknown) => {
+      const fulfil = (value: T): void => {
+        onFulfilled?.()
+        resolve(value)
+      }
+      work.then(fulfil, (error: unknown) => {
         outcomeOf(promise).catch(() => undefined)
         reject(error)
       })
@@ -133,7 +138,8 @@ export class Awaited<T> extends Promise<T> {
   #noteAwait(): void {
     this.#provisional = { contests: [], wantsValue: true }
     this.#subscribe(this.#provisional)
-    queueMicrotask(() => {
+    // Cheaper than `queueMicrotask`, which creates an async resource.
+    void RESOLVED.then(() => {
       this.#provisional = null
     })
   }

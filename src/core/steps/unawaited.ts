@@ -2,7 +2,7 @@
  * Detects a forgotten `await` by tracking the calls of one run that the handler has never awaited. The loser of a race
  * counts as awaited.
  */
-import { Awaited } from './awaited.ts'
+import { Awaited, type InterestListener } from './awaited.ts'
 
 const NAMES_MAX = 10
 
@@ -25,11 +25,11 @@ export class Unawaited {
   /** Tracks a step until it is awaited or succeeds. A successful step loses nothing by not being awaited. */
   step<T>(name: unknown, answer: Promise<T>): Promise<T> {
     const forget = this.add(name)
-    answer.then(forget, () => undefined)
-    return Awaited.of(answer, (interest) => {
+    const listener: InterestListener = (interest) => {
       forget()
       if (interest === 'lost') this.lost.add(name)
       else this.lost.delete(name)
-    })
+    }
+    return Awaited.of(answer, listener, forget)
   }
 }
