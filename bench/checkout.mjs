@@ -22,20 +22,29 @@ export function commitOf(checkout) {
 export function sideOfCheckout(checkout, folder) {
   cpSync(bench, join(folder, 'bench'), { recursive: true, filter: (path) => basename(path) !== 'node_modules' })
   for (const name of ['dist', 'node_modules', 'package.json']) symlinkSync(resolve(checkout, name), join(folder, name))
-  const child = fork(join(folder, 'bench', 'checkout-side.mjs'), { serialization: 'advanced' })
-  const failed = once(child, 'exit').then(() => {
-    throw new Error(`the scenario failed on the build in ${checkout}`)
-  })
-  failed.catch(() => {})
+  let running = null
   return {
     name: 'holdfast',
     version: commitOf(checkout),
     settings: 'the same scenario and options, each build in a process of its own',
     async run({ server, ...options }) {
+      running ??= start(folder)
+      const { child, exited } = running
       child.send({ options, server: server && { url: server.url, pid: server.pid } })
-      const [result] = await Promise.race([once(child, 'message'), failed])
+      const [result] = await Promise.race([once(child, 'message'), exited.then(() => [null])])
+      if (result === null) throw new Error(`the scenario failed on the build in ${checkout}`)
       return result
     },
-    stop: () => child.disconnect(),
+    /** Ends the process. The next run starts a new one. */
+    async stop() {
+      if (running?.child.connected) running.child.disconnect()
+      await running?.exited
+      running = null
+    },
   }
+}
+
+function start(folder) {
+  const child = fork(join(folder, 'bench', 'checkout-side.mjs'), { serialization: 'advanced' })
+  return { child, exited: once(child, 'exit') }
 }

@@ -12,7 +12,7 @@ import { commitOf, sideOfCheckout } from './checkout.mjs'
 import { needsNewerNode, runOnNewerNode } from './node.mjs'
 import { readOptions, runOptions, SERVERS } from './options.mjs'
 import { installPeers } from './setup.mjs'
-import { extraRatios, sideSummary, summary } from './summary.mjs'
+import { extraRatios, intervalText, ratioOfRounds, sideSummary, summary } from './summary.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const values = readOptions()
@@ -49,7 +49,7 @@ async function loadPeer() {
 
 const scenario = await import(`./scenario/${values.scenario}.mjs`)
 const peer = await loadPeer()
-const { options, runs: wantedRuns } = runOptions(values, scenario, peer)
+const { options, runs: wantedRuns, rounds } = runOptions(values, scenario, peer)
 
 async function openServer() {
   const load = SERVERS[values.store]
@@ -105,18 +105,37 @@ const sides = [
   ...(values.only === 'peer' ? [] : [{ side: ourSide, results: ours }]),
   ...(peer === null ? [] : [{ side: peer, results: theirs }]),
 ]
-if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of sides) await warmUp(side)
-for (let run = 0; run < wantedRuns; run += 1) {
-  for (const { side, results } of sides) results.push(await measure(side, options))
+
+async function runRound(order) {
+  if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of order) await warmUp(side)
+  for (let run = 0; run < wantedRuns; run += 1) {
+    for (const { side, results } of order) results.push(await measure(side, options))
+  }
+  for (const { side } of order) await side.stop?.()
 }
-for (const { side } of sides) side.stop?.()
+
+/**
+ * V8 decides early how to compile and where to allocate, so one process can stay 25 % slower than another with the same
+ * code. More runs do not average that out. Each round therefore has new processes, and the other side goes first.
+ */
+async function compareBuilds() {
+  // The process that finds the script cache of Redis empty tends to be the slow one, so it is not measured.
+  for (const { side } of values.store === 'redis' ? sides : []) {
+    await measure(side, options)
+    await side.stop()
+  }
+  for (let round = 0; round < rounds; round += 1) await runRound(round % 2 === 0 ? sides : sides.toReversed())
+}
+
+await (values.against === undefined ? runRound(sides) : compareBuilds())
 
 function ratioReport() {
   if (ours.length === 0) return {}
   const higherIsBetter = scenario.unit.higherIsBetter
   const ratios = ours.map(({ value }, run) => (higherIsBetter ? value / theirs[run].value : theirs[run].value / value))
   const extraRatio = extraRatios(ours, theirs, scenario.extra ?? {})
-  return { ratio: summary(ratios).median, ...(Object.keys(extraRatio).length === 0 ? {} : { extraRatio }) }
+  const overall = values.against === undefined ? { ratio: summary(ratios).median } : ratioOfRounds(ratios, wantedRuns)
+  return { ...overall, ...(Object.keys(extraRatio).length === 0 ? {} : { extraRatio }) }
 }
 
 const report = {
@@ -147,4 +166,5 @@ else {
   if (report.ours !== undefined) console.log(line('ours', report.ours))
   if (peer !== null) console.log(line(`${peer.name} ${peer.version}`, report.peer))
   if (report.ratio !== undefined) console.log(`ratio: ${report.ratio.toFixed(2)}`)
+  if (report.interval !== undefined) console.log(`95 % interval: ${intervalText(report.interval)}`)
 }

@@ -74,6 +74,7 @@ const OPTIONS = {
   steps: { type: 'string' },
   payload: { type: 'string', default: '100' },
   runs: { type: 'string' },
+  rounds: { type: 'string' },
   processes: { type: 'string' },
   partitions: { type: 'string' },
   lanes: { type: 'string' },
@@ -126,6 +127,19 @@ export function checkAgainst({ against, peer }) {
   }
 }
 
+/** An even number, so that each side goes first equally often. */
+export function roundsOf({ rounds = '4' }) {
+  return /^[1-9]\d*$/.test(rounds) && rounds % 2 === 0 ? Number(rounds) : usage('--rounds is an even number above 0')
+}
+
+export function patternOf(text = '') {
+  try {
+    return new RegExp(text)
+  } catch (error) {
+    return usage(`--rows: ${error.message}`)
+  }
+}
+
 /** Parses the command line. Exits with a usage message if it is invalid. */
 export function readOptions(args) {
   const values = parse(OPTIONS, args)
@@ -136,6 +150,7 @@ export function readOptions(args) {
     usage(`no peer '${peer}' for ${scenario} on ${store}`)
   }
   if (only !== undefined && (only !== 'peer' || peer === undefined)) usage('--only peer needs --peer')
+  if (values.rounds !== undefined && values.against === undefined) usage('--rounds needs --against')
   checkServer(values)
   checkAgainst(values)
   return values
@@ -169,5 +184,5 @@ export function runOptions(values, { defaults }, peer) {
     if (typeof value !== 'number' || name === 'keepCompleted') continue
     if (!Number.isInteger(value) || value < 1) usage(`--${name} is a whole number above 0`)
   }
-  return { options, runs }
+  return { options, runs, rounds: roundsOf(values) }
 }

@@ -50,3 +50,23 @@ export function extraRatios(ours, theirs, units) {
     }),
   )
 }
+
+/** Student's t for a two-sided 95 % interval, from 1 degree of freedom. The last value also covers larger samples. */
+const T_95 = [12.71, 4.3, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23, 2.2, 2.18, 2.16, 2.14, 2.13]
+
+/**
+ * The geometric mean of the rounds' median ratios, and its 95 % confidence interval. The runs of a round share their
+ * processes, so only the rounds are independent samples.
+ */
+export function ratioOfRounds(ratios, runsPerRound) {
+  const logs = []
+  for (let from = 0; from < ratios.length; from += runsPerRound) {
+    logs.push(summary(ratios.slice(from, from + runsPerRound).map(Math.log)).median)
+  }
+  const mean = logs.reduce((sum, log) => sum + log, 0) / logs.length
+  const variance = logs.reduce((sum, log) => sum + (log - mean) ** 2, 0) / (logs.length - 1)
+  const margin = (T_95[logs.length - 2] ?? T_95.at(-1)) * Math.sqrt(variance / logs.length)
+  return { ratio: Math.exp(mean), interval: [Math.exp(mean - margin), Math.exp(mean + margin)] }
+}
+
+export const intervalText = (interval) => interval.map((bound) => bound.toFixed(2)).join(' to ')

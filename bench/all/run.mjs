@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { checkAgainst, parse, usage } from '../options.mjs'
+import { checkAgainst, parse, patternOf, usage } from '../options.mjs'
 import { installPeers } from '../setup.mjs'
 import { BOUNDS } from './bounds.mjs'
 import { figure, isBelowTarget } from './figure.mjs'
@@ -43,14 +43,6 @@ function storedRows() {
   const file = join(out, RESULT)
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')).rows
   return values.page ? usage(`--page needs ${file}, which --all writes`) : {}
-}
-
-function patternOf(text = '') {
-  try {
-    return new RegExp(text)
-  } catch (error) {
-    return usage(`--rows: ${error.message}`)
-  }
 }
 
 /** Rows with a target run first, in case time runs out. */
