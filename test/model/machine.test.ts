@@ -21,7 +21,7 @@ const EVENTS: readonly JobEventType[] = [
   'die',
 ]
 
-/** All legal transitions, as listed on the architecture page. */
+/** All legal transitions, as listed in docs/reference/lifecycle.md. */
 const LEGAL: Readonly<Record<MachineState, readonly string[]>> = {
   new: ['waiting', 'scheduled', 'queued'],
   waiting: ['queued', 'scheduled', 'cancelled', 'dlq'],
