@@ -1,7 +1,8 @@
 /** The injected dependencies of a client: backend, clock, timers and random source. Simulations replace them. */
 
 import type { Backend } from '../backends/backend.ts'
-import type { Clock, TimeAndRandom } from '../core/clock.ts'
+import type { Clock } from '../core/clock.ts'
+import type { TimeAndRandom } from '../core/random.ts'
 import { type Logger, limitWarnings, type Warn } from '../core/telemetry.ts'
 import type { Tracing } from '../observe/tracing.ts'
 import type { ConnectOptions } from './connect-options.ts'

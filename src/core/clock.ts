@@ -7,8 +7,6 @@
  * timers later can therefore make jobs in the memory store due without stalling the engine.
  */
 
-import type { Random } from './random.ts'
-
 const { setTimeout, clearTimeout, setImmediate } = globalThis
 const sinceStart = performance.now.bind(performance)
 const highResolution = process.hrtime.bigint
@@ -41,13 +39,6 @@ export interface Timers {
   clear(handle: TimerHandle): void
   /** Calls `run` after pending I/O has been processed, so that work arriving in the meantime can be batched. */
   defer(run: () => void): void
-}
-
-/** The sources of time and randomness. Simulations replace them to run deterministically. */
-export interface TimeAndRandom {
-  readonly clock: Clock
-  readonly timers: Timers
-  readonly random: Random
 }
 
 export const systemClock: Clock = {

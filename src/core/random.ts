@@ -3,13 +3,20 @@
  * reproduce a run. Only this file takes randomness from `node:crypto`.
  */
 import { randomBytes } from 'node:crypto'
-import type { Clock } from './clock.ts'
+import type { Clock, Timers } from './clock.ts'
 
 export interface Random {
   /** A number in [0, 1). */
   next(): number
   /** `count` random bytes. */
   bytes(count: number): Uint8Array
+}
+
+/** The sources of time and randomness. Simulations replace them to run deterministically. */
+export interface TimeAndRandom {
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly random: Random
 }
 
 const POOL_BYTES = 4096

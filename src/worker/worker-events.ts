@@ -50,12 +50,20 @@ export interface ProgressEventFields {
 }
 
 /** Describes an abandoned handler, and the current number of lost slots. */
-export interface SlotEventFields extends Omit<ProgressEventFields, 'progress'> {
+export interface SlotEventFields {
+  /** The id of the job. */
+  readonly jobId: string
+  /** The job type. */
+  readonly type: string
+  /** Attempt number, starting at 1. */
+  readonly attempt: number
   /**
    * Where the handler is stuck: on the main thread, in a thread inside a native call, or in a process that cannot be
    * killed.
    */
   readonly where: 'inline' | 'thread' | 'process'
+  /** The id of the worker that runs the job. */
+  readonly workerId: string
   /** The worker's number of lost slots after this event. */
   readonly lostSlots: number
 }

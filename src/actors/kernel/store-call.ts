@@ -5,9 +5,9 @@
 
 import type { Backend, FailedCallOutcome } from '../../backends/backend.ts'
 import type { FinishedParent, MessageType, Reply, Request, WithFinishedParents } from '../../backends/protocol/index.ts'
-import type { TimeAndRandom } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { InFlightSet, type Member } from '../../core/in-flight-set.ts'
+import type { TimeAndRandom } from '../../core/random.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 
 const BACKOFF_BASE_MS = 20

@@ -1,5 +1,5 @@
 /** The minimal store connection that the lease thread needs. It can only renew leases. */
-import type { TimeAndRandom } from '../../core/clock.ts'
+import type { TimeAndRandom } from '../../core/random.ts'
 import type { Reply, Request } from '../protocol/index.ts'
 import type { ReadLogin } from '../shared/login.ts'
 import type { RenewPartitions } from './partition-leases.ts'

@@ -2,7 +2,6 @@
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Operation } from '../../dashboard/job-api.ts'
 import {
   type Holdfast,
   HoldfastError,
@@ -182,7 +181,15 @@ interface Replayed {
 }
 
 /** The progress of a bulk operation, as returned by the dashboard API. */
-type OperationStatus = Pick<Operation, 'id' | 'state' | 'done' | 'skipped' | 'failed' | 'total' | 'message'>
+interface OperationStatus {
+  readonly id: string
+  readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
+  readonly done: number
+  readonly skipped: number
+  readonly failed: number
+  readonly total: number | null
+  readonly message: string | null
+}
 
 /**
  * Replays all dead letters that match a filter. It uses the dashboard's bulk operation API, so another process can

@@ -1,8 +1,7 @@
 /**
  * The dependencies shared by a store's connection code: clock, timers, randomness, timeouts and the warning callback.
  */
-import type { TimeAndRandom } from '../../../core/clock.ts'
-import type { Random } from '../../../core/random.ts'
+import type { Random, TimeAndRandom } from '../../../core/random.ts'
 import type { Warn } from '../../../core/telemetry.ts'
 
 export interface Limits {

@@ -4,8 +4,7 @@
 
 import { isIP } from 'node:net'
 import type { RedisOptions } from 'ioredis'
-import type { TimeAndRandom } from '../../../core/clock.ts'
-import type { Random } from '../../../core/random.ts'
+import type { Random, TimeAndRandom } from '../../../core/random.ts'
 import type { ReadLogin } from '../../shared/login.ts'
 import { addressOf, type Endpoint, type RedisLocation } from './location.ts'
 import type { SettingsCheck } from './settings-check.ts'

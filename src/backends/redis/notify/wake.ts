@@ -5,8 +5,8 @@
  *
  * States: idle (no worker wants hints), waiting (one blocking pop for all wanted queues), backing off (the pop failed).
  */
-import type { TimeAndRandom, TimerHandle } from '../../../core/clock.ts'
-import { nonce } from '../../../core/random.ts'
+import type { TimerHandle } from '../../../core/clock.ts'
+import { nonce, type TimeAndRandom } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { HintListener, HintSubscription } from '../../backend.ts'
 import { queueOfWakeKey, wakeKey, wakeSignalKey } from '../key.ts'

@@ -4,19 +4,27 @@
  * Each partition records how far it has received each queue, so an entry that is relayed twice is stored once.
  */
 
+import type { Clock, Timers } from '../../../core/clock.ts'
 import type { JobState } from '../../../core/job.ts'
 import { toStored } from '../../../core/lane-aliases.ts'
 import { hashOfKey, partitionOf } from '../../../partitions/partition.ts'
 import { FEED, type JobChange, streamHint } from '../../protocol/index.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { TERMINAL_STATE_CODES } from '../dependencies/dependency-queues.ts'
+import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import type { RedisSession } from '../session.ts'
 import { packEvent, placeOf } from './stream-partition.ts'
 import type { StreamRecords } from './stream-record.ts'
-import type { StreamsOptions } from './streams.ts'
 
-export interface FeedOptions extends StreamsOptions {
+export interface FeedOptions {
+  readonly session: RedisSession
+  readonly registry: QueueRegistry
   readonly records: StreamRecords
+  readonly clock: Clock
+  readonly timers: Timers
+  /** Called when events were relayed and a consumer is waiting for them. */
+  readonly onPublished: (hint: string) => void
 }
 
 const STATES: Readonly<Record<string, JobState>> = {
