@@ -174,6 +174,8 @@ export interface JobDefinition {
   readonly replayOf: JobId | null
   /** A 32-bit hash of the job's key, from which the store derives the partition. Only set for jobs in a topic. */
   readonly keyHash?: number
+  /** Set if the job was enqueued with `unique` or `debounce`. */
+  readonly deduplication?: Deduplication
   /**
    * The job's dependencies. It stays `waiting` until all parents have finished in a way that `onFailure` accepts, and
    * its delay starts then. Absent if the job has no dependencies.
@@ -189,6 +191,20 @@ export interface JobDefinition {
   /** The signals that the source had not consumed, oldest first. Only used together with `steps`. */
   readonly signals?: readonly { readonly name: string; readonly key: string; readonly value: Payload }[]
 }
+
+/** How an enqueue treats other jobs with the same key. `throttle` is `unique` with `for`. */
+export type Deduplication =
+  | { readonly kind: 'unique'; readonly key: string }
+  | { readonly kind: 'throttle'; readonly key: string; readonly forMs: number }
+  | {
+      readonly kind: 'debounce'
+      readonly key: string
+      readonly waitMs: number
+      /** Null means no limit. Never less than `waitMs`. */
+      readonly maxWaitMs: number | null
+      /** Identifies the client, whose job ids increase. It has 8 letters or digits. */
+      readonly sender: string
+    }
 
 /** A stored record of a step, sleep or signal wait. Writes are idempotent: a known `number` is not stored again. */
 export interface Checkpoint {
@@ -230,6 +246,10 @@ export interface JobRecord extends LaneAlias {
   readonly metadata: Readonly<Record<string, unknown>> | null
   readonly traceId: string | null
   readonly replayOf: JobId | null
+  /** The key of a job that was enqueued with `unique` or `debounce`. `throttle` means `unique` with `for`. */
+  readonly deduplication?: { readonly kind: Deduplication['kind']; readonly key: string }
+  /** Set while a debounced job is `waiting` for the previous job with its key to finish. */
+  readonly followUpOf?: JobId
   /** The schedule that enqueued this job, or the job that it replays. Null if no schedule did. */
   readonly scheduleId: string | null
   /** The time of the schedule tick that enqueued the job. */

@@ -85,6 +85,12 @@ export class MemoryStore {
     'job.steps': (request) => stepsOf(this.jobs, request, this.clock.now()),
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
     'job.states': (request) => statesOf(this.jobs, request),
+    'job.edit': () => {
+      throw new Error('not supported by this store')
+    },
+    'job.keyHolders': () => {
+      throw new Error('not supported by this store')
+    },
     'job.get': ({ ids, childrenAfter }) => ({
       jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.dependencies.view(row, childrenAfter)) ?? null),
     }),
@@ -95,6 +101,12 @@ export class MemoryStore {
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
     'queue.stats': ({ queues }) => ({ queues: statsOf(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
+    'key.change': () => {
+      throw new Error('not supported by this store')
+    },
+    'key.list': () => {
+      throw new Error('not supported by this store')
+    },
     'queue.purge': (request) => {
       const now = this.clock.now()
       return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })

@@ -3,8 +3,10 @@
  * that lacks a handler for a message does not compile (`satisfies BackendHandlers`).
  */
 
+import type { DeduplicationProtocol } from './deduplication-messages.ts'
 import type { DependencyProtocol } from './dependency-messages.ts'
 import type { JobProtocol } from './job-messages.ts'
+import type { KeyProtocol } from './key-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
@@ -14,7 +16,9 @@ import type { WorkerProtocol } from './worker-messages.ts'
 
 export interface BackendProtocol
   extends JobProtocol,
+    DeduplicationProtocol,
     DependencyProtocol,
+    KeyProtocol,
     ScheduleProtocol,
     StepProtocol,
     StoreProtocol,
@@ -30,9 +34,11 @@ export type BackendHandlers = { [T in MessageType]: (request: Request<T>) => Pro
 /** The handlers of a store that works synchronously on a separate thread. */
 export type SyncBackendHandlers = { [T in MessageType]: (request: Request<T>) => Reply<T> }
 
+export * from './deduplication-messages.ts'
 export * from './dependency-messages.ts'
 export * from './job-fields.ts'
 export type * from './job-messages.ts'
+export * from './key-messages.ts'
 export type * from './schedule-messages.ts'
 export * from './step-messages.ts'
 export * from './store-messages.ts'

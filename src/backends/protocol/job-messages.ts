@@ -20,7 +20,8 @@ import type { DeadRetention, ThrottleReason } from './store-messages.ts'
 
 /**
  * - `created`: the job was stored. Resending the same id also returns this, so an enqueue is safe to retry.
- * - `deduplicated`: the queue has a job with the same idempotency key. The result has that job's id and state.
+ * - `deduplicated`: another job has the same idempotency key or deduplication key (see `deduplication-messages.ts`).
+ * The result has that job's id and state.
  * - `refused`: the enqueue rate limit was reached and nothing was stored. Jobs count against the limit in order.
  * - `misplaced`: the job has a `keyHash` but the queue is not a topic, or the reverse. Nothing was stored, regardless
  * of the idempotency key.
@@ -111,9 +112,9 @@ export type Ack =
   | (AckBase & { readonly kind: 'cancel'; readonly failure: Failure })
   /**
    * Releases the job without using an attempt. `started` means that the handler ran, so the history records the
-   * attempt.
+   * attempt. With `delayMs`, the job is `scheduled` for that long instead of `queued`.
    */
-  | (AckBase & { readonly kind: 'release'; readonly started: boolean })
+  | (AckBase & { readonly kind: 'release'; readonly started: boolean; readonly delayMs?: number })
   /**
    * Suspends the job as `scheduled` for `delayMs`, or until a signal named in `awaits` arrives, and resets its attempt
    * count. A job that awaits signals is queued immediately if it has received more than the run has `seen`. Requires
@@ -179,6 +180,8 @@ export interface ClaimedJob
   readonly crashes: number
   /** The time remaining until the deadline when the job was claimed, on the store's clock. */
   readonly deadlineInMs: number | null
+  /** Absent if the job has no concurrency key. */
+  readonly concurrencyKey?: string
   /** The time from `runAt` to the claim, never negative. Absent if the store does not report it. */
   readonly waitedMs?: number
   /** The job may have checkpoints from an earlier run. Absent if it has none. */
@@ -189,7 +192,7 @@ export interface ClaimedJob
 export interface Throttle {
   readonly queue: string
   readonly reason: ThrottleReason
-  /** The time until the rate limit allows the next start. Null if that is unknown. */
+  /** The time until a rate limit or a timed pause allows the next start. Null if that is unknown. */
   readonly inMs: number | null
 }
 
@@ -197,7 +200,7 @@ export interface ClaimResult {
   readonly jobs: readonly ClaimedJob[]
   /** True if the queues may have more ready jobs. */
   readonly more: boolean
-  /** The time until the next delayed job in these queues is due. Null if there is none. */
+  /** The time until the next delayed job in these queues is due, or a timed pause ends. Null if there is neither. */
   readonly dueInMs: number | null
   /** Jobs that this claim dead-lettered because their deadline had passed. */
   readonly deadlined: readonly JobId[]

@@ -36,6 +36,13 @@ export interface QueueLimits {
   readonly maxPerKey: number | null
   /** The rate limit for enqueueing jobs. */
   readonly enqueueRate: RateLimit | null
+  /** The rate limit for starting jobs with the same concurrency key. Stores omit it if it is not set. */
+  readonly ratePerKey?: RateLimit | null
+  /**
+   * Serves the concurrency keys in weighted round robin. Priority then orders only the jobs within a key. Stores omit it
+   * if it is false.
+   */
+  readonly fair?: boolean
 }
 
 /** Who paused a queue and why, as given by the caller. */
@@ -44,14 +51,31 @@ export interface PauseInfo {
   readonly reason: string | null
 }
 
+/** A pause of a queue or key. Times are epoch milliseconds on the store's clock. */
+export interface Pause extends PauseInfo {
+  readonly since: number
+  /** When the pause ends by itself. Absent if it lasts until it is resumed. */
+  readonly until?: number
+}
+
+/** Pauses or resumes a queue or key. Once a timed pause has ended, every reply reports it as not paused. */
+export interface PauseChange {
+  /** Pausing again replaces the user, the reason and the end time, but preserves the original pause time. */
+  readonly paused?: boolean
+  /** Used only with `paused: true`. If absent, no user or reason is recorded. */
+  readonly pause?: PauseInfo & {
+    /** The pause ends by itself after this time. */
+    readonly forMs?: number
+    /** Leaves an existing pause unchanged unless this one ends later. */
+    readonly onlyIfLonger?: true
+  }
+}
+
 export interface QueuePolicy extends QueueLimits {
   readonly queue: string
   readonly paused: boolean
-  /**
-   * Set while the queue is paused, unless an older release paused it. `since` is in epoch milliseconds on the store's
-   * clock.
-   */
-  readonly pause?: PauseInfo & { readonly since: number }
+  /** Set while the queue is paused, unless an older release paused it. */
+  readonly pause?: Pause
 }
 
 /** The retention period for jobs that are dead-lettered because their deadline passed. Null means forever. */
@@ -74,17 +98,16 @@ export interface RetentionCounts {
 }
 
 /** A partial update of a queue's policy. Omitted fields are unchanged. */
-export interface PolicyChange extends Partial<QueueLimits> {
+export interface PolicyChange extends Partial<QueueLimits>, PauseChange {
   readonly queue: string
-  /** Pausing a queue that is already paused replaces `pause` but preserves the original pause time. */
-  readonly paused?: boolean
-  /** Used only with `paused: true`. If absent, no user or reason is recorded. */
-  readonly pause?: PauseInfo
 }
 
 const THROTTLE_REASONS = ['IN_FLIGHT_EXCEEDED', 'RATE_EXCEEDED', 'KEY_LIMIT_EXCEEDED', 'ENQUEUE_RATE_EXCEEDED'] as const
 
-/** The limit that throttled a claim or rejected an enqueue. */
+/**
+ * The limit that throttled a claim or rejected an enqueue. `KEY_LIMIT_EXCEEDED` covers a key's concurrency limit, rate
+ * limit and pause.
+ */
 export type ThrottleReason = (typeof THROTTLE_REASONS)[number]
 
 /** How often one limit throttled the queue. Times are on the store's clock. */
@@ -160,10 +183,19 @@ export interface StoreProtocol {
     request: { readonly queues: readonly string[] | null; readonly atMost?: number }
     reply: { readonly queues: readonly QueueStats[] }
   }
-  /** Applies the changes, then returns every queue policy, and the current usage of the queues listed in `usage`. */
+  /**
+   * Applies the changes, then returns every queue policy, and the current usage of the queues listed in `usage`.
+   *
+   * Turning `fair` on makes the store index the backlog by key, one bounded batch per call. While `isIndexing` is set,
+   * the caller repeats the request. Claims also index a batch, so the work ends even if the caller dies.
+   */
   'queue.policy': {
     request: { readonly changes: readonly PolicyChange[]; readonly usage?: readonly string[] }
-    reply: { readonly policies: readonly QueuePolicy[]; readonly usage: readonly QueueUsage[] }
+    reply: {
+      readonly policies: readonly QueuePolicy[]
+      readonly usage: readonly QueueUsage[]
+      readonly isIndexing?: true
+    }
   }
   /** Removes jobs in the same way as `job.remove`. The last batch returns a null cursor. */
   'queue.purge': { request: Purge; reply: { readonly removed: number; readonly cursor: string | null } }

@@ -94,6 +94,12 @@ export class RedisStore {
     'job.cancel': (request) => cancel(this.session, request, this.onReady),
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
+    'job.edit': () => {
+      throw new Error('not supported by this store')
+    },
+    'job.keyHolders': () => {
+      throw new Error('not supported by this store')
+    },
     'job.get': (request) => getJobs(this.session, request),
     'job.position': (request) => readPositions(this.session, request),
     'job.list': async (request) => {
@@ -105,6 +111,12 @@ export class RedisStore {
     }),
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),
+    'key.change': () => {
+      throw new Error('not supported by this store')
+    },
+    'key.list': () => {
+      throw new Error('not supported by this store')
+    },
     'queue.purge': (request) => purge(this.session, request, this.onRemoved),
     'store.maintain': async (request) => {
       const reply = await maintain(this.context, request)

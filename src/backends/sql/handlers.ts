@@ -56,12 +56,24 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.cancel': cancel,
     'job.remove': remove,
     'job.promote': promote,
+    'job.edit': () => {
+      throw new Error('not supported by this store')
+    },
+    'job.keyHolders': () => {
+      throw new Error('not supported by this store')
+    },
     'job.get': get,
     'job.position': positions,
     'job.list': (request) => list(request, clock),
     'job.history': history,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
+    'key.change': () => {
+      throw new Error('not supported by this store')
+    },
+    'key.list': () => {
+      throw new Error('not supported by this store')
+    },
     'queue.purge': purge,
     'store.maintain': (request) => maintain(request, trim),
     'topic.describe': describeTopics,

@@ -1,0 +1,76 @@
+/**
+ * Protocol messages for flow control per concurrency key: overrides, pauses and usage.
+ *
+ * A job may start if its queue's limits allow it, and its key is not paused and is below its own concurrency limit and
+ * rate limit. A key's override replaces the queue's `maxPerKey` and `ratePerKey`, and also applies if the queue has
+ * neither. Jobs without a key have no key limits. In a fair queue, they share one turn with weight 1.
+ *
+ * A store keeps state for a key only while the key has an override, a pause, waiting jobs, or a token bucket that is not
+ * full. `store.maintain` removes the rest.
+ */
+import type { Pause, PauseChange, RateLimit } from './store-messages.ts'
+
+/** The settings of one key. Null means that the queue's setting applies. */
+export interface KeyOverride {
+  readonly maxInFlight: number | null
+  readonly rate: RateLimit | null
+  /** The number of jobs that the key starts per round in a fair queue. Null means 1. */
+  readonly weight: number | null
+}
+
+/** A partial update of one key. Omitted fields are unchanged. */
+export interface KeyChange extends Partial<KeyOverride>, PauseChange {
+  readonly key: string
+}
+
+/** Why a key's next job cannot start. If several reasons apply, the first in this list is reported. */
+export type KeyBlocker = 'paused' | 'maxInFlight' | 'rate'
+
+/** A store may stop counting a key's waiting jobs at this number. */
+export const KEY_WAITING_MAX = 10_000
+
+export interface KeyUsage {
+  readonly key: string
+  /** The number of ready jobs, at most `KEY_WAITING_MAX`. Delayed and retrying jobs are not counted. */
+  readonly waiting: number
+  readonly running: number
+  /** How long the key's next job has been ready. Null if no job is waiting. */
+  readonly oldestReadyMs: number | null
+  /** Reported even if no job is waiting. */
+  readonly blockedBy: KeyBlocker | null
+  /** The time until a timed pause ends or the rate limit allows a start. Null for other blockers. */
+  readonly blockedForMs: number | null
+  /** Null if the key is not paused. */
+  readonly pause: Pause | null
+  /** Null if the key has no override. */
+  readonly override: KeyOverride | null
+}
+
+export interface KeyQuery {
+  readonly queue: string
+  /** Returns exactly these keys, in this order, even if they are idle. Null lists the keys page by page. */
+  readonly keys: readonly string[] | null
+  readonly limit: number
+  /** The opaque cursor from the previous reply. Null starts at the first key. */
+  readonly cursor: string | null
+}
+
+export interface KeyProtocol {
+  /**
+   * Applies the changes in order. No claim that ends after the reply starts a job that the changes forbid. The client
+   * does not send this message for a topic.
+   */
+  'key.change': {
+    request: { readonly queue: string; readonly changes: readonly KeyChange[] }
+    reply: Record<string, never>
+  }
+  /**
+   * Lists each key that has ready or running jobs, an override or a pause, in an order that the store chooses. The cost
+   * of a page does not depend on the backlog. In a fair queue the list is exact. In other queues, a store need not index
+   * ready jobs by key. It then examines only the jobs near the front, and sets `isPartial` if there are more.
+   */
+  'key.list': {
+    request: KeyQuery
+    reply: { readonly keys: readonly KeyUsage[]; readonly cursor: string | null; readonly isPartial: boolean }
+  }
+}
