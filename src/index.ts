@@ -14,6 +14,7 @@ export type { TransactionHandle, TransactionRows, TransactionValue } from './bac
 export type { Holdfast } from './client/client.ts'
 export { connect } from './client/client.ts'
 export type { ConnectOptions, StoreClient, StorePool } from './client/connect-options.ts'
+export type { DeduplicationClient, FindByKeyOptions, UpdateOptions } from './client/deduplication/deduplication-client.ts'
 export type { JobHandle, ResultOptions } from './client/jobs/job-handle.ts'
 export type { LogOptions } from './client/jobs/job-logs.ts'
 export type { PurgeOptions } from './client/jobs/removal.ts'
@@ -62,6 +63,13 @@ export type {
   DashboardPerson,
 } from './dashboard/server/options.ts'
 export type { ConsumeContext, ConsumeHandler, ConsumeOptions, LoopOptions } from './definitions/consumer.ts'
+export type {
+  DebounceOptions,
+  DeduplicationChoice,
+  DeduplicationContract,
+  DeduplicationKey,
+  UniqueOptions,
+} from './definitions/deduplication.ts'
 export type { AfterChoice, JobRef, ParentJob } from './definitions/dependencies.ts'
 export type { FeedOptions } from './definitions/feed.ts'
 export type { Isolation, IsolationOptions } from './definitions/isolation.ts'

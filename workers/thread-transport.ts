@@ -9,6 +9,7 @@ import { parseJobType, parseName } from '../src/core/options/config.ts'
 import { writtenForm } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
+import { resolveDeduplication } from '../src/definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
 import type { TopicKey } from '../src/definitions/topic.ts'
@@ -99,10 +100,11 @@ class ThreadTransport implements ContextTransport {
 /** Copies the arguments now, because the handler may change them while an asynchronous schema is still validating. */
 function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
   const step = currentStepCall()
+  const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
+  const plain = withDeduplicationKey(job, input, withKey(job, input, enqueueOptions))
   const options: ThreadEnqueue = {
-    contract: typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job)),
-    options:
-      (sendable(withPlainTimes(withKey(job, input, enqueueOptions)), 'options') as EnqueueOptions | undefined) ?? null,
+    contract,
+    options: (sendable(withPlainTimes(plain), 'options') as EnqueueOptions | undefined) ?? null,
     ...(step !== undefined && { step }),
   }
   return { jobType: typeof job === 'string' ? job : job.type, input: sendable(input, 'input'), options }
@@ -116,6 +118,7 @@ async function validateAsClient(job: JobContract | string, input: unknown, optio
   const { prepareJob, toTarget } = await import('../src/client/jobs/enqueue.ts')
   prepareJob(toTarget(job), input, options, {
     ulid: () => '',
+    sender: () => '',
     now: () => systemClock.now(),
     payloadBytesMax: Number.POSITIVE_INFINITY,
     requireTopics: NOOP,
@@ -143,6 +146,16 @@ function withKey(
   if (typeof job === 'string' || job.topic === undefined || job.key === undefined) return options
   const key = options?.key ?? (job.key as (input: unknown) => TopicKey)(input)
   return { ...options, topic: options?.topic ?? job.topic, key }
+}
+
+/** The key functions of `unique` and `debounce` cannot be cloned either. */
+function withDeduplicationKey(
+  job: JobContract | string,
+  input: unknown,
+  options: EnqueueOptions | undefined,
+): EnqueueOptions | undefined {
+  const resolved = resolveDeduplication(typeof job === 'string' ? { type: job } : job, input, options ?? {})
+  return resolved === null ? options : { ...options, ...resolved }
 }
 
 const NOOP = (): void => undefined

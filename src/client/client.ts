@@ -45,6 +45,7 @@ import type { WorkerInfo } from '../worker/worker-list.ts'
 import { closeStore } from './close-store.ts'
 import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
 import { finalizeClient } from './dashboard-client.ts'
+import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
 import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { definitionContext } from './jobs/definition-context.ts'
@@ -84,6 +85,7 @@ export interface Holdfast
     TopicClient,
     StreamClient,
     StepClient,
+    DeduplicationClient,
     MetricsClient,
     DashboardClient {
   /** The namespace that this client uses. */
@@ -149,7 +151,10 @@ export interface Holdfast
    * small batches. An interrupted purge can be repeated safely.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
-  /** Creates a new job from a finished job. The replay has a new id, a reset attempt count and no idempotency key. */
+  /**
+   * Creates a new job from a finished job. The replay has a new id, a reset attempt count and no idempotency key. If the
+   * job is unique or debounced and its key has an unfinished job, returns that job with `deduplicated` set instead.
+   */
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
   /** Makes a scheduled or retrying job ready to run immediately. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   retryNow(id: JobId): Promise<void>
@@ -376,6 +381,7 @@ function assemble(parts: Parts): Holdfast {
     ...storeCalls(store),
     ...scheduleCalls(schedules),
     ...stepCalls({ ...engine, namespace }),
+    ...deduplicationCalls({ namespace, backend, definition }),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),
     metrics: () => metrics.text(),

@@ -18,6 +18,13 @@ import {
 } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
+import {
+  type DeduplicationChoice,
+  type DeduplicationContract,
+  type KeyFunction,
+  type ParsedDeduplication,
+  parseDeduplicationContract,
+} from './deduplication.ts'
 import type { AfterChoice, ParentJob } from './dependencies.ts'
 import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
 import { parseSchema } from './schema.ts'
@@ -52,7 +59,8 @@ export type RetryOption =
 export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
   OutputSchema extends StandardSchemaV1 = StandardSchemaV1,
-> extends TopicContract<StandardSchemaV1.InferInput<InputSchema>> {
+> extends TopicContract<StandardSchemaV1.InferInput<InputSchema>>,
+    DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>> {
   /**
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
    * again before the handler runs.
@@ -102,6 +110,10 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   /** The topic that orders jobs of this type by key, if any. When it is set, `queue` has the same value. */
   readonly topic?: string
   readonly key?: (input: never) => TopicKey
+  /** The validated `unique` option, if any. */
+  readonly unique?: NonNullable<ParsedDeduplication<KeyFunction>['unique']>
+  /** The validated `debounce` option, if any. */
+  readonly debounce?: NonNullable<ParsedDeduplication<KeyFunction>['debounce']>
   /** Carries the type parameters for the compiler. Never present at run time. */
   readonly types?: {
     readonly input: Input
@@ -113,11 +125,13 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
 
 const CONTRACT_OPTIONS = new Set([
   ...['input', 'output', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
-  ...['topic', 'key'],
+  ...['topic', 'key', 'unique', 'debounce'],
 ])
 
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
-type Untyped<Input, Without extends string = never> = Omit<ContractOptions, 'key' | Without> & TopicContract<Input>
+type Untyped<Input, Without extends string = never> = Omit<ContractOptions, 'key' | 'unique' | 'debounce' | Without> &
+  TopicContract<Input> &
+  DeduplicationContract<Input>
 
 /**
  * Defines a job type. The input and output types are inferred from the schemas. Without schemas, pass them as type
@@ -174,6 +188,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     input: options.input === undefined ? null : parseSchema(options.input, 'input'),
     output: options.output === undefined ? null : parseSchema(options.output, 'output'),
     ...topic,
+    ...parseDeduplicationContract(options, type),
   })
 }
 
@@ -239,7 +254,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   progress(value: unknown): Promise<void>
   /**
    * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
-   * `idempotencyKey`, so that repeating the step creates no duplicate.
+   * `idempotencyKey`, so that repeating the step creates no duplicate. A unique or debounced job uses its own key instead.
    */
   enqueue<Input>(
     job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string,
@@ -255,7 +270,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
 /**
  * Options of one job. They override the job definition, which overrides the defaults of the queue and then the worker.
  */
-export interface EnqueueOptions extends TopicChoice, AfterChoice {
+export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationChoice {
   /** The queue for this job. Default: the queue of the job definition. */
   readonly queue?: string
   /** Jobs with a higher priority run first. Any 32-bit signed integer. Default 0. */

@@ -3,6 +3,7 @@
 import type { JobRecord, JobState } from '../core/job.ts'
 import type { Duration } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
+import type { DeduplicationKey } from './deduplication.ts'
 import type { EnqueueOptions, JobContract } from './job-definition.ts'
 
 /** One entry of `enqueueMany()`. The job definition determines the type of `input`. */
@@ -31,8 +32,8 @@ export interface ListOptions {
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
   /** Only jobs of this type. Default: all types. */
   readonly type?: string
-  /** Only jobs whose `concurrencyKey` or `idempotencyKey` has this value. */
-  readonly key?: string
+  /** Only jobs whose `concurrencyKey`, `idempotencyKey`, `unique` key or `debounce` key has this value. */
+  readonly key?: DeduplicationKey
   /** Only jobs whose current or last attempt ran on the worker with this id. */
   readonly worker?: string
   /** Only jobs whose metadata has these values, compared as text, such as `{ tenant: 42 }`. */

@@ -10,7 +10,12 @@ import type { CatchUp, Overlap, Plan } from './schedule.ts'
 import { type Timing, tickAfter } from './tick.ts'
 
 /** The timing of a schedule and the options of the jobs that it enqueues. */
-export interface ScheduleOptions extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure'> {
+export interface ScheduleOptions
+  extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure' | 'unique' | 'debounce'> {
+  /** The jobs of a schedule cannot be unique; use `overlap` instead. Pass null if the job definition sets `unique`. */
+  readonly unique?: null
+  /** The jobs of a schedule cannot be debounced. Pass null if the job definition sets `debounce`. */
+  readonly debounce?: null
   /**
    * A cron expression: minute, hour, day of month, month and day of week, optionally preceded by seconds. Nicknames
    * such as `@hourly` and `@daily` also work.

@@ -5,6 +5,7 @@
 import { createHash, hash } from 'node:crypto'
 import { encodeValue, sizeOf } from '../backends/codec.ts'
 import type { JobId } from '../core/job.ts'
+import { resolveDeduplication } from '../definitions/deduplication.ts'
 import { parseAfter } from '../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 
@@ -46,6 +47,10 @@ function digestOf({ job, input, options }: StepEnqueue, payloadBytesMax: number)
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
   const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
+  const { unique, debounce } = resolveDeduplication(typeof job === 'string' ? { type } : job, input, options) ?? {}
+  // The key is appended only if there is one, so that the digests of other jobs stay the same across releases.
+  const ownKey = (unique ?? debounce)?.key
+  if (ownKey !== undefined) target.push(ownKey)
   const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
   const hash = createHash('sha256')
   for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])

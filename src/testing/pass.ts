@@ -105,7 +105,8 @@ export class Pass implements RunWatcher {
     const { signals = {} } = this.#options
     this.#enqueued = this.#first === null ? null : this.#first.#enqueued
     if (this.#enqueued !== null) await this.#store.call('job.enqueue', this.#enqueued)
-    const { id } = this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input))
+    const { id } =
+      this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input, { unique: null, debounce: null }))
     for (const [name, value] of Array.isArray(signals) ? signals : Object.entries(signals))
       await hf.signal(id, name, value)
     return id

@@ -40,6 +40,7 @@ import { consumeSuite } from './consume.suite.ts'
 import { consumerProtectionSuite } from './consumer-protection.suite.ts'
 import { crashSuite } from './crash.suite.ts'
 import { deadLetterSuite } from './dead-letter.suite.ts'
+import { debounceSuite } from './debounce.suite.ts'
 import { dependenciesSuite } from './dependencies.suite.ts'
 import { explainSuite } from './explain.suite.ts'
 import { failureSuite } from './failure.suite.ts'
@@ -78,7 +79,9 @@ import { streamSuite } from './stream.suite.ts'
 import { streamClientSuite } from './stream-client.suite.ts'
 import { streamTraceSuite } from './stream-trace.suite.ts'
 import { topicSuite } from './topic.suite.ts'
+import { uniqueSuite } from './unique.suite.ts'
 import { unknownTypeSuite } from './unknown-type.suite.ts'
+import { updateSuite } from './update.suite.ts'
 import { workerSuite } from './worker.suite.ts'
 import { workerListSuite } from './worker-list.suite.ts'
 
@@ -144,6 +147,9 @@ const SUITES = [
   slotsSuite,
   startsSuite,
   typeLeaseSuite,
+  uniqueSuite,
+  debounceSuite,
+  updateSuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

@@ -76,10 +76,12 @@ export class BackendActor {
   private readonly caller: StoreCaller
   private readonly enqueues: Merger<Enqueue, Enqueued>
   /**
-   * Enqueues with idempotency keys have their own merger. They can block on an application transaction that used the
+   * Enqueues with idempotency or unique keys have their own merger. They can block on an application transaction that used the
    * same key, and must not delay other enqueues.
    */
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
+  /** Debounced enqueues are sent one call at a time, so that the latest input of this client is applied last. */
+  private readonly debouncedEnqueues: Merger<Enqueue, Enqueued>
   private readonly claims: Merger<AckAndClaim, AckAndClaimReply>
   private readonly acks: Merger<AckAndClaim, AckAndClaimReply>
   /** One merger per stream. */
@@ -103,14 +105,15 @@ export class BackendActor {
     this.deadlines = new Deadlines(options.clock, options.timers)
     this.enqueues = this.enqueueMerger()
     this.keyedEnqueues = this.enqueueMerger()
+    this.debouncedEnqueues = this.enqueueMerger(1)
     this.claims = this.ackMerger()
     this.acks = this.ackMerger()
   }
 
-  private enqueueMerger(): Merger<Enqueue, Enqueued> {
+  private enqueueMerger(inFlightMax = ENQUEUES_IN_FLIGHT): Merger<Enqueue, Enqueued> {
     const { limits } = this.backend
     return new Merger({
-      inFlightMax: ENQUEUES_IN_FLIGHT,
+      inFlightMax,
       sizeMax: limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
       size: ({ jobs }) => weigh(jobs),
@@ -210,7 +213,7 @@ export class BackendActor {
     }
     if (type === 'job.enqueue') {
       const enqueue = request as Enqueue
-      return (isKeyed(enqueue) ? this.keyedEnqueues : this.enqueues).send(enqueue)
+      return this.mergerFor(enqueue).send(enqueue)
     }
     if (type === 'stream.publish') {
       const publish = request as Publish
@@ -219,6 +222,11 @@ export class BackendActor {
     // A health check should report an outage quickly instead of waiting for it to end.
     const deadlineMs = type === 'store.health' ? Math.min(DEFAULTS.healthDeadlineMs, this.deadlineMs) : this.deadlineMs
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
+  }
+
+  private mergerFor({ jobs }: Enqueue): Merger<Enqueue, Enqueued> {
+    if (!jobs.some(isKeyed)) return this.enqueues
+    return jobs.some(isDebounced) ? this.debouncedEnqueues : this.keyedEnqueues
   }
 
   /** Throws OVERLOADED if an enqueue would be rejected now. This saves the caller from encoding the job first. */
@@ -270,7 +278,8 @@ export class BackendActor {
   }
 }
 
-const isKeyed = ({ jobs }: Enqueue): boolean => jobs.some(({ idempotencyKey }) => idempotencyKey !== null)
+const isKeyed = (job: JobDefinition): boolean => job.idempotencyKey !== null || job.deduplication !== undefined
+const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'
 
 function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
   const jobs: JobDefinition[] = []

@@ -7,6 +7,7 @@ import { retryDelayMs } from '../../backends/rules.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../core/job.ts'
+import { usesOption } from '../../definitions/deduplication.ts'
 import type { StepInfo } from '../../definitions/step.ts'
 import { nested } from '../../steps/errors.ts'
 import { EnqueueKeys, type StepEnqueue, stepKey } from '../../steps/key.ts'
@@ -49,7 +50,10 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   const ownKey = scope.keys.next(enqueue, env.payloadBytesMax)
   if (ownKey === null) return env.enqueue(job, input, options)
   const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
-  const send = () => env.enqueue(job, input, { ...options, idempotencyKey: options.idempotencyKey ?? key })
+  // A unique or debounced job cannot also have an idempotency key. Its own key and the step's receipt deduplicate it.
+  const hasOwnKey = usesOption('unique', job, options) || usesOption('debounce', job, options)
+  const keyed = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? key }
+  const send = () => env.enqueue(job, input, keyed)
   return owner.updates.steps?.enqueueOnce(scope.name, key, send) ?? send()
 }
 

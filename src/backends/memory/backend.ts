@@ -26,6 +26,7 @@ export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
 /** The messages that may make jobs ready. */
 const MAKES_JOBS_READY: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.enqueue',
+  'job.edit',
   'job.promote',
   'job.signal',
   'queue.policy',
@@ -74,9 +75,10 @@ export class MemoryBackend implements Backend {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     try {
       const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
+      const { released } = this.shared.store.jobKeys
       const reply = handler(request)
       if (this.shared.ends.isAwaited) this.shared.ends.notify(queuesWithFinishedJobs(type, request))
-      if (MAKES_JOBS_READY.has(type)) this.hint(null)
+      if (MAKES_JOBS_READY.has(type) || this.shared.store.jobKeys.released !== released) this.hint(null)
       else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
         const isTaken = type !== 'job.ackAndClaim'

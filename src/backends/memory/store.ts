@@ -19,6 +19,8 @@ import type {
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { Load } from '../shared/claim-bytes.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
+import { edit } from './deduplication/edit.ts'
+import { JobKeys } from './deduplication/job-keys.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
 import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
@@ -68,6 +70,8 @@ export class MemoryStore {
     deadLetterExpired: (queue: Queue, now: number, keepMs: number | null) => this.deadLetterExpired(queue, now, keepMs),
   }
 
+  readonly jobKeys = new JobKeys(this.context)
+
   constructor(private readonly clock: Clock) {}
 
   readonly handlers = {
@@ -85,12 +89,8 @@ export class MemoryStore {
     'job.steps': (request) => stepsOf(this.jobs, request, this.clock.now()),
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
     'job.states': (request) => statesOf(this.jobs, request),
-    'job.edit': () => {
-      throw new Error('not supported by this store')
-    },
-    'job.keyHolders': () => {
-      throw new Error('not supported by this store')
-    },
+    'job.edit': (request) => edit(this.context, request, this.clock.now()),
+    'job.keyHolders': (request) => ({ ids: this.jobKeys.idsOf(request, this.clock.now()) }),
     'job.get': ({ ids, childrenAfter }) => ({
       jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.dependencies.view(row, childrenAfter)) ?? null),
     }),
@@ -111,7 +111,10 @@ export class MemoryStore {
       const now = this.clock.now()
       return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })
     },
-    'store.maintain': (request) => maintain(this.context, request, this.clock.now()),
+    'store.maintain': (request) => {
+      this.jobKeys.prune(this.clock.now())
+      return maintain(this.context, request, this.clock.now())
+    },
     'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
     'schedule.change': (request) => this.schedules.change(request, this.context, this.clock.now()),
     'schedule.list': (request) => this.schedules.list(request, this.clock.now()),
@@ -144,7 +147,7 @@ export class MemoryStore {
     return queue
   }
 
-  private enqueue({ jobs }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
+  private enqueue({ jobs, resend = true }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
     const now = this.clock.now()
     const results = jobs.map((definition) => {
       const same = this.jobs.get(definition.id)
@@ -158,6 +161,9 @@ export class MemoryStore {
       const first = key === null ? undefined : this.keys.get(key)
       // @guard memory-enqueue-deduplicates-key
       if (first !== undefined) return { outcome: 'deduplicated' as const, id: first.definition.id, state: first.state }
+      const { deduplication } = definition
+      const duplicate = deduplication === undefined ? null : this.jobKeys.merge(definition, deduplication, resend, now)
+      if (duplicate !== null) return duplicate
       const retryAfterMs = queue.limiter?.admit(now) ?? 0
       if (retryAfterMs > 0) return { outcome: 'refused' as const, id: definition.id, retryAfterMs }
       this.sequence += 1
@@ -166,6 +172,7 @@ export class MemoryStore {
           ? new JobRow(definition, this.sequence, now)
           : queue.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
       this.jobs.set(definition.id, row)
+      if (deduplication !== undefined) this.jobKeys.take(row, deduplication, now)
       queue.index.add(row)
       if (definition.steps !== undefined) continueSource(this.context, row, now)
       if (key !== null) this.keys.set(key, row)
@@ -201,6 +208,7 @@ export class MemoryStore {
   private ended(row: JobRow): void {
     this.streams.ended(row)
     this.dependencies.ended(row)
+    if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
     const isOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
     if (isOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)

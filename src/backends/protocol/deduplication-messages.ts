@@ -34,7 +34,7 @@ export interface JobEdit extends Partial<Pick<JobDefinition, 'payload' | 'priori
 
 /**
  * - `edited`: all fields were changed atomically. `state` is the state afterwards.
- * - `started`: the job is running or finished, or its history has an attempt. Nothing changed.
+ * - `started`: the job is running or finished, has been suspended, or its history has an attempt. Nothing changed.
  */
 export type EditResult =
   { readonly outcome: 'edited' | 'started'; readonly state: JobState } | { readonly outcome: 'not_found' }

@@ -16,8 +16,8 @@ export interface GraphEntry {
 }
 
 /**
- * Groups of jobs that are stored in order, parents first. A job goes into a later stage if a parent has an idempotency
- * key, because that parent's final id is known only after its stage is stored.
+ * Groups of jobs that are stored in order, parents first. A job goes into a later stage if a parent may be
+ * deduplicated, because that parent's final id is known only after its stage is stored.
  */
 export type Stages = readonly (readonly JobDefinition[])[]
 
@@ -39,7 +39,8 @@ export function toStages(entries: readonly GraphEntry[]): Stages {
     const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
     let stage = key === null ? 0 : (stageAfter.get(key) ?? 0)
     for (const parent of job.after?.parents ?? []) stage = Math.max(stage, stageAfter.get(parent) ?? 0)
-    const after = own !== undefined && job.idempotencyKey !== null ? stage + 1 : stage
+    const after =
+      own !== undefined && (job.idempotencyKey !== null || job.deduplication !== undefined) ? stage + 1 : stage
     if (after > 0) stageAfter.set(job.id, after)
     // Jobs of one key in a topic run in the order in which they are stored.
     if (key !== null) stageAfter.set(key, stage)

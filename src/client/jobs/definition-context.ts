@@ -1,5 +1,5 @@
 /** Builds the context that an enqueue needs: the id generator, the payload size limit and the capability checks. */
-import { createUlidFactory } from '../../core/random.ts'
+import { createUlidFactory, nonce } from '../../core/random.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { requireContinuations } from '../dependencies/parents.ts'
 import { requirePartitions } from '../topics/topic-operations.ts'
@@ -7,8 +7,14 @@ import type { DefinitionContext } from './enqueue.ts'
 
 type Parts = Pick<Engine, 'backend' | 'clock' | 'random' | 'payloadBytesMax'>
 
-export const definitionContext = ({ backend, clock, random, payloadBytesMax }: Parts): DefinitionContext => ({
-  ...{ ulid: createUlidFactory(clock, random), now: () => clock.now(), payloadBytesMax },
-  requireTopics: () => requirePartitions(backend),
-  requireContinuations: () => requireContinuations(backend),
-})
+const SENDER_CHARS = 8
+
+export function definitionContext({ backend, clock, random, payloadBytesMax }: Parts): DefinitionContext {
+  let sender: string | null = null
+  return {
+    ...{ ulid: createUlidFactory(clock, random), now: () => clock.now(), payloadBytesMax },
+    sender: () => (sender ??= nonce(random).slice(0, SENDER_CHARS)),
+    requireTopics: () => requirePartitions(backend),
+    requireContinuations: () => requireContinuations(backend),
+  }
+}

@@ -124,7 +124,7 @@ const stateOf = (result: EnqueueResult | undefined): string | null =>
 
 const isWithParents = (result: EnqueueResult | undefined): boolean => result !== undefined && 'isWithParents' in result
 
-/** If a parent was deduplicated by its idempotency key, its children depend on the existing job instead. */
+/** If a parent was deduplicated, its children depend on the existing job instead. */
 async function withExistingParents(
   jobs: readonly JobDefinition[],
   results: ReadonlyMap<JobId, EnqueueResult>,

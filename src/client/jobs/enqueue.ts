@@ -22,14 +22,18 @@ import { refuseOrigin } from '../../core/origin.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { extended } from '../../core/values/extended.ts'
+import { resolveDeduplication } from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import { type EnqueueOptions, type JobContract, parseRetryPolicy } from '../../definitions/job-definition.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
+import { withDeduplication } from '../deduplication/job-key.ts'
 
 export interface DefinitionContext {
   readonly ulid: () => string
+  /** Identifies the source of `ulid`, so that a store can recognize a resent debounced job. */
+  readonly sender: () => string
   /** Epoch milliseconds. */
   readonly now: () => number
   readonly payloadBytesMax: number
@@ -50,6 +54,8 @@ export const ENQUEUE_OPTIONS = new Set([
   'maxAttempts',
   'maxCrashes',
   'idempotencyKey',
+  'unique',
+  'debounce',
   'concurrencyKey',
   'metadata',
   'traceId',
@@ -63,7 +69,17 @@ export const ENQUEUE_OPTIONS = new Set([
 /** The part of a job definition that an enqueue needs. A job type given by name gets the defaults. */
 export type EnqueueTarget = Pick<
   JobContract,
-  'type' | 'queue' | 'retry' | 'timeoutMs' | 'maxCrashes' | 'keepResultMs' | 'input' | 'topic' | 'key'
+  | 'type'
+  | 'queue'
+  | 'retry'
+  | 'timeoutMs'
+  | 'maxCrashes'
+  | 'keepResultMs'
+  | 'input'
+  | 'topic'
+  | 'key'
+  | 'unique'
+  | 'debounce'
 >
 
 export function toTarget(job: JobContract | string): EnqueueTarget {
@@ -136,7 +152,7 @@ function toDefinition(
     type: target.type,
     queue,
     payload: encodeValue(input, 'input', context.payloadBytesMax),
-    priority: priority === undefined ? 0 : parseInteger(priority, 'priority', -LIMITS.priority - 1, LIMITS.priority),
+    priority: priority === undefined ? 0 : parsePriority(priority),
     runAt: runAt === undefined ? null : parseRunAt(runAt, 'runAt', context.now()),
     delayMs: delay === undefined ? 0 : parseDuration(delay, 'delay'),
     deadlineAt: deadline === undefined ? null : parseInstant(deadline, 'deadline'),
@@ -160,10 +176,14 @@ function toDefinition(
     replayOf: null,
   }
   const withParents = withAfter(definition, options, context)
-  if (keyHash === undefined) return withParents
-  context.requireTopics()
-  return extended(withParents, { keyHash })
+  if (keyHash !== undefined) context.requireTopics()
+  const job = keyHash === undefined ? withParents : extended(withParents, { keyHash })
+  const deduplication = resolveDeduplication(target, input, options)
+  return deduplication === null ? job : withDeduplication(job, deduplication, options, context.sender)
 }
+
+export const parsePriority = (value: unknown): number =>
+  parseInteger(value, 'priority', -LIMITS.priority - 1, LIMITS.priority)
 
 function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {
   const after = parseAfter(options)
@@ -179,7 +199,7 @@ function parseJobRetry(value: unknown): RetryPolicy {
   return parseRetryPolicy(value, 'retry')
 }
 
-function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null {
+export function parseMetadata(value: unknown): Readonly<Record<string, unknown>> | null {
   if (value === undefined || value === null) return null
   if (typeof value !== 'object' || Array.isArray(value)) throw invalidArgument('metadata', 'expected a plain object')
   refuseOrigin(value as Readonly<Record<string, unknown>>)

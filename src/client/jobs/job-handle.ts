@@ -18,7 +18,10 @@ export interface ResultOptions {
 export interface JobHandle<Output = unknown> {
   /** The id of the job. */
   readonly id: JobId
-  /** True if a job with the same idempotency key already existed. `id` is then the id of that job. */
+  /**
+   * True if no job was created, because another job has the same `idempotencyKey`, `unique` key or `debounce` key. `id`
+   * is then the id of that job, and `result()` returns its output.
+   */
   readonly deduplicated: boolean
   /** The job's state at the time of the enqueue. Use `hf.get()` for its current state. */
   readonly state: JobState

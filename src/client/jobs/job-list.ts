@@ -23,6 +23,7 @@ import {
 import { ownMetadata } from '../../core/origin.ts'
 import { parseDuration } from '../../core/time/duration.ts'
 import { parseInstant } from '../../core/time/instant.ts'
+import { parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
 import { toRecord } from './job-record.ts'
 
@@ -110,8 +111,11 @@ function filterOf(
   if (since !== undefined || until !== undefined)
     rules.push(({ createdAt }) => createdAt >= times.since && createdAt < times.until)
   if (key !== undefined) {
-    const expected = parseText(key, 'key', LIMITS.idempotencyKeyChars)
-    rules.push(({ concurrencyKey, idempotencyKey }) => concurrencyKey === expected || idempotencyKey === expected)
+    const expected = parseDeduplicationKey(key, 'key')
+    rules.push(
+      (job) =>
+        job.concurrencyKey === expected || job.idempotencyKey === expected || job.deduplication?.key === expected,
+    )
   }
   if (worker !== undefined) {
     const expected = parseText(worker, 'worker', LIMITS.idempotencyKeyChars)

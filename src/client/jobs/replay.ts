@@ -34,6 +34,7 @@ export function replayed(
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
   // In another queue the replay is an ordinary job, so a different topic rejects it.
   const { keyHash } = queue === source.queue ? source : {}
+  const { deduplication } = source
   const isPast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
   return {
     id: `${queue}/${definition.ulid()}`,
@@ -57,5 +58,9 @@ export function replayed(
     keepResultMs: source.keepResultMs,
     replayOf: source.id,
     ...(keyHash !== undefined && { keyHash }),
+    // As a unique job, the replay can neither overlap with the key's current job nor overwrite its newer input. A
+    // throttle does not apply, because it limits only the enqueues of the application.
+    ...(deduplication !== undefined &&
+      deduplication.kind !== 'throttle' && { deduplication: { kind: 'unique', key: deduplication.key } }),
   }
 }

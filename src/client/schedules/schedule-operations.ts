@@ -9,6 +9,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { nonce } from '../../core/random.ts'
+import { usesOption } from '../../definitions/deduplication.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import { parseCron } from '../../schedules/cron.ts'
 import { cronText, cronWarning } from '../../schedules/cron-dialect.ts'
@@ -128,6 +129,13 @@ export class ScheduleOperations {
   async #template(job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<JobTemplate> {
     const { definition: context, checkTopics } = this.#context
     const target = toTarget(job)
+    // A schedule tracks its jobs by their ids, so every tick must create a job of its own.
+    for (const name of ['unique', 'debounce'] as const)
+      if (usesOption(name, target, options))
+        throw invalidArgument(
+          name,
+          `is not supported in a schedule. Pass ${name}: null with overlap: 'skip', or schedule another job whose handler enqueues '${target.type}'`,
+        )
     const definition = prepareJob(target, input, jobOptionsOf(options), context)
     if (definition.after !== undefined)
       throw invalidArgument('after', 'is not supported in a schedule. Enqueue dependent jobs from the handler instead')

@@ -18,7 +18,7 @@ export class Dependencies {
 
   /** Called for every new job. */
   stored(row: JobRow, now: number): void {
-    if (row.state === 'waiting') this.blocked.add(row, now)
+    if (row.definition.after !== undefined) this.blocked.add(row, now)
     const { id, children } = row.definition
     if (children !== undefined) this.parents.add(id, children)
   }
@@ -75,7 +75,8 @@ export class Dependencies {
     const children = this.parents.childrenOf(id, childrenAfter)
     return {
       ...storedOf(row, true),
-      ...(row.state === 'waiting' && { openParents: this.blocked.openParentsOf(id) }),
+      ...(row.state === 'waiting' &&
+        row.definition.after !== undefined && { openParents: this.blocked.openParentsOf(id) }),
       ...(children !== null && { children }),
     }
   }

@@ -7,7 +7,7 @@
 import type { TypeReport } from '../../protocol/index.ts'
 import type { Load } from '../../shared/claim-bytes.ts'
 import type { JobRow } from './row.ts'
-import { byReadiness, isCurrent, RowQueue } from './row-heap.ts'
+import { byReadiness, entryOf, isCurrent, RowQueue } from './row-heap.ts'
 
 /** The source of ready jobs for one claim. */
 export interface ReadyRows {
@@ -133,5 +133,4 @@ export function upTo(requested: number, ready: ReadyRows, load: Load): readonly 
   return rows
 }
 
-export const isBefore = (a: JobRow, b: JobRow): boolean =>
-  byReadiness({ row: a, ticket: 0, runAt: a.runAt }, { row: b, ticket: 0, runAt: b.runAt }) < 0
+export const isBefore = (a: JobRow, b: JobRow): boolean => byReadiness(entryOf(a), entryOf(b)) < 0

@@ -2,7 +2,7 @@
  * One queue of the memory store: its policy, and its waiting jobs in three orders. Ready jobs are ordered by priority,
  * time and sequence number, delayed jobs by due time, and jobs with a deadline by that deadline.
  */
-import type { JobDefinition } from '../../../core/job.ts'
+import type { JobDefinition, JobState } from '../../../core/job.ts'
 import type { PauseInfo, QueueLimits } from '../../protocol/index.ts'
 import { bucketUnder, isLimited } from '../../shared/limits.ts'
 import { Limiter } from '../limits/limiter.ts'
@@ -28,8 +28,9 @@ export class Queue {
   private readonly due = new RowQueue(byRunAt, isCurrent)
   private readonly deadlines = new RowQueue(
     byDeadline,
-    ({ row }) =>
-      row.state === 'queued' || row.state === 'scheduled' || row.state === 'retry_wait' || row.state === 'waiting',
+    ({ row, deadlineAt }) =>
+      deadlineAt === row.definition.deadlineAt &&
+      (row.state === 'queued' || row.state === 'scheduled' || row.state === 'retry_wait' || row.state === 'waiting'),
   )
 
   constructor(
@@ -40,10 +41,23 @@ export class Queue {
   /** Adds a row that has just entered a waiting state to the matching order. */
   add(row: JobRow): void {
     this.feed.moved(row)
+    this.order(row)
+    if (row.definition.deadlineAt !== null) this.deadlines.push(row)
+  }
+
+  /** Moves a row that was changed before its start to its new position. */
+  reorder(row: JobRow, before: { readonly state: JobState; readonly deadlineAt: number | null }): void {
+    const { deadlineAt } = row.definition
+    this.dropped()
+    if (row.state !== before.state) this.feed.moved(row)
+    this.order(row)
+    if (deadlineAt !== null && deadlineAt !== before.deadlineAt) this.deadlines.push(row)
+  }
+
+  private order(row: JobRow): void {
     if (row.state === 'queued') {
       if (this.topic === null) this.ready.push(row)
     } else if (row.state !== 'waiting') this.due.push(row)
-    if (row.definition.deadlineAt !== null) this.deadlines.push(row)
   }
 
   /** Called when a waiting job changes state other than through a claim. */

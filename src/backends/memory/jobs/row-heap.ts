@@ -6,19 +6,26 @@
 import TinyQueue from 'tinyqueue'
 import type { JobRow } from './row.ts'
 
-/** `runAt` is a copy from the time of insertion, so that a later change to the row cannot corrupt the order. */
+/** The sort keys are copies from the time of insertion, so that a later change to the row cannot corrupt the order. */
 export interface Entry {
   readonly row: JobRow
   readonly ticket: number
   readonly runAt: number
+  readonly priority: number
+  readonly deadlineAt: number | null
+}
+
+export function entryOf(row: JobRow): Entry {
+  const { priority, deadlineAt } = row.definition
+  return { row, ticket: row.ticket, runAt: row.runAt, priority, deadlineAt }
 }
 
 export type Order = (a: Entry, b: Entry) => number
 
 export const byReadiness: Order = (a, b) =>
-  b.row.definition.priority - a.row.definition.priority || a.runAt - b.runAt || a.row.sequence - b.row.sequence
+  b.priority - a.priority || a.runAt - b.runAt || a.row.sequence - b.row.sequence
 export const byRunAt: Order = (a, b) => a.runAt - b.runAt || a.row.sequence - b.row.sequence
-export const byDeadline: Order = (a, b) => (a.row.definition.deadlineAt ?? 0) - (b.row.definition.deadlineAt ?? 0)
+export const byDeadline: Order = (a, b) => (a.deadlineAt ?? 0) - (b.deadlineAt ?? 0)
 
 /**
  * Most rows arrive in order and are appended to a plain array. Only the others go into a heap. With a heap alone,
@@ -38,7 +45,7 @@ export class RowQueue {
   }
 
   push(row: JobRow): void {
-    const entry = { row, ticket: row.ticket, runAt: row.runAt }
+    const entry = entryOf(row)
     const last = this.run[this.run.length - 1]
     if (last === undefined || this.order(last, entry) <= 0) this.run.push(entry)
     else this.heap.push(entry)

@@ -9,6 +9,7 @@ import type {
   AttemptRecord,
   Failure,
   JobDefinition,
+  JobId,
   JobState,
   LeaseToken,
   Payload,
@@ -51,6 +52,8 @@ class Run {
   steps: CheckpointStore | null = null
   /** The number of attempts that were dropped from the history. */
   leftOut = 0
+  /** The job that a debounced follow-up was created behind. */
+  followUpOf: JobId | null = null
 
   constructor({ maxAttempts, retry }: JobDefinition) {
     this.maxAttempts = maxAttempts
@@ -83,7 +86,7 @@ export class JobRow implements Member {
   private ran: Run | null = null
 
   constructor(
-    readonly definition: JobDefinition,
+    public definition: JobDefinition,
     readonly sequence: number,
     now: number,
   ) {
@@ -127,6 +130,26 @@ export class JobRow implements Member {
     this.page?.count(this, 1)
     this.updatedAt = now
     this.ticket += 1
+  }
+
+  /** Sets the initial state of a new debounced row. A follow-up is `waiting` for the job `followUpOf`. */
+  debounce(runAt: number, followUpOf: JobId | null): void {
+    this.runAt = runAt
+    this.state = followUpOf !== null ? 'waiting' : runAt > this.createdAt ? 'scheduled' : 'queued'
+    if (followUpOf !== null) this.run.followUpOf = followUpOf
+  }
+
+  /** Changes a row that has not started. This invalidates its entries in the queue's orders. */
+  redefine(definition: JobDefinition, runAt: number, now: number): void {
+    this.page?.count(this, -1)
+    this.definition = definition
+    this.runAt = runAt
+    this.page?.count(this, 1)
+    this.updatedAt = now
+    this.ticket += 1
+    if (this.ran === null) return
+    this.ran.maxAttempts = definition.maxAttempts
+    this.ran.retry = definition.retry
   }
 
   /** True while `token` is the current lease. An expired lease stays valid until the job is reaped or claimed again. */

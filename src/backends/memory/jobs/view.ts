@@ -81,6 +81,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
 /** Converts a row to a job record. Lists pass `withValues: false` to omit the payload and output. */
 export function storedOf(row: JobRow, withValues: boolean): StoredJob {
   const { definition, view } = row
+  const { deduplication } = definition
   const isRunning = row.state === 'running'
   return {
     id: definition.id,
@@ -104,6 +105,8 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
     metadata: copied(definition.metadata),
     traceId: definition.traceId,
     replayOf: definition.replayOf,
+    ...(deduplication !== undefined && { deduplication: { kind: deduplication.kind, key: deduplication.key } }),
+    ...(row.state === 'waiting' && view.followUpOf !== null && { followUpOf: view.followUpOf }),
     partition: row instanceof TopicRow ? row.line.partition : null,
     ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
     workerId: view.workerId,

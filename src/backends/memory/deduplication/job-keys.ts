@@ -1,0 +1,118 @@
+/** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
+import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
+import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
+import type { Controlled } from '../jobs/control.ts'
+import type { JobRow } from '../jobs/row.ts'
+import { redefine } from './edit.ts'
+
+type Debounce = Extract<Deduplication, { readonly kind: 'debounce' }>
+
+/** The unfinished jobs of a `unique` or `debounce` key. */
+interface Holders {
+  owner: JobRow
+  followUp: JobRow | null
+  /** The greatest applied job id of each sender, least recent sender first. */
+  readonly senders: Map<string, JobId>
+}
+
+const nameOf = ({ queue, type }: Pick<JobDefinition, 'queue' | 'type'>, key: string): string =>
+  `${queue}\n${type}\n${key}`
+
+const duplicateOf = ({ definition, state }: JobRow): EnqueueResult => ({
+  outcome: 'deduplicated',
+  id: definition.id,
+  state,
+})
+
+export class JobKeys {
+  private readonly holders = new Map<string, Holders>()
+  private readonly throttles = new Map<string, { readonly id: JobId; readonly until: number }>()
+  /** The number of follow-ups that have become owners. The backend wakes workers when it changes. */
+  released = 0
+
+  constructor(private readonly store: Pick<Controlled, 'jobs' | 'queue'>) {}
+
+  /** Merges a job into the job that holds its key. Returns null if the job must be created. */
+  merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {
+    const name = nameOf(job, rule.key)
+    if (rule.kind === 'throttle') {
+      const id = this.throttledBy(name, now)
+      return id === null ? null : { outcome: 'deduplicated', id, state: this.store.jobs.get(id)?.state ?? 'completed' }
+    }
+    const holders = this.holders.get(name)
+    if (holders === undefined) return null
+    const newest = holders.followUp ?? holders.owner
+    if (rule.kind === 'unique') return duplicateOf(newest)
+    // @guard memory-debounce-ignores-resend
+    if (mayBeResend && (holders.senders.get(rule.sender) ?? '') >= job.id) return duplicateOf(newest)
+    // @guard memory-debounce-skips-claimed-job
+    if (newest.view.leaseEpoch !== 0) return null
+    if (newest.definition.deduplication?.kind !== 'debounce') return null
+    const runAt = Math.min(now + rule.waitMs, newest.createdAt + (rule.maxWaitMs ?? Number.POSITIVE_INFINITY))
+    const definition = { ...job, id: newest.definition.id }
+    redefine(newest, this.store.queue(job.queue), { definition, runAt, now })
+    remember(holders, rule, job.id)
+    return duplicateOf(newest)
+  }
+
+  /** Gives the key to a new row. Call it before the row is added to its queue, because a follow-up becomes `waiting`. */
+  take(row: JobRow, rule: Deduplication, now: number): void {
+    const { id } = row.definition
+    const name = nameOf(row.definition, rule.key)
+    if (rule.kind === 'throttle') {
+      this.throttles.set(name, { id, until: now + rule.forMs })
+      return
+    }
+    const holders = this.holders.get(name) ?? { owner: row, followUp: null, senders: new Map() }
+    this.holders.set(name, holders)
+    if (rule.kind !== 'debounce') return
+    if (holders.owner !== row) holders.followUp = row
+    row.debounce(now + rule.waitMs, holders.owner === row ? null : holders.owner.definition.id)
+    remember(holders, rule, id)
+  }
+
+  /** Frees the key of a row that has finished, or passes it to the follow-up. */
+  free(row: JobRow, { key }: Deduplication): void {
+    const name = nameOf(row.definition, key)
+    const holders = this.holders.get(name)
+    if (holders?.followUp === row) holders.followUp = null
+    if (holders?.owner !== row) return
+    const { followUp } = holders
+    if (followUp === null) {
+      this.holders.delete(name)
+      return
+    }
+    holders.owner = followUp
+    holders.followUp = null
+    // The follow-up may have finished in the same operation, when both jobs missed their deadline.
+    if (followUp.state !== 'waiting') return
+    const now = row.updatedAt
+    followUp.move(followUp.runAt > now ? 'schedule' : 'queue', now)
+    this.store.queue(row.definition.queue).add(followUp)
+    this.released += 1
+  }
+
+  idsOf(key: DeduplicationKey, now: number): readonly JobId[] {
+    const name = nameOf(key, key.key)
+    const { owner, followUp } = this.holders.get(name) ?? {}
+    return [owner?.definition.id, followUp?.definition.id, this.throttledBy(name, now)].flatMap((id) => id ?? [])
+  }
+
+  /** Removes the `throttle` keys whose period has ended. */
+  prune(now: number): void {
+    for (const [name, { until }] of this.throttles) if (until <= now) this.throttles.delete(name)
+  }
+
+  private throttledBy(name: string, now: number): JobId | null {
+    const throttle = this.throttles.get(name)
+    return throttle !== undefined && throttle.until > now ? throttle.id : null
+  }
+}
+
+function remember({ senders }: Holders, { sender }: Debounce, id: JobId): void {
+  const last = senders.get(sender) ?? id
+  senders.delete(sender)
+  senders.set(sender, last > id ? last : id)
+  const [oldest] = senders.keys()
+  if (oldest !== undefined && senders.size > DEBOUNCE_SENDERS_MAX) senders.delete(oldest)
+}

@@ -1,0 +1,135 @@
+/** The client methods that change a job before it starts, and that find the jobs holding a key. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { decodeValue, encodeValue } from '../../backends/codec.ts'
+import type { JobEdit } from '../../backends/protocol/index.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
+import { parseName, refuseUnknown } from '../../core/options/config.ts'
+import { originOf, withOrigin } from '../../core/origin.ts'
+import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import { type Instant, type LibraryInstant, parseRunAt } from '../../core/time/instant.ts'
+import { type DeduplicationKey, parseDeduplicationKey } from '../../definitions/deduplication.ts'
+import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+import { conflictsWithTopic } from '../../definitions/topic.ts'
+import { type DefinitionContext, parseMetadata, parsePriority, toTarget } from '../jobs/enqueue.ts'
+import { isJobId } from '../jobs/job-id.ts'
+import { toRecord } from '../jobs/job-record.ts'
+import { notFound } from '../results/result-outcome.ts'
+
+/** The changes for `update()`. Omitted fields stay as they are. */
+export interface UpdateOptions<Input = unknown> {
+  /** The definition of the job. If given, `input` is type-checked and validated against its schema. */
+  readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown>
+  /** Replaces the input. The job keeps its keys, even if they were computed from the old input. */
+  readonly input?: NoInfer<Input>
+  /** Replaces the priority. Jobs of a topic have no priority. */
+  readonly priority?: number
+  /** Starts the job this long from now. If the job is waiting for parents, the delay counts from their completion. */
+  readonly delay?: Duration
+  /** The earliest time at which the job runs. A time in the past means now. */
+  readonly runAt?: Instant | LibraryInstant
+  /** Replaces the whole metadata. Null removes it. */
+  readonly metadata?: Readonly<Record<string, unknown>> | null
+}
+
+/** Options of `findByKey()`. */
+export interface FindByKeyOptions {
+  /** The queue or topic of the jobs. Default: that of the job definition. */
+  readonly queue?: string
+}
+
+/** The methods of a client for jobs that have not started, and for unique and debounced jobs. */
+export interface DeduplicationClient {
+  /**
+   * Changes a job that has not started. All changes are applied atomically. Rejects with INVALID_STATE once the job has
+   * started, with JOB_NOT_FOUND, and with the errors of `enqueue` for invalid values.
+   */
+  update<Input = unknown>(id: JobId, changes: UpdateOptions<Input>): Promise<void>
+  /**
+   * Returns the jobs that currently hold a `unique` or `debounce` key, without a scan: the unfinished job, then its
+   * follow-up, then the job whose `unique.for` period is still open. Empty if no stored job holds the key.
+   */
+  findByKey(
+    job: JobContract<unknown, unknown, unknown, unknown> | string,
+    key: DeduplicationKey,
+    options?: FindByKeyOptions,
+  ): Promise<readonly JobRecord[]>
+}
+
+interface Context {
+  readonly namespace: string
+  readonly backend: BackendActor
+  readonly definition: DefinitionContext
+}
+
+const CHANGES = new Set(['job', 'input', 'priority', 'delay', 'runAt', 'metadata'])
+const FIND_OPTIONS = new Set(['queue'])
+
+export const deduplicationCalls = (context: Context): DeduplicationClient => ({
+  update: (id, changes) => update(id, changes as UpdateOptions, context),
+  findByKey: (job, key, options = {}) => findByKey(job, key, options, context.backend),
+})
+
+async function update(id: JobId, changes: UpdateOptions, { namespace, backend, definition }: Context): Promise<void> {
+  let edit = parseChanges(id, changes, definition)
+  const target = changes.job === undefined ? null : requireJobDefinition(changes.job)
+  if (target !== null && edit.payload !== undefined) await checkInput(target, decodeValue(edit.payload))
+  const [job = null] = isJobId(id) ? (await backend.ask('job.get', { ids: [id] })).jobs : []
+  if (job === null) throw notFound(id, namespace)
+  if (target !== null && target.type !== job.type)
+    throw invalidArgument('job', `expected the definition of '${job.type}'; got the definition of '${target.type}'`)
+  if (job.keyHash !== undefined && edit.priority !== undefined) {
+    const { priority, ...others } = edit
+    if (priority !== 0) throw conflictsWithTopic('priority')
+    edit = others
+  }
+  // The job's parents, schedule and trace are stored in its metadata, and must survive the change.
+  const origin = originOf(job.metadata)
+  if (edit.metadata !== undefined && origin !== null) edit = { ...edit, metadata: withOrigin(edit.metadata, origin) }
+  const result = await backend.ask('job.edit', edit)
+  if (result.outcome === 'not_found') throw notFound(id, namespace)
+  if (result.outcome === 'started') throw alreadyStarted(id, result.state)
+}
+
+function parseChanges(id: JobId, changes: UpdateOptions, { payloadBytesMax, now }: DefinitionContext): JobEdit {
+  refuseUnknown(changes, CHANGES, 'changes')
+  const { input, priority, delay, runAt, metadata } = changes
+  if (delay !== undefined && runAt !== undefined) throw invalidArgument('delay', 'set either delay or runAt, not both')
+  const fields = {
+    ...(input !== undefined && { payload: encodeValue(input, 'input', payloadBytesMax) }),
+    ...(priority !== undefined && { priority: parsePriority(priority) }),
+    ...(delay !== undefined && { delayMs: parseDuration(delay, 'delay') }),
+    ...(runAt !== undefined && startAt(parseRunAt(runAt, 'runAt', now()))),
+    ...(metadata !== undefined && { metadata: parseMetadata(metadata) }),
+  }
+  if (Object.keys(fields).length > 0) return { id, ...fields }
+  throw invalidArgument('changes', 'set at least one of input, priority, delay, runAt and metadata')
+}
+
+/** `parseRunAt` returns null for a time in the past. */
+const startAt = (runAt: number | null): Pick<JobEdit, 'runAt' | 'delayMs'> =>
+  runAt === null ? { delayMs: 0 } : { runAt }
+
+function alreadyStarted(jobId: JobId, state: JobState): HoldfastError {
+  const problem = isTerminal(state)
+    ? `the job has finished (${state}) and cannot be updated. Use replay(id, { input }) to run it with another input`
+    : `the job has already started (it is ${state}) and cannot be updated. Cancel it and enqueue a new job`
+  return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
+}
+
+async function findByKey(
+  job: JobContract | string,
+  key: DeduplicationKey,
+  options: FindByKeyOptions,
+  backend: BackendActor,
+): Promise<readonly JobRecord[]> {
+  refuseUnknown(options, FIND_OPTIONS, 'options')
+  const target = toTarget(job)
+  const queue = options.queue === undefined ? target.queue : parseName(options.queue, 'queue')
+  const request = { queue, type: target.type, key: parseDeduplicationKey(key, 'key') }
+  const { ids } = await backend.ask('job.keyHolders', request)
+  if (ids.length === 0) return []
+  const { jobs } = await backend.ask('job.get', { ids })
+  return jobs.flatMap((each) => (each === null ? [] : [toRecord(each)]))
+}
