@@ -17,15 +17,30 @@ const EQUIVALENTS = {
   ...{ getJob: 'hf.get(id)', getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
   ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
   obliterate: 'hf.purge(queue, { state }), which removes no running job, limit or schedule',
+  ...{ updateData: 'hf.update(id, { input })', changePriority: 'hf.update(id, { priority })' },
+  ...{ changeDelay: 'hf.update(id, { delay })', rescheduleJobs: 'hf.update(id, { runAt })' },
+  sendThrottled: 'hf.enqueue(job, input, { unique: { key, for } })',
+  sendDebounced: 'hf.enqueue(job, input, { debounce: { key, wait } })',
+  getDeduplicationJobId: 'hf.findByKey(job, key)',
+  removeDeduplicationKey: 'hf.findByKey(job, key) and hf.cancel(id). A key is freed when its job finishes',
   ...{ retry: REPLAY, retryJobs: REPLAY },
 } as const
 
 const stub = (name: string, equivalent: string) => () => {
-  throw new HoldfastError('INVALID_ARGUMENT', `hf.${name} does not exist in Holdfast. Use ${equivalent}`)
+  throw new HoldfastError('INVALID_ARGUMENT', `${name} does not exist in Holdfast. Use ${equivalent}`)
+}
+
+function define(target: object, label: string, name: keyof typeof EQUIVALENTS): void {
+  if (name in target) return
+  Object.defineProperty(target, name, { value: stub(`${label}.${name}`, EQUIVALENTS[name]), enumerable: false })
 }
 
 export function withForeignCalls<Client extends object>(client: Client): Client {
-  for (const [name, equivalent] of Object.entries(EQUIVALENTS))
-    if (!(name in client)) Object.defineProperty(client, name, { value: stub(name, equivalent), enumerable: false })
+  for (const name of Object.keys(EQUIVALENTS)) define(client, 'hf', name as keyof typeof EQUIVALENTS)
   return client
+}
+
+/** BullMQ has these methods on the job that `add` returns. */
+export function addForeignJobCalls(prototype: object): void {
+  for (const name of ['updateData', 'changeDelay', 'changePriority'] as const) define(prototype, 'job', name)
 }

@@ -39,6 +39,8 @@ export interface ExplainContext {
   readonly head?: Head
   /** The parents that the job is still waiting for. Absent if there are none or they are unknown. */
   readonly parents?: readonly JobRelative[]
+  /** The state of the job that a debounced follow-up waits for. Absent if there is none or it is unknown. */
+  readonly previousState?: JobState
   /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
   /** Whether the job was enqueued with parents, finished or not. */
@@ -82,6 +84,8 @@ export type Blocker = Described &
     | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number }
     /** `parents` lists the unfinished parents. It is empty if they are unknown. */
     | { readonly kind: 'waiting_for_parent'; readonly parents: readonly JobRelative[] }
+    /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
+    | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
     | { readonly kind: 'deadline_passed'; readonly at: number }
     | { readonly kind: 'limit'; readonly maxInFlight: number; readonly inFlight: number }
     | { readonly kind: 'rate'; readonly throttledInMs: number }
@@ -110,7 +114,7 @@ const UNREAPED_MS = 1_000
 export function blockersOf(job: JobRecord, context: ExplainContext): readonly Blocker[] {
   switch (job.state) {
     case 'waiting':
-      return [...deadlinePassed(job, context), parentBlocker(context.parents ?? [])]
+      return [...deadlinePassed(job, context), followUpBlocker(job, context) ?? parentBlocker(context.parents ?? [])]
     case 'scheduled':
     case 'retry_wait':
       return [
@@ -276,6 +280,14 @@ function describeHead({ state, runAt, workerId }: Head, nowMs: number): string {
   if (state === 'scheduled') return `is due in ${inTime}`
   if (state === 'retry_wait') return `retries in ${inTime}`
   return state === 'waiting' ? 'is waiting for its parent' : 'is ready and has not started'
+}
+
+function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, context: ExplainContext): Blocker | null {
+  if (jobId === undefined || deduplication === undefined) return null
+  const { key } = deduplication
+  const state = context.previousState ?? null
+  const text = `it is waiting for ${jobId}${state === null ? '' : ` (${state})`}, the previous job with the key ${key}`
+  return { kind: 'follow_up', jobId, key, state, text }
 }
 
 function parentBlocker(parents: readonly JobRelative[]): Blocker {

@@ -27,7 +27,9 @@ export async function contextOf(
   const { openParents = [], children } = job
   const parents = openParents.length === 0 ? null : await orNull(statesOf(openParents, backend))
   const replay = job.state === 'dlq' ? (await orNull(statesOf([onceIdOf(job)], backend)))?.[0] : undefined
+  const previous = job.followUpOf === undefined ? undefined : (await orNull(statesOf([job.followUpOf], backend)))?.[0]
   const relatives = {
+    ...(previous?.state != null && { previousState: previous.state }),
     ...(replay?.state != null && { replayedAs: replay }),
     ...(parents !== null && { parents }),
     hasParents: originOf(job.metadata)?.parents !== undefined,

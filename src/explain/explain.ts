@@ -33,6 +33,8 @@ export type NextAction =
       readonly owner: 'alive' | 'silent' | 'unknown'
     }
   | { readonly kind: 'wait_for_parent' }
+  /** A debounced follow-up starts after `jobId`, the previous job with its key, has finished. */
+  | { readonly kind: 'wait_for_key'; readonly jobId: JobId }
   /** The job is suspended in `ctx.sleep` until `at`. */
   | { readonly kind: 'asleep'; readonly name: string; readonly at: number }
   /** The job is suspended in `ctx.waitFor`. It resumes when one of `signals` arrives, or at `at`. */
@@ -205,7 +207,9 @@ function adviceFor(blocker: Blocker): string | undefined {
 function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextAction {
   switch (job.state) {
     case 'waiting':
-      return { kind: 'wait_for_parent' }
+      return job.followUpOf === undefined
+        ? { kind: 'wait_for_parent' }
+        : { kind: 'wait_for_key', jobId: job.followUpOf }
     case 'scheduled':
       return whenDue(job.runAt, steps)
     case 'queued':
@@ -304,7 +308,7 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
-      return `${waitText(job, steps, nowMs) ?? `not due yet; becomes ready in ${inTime}`}${reason}`
+      return `${waitText(job, steps, nowMs) ?? `${notDueText(job)}; becomes ready in ${inTime}`}${reason}`
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {
@@ -332,6 +336,12 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
       return job.state satisfies never
   }
 }
+
+/** A debounced job that has not been claimed can still be postponed. */
+const notDueText = ({ deduplication, leaseEpoch }: JobRecord): string =>
+  deduplication?.kind === 'debounce' && leaseEpoch === null
+    ? `debounced with the key ${deduplication.key}`
+    : 'not due yet'
 
 function readySummary({ queue }: JobRecord, error: string, reason: string): string {
   if (error !== '') return `ready to run again after ${error}${reason}`

@@ -41,6 +41,7 @@ import { consumerProtectionSuite } from './consumer-protection.suite.ts'
 import { crashSuite } from './crash.suite.ts'
 import { deadLetterSuite } from './dead-letter.suite.ts'
 import { debounceSuite } from './debounce.suite.ts'
+import { deduplicationClientSuite } from './deduplication-client.suite.ts'
 import { dependenciesSuite } from './dependencies.suite.ts'
 import { explainSuite } from './explain.suite.ts'
 import { failureSuite } from './failure.suite.ts'
@@ -150,6 +151,7 @@ const SUITES = [
   uniqueSuite,
   debounceSuite,
   updateSuite,
+  deduplicationClientSuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

@@ -278,11 +278,12 @@ describe('numbers and options', () => {
   })
 
   test.each([
-    ['deduplication', 'idempotencyKey', /idempotencyKey is not a substitute.*even after that job has finished/],
-    ['jobKey', 'idempotencyKey', /idempotencyKey is not a substitute.*7 days, and forever for a dead letter/],
-    ['singletonKey', 'idempotencyKey', /idempotencyKey is not a substitute/],
-    ['unique', 'idempotencyKey', /idempotencyKey is not a substitute/],
-    ['jobId', 'idempotencyKey', /for as long as the first job is retained/],
+    ['deduplication', 'unique', /did you mean unique\?.*unique: \{ key, for \}.*debounce: \{ key, wait \}/],
+    ['jobKey', 'debounce', /did you mean debounce\?.*replaces a job that has not started/],
+    ['singletonKey', 'unique', /did you mean unique\? It allows one unfinished job per key/],
+    ['singletonSeconds', 'unique', /unique: \{ key, for \}.*A number is milliseconds/],
+    ['unique', 'concurrency', /set unique or debounce in defineJob/],
+    ['jobId', 'idempotencyKey', /for as long as the first job is retained.*until the job has finished, use unique/],
     ['retryLimit', 'maxAttempts', /counts the first attempt too, so add 1/],
     ['expireInSeconds', 'timeout', /A number is milliseconds/],
     ['startAfter', 'runAt', /for a number of seconds use delay/],

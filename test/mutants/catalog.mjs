@@ -17,6 +17,20 @@ export const MUTANTS = [
   { guard: 'memory-enqueue-deduplicates-id', change: 'false', test: 'test/simulation/simulation.test.ts' },
   { guard: 'memory-claim-counts-attempt', change: 'drop', test: 'test/model/explore.test.ts' },
   { guard: 'memory-release-refunds-attempt', change: 'drop', test: 'test/model/explore.test.ts' },
+  { guard: 'memory-debounce-ignores-resend', change: 'false', test: 'test/simulation/debounce.test.ts' },
+  { guard: 'debounce-checks-late-first-try', change: 'false', test: 'test/simulation/debounce.test.ts' },
+  {
+    guard: 'memory-debounce-skips-claimed-job',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/debounce.suite.ts',
+  },
+  {
+    guard: 'memory-edit-skips-started-job',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/update.suite.ts',
+  },
   { guard: 'retry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
   { guard: 'lease-expiry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
 

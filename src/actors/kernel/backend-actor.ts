@@ -212,8 +212,7 @@ export class BackendActor {
       return (call.claims.length === 0 ? this.acks : this.claims).send(call)
     }
     if (type === 'job.enqueue') {
-      const enqueue = request as Enqueue
-      return this.mergerFor(enqueue).send(enqueue)
+      return this.enqueue(request as Enqueue)
     }
     if (type === 'stream.publish') {
       const publish = request as Publish
@@ -224,9 +223,13 @@ export class BackendActor {
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
   }
 
-  private mergerFor({ jobs }: Enqueue): Merger<Enqueue, Enqueued> {
-    if (!jobs.some(isKeyed)) return this.enqueues
-    return jobs.some(isDebounced) ? this.debouncedEnqueues : this.keyedEnqueues
+  private enqueue(request: Enqueue): Promise<Enqueued> {
+    const { jobs } = request
+    if (!jobs.some(isKeyed)) return this.enqueues.send(request)
+    // A first try that timed out can still reach the store after newer inputs, so it must be checked like a resend.
+    // @guard debounce-checks-late-first-try
+    if (jobs.some(isDebounced)) return this.debouncedEnqueues.send({ jobs, resend: true })
+    return this.keyedEnqueues.send(request)
   }
 
   /** Throws OVERLOADED if an enqueue would be rejected now. This saves the caller from encoding the job first. */
@@ -284,7 +287,7 @@ const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind ===
 function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
   const jobs: JobDefinition[] = []
   for (const request of requests) for (const job of request.jobs) jobs.push(job)
-  return { jobs, resend: false }
+  return { jobs, resend: requests.some(({ resend }) => resend === true) }
 }
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {

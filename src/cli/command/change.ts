@@ -68,8 +68,15 @@ export const replayCommand: Command = {
       // `once` records the replay, so that a later `dlq --replay` skips this job.
       const once = state === 'dlq' && replayedAs === undefined && options.queue === undefined
       const allowMissingParents = flags['allow-missing-parents'] === true
-      const { id } = await store.replay(replayOf, { ...options, ...replaced, children, once, allowMissingParents })
-      return { id, replayOf }
+      const { id, deduplicated } = await store.replay(replayOf, {
+        ...options,
+        ...replaced,
+        children,
+        once,
+        allowMissingParents,
+      })
+      if (deduplicated) context.warn(`no job was created, because ${id} already replays this job or holds its key`)
+      return { id, replayOf, ...(deduplicated && { deduplicated }) }
     })
     output.result(result, () => output.line({ text: result.id, style: 'id' }))
     return 0

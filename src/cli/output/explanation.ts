@@ -104,6 +104,8 @@ function nextOf({ nextAction: action, blockers }: Explanation, now: number): str
       return runningText(action, now)
     case 'wait_for_parent':
       return 'the job waits for its parent to complete.'
+    case 'wait_for_key':
+      return `the job runs after ${action.jobId} has finished.`
     case 'asleep':
       return `the job resumes at ${new Date(action.at).toISOString()}, or earlier with holdfast retry.`
     case 'wait_for_signal':

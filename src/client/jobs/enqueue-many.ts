@@ -101,6 +101,9 @@ async function storeGraph(
   context: GraphContext,
   definitions: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
+  const debounced = new Set(
+    definitions.flatMap(({ id, deduplication }) => (deduplication?.kind === 'debounce' ? id : [])),
+  )
   const isOwn = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
   // Register with parents outside the batch first, because a missing parent must be detected before any job is written.
@@ -110,7 +113,7 @@ async function storeGraph(
     const stage = registered.slice(from, from + length)
     from += length
     const jobs = await withExistingParents(stage, results, context)
-    for (const result of await storeStage(jobs, results, context)) results.set(result[0], result[1])
+    for (const result of await storeStage(jobs, results, debounced, context)) results.set(result[0], result[1])
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveFinished = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
     const separate = jobs.filter(({ id }) => !isWithParents(results.get(id)))
@@ -150,6 +153,7 @@ async function withExistingParents(
 async function storeStage(
   jobs: readonly JobDefinition[],
   before: ReadonlyMap<JobId, EnqueueResult>,
+  debounced: ReadonlySet<JobId>,
   context: GraphContext,
 ): Promise<readonly (readonly [JobId, EnqueueResult])[]> {
   const all: EnqueueResult[] = []
@@ -157,17 +161,23 @@ async function storeStage(
   for (const some of chunksOf(jobs, weightOf, { size })) {
     const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: context.resend ?? false })
     all.push(...results)
-    if (results.some(({ outcome }) => outcome === 'refused')) await rollBack([...before.values(), ...all], context)
+    if (results.some(({ outcome }) => outcome === 'refused'))
+      await rollBack([...before.values(), ...all], debounced, context)
     requireAccepted(results)
   }
   return all.map((result, index) => [jobs[index]?.id ?? '', result])
 }
 
 /**
- * Removes the stored jobs and throws ENQUEUE_RATE_EXCEEDED. `details.stored` lists the jobs that had already started.
+ * Removes the stored jobs and throws ENQUEUE_RATE_EXCEEDED. `details.stored` lists the jobs that had already started,
+ * and the debounced jobs. Those stay, because the enqueues of other callers may have been merged into them.
  */
-async function rollBack(results: readonly EnqueueResult[], { backend }: EnqueueManyContext): Promise<never> {
-  const ids = results.flatMap(({ outcome, id }) => (outcome === 'created' ? [id] : []))
+async function rollBack(
+  results: readonly EnqueueResult[],
+  debounced: ReadonlySet<JobId>,
+  { backend }: EnqueueManyContext,
+): Promise<never> {
+  const ids = results.flatMap(({ outcome, id }) => (outcome === 'created' && !debounced.has(id) ? [id] : []))
   const { outcomes } = await backend.ask('job.remove', { ids })
   const removed = new Set(ids.filter((_, index) => outcomes[index] === 'removed'))
   requireAccepted(

@@ -3,6 +3,7 @@
 import type { JobId, JobState } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import { addForeignJobCalls } from '../foreign-calls.ts'
 import type { ProgressFeed, ProgressFeeds } from '../results/progress-feed.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 
@@ -89,6 +90,8 @@ class Handle<Output> implements JobHandle<Output> {
     }) as ProgressFeed<Value>
   }
 }
+
+addForeignJobCalls(Handle.prototype)
 
 export function createHandle<Output>(enqueued: Enqueued, waiters: Waiters): JobHandle<Output> {
   return new Handle(enqueued, waiters)

@@ -35,8 +35,9 @@ export async function replayOnce(
     )
     const replays = await withoutOlder(planned, options.askedAt, context.backend)
     const jobs = replays.flatMap((job) => (typeof job === 'string' ? [] : [job]))
-    await store(await retainParents(jobs, context.backend), context.backend)
-    replayed.push(...replays.map((job): ReplayedOnce => (typeof job === 'string' ? job : { id: job.id })))
+    const dropped = await store(await retainParents(jobs, context.backend), context.backend)
+    for (const job of replays)
+      replayed.push(typeof job === 'string' ? job : dropped.has(job.id) ? 'duplicate' : { id: job.id })
   }
   return replayed
 }
@@ -81,7 +82,13 @@ async function planReplay(
   return { ...job, ...(await inheritedSteps(source.id, options, backend)) }
 }
 
-async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<void> {
-  for (const jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs }))
-    requireAccepted((await backend.ask('job.enqueue', { jobs, resend: true })).results)
+/** Returns the ids of the replays that were dropped because another job holds their key. */
+async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<ReadonlySet<JobId>> {
+  const dropped = new Set<JobId>()
+  for (const jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs })) {
+    const { results } = await backend.ask('job.enqueue', { jobs, resend: true })
+    requireAccepted(results)
+    for (const [index, { id }] of jobs.entries()) if (results[index]?.outcome === 'deduplicated') dropped.add(id)
+  }
+  return dropped
 }

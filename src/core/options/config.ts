@@ -149,7 +149,10 @@ export function refuseUnknown(options: unknown, known: ReadonlySet<string>, fiel
     throw invalidArgument(field, `expected an object; valid options: ${namesOf(known)}`)
   for (const key of Object.keys(options)) {
     if (known.has(key)) continue
-    throw invalidArgument(`${field}.${key}`, `unknown option; ${insteadOf(key, known)}valid options: ${namesOf(known)}`)
+    throw invalidArgument(
+      `${field}.${key}`,
+      `unknown option; ${insteadOf(key, known, field)}valid options: ${namesOf(known)}`,
+    )
   }
 }
 

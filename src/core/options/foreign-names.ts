@@ -24,7 +24,40 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
   ],
   [['backoff', 'retryBackoff'], { names: ['retry'] }],
   [['retryDelay'], { names: ['retry'], difference: "It takes a policy such as retry.fixed(3, '5s')" }],
-  [['jobId'], { names: ['idempotencyKey'], difference: `${IDEMPOTENCY}. Holdfast always generates the job id` }],
+  [
+    ['jobId'],
+    {
+      names: ['idempotencyKey'],
+      difference: `${IDEMPOTENCY}. To drop duplicates only until the job has finished, use unique. Holdfast always generates the job id`,
+    },
+  ],
+  [
+    ['deduplication'],
+    {
+      names: ['unique'],
+      difference:
+        'Write { id } as unique: key, { id, ttl } as unique: { key, for }, and extend with replace as debounce: { key, wait }',
+    },
+  ],
+  [
+    ['singletonKey', 'uniqueKey'],
+    { names: ['unique'], difference: 'It allows one unfinished job per key, whether waiting or running' },
+  ],
+  [
+    ['singletonSeconds', 'throttle'],
+    {
+      names: ['unique'],
+      difference: `Write unique: { key, for }. The period starts with the first job. ${IN_MILLISECONDS}`,
+    },
+  ],
+  [
+    ['jobKey', 'jobKeyMode', 'singletonNextSlot'],
+    {
+      names: ['debounce'],
+      difference:
+        'debounce: { key, wait } replaces a job that has not started. To keep the first job and drop the new one, use unique',
+    },
+  ],
   [['lane'], { names: ['queue', 'queues'] }],
   [
     ['queueName'],
@@ -81,7 +114,7 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
 const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: string])[] = [
   [
     ['deduplication', 'debounce', 'jobKey', 'singletonKey', 'unique'],
-    `Holdfast has no option for "one unfinished job per key", and idempotencyKey is not a substitute. ${IDEMPOTENCY}`,
+    'set unique or debounce in defineJob(name, options) or in hf.enqueue(job, input, options)',
   ],
   [
     ['repeat', 'cron', 'pattern', 'every', 'schedule'],
@@ -112,11 +145,17 @@ const byName = <T>(groups: readonly (readonly [readonly string[], T])[]): Readon
   new Map(groups.flatMap(([names, value]) => names.map((name) => [name, value] as const)))
 
 const EQUIVALENTS = byName(GROUPS)
+const IN_DEDUPLICATION = byName<Equivalent>([
+  [['id'], { names: ['key'] }],
+  [['ttl', 'period', 'delay'], { names: ['for', 'wait'] }],
+])
 const ADVICE = byName(ADVICE_GROUPS)
 
 /** The hint that precedes the list of known options in an error message. Empty if there is none. */
-export function insteadOf(name: string, known: ReadonlySet<string>): string {
-  const { names = [], difference } = EQUIVALENTS.get(name) ?? {}
+export function insteadOf(name: string, known: ReadonlySet<string>, field = ''): string {
+  // Inside `unique` and `debounce`, the names of BullMQ's deduplication options have other equivalents.
+  const { names = [], difference } =
+    (field === 'unique' || field === 'debounce' ? IN_DEDUPLICATION : EQUIVALENTS).get(name) ?? {}
   const suggestion = names.find((each) => known.has(each))
   if (suggestion !== undefined)
     return `did you mean ${suggestion}? ${difference === undefined ? '' : `${difference}; `}`

@@ -69,10 +69,10 @@ export interface ReplayOnceOptions extends Omit<ReplayOptions, 'children' | 'run
 }
 
 /**
- * The new job, or why there is none: the original no longer exists (`gone`), has not finished (`open`), or was replayed
- * by another request (`before`).
+ * The new job, or why there is none: the original no longer exists (`gone`), has not finished (`open`), was replayed by
+ * another request (`before`), or its unique or debounce key has an unfinished job (`duplicate`).
  */
-export type ReplayedOnce = { readonly id: JobId } | 'gone' | 'open' | 'before'
+export type ReplayedOnce = { readonly id: JobId } | 'gone' | 'open' | 'before' | 'duplicate'
 
 export interface DataSource extends ClientMethods {
   /** Replays finished jobs. Repeating the call, from any process, creates no further jobs. */

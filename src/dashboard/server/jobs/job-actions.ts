@@ -72,9 +72,20 @@ async function replay(
     throw new HoldfastError('INVALID_STATE', 'the job has not finished; only finished jobs can be replayed', {
       details: { jobId: id },
     })
+  if (replayed === 'duplicate') throw keyIsTaken(id)
   if (typeof replayed !== 'object') throw jobNotFound(id)
+  // With `once`, an earlier replay of the same job is reported as a duplicate too.
+  if ('deduplicated' in replayed && replayed.deduplicated && (await source.get(replayed.id))?.replayOf !== id)
+    throw keyIsTaken(id)
   return { outcome: 'replayed', id: replayed.id }
 }
+
+const keyIsTaken = (jobId: JobId): HoldfastError =>
+  new HoldfastError(
+    'INVALID_STATE',
+    'the job was not replayed, because another job with its key is unfinished. Replay it after that job has finished',
+    { details: { jobId } },
+  )
 
 /**
  * Builds the input for a replay from an edited copy. Redacted values that the user did not change get their original

@@ -98,6 +98,7 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'key_limit':
       return jobLinks(blocker.holders)
     case 'behind_head':
+    case 'follow_up':
       return jobLinks([blocker.jobId])
     case 'limit':
     case 'rate':
@@ -133,7 +134,8 @@ function summaryWithout({ state, summary, blockers }: Pick<Explanation, 'state' 
   const isRepeated = (clause: string): boolean =>
     listed.has(clause) || listed.has(`it is ${clause}`) || (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
   const clauses = summary.split('; ').filter((clause) => !isRepeated(clause))
-  const text = (state === 'waiting' ? ['blocked by its dependencies', ...clauses] : clauses).join('; ')
+  const cause = blockers.some(({ kind }) => kind === 'follow_up') ? 'the previous job' : 'its dependencies'
+  const text = (state === 'waiting' ? [`blocked by ${cause}`, ...clauses] : clauses).join('; ')
   return text === 'ready' ? 'ready, but cannot start yet' : text
 }
 
