@@ -95,12 +95,14 @@ export type {
   LogLine,
   ReplayOptions,
 } from './definitions/job-requests.ts'
+export type { KeyInfo, KeyListOptions, KeyPage, KeyPolicyOptions } from './definitions/key-policy.ts'
 export type {
   EnqueueRate,
   PauseOptions,
   QueuePolicy,
   QueuePolicyOptions,
   QueuePolicyReport,
+  ResumeOptions,
   StartRate,
   ThrottleCount,
 } from './definitions/queue-policy.ts'

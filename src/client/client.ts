@@ -26,7 +26,6 @@ import type {
   LogLine,
   ReplayOptions,
 } from '../definitions/job-requests.ts'
-import type { PauseOptions, QueuePolicy, QueuePolicyOptions, QueuePolicyReport } from '../definitions/queue-policy.ts'
 import type { Explanation } from '../explain/explain.ts'
 import type { Metrics } from '../observe/metrics.ts'
 import { findTracing } from '../observe/tracing.ts'
@@ -54,6 +53,7 @@ import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, Removal } from './jobs/removal.ts'
+import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
 import { type MetricsClient, metricsOf } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
@@ -81,7 +81,8 @@ type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobCon
 
 /** A client that is connected to one store. Every method rejects with a HoldfastError. */
 export interface Holdfast
-  extends ScheduleClient,
+  extends FlowControlClient,
+    ScheduleClient,
     TopicClient,
     StreamClient,
     StepClient,
@@ -158,19 +159,6 @@ export interface Holdfast
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
   /** Makes a scheduled or retrying job ready to run immediately. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
   retryNow(id: JobId): Promise<void>
-  /** Pauses a queue until `resume`. Running jobs continue. No further job starts in this process; other processes may start jobs that they had already claimed. */
-  pause(queue: string, options?: PauseOptions): Promise<void>
-  /** Resumes a paused queue. */
-  resume(queue: string): Promise<void>
-  /**
-   * Sets the concurrency and rate limits of a queue. The limits are stored, and apply to all workers once this
-   * resolves. Pass null to remove a limit.
-   */
-  setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
-  /** Returns the limits of a queue, their current usage, and how often they throttled jobs. */
-  policy(queue: string): Promise<QueuePolicyReport>
-  /** Returns the policies of all queues that are paused or have limits. */
-  policies(): Promise<readonly QueuePolicy[]>
   /** Returns job counts by state, the number of ready jobs, and how long the oldest ready job has waited. */
   stats(queue?: string): Promise<Stats>
   /** Returns the statistics of each queue that has jobs. */
@@ -379,6 +367,7 @@ function assemble(parts: Parts): Holdfast {
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),
     ...storeCalls(store),
+    ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
     ...stepCalls({ ...engine, namespace }),
     ...deduplicationCalls({ namespace, backend, definition }),

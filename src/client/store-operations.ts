@@ -1,24 +1,15 @@
-/** Client operations on queues and on the whole store: policies, statistics, health and maintenance. */
+/** Client operations on queues and on the whole store: statistics, health and maintenance. */
 
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
-import { recallJobs } from '../actors/dispatch/recall.ts'
 import type { Keeper } from '../actors/lease/lease-keepers.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
-import type { QueuePolicy, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
+import type { QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
-import { NO_LIMITS } from '../backends/shared/limits.ts'
-import { HoldfastError } from '../core/errors.ts'
+import type { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { DEFAULTS, parseFlag, parseName, refuseUnknown } from '../core/options/config.ts'
-import {
-  type PauseOptions,
-  parsePause,
-  parsePolicy,
-  type QueuePolicyOptions,
-  type QueuePolicyReport,
-} from '../definitions/queue-policy.ts'
 import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
 import type { WorkerHealth } from '../worker/worker-health.ts'
@@ -128,45 +119,6 @@ export class StoreOperations {
 
   constructor(context: StoreOperationsContext) {
     this.#context = context
-  }
-
-  /** After this resolves, no worker claims a job of the queue and no job of it starts in this process. */
-  async pause(queue: string, options: PauseOptions = {}): Promise<void> {
-    const change = parsePause(queue, options)
-    await this.#context.backend.ask('queue.policy', { changes: [change] })
-    recallJobs(this.#context.clock, change.queue, 'paused')
-  }
-
-  async resume(queue: string): Promise<void> {
-    await this.#context.backend.ask('queue.policy', { changes: [{ queue: parseName(queue, 'queue'), paused: false }] })
-  }
-
-  async setPolicy(queue: string, options: QueuePolicyOptions): Promise<void> {
-    const change = parsePolicy(queue, options)
-    this.#requireLimits()
-    await this.#context.backend.ask('queue.policy', { changes: [change] })
-    recallJobs(this.#context.clock, change.queue, 'limited')
-  }
-
-  #requireLimits(): void {
-    const { backend } = this.#context.backend
-    if (backend.capabilities.rateLimits) return
-    const details = { capability: 'rateLimits' }
-    throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} does not support queue limits`, { details })
-  }
-
-  async policy(name: string): Promise<QueuePolicyReport> {
-    const queue = parseName(name, 'queue')
-    this.#requireLimits()
-    const { policies, usage } = await this.#context.backend.ask('queue.policy', { changes: [], usage: [queue] })
-    const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
-    const [used] = usage
-    if (used === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
-    return withLane({ ...policy, ...used })
-  }
-
-  async policies(): Promise<readonly QueuePolicy[]> {
-    return (await this.#context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane)
   }
 
   async stats(queue?: string): Promise<Stats> {
@@ -288,11 +240,6 @@ function leasesOf(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities
 
 /** Exposes the operations as client methods. */
 export const storeCalls = (store: StoreOperations) => ({
-  pause: (queue: string, options?: PauseOptions) => store.pause(queue, options),
-  resume: (queue: string) => store.resume(queue),
-  setPolicy: (queue: string, policy: QueuePolicyOptions) => store.setPolicy(queue, policy),
-  policy: (queue: string) => store.policy(queue),
-  policies: () => store.policies(),
   stats: (queue?: string) => store.stats(queue),
   queues: () => store.queues(),
   lanes: () => store.queues(),

@@ -3,6 +3,7 @@
  */
 
 import type {
+  PauseChange,
   PolicyChange,
   QueueUsage,
   RateLimit,
@@ -11,7 +12,15 @@ import type {
 } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
-import { LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
+import {
+  LIMITS,
+  parseFlag,
+  parseInteger,
+  parseName,
+  parseShortText,
+  parseText,
+  refuseUnknown,
+} from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
 /** A rate limit of `limit` jobs per period `per`. The period is 1 ms to 30 days. */
@@ -36,6 +45,13 @@ export interface QueuePolicyOptions {
   readonly rate?: StartRate | null
   /** Maximum number of running jobs in the queue with the same `concurrencyKey`. Jobs without a key are not counted. */
   readonly maxPerKey?: number | null
+  /** Rate limit for starting jobs with the same `concurrencyKey`. Jobs without a key are not limited. */
+  readonly ratePerKey?: StartRate | null
+  /**
+   * Serves the concurrency keys in weighted round robin, across all workers. Priority then orders only the jobs within
+   * a key. Jobs without a key share one turn. False or null turns it off.
+   */
+  readonly fair?: boolean | null
   /**
    * Rate limit for enqueueing. Jobs over the limit are rejected with ENQUEUE_RATE_EXCEEDED. Jobs from `enqueueTx` are
    * neither counted nor rejected.
@@ -43,12 +59,22 @@ export interface QueuePolicyOptions {
   readonly enqueueRate?: EnqueueRate | null
 }
 
-/** Information about a pause. It is shown with the queue and in the explanations of its jobs. */
+/** What to pause and for how long. `reason` and `by` are shown with the queue or key, and in explanations of jobs. */
 export interface PauseOptions {
+  /** Pauses only the jobs with this `concurrencyKey`. Default: the whole queue. */
+  readonly key?: string
+  /** The pause ends by itself after this time, at least 1 ms. Default: it lasts until `resume`. */
+  readonly for?: Duration
   /** Why the queue is paused, such as `provider down`. At most 500 characters. */
   readonly reason?: string
   /** Who paused the queue. Default: not recorded. */
   readonly by?: string
+}
+
+/** What to resume. */
+export interface ResumeOptions {
+  /** Resumes only this `concurrencyKey`. Default: the queue. */
+  readonly key?: string
 }
 
 /** The pause state and limits of a queue. */
@@ -59,41 +85,72 @@ export interface QueuePolicyReport extends QueuePolicy, QueueUsage {}
 
 export type { ThrottleCount }
 
-const OPTIONS = new Set(['maxInFlight', 'rate', 'maxPerKey', 'enqueueRate'])
+const OPTIONS = new Set(['maxInFlight', 'rate', 'maxPerKey', 'ratePerKey', 'fair', 'enqueueRate'])
 const RATE_OPTIONS = new Set(['limit', 'per', 'burst'])
 const ENQUEUE_RATE_OPTIONS = new Set(['limit', 'per'])
 
 export function parsePolicy(queue: unknown, options: QueuePolicyOptions): PolicyChange {
   refuseUnknown(options, OPTIONS, 'policy')
-  const { maxInFlight, rate, maxPerKey, enqueueRate } = options
+  const { maxInFlight, rate, maxPerKey, ratePerKey, fair, enqueueRate } = options
   return {
     queue: parseName(queue, 'queue'),
     ...(maxInFlight !== undefined && { maxInFlight: parseCount(maxInFlight, 'maxInFlight') }),
-    ...(rate !== undefined && { rate: parseRate(rate, 'rate', RATE_OPTIONS) }),
+    ...(rate !== undefined && { rate: parseStartRate(rate, 'rate') }),
     ...(maxPerKey !== undefined && { maxPerKey: parseCount(maxPerKey, 'maxPerKey') }),
+    ...(ratePerKey !== undefined && { ratePerKey: parseStartRate(ratePerKey, 'ratePerKey') }),
+    ...(fair !== undefined && { fair: parseFlag(fair ?? false, 'fair') }),
     ...(enqueueRate !== undefined && { enqueueRate: parseRate(enqueueRate, 'enqueueRate', ENQUEUE_RATE_OPTIONS) }),
   }
 }
 
-const PAUSE_OPTIONS = new Set(['reason', 'by'])
+const PAUSE_OPTIONS = new Set(['key', 'for', 'reason', 'by'])
+const RESUME_OPTIONS = new Set(['key'])
 const REASON_CHARS = 500
 
-export function parsePause(queue: unknown, options: PauseOptions | number): PolicyChange {
-  // `queues.map(hf.pause)` passes the array index as the second argument.
-  const named = typeof options === 'number' ? {} : options
-  refuseUnknown(named, PAUSE_OPTIONS, 'options')
-  const { reason, by } = named
-  return {
-    queue: parseName(queue, 'queue'),
-    paused: true,
-    pause: {
-      by: by === undefined ? null : parseText(by, 'by', LIMITS.nameChars),
-      reason: reason === undefined ? null : parseText(reason, 'reason', REASON_CHARS),
-    },
-  }
+export interface PauseRequest {
+  readonly queue: string
+  /** Undefined for the whole queue. */
+  readonly key: string | undefined
+  readonly change: PauseChange
 }
 
-const parseCount = (value: unknown, field: string): number | null =>
+export function parsePause(queue: unknown, options: PauseOptions | number): PauseRequest {
+  const { key, for: duration, reason, by } = namedOptions(options, PAUSE_OPTIONS)
+  const forMs = duration === undefined ? undefined : parseDuration(duration, 'for')
+  if (forMs !== undefined && forMs < 1)
+    throw invalidArgument('for', 'expected at least 1 ms. Omit it to pause until resume() is called', { min: 1 })
+  const pause = {
+    by: by === undefined ? null : parseText(by, 'by', LIMITS.nameChars),
+    reason: reason === undefined ? null : parseText(reason, 'reason', REASON_CHARS),
+    ...(forMs !== undefined && { forMs }),
+  }
+  return { ...parseTarget(queue, key), change: { paused: true, pause } }
+}
+
+export const parseResume = (queue: unknown, options: ResumeOptions | number): PauseRequest => ({
+  ...parseTarget(queue, namedOptions(options, RESUME_OPTIONS).key),
+  change: { paused: false },
+})
+
+function namedOptions(options: PauseOptions | number, known: ReadonlySet<string>): PauseOptions {
+  // `queues.map(hf.pause)` and `queues.map(hf.resume)` pass the array index as the second argument.
+  if (typeof options === 'number') return {}
+  refuseUnknown(options, known, 'options')
+  return options
+}
+
+const parseTarget = (queue: unknown, key: unknown): Omit<PauseRequest, 'change'> => ({
+  queue: parseName(queue, 'queue'),
+  key: key === undefined ? undefined : parseKey(key),
+})
+
+export const parseKey = (value: unknown, field = 'key'): string =>
+  parseShortText(value, field, LIMITS.concurrencyKeyBytes)
+
+export const parseStartRate = (value: StartRate | null, field: string): RateLimit | null =>
+  parseRate(value, field, RATE_OPTIONS)
+
+export const parseCount = (value: unknown, field: string): number | null =>
   value === null ? null : parseInteger(value, field, 1, LIMITS.queuePolicy)
 
 function parseRate(value: StartRate | null, field: string, known: ReadonlySet<string>): RateLimit | null {

@@ -45,12 +45,14 @@ import { deduplicationClientSuite } from './deduplication-client.suite.ts'
 import { dependenciesSuite } from './dependencies.suite.ts'
 import { explainSuite } from './explain.suite.ts'
 import { failureSuite } from './failure.suite.ts'
+import { fairSuite } from './fair.suite.ts'
 import { feedSuite } from './feed.suite.ts'
 import { feedMovesSuite } from './feed-moves.suite.ts'
 import { graphSuite } from './graph.suite.ts'
 import { idempotencySuite } from './idempotency.suite.ts'
 import { jobClaimSuite } from './job-claim.suite.ts'
 import { jobEnqueueSuite } from './job-enqueue.suite.ts'
+import { keyLimitsSuite } from './key-limits.suite.ts'
 import { leaseSuite } from './lease.suite.ts'
 import { leaseKeeperSuite } from './lease-keeper.suite.ts'
 import { leaseLossSuite } from './lease-loss.suite.ts'
@@ -119,6 +121,8 @@ const SUITES = [
   removeSuite,
   policySuite,
   policyWorkerSuite,
+  fairSuite,
+  keyLimitsSuite,
   unknownTypeSuite,
   topicSuite,
   streamSuite,

@@ -26,7 +26,7 @@ import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.
 import { IdleWait } from './idle-wait.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { isSuspect, Quarantine } from './quarantine.ts'
-import { localDispatchers, type RecallReason } from './recall.ts'
+import { jobsOf, localDispatchers, type RecallReason } from './recall.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
   private running = 0
@@ -43,8 +43,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly wait: IdleWait
   private readonly watch = new Watch<Dispatcher>(this)
   private emptyClaim = false
-  /** Queues that were recalled while a claim was unanswered. Their jobs in its reply are released. */
-  private readonly recalled = new Set<string>()
+  /** The recalls that arrived while a claim was unanswered. Matching jobs in its reply are released. */
+  private recalled: ((job: ClaimedJob) => boolean)[] = []
   readonly claimHealth: ClaimHealth
   readonly quarantine: Quarantine
   /** The total number of handlers started and of replies received. */
@@ -103,15 +103,16 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.schedule()
   }
 
-  /** Releases the jobs of `queue` that were claimed before it was paused or limited and have not started. */
-  recall(queue: string, reason: RecallReason): void {
+  /** Releases the unstarted jobs of a queue or key that were claimed before it was paused or limited. */
+  recall(queue: string, reason: RecallReason, key?: string): void {
     const { queues, env, keeper } = this.options
     if (!queues.includes(queue)) return
-    const isRecalled = ({ job }: JobActor): boolean => job.queue === queue
+    const matches = jobsOf(queue, key)
+    const isRecalled = ({ job }: JobActor): boolean => matches(job)
     const claim = this.inFlight.claim ?? this.ackQueue.unansweredClaim
     // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release
     // does not refund.
-    if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.add(queue)
+    if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.push(matches)
     env.inContext(() => {
       this.releaseUnstarted([...this.prefetch.takeMatching(isRecalled), ...this.quarantine.takeWaiting(isRecalled)])
       if (reason === 'paused') for (const actor of keeper.actors.filter(isRecalled)) actor.releaseIfValidating()
@@ -295,10 +296,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
     for (const job of jobs) {
       const actor = new JobActor(job, env, hooks)
-      if (!this.isDraining && !this.recalled.has(job.queue) && this.buffer(actor, now)) keeper.hold(actor)
+      const isRecalled = this.recalled.length > 0 && this.recalled.some((matches) => matches(job))
+      if (!this.isDraining && !isRecalled && this.buffer(actor, now)) keeper.hold(actor)
       else this.releaseUnstarted([actor])
     }
-    if (this.recalled.size > 0) this.recalled.clear()
+    if (this.recalled.length > 0) this.recalled = []
     // @guard late-claim-verifies-lease
     if (jobs.length > 0) keeper.verifyClaim(claimedAt)
   }

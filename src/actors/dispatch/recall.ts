@@ -1,16 +1,17 @@
 /**
  * Lets a client recall jobs that workers in this process have claimed but not started, after it paused or limited their
- * queue.
+ * queue or concurrency key.
  *
  * Workers are matched by queue name only, because two URLs or pools can lead to the same store. A worker on another
  * store or namespace releases its jobs needlessly and claims them again, which uses no attempt.
  */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 
 export type RecallReason = 'paused' | 'limited'
 
 export interface Recallable {
-  recall(queue: string, reason: RecallReason): void
+  recall(queue: string, reason: RecallReason, key?: string): void
 }
 
 /** All clients of a process share one clock. Keying by clock keeps simulated processes apart. */
@@ -23,7 +24,16 @@ export function localDispatchers(clock: Clock): Set<Recallable> {
   return dispatchers
 }
 
-/** Call this after the store has applied the change, so that every later claim sees it. */
-export function recallJobs(clock: Clock, queue: string, reason: RecallReason): void {
-  for (const dispatcher of localDispatchers(clock)) dispatcher.recall(queue, reason)
+/**
+ * Call this after the store has applied the change, so that every later claim sees it. With `key`, only jobs
+ * with that concurrency key are recalled.
+ */
+export function recallJobs(clock: Clock, queue: string, reason: RecallReason, key?: string): void {
+  for (const dispatcher of localDispatchers(clock)) dispatcher.recall(queue, reason, key)
 }
+
+/** Returns a predicate for the jobs of a queue, or of one concurrency key in it. */
+export const jobsOf =
+  (queue: string, key: string | undefined) =>
+  (job: ClaimedJob): boolean =>
+    job.queue === queue && (key === undefined || job.concurrencyKey === key)

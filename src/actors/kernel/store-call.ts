@@ -50,7 +50,7 @@ interface Locked {
  * finishing jobs frees space.
  */
 const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
-  code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy')
+  code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy' || type === 'key.change')
 
 export class StoreCaller {
   readonly outages = new OutageTracker()

@@ -30,6 +30,7 @@ const MAKES_JOBS_READY: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.promote',
   'job.signal',
   'queue.policy',
+  'key.change',
   'schedule.change',
   'dependency.notify',
 ])

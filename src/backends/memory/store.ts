@@ -29,7 +29,9 @@ import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
 import { statsOf } from './jobs/stats.ts'
 import { attemptsOf, claimedOf, expiredOf, linesOf, listOf, queuePositionOf, statesOf, stepsOf } from './jobs/view.ts'
-import type { Limiter, Taken } from './limits/limiter.ts'
+import { listKeys } from './limits/key-list.ts'
+import type { Claiming, Limiter, Taken } from './limits/limiter.ts'
+import { pauseAt } from './limits/pause.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
 import { maintain, purge } from './maintenance/maintenance.ts'
 import { Series, Workers } from './maintenance/workers.ts'
@@ -101,12 +103,13 @@ export class MemoryStore {
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
     'queue.stats': ({ queues }) => ({ queues: statsOf(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
-    'key.change': () => {
-      throw new Error('not supported by this store')
+    'key.change': ({ queue, changes }) => {
+      this.hasHadPolicies = true
+      this.queue(queue).changeKeys(changes, this.clock.now())
+      return {}
     },
-    'key.list': () => {
-      throw new Error('not supported by this store')
-    },
+    'key.list': (query) =>
+      listKeys(this.queues.get(query.queue), query, { running: this.running.list(), now: this.clock.now() }),
     'queue.purge': (request) => {
       const now = this.clock.now()
       return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })
@@ -229,20 +232,26 @@ export class MemoryStore {
     const limit = rows.length > 0 ? rows.length : claim.limit
     const load = new Load(claim.bytes)
     const deadlined: JobId[] = []
-    let dueAt: number | null = null
+    let dueAt = Number.POSITIVE_INFINITY
     const throttled: Throttle[] = []
-    const limited = claim.queues.filter((name) => this.isLimited(name) && this.queues.get(name)?.pause === null)
+    const limited: string[] = []
     const types = claim.types === undefined ? null : new Set(claim.types)
     let more = false
     for (const name of claim.queues) {
       const queue = this.queues.get(name)
-      if (queue === undefined || queue.pause !== null) continue
+      if (queue === undefined) continue
+      const pause = pauseAt(queue.pause, now)
+      if (pause !== null) {
+        dueAt = Math.min(dueAt, pause.until ?? dueAt)
+        continue
+      }
+      if (queue.limiter?.hasClaimLimits === true) limited.push(name)
       queue.promoteDue(now)
       deadlined.push(...this.deadLetterExpired(queue, now, deadRetentionIn(claim, queue.name)))
       const requested = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
-      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, now, load })
+      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, types, now, load })
       for (const row of taken?.rows ?? upTo(requested, ready, load)) {
         this.startLease(row, claim, now, rows.length)
         queue.topic?.start(row)
@@ -250,13 +259,12 @@ export class MemoryStore {
       }
       if (taken !== null && taken.throttle !== null) throttled.push({ queue: name, ...taken.throttle })
       more ||= taken === null ? ready.firstReady() !== undefined : taken.more
-      const queueDueAt = queue.nextDueAt()
-      if (queueDueAt !== null) dueAt = Math.min(dueAt ?? queueDueAt, queueDueAt)
+      dueAt = Math.min(dueAt, queue.nextDueAt() ?? dueAt)
     }
     return {
       jobs: rows.map((row) => claimedOf(row, now)),
       more,
-      dueInMs: dueAt === null ? null : dueAt - now,
+      dueInMs: Number.isFinite(dueAt) ? dueAt - now : null,
       deadlined,
       ...(throttled.length > 0 && { throttled }),
       ...(limited.length > 0 && { limited }),
@@ -266,10 +274,11 @@ export class MemoryStore {
   private takeLimited(
     queue: Queue,
     limiter: Limiter,
-    { ready, requested, now, load }: { ready: ReadyRows; requested: number; now: number; load: Load },
+    { ready, requested, ...claiming }: { ready: ReadyRows; requested: number } & Omit<Claiming, 'running'>,
   ): Taken {
+    queue.indexBacklog()
     const running = this.running.list().filter(({ definition }) => definition.queue === queue.name)
-    const taken = limiter.take(ready, requested, { running, now, load })
+    const taken = limiter.take(ready, requested, { running, ...claiming })
     queue.tidy()
     return taken
   }
@@ -345,10 +354,12 @@ export class MemoryStore {
     const now = this.clock.now()
     this.hasHadPolicies ||= changes.length > 0
     for (const change of changes) changePolicy(this.queue(change.queue), change, now)
+    const indexing = changes.filter(({ queue, fair }) => fair === true && this.queue(queue).indexBacklog())
     const content = { running: this.running.list(), now }
     return {
-      policies: [...this.queues.values()].flatMap(policyOf),
+      policies: [...this.queues.values()].flatMap((queue) => policyOf(queue, now)),
       usage: usage.map((name) => usageOf(name, this.queues.get(name), content)),
+      ...(indexing.length > 0 && { isIndexing: true }),
     }
   }
 
@@ -358,7 +369,7 @@ export class MemoryStore {
 
   /** Returns whether a limit may make jobs in the queue wait for a running attempt to finish. */
   isLimited(queue: string): boolean {
-    return this.queues.get(queue)?.limiter?.affectsClaims === true
+    return this.queues.get(queue)?.limiter?.hasClaimLimits === true
   }
 }
 

@@ -47,20 +47,26 @@ export function bucketUnder(before: RateLimit | null, after: RateLimit | null, b
 }
 
 /** Applies a partial change to the limits. */
-export const changed = (limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits => ({
-  maxInFlight: change.maxInFlight === undefined ? limits.maxInFlight : change.maxInFlight,
-  rate: change.rate === undefined ? limits.rate : change.rate,
-  maxPerKey: change.maxPerKey === undefined ? limits.maxPerKey : change.maxPerKey,
-  enqueueRate: change.enqueueRate === undefined ? limits.enqueueRate : change.enqueueRate,
-})
+export function changed(limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits {
+  const { ratePerKey = limits.ratePerKey ?? null, fair = limits.fair ?? false } = change
+  return {
+    maxInFlight: change.maxInFlight === undefined ? limits.maxInFlight : change.maxInFlight,
+    rate: change.rate === undefined ? limits.rate : change.rate,
+    maxPerKey: change.maxPerKey === undefined ? limits.maxPerKey : change.maxPerKey,
+    enqueueRate: change.enqueueRate === undefined ? limits.enqueueRate : change.enqueueRate,
+    ...(ratePerKey !== null && { ratePerKey }),
+    ...(fair && { fair }),
+  }
+}
 
 export const NO_LIMITS: QueueLimits = { maxInFlight: null, rate: null, maxPerKey: null, enqueueRate: null }
 
 /** True if any limit applies to claims. */
-export const limitsClaims = ({ maxInFlight, rate, maxPerKey }: QueueLimits): boolean =>
-  maxInFlight !== null || rate !== null || maxPerKey !== null
+export const limitsClaims = ({ maxInFlight, rate, maxPerKey, ratePerKey = null }: QueueLimits): boolean =>
+  maxInFlight !== null || rate !== null || maxPerKey !== null || ratePerKey !== null
 
-export const isLimited = (limits: QueueLimits): boolean => limitsClaims(limits) || limits.enqueueRate !== null
+export const isLimited = (limits: QueueLimits): boolean =>
+  limitsClaims(limits) || limits.enqueueRate !== null || limits.fair === true
 
 /** The number of jobs that a claim may start under the in-flight limit (`slots`) and the rate limit (`tokens`). */
 export interface Allowance {

@@ -13,10 +13,6 @@ import { byReadiness, entryOf, isCurrent, RowQueue } from './row-heap.ts'
 export interface ReadyRows {
   firstReady(): JobRow | undefined
   takeReady(): JobRow | undefined
-  /** Returns whether the claim accepts the job's type. */
-  isFor(row: JobRow): boolean
-  /** Defers a job that the claim does not accept. */
-  defer(row: JobRow): void
   /** True if a job that is taken but not started keeps its position, so the caller need not park it. */
   readonly preservesOrder?: boolean
 }
@@ -72,18 +68,25 @@ export class DeferredTypes {
     return [...this.queues.keys()]
   }
 
+  /** Returns up to `max` jobs of each type. */
+  sample(max: number): readonly JobRow[] {
+    return [...this.queues.values()].flatMap((queue) => queue.sample(max))
+  }
+
   known(type: string): void {
     this.unknown.delete(type)
   }
 
-  /** Records that no live worker handles the type, and returns the jobs that have waited too long for one. */
-  stillUnknown(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): readonly JobRow[] {
+  rowsOf(type: string): readonly JobRow[] {
+    return this.queues.get(type)?.rows() ?? []
+  }
+
+  /** Records that no live worker handles the type, and returns whether that has been so for too long. */
+  stillUnknown(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): boolean {
     const before = this.unknown.get(type)
     const since = before === undefined || now - before.reportedAt > gapMs ? now : before.since
     this.unknown.set(type, { since, reportedAt: now })
-    if (now - since < deadAfterMs) return []
-    const rows = this.queues.get(type)?.rows() ?? []
-    return rows.filter(({ updatedAt }) => now - updatedAt >= deadAfterMs)
+    return now - since >= deadAfterMs
   }
 }
 
@@ -118,7 +121,7 @@ export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: Readon
     else ready.pop()
     return first
   }
-  return { isFor, firstReady, takeReady, defer: (row) => deferred.add(row) }
+  return { firstReady, takeReady }
 }
 
 /** Takes up to `requested` jobs, stopping early at the byte limit. */

@@ -3,8 +3,8 @@
  * time and sequence number, delayed jobs by due time, and jobs with a deadline by that deadline.
  */
 import type { JobDefinition, JobState } from '../../../core/job.ts'
-import type { PauseInfo, QueueLimits } from '../../protocol/index.ts'
-import { bucketUnder, isLimited } from '../../shared/limits.ts'
+import type { KeyChange, Pause, QueueLimits } from '../../protocol/index.ts'
+import { bucketUnder, isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import { Limiter } from '../limits/limiter.ts'
 import type { Streams } from '../streams/streams.ts'
 import type { TopicPartitions } from '../topics/topic.ts'
@@ -13,12 +13,13 @@ import { JobIndex } from './job-index.ts'
 import type { JobRow } from './row.ts'
 import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-heap.ts'
 
-export type Pause = PauseInfo & { readonly since: number }
+/** The number of jobs that one call moves into the key index after `fair` was turned on. */
+const INDEX_BATCH = 10_000
 
 export class Queue {
-  /** Null if the queue is not paused. */
+  /** May be a timed pause that has ended. Read it through `pauseAt`. */
   pause = null as Pause | null
-  /** Null if the queue has no limits. The limiter outlives the last limit for as long as it has parked jobs. */
+  /** Null if the queue and its keys have no limits. The limiter outlives them while it has indexed jobs. */
   limiter: Limiter | null = null
   readonly index = new JobIndex<JobRow>()
   readonly deferred = new DeferredTypes()
@@ -55,9 +56,40 @@ export class Queue {
   }
 
   private order(row: JobRow): void {
-    if (row.state === 'queued') {
-      if (this.topic === null) this.ready.push(row)
-    } else if (row.state !== 'waiting') this.due.push(row)
+    if (row.state === 'queued') this.addReady(row)
+    else if (row.state !== 'waiting') this.due.push(row)
+  }
+
+  private addReady(row: JobRow): void {
+    if (this.topic !== null) return
+    if (this.limiter?.isFair === true) this.limiter.index.add(row)
+    else this.ready.push(row)
+  }
+
+  /** In a fair queue, moves one batch of ready jobs into the key index. Returns true if more remain. */
+  indexBacklog(): boolean {
+    if (this.limiter?.isFair !== true || this.topic !== null) return false
+    const ready = this.readyFor(null)
+    for (let count = 0; count < INDEX_BATCH; count += 1) {
+      const row = ready.takeReady()
+      if (row === undefined) return false
+      this.limiter.index.add(row)
+    }
+    return ready.firstReady() !== undefined
+  }
+
+  /** Returns ready jobs that are not in the key index: all of them, or at least `max` from near the front. */
+  unindexedRows(max: number): readonly JobRow[] {
+    return [...this.ready.sample(max), ...this.deferred.sample(max)]
+  }
+
+  /** Returns the types of the jobs that claims skipped because the worker had no handler for them. */
+  skippedTypes(): readonly string[] {
+    return [...new Set([...this.deferred.types(), ...(this.limiter?.index.skippedTypes() ?? [])])]
+  }
+
+  skippedRows(type: string): readonly JobRow[] {
+    return [...this.deferred.rowsOf(type), ...(this.limiter?.index.skippedRows(type) ?? [])]
   }
 
   /** Called when a waiting job changes state other than through a claim. */
@@ -66,7 +98,7 @@ export class Queue {
     this.due.markStale()
     this.deadlines.markStale()
     this.deferred.dropped()
-    this.limiter?.dropped()
+    this.limiter?.index.dropped()
     this.topic?.dropped()
   }
 
@@ -83,7 +115,7 @@ export class Queue {
       this.due.pop()
       row.move('due', now)
       this.feed.moved(row)
-      if (this.topic === null) this.ready.push(row)
+      this.addReady(row)
       count += 1
     }
     return count
@@ -112,9 +144,21 @@ export class Queue {
     this.tidy()
   }
 
-  /** Discards the limiter once it has no limits and no parked jobs. */
+  changeKeys(changes: readonly KeyChange[], now: number): void {
+    this.limiter ??= new Limiter(NO_LIMITS)
+    for (const change of changes) this.limiter.changeKey(change, now)
+    this.tidy()
+  }
+
+  /** Removes the state of idle keys. */
+  pruneKeys(now: number): void {
+    this.limiter?.prune(now)
+    this.tidy()
+  }
+
+  /** Discards the limiter once it has no limits, paused keys or indexed jobs. */
   tidy(): void {
-    if (this.limiter !== null && !isLimited(this.limiter.limits) && !this.limiter.hasParked) this.limiter = null
+    if (this.limiter !== null && !isLimited(this.limiter.limits) && !this.limiter.affectsClaims) this.limiter = null
   }
 
   /** Removes and returns the waiting jobs whose deadline has passed. */

@@ -94,6 +94,20 @@ export class RowQueue {
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
   }
 
+  /** Returns up to `max` live rows from near the front, in no particular order. */
+  sample(max: number): readonly JobRow[] {
+    const rows: JobRow[] = []
+    const collect = (entries: readonly (Entry | undefined)[], from: number): void => {
+      for (let index = from; index < entries.length && rows.length < max; index += 1) {
+        const entry = entries[index]
+        if (entry !== undefined && this.isLive(entry)) rows.push(entry.row)
+      }
+    }
+    collect(this.run, this.head)
+    collect(this.heap.data, 0)
+    return rows
+  }
+
   /** Live rows with a `runAt` up to `time`, in no order. The queue must be ordered by `runAt`. Later rows are not visited. */
   *dueBy(time: number): Generator<JobRow, undefined> {
     for (let index = this.head; index < this.run.length; index += 1) {
@@ -120,6 +134,11 @@ export class RowQueue {
   markStale(): void {
     this.staleHint += 1
     if (this.staleHint <= 1_000 || this.staleHint * 2 <= this.heap.length + this.run.length - this.head) return
+    this.compact()
+  }
+
+  /** Removes the stale entries. */
+  compact(): void {
     this.run = this.run.slice(this.head).filter((entry) => entry !== undefined && this.isLive(entry))
     this.head = 0
     this.heap = new TinyQueue<Entry>(this.heap.data.filter(this.isLive), this.order)

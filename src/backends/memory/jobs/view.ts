@@ -170,9 +170,10 @@ export function queuePositionOf(
   limit: number,
 ): number | null {
   if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
-  if (row instanceof TopicRow) return null
+  const queue = queues.get(row.definition.queue)
+  if (row instanceof TopicRow || queue?.limiter?.isFair === true) return null
   let count = 0
-  for (const other of queues.get(row.definition.queue)?.index.queued() ?? []) {
+  for (const other of queue?.index.queued() ?? []) {
     if (count >= limit) break
     if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
   }

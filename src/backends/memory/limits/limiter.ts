@@ -1,9 +1,10 @@
 /**
- * Enforces the limits of one queue in the memory store, and holds the jobs that are parked while their concurrency key
- * is at its limit. In-flight counts are computed from the running rows, so a slot can never leak.
+ * Enforces the limits of one queue and its concurrency keys in the memory store, and chooses the jobs of a claim.
+ * In-flight counts are computed from the running rows, so a slot can never leak.
  */
 
 import type {
+  KeyChange,
   QueueLimits,
   QueueUsage,
   RateLimit,
@@ -26,7 +27,9 @@ import {
 } from '../../shared/limits.ts'
 import { isBefore, type ReadyRows } from '../jobs/deferred-types.ts'
 import type { JobRow } from '../jobs/row.ts'
-import { byReadiness, isCurrent, RowQueue } from '../jobs/row-heap.ts'
+import { BlockedKeys } from './blocked-keys.ts'
+import { KeyIndex, keyOf, NO_KEY, type Types } from './key-index.ts'
+import { KeyLimits } from './key-limits.ts'
 
 export interface Taken {
   readonly rows: readonly JobRow[]
@@ -34,16 +37,30 @@ export interface Taken {
   readonly throttle: Omit<Throttle, 'queue'> | null
 }
 
-const keyOf = ({ definition }: JobRow): string | null => definition.concurrencyKey
+export interface Claiming {
+  readonly running: Iterable<JobRow>
+  readonly types: Types
+  readonly now: number
+  readonly load: Load
+}
+
+/** The state of one claim while it chooses jobs. */
+interface Picking extends Pick<Claiming, 'types' | 'now'> {
+  readonly ready: ReadyRows
+  /** The running jobs per key, including those that the claim has chosen. */
+  readonly counts: Map<string, number>
+  /** True if a job was skipped in place because its key was blocked. */
+  hasSkipped: boolean
+}
 
 /** Counts the running jobs, in total and per concurrency key. */
-function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly keys: Map<string, number> } {
+export function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly keys: Map<string, number> } {
   const keys = new Map<string, number>()
   let inFlight = 0
   for (const row of running) {
     inFlight += 1
     const key = keyOf(row)
-    if (key !== null) keys.set(key, (keys.get(key) ?? 0) + 1)
+    if (key !== NO_KEY) keys.set(key, (keys.get(key) ?? 0) + 1)
   }
   return { inFlight, keys }
 }
@@ -51,10 +68,14 @@ function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly
 export class Limiter {
   private starts: Bucket = FULL_BUCKET
   private arrivals: Bucket = FULL_BUCKET
-  private readonly parked = new Map<string, RowQueue>()
+  readonly keys: KeyLimits = new KeyLimits(this)
+  readonly index = new KeyIndex()
+  private blocked = new BlockedKeys()
   private readonly counts = new Map<ThrottleReason, ThrottleCount>()
 
-  constructor(public limits: QueueLimits) {}
+  constructor(public limits: QueueLimits) {
+    this.recheckKeys()
+  }
 
   change(
     limits: QueueLimits,
@@ -62,12 +83,41 @@ export class Limiter {
   ): void {
     this.starts = buckets(this.limits.rate, limits.rate, this.starts)
     this.arrivals = buckets(this.limits.enqueueRate, limits.enqueueRate, this.arrivals)
+    const isSame = JSON.stringify(this.limits) === JSON.stringify(limits)
     this.limits = limits
+    if (!isSame) this.recheckKeys()
+  }
+
+  changeKey(change: KeyChange, now: number): void {
+    this.keys.change(change, now)
+    this.blocked.delete(change.key)
+    this.index.unblock(change.key)
+  }
+
+  /** Removes the state of idle keys. */
+  prune(now: number): void {
+    this.keys.prune(now)
+    this.recheckKeys()
+  }
+
+  /** Unblocks all keys. The next claim that reaches a key checks it again. */
+  private recheckKeys(): void {
+    this.blocked = new BlockedKeys()
+    this.index.reset(this.isFair)
+  }
+
+  get isFair(): boolean {
+    return this.limits.fair === true
+  }
+
+  /** True if a limit may make a job wait. Fairness and pauses alone do not count. */
+  get hasClaimLimits(): boolean {
+    return limitsClaims(this.limits) || this.keys.hasOverrides
   }
 
   /** True if claims must go through the limiter. */
   get affectsClaims(): boolean {
-    return limitsClaims(this.limits) || this.hasParked
+    return this.hasClaimLimits || this.isFair || !this.keys.isEmpty || this.index.keyCount > 0
   }
 
   /** Takes an enqueue token. Returns 0 on success, otherwise the time until a token is available. */
@@ -86,91 +136,79 @@ export class Limiter {
     return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.arrivals, now)
   }
 
-  /** Takes up to `requested` jobs in run order, as far as the limits allow. */
-  take(
-    ready: ReadyRows,
-    requested: number,
-    { running, now, load }: { running: Iterable<JobRow>; now: number; load: Load },
-  ): Taken {
-    const { inFlight, keys } = tally(running)
+  /** Takes up to `requested` jobs, as far as the limits allow. */
+  take(ready: ReadyRows, requested: number, { running, types, now, load }: Claiming): Taken {
+    const { inFlight, keys: counts } = tally(running)
+    const isFull = (key: string): boolean => this.keys.isFull(key, counts.get(key) ?? 0)
+    for (const key of this.blocked.takeFreed(now, isFull)) this.index.unblock(key)
     const allowance = allowanceOf(this.limits, this.starts, inFlight, now)
-    const { rows, isKeyBlocked } = this.pick(ready, Math.min(requested, allowance.slots, allowance.tokens), {
-      keys,
-      load,
-    })
+    const picking = { ready, types, now, counts, hasSkipped: false }
+    const rows = this.pick(picking, Math.min(requested, allowance.slots, allowance.tokens), load)
     const { rate } = this.limits
     if (rate !== null && rows.length > 0) this.starts = taken(rate, this.starts, now, rows.length)
-    const hasReady = ready.firstReady() !== undefined || (load.isFull && this.hasParked)
-    const outcome = { requested, granted: rows.length, hasReady, hasParked: isKeyBlocked || this.hasParked }
+    const hasReady = ready.firstReady() !== undefined || this.firstIndexed(picking) !== undefined
+    const hasParked = picking.hasSkipped || this.index.hasBlocked(types)
+    const outcome = { requested, granted: rows.length, hasReady, hasParked }
     const reason = throttleOf(allowance, outcome)
     if (reason !== null) this.count(reason, now)
-    const inMs = reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null
-    return { rows, more: mayClaimMore(allowance, outcome), throttle: reason === null ? null : { reason, inMs } }
+    const throttle = reason === null ? null : { reason, inMs: this.waitFor(reason, now) }
+    return { rows, more: mayClaimMore(allowance, outcome), throttle }
   }
 
-  /** The returned flag is true if a job was skipped in place because its key was at the limit. */
-  private pick(
-    ready: ReadyRows,
-    allowed: number,
-    { keys, load }: { keys: Map<string, number>; load: Load },
-  ): { readonly rows: JobRow[]; readonly isKeyBlocked: boolean } {
-    const max = this.limits.maxPerKey ?? Number.POSITIVE_INFINITY
+  private waitFor(reason: ThrottleReason, now: number): number | null {
+    const { rate } = this.limits
+    if (reason === 'KEY_LIMIT_EXCEEDED') return this.blocked.nextInMs(now)
+    return reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null
+  }
+
+  private pick(picking: Picking, allowed: number, load: Load): readonly JobRow[] {
     const rows: JobRow[] = []
-    let isKeyBlocked = false
     while (rows.length < allowed && !load.isFull) {
-      const first = ready.firstReady()
-      const parked = this.firstParked(keys, max, ready)
-      const row = parked !== undefined && (first === undefined || isBefore(parked, first)) ? parked : first
+      const row = this.takeNext(picking)
       if (row === undefined) break
+      rows.push(row)
+      load.add(row.definition.payload.length)
       const key = keyOf(row)
-      const keyCount = key === null ? 0 : (keys.get(key) ?? 0)
-      if (row === parked) this.parked.get(key ?? '')?.pop()
-      else ready.takeReady()
-      if (key !== null && keyCount >= max) {
-        if (ready.preservesOrder === true) isKeyBlocked = true
-        else this.park(key, row)
-      } else {
-        rows.push(row)
-        load.add(row.definition.payload.length)
-        if (key !== null) keys.set(key, keyCount + 1)
+      if (key === NO_KEY) continue
+      picking.counts.set(key, (picking.counts.get(key) ?? 0) + 1)
+      this.keys.started(key, picking.now)
+    }
+    return rows
+  }
+
+  /** Takes the next job that may start, from the key index or from `ready`. Parks the blocked jobs that it passes. */
+  private takeNext(picking: Picking): JobRow | undefined {
+    const { ready, types } = picking
+    for (;;) {
+      const indexed = this.firstIndexed(picking)
+      const first = ready.firstReady()
+      if (indexed !== undefined && (first === undefined || this.isFair || isBefore(indexed, first))) {
+        this.index.take(indexed, types, this.keys.weightOf(keyOf(indexed)))
+        return indexed
       }
+      if (first === undefined) return undefined
+      ready.takeReady()
+      if (this.mayStart(first, picking)) return first
+      if (ready.preservesOrder === true) picking.hasSkipped = true
+      else this.index.add(first)
     }
-    return { rows, isKeyBlocked }
   }
 
-  private park(key: string, row: JobRow): void {
-    const queue = this.parked.get(key) ?? new RowQueue(byReadiness, isCurrent)
-    queue.push(row)
-    row.parkedTicket = row.ticket
-    this.parked.set(key, queue)
-  }
-
-  private firstParked(keys: ReadonlyMap<string, number>, max: number, ready: ReadyRows): JobRow | undefined {
-    let best: JobRow | undefined
-    for (const [key, queue] of this.parked) {
-      if ((keys.get(key) ?? 0) >= max) continue
-      let row = queue.peek()
-      for (; row !== undefined && !ready.isFor(row); row = queue.peek()) {
-        queue.pop()
-        ready.defer(row)
-      }
-      if (row === undefined) this.parked.delete(key)
-      else if (best === undefined || isBefore(row, best)) best = row
+  private firstIndexed(picking: Picking): JobRow | undefined {
+    for (;;) {
+      const row = this.index.first(picking.types)
+      if (row === undefined || this.mayStart(row, picking)) return row
+      this.index.block(keyOf(row))
     }
-    return best
   }
 
-  get hasParked(): boolean {
-    for (const [key, queue] of this.parked) {
-      if (queue.peek() !== undefined) return true
-      this.parked.delete(key)
-    }
-    return false
-  }
-
-  /** Called when a waiting job changes state other than through `take`. */
-  dropped(): void {
-    for (const queue of this.parked.values()) queue.markStale()
+  /** If the job's key is blocked, this also records when to check the key again. */
+  private mayStart(row: JobRow, { counts, now }: Picking): boolean {
+    const key = keyOf(row)
+    if (key === NO_KEY) return true
+    const block = this.keys.blockOf(key, counts.get(key) ?? 0, now)
+    if (block.blockedBy !== null) this.blocked.add(key, block, now)
+    return block.blockedBy === null
   }
 
   private count(reason: ThrottleReason, now: number): void {
@@ -179,16 +217,16 @@ export class Limiter {
   }
 
   usage(queue: string, running: Iterable<JobRow>, now: number): QueueUsage {
-    const { rate, enqueueRate, maxPerKey } = this.limits
+    const { rate, enqueueRate } = this.limits
     const { inFlight, keys } = tally(running)
-    const full = [...keys].filter(([, keyCount]) => maxPerKey !== null && keyCount >= maxPerKey).map(([key]) => key)
+    const full = [...keys].filter(([key, keyCount]) => this.keys.isFull(key, keyCount)).map(([key]) => key)
     return {
       queue,
       inFlight,
       tokens: rate === null ? null : tokensAt(rate, this.starts, now),
       enqueueTokens: enqueueRate === null ? null : tokensAt(enqueueRate, this.arrivals, now),
       fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
-      parked: [...this.parked.values()].reduce((sum, queue) => sum + queue.size, 0),
+      parked: this.index.parked,
       throttles: [...this.counts.values()].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
     }
   }

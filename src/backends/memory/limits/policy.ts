@@ -1,28 +1,24 @@
 /** Sets and reads queue policies in the memory store. */
 
-import type { PauseInfo, PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
+import type { PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
 import { changed, isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Limiter } from './limiter.ts'
-
-const NO_PAUSE_INFO: PauseInfo = { by: null, reason: null }
+import { pauseAfter, pauseAt } from './pause.ts'
 
 /** Omitted fields are unchanged. */
-export function changePolicy(
-  queue: Queue,
-  { paused, pause = NO_PAUSE_INFO, ...limits }: PolicyChange,
-  now: number,
-): void {
-  if (paused !== undefined) queue.pause = paused ? { ...pause, since: queue.pause?.since ?? now } : null
-  queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, limits))
+export function changePolicy(queue: Queue, change: PolicyChange, now: number): void {
+  queue.pause = pauseAfter(queue.pause, change, now)
+  queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, change))
 }
 
 /** Returns an empty array if the queue has no policy. */
-export function policyOf({ name, pause, limiter }: Queue): QueuePolicy[] {
-  const limits = limiter?.limits ?? NO_LIMITS
-  if (pause === null) return isLimited(limits) ? [{ queue: name, paused: false, ...limits }] : []
-  return [{ queue: name, paused: true, pause, ...limits }]
+export function policyOf(queue: Queue, now: number): QueuePolicy[] {
+  const limits = queue.limiter?.limits ?? NO_LIMITS
+  const pause = pauseAt(queue.pause, now)
+  if (pause === null) return isLimited(limits) ? [{ queue: queue.name, paused: false, ...limits }] : []
+  return [{ queue: queue.name, paused: true, pause, ...limits }]
 }
 
 export function usageOf(

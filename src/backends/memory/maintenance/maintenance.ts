@@ -41,6 +41,7 @@ export function maintain(
   const overdue: JobId[] = []
   for (const queue of store.queues.values()) {
     promoted += queue.promoteDue(now)
+    queue.pruneKeys(now)
     overdue.push(...store.deadLetterExpired(queue, now, deadRetentionIn(request, queue.name)))
   }
   const unknownDead = deadLetterUnknown(store, request, now)
@@ -56,7 +57,7 @@ export function maintain(
 }
 
 const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
-  queue.deferred.types().map((type) => ({ queue: queue.name, type }))
+  queue.skippedTypes().map((type) => ({ queue: queue.name, type }))
 
 function prune(
   { jobs, expiring, dependencies, forget }: MaintainedStore,
@@ -101,8 +102,9 @@ function deadLetterUnknown(
   const dead: JobId[] = []
   for (const { queue: name, type } of types.unknown) {
     const queue = queues.get(name)
-    if (queue === undefined) continue
-    for (const row of queue.deferred.stillUnknown(type, types, now).slice(0, limit - dead.length)) {
+    if (queue === undefined || !queue.deferred.stillUnknown(type, types, now)) continue
+    const overdue = queue.skippedRows(type).filter(({ updatedAt }) => now - updatedAt >= types.deadAfterMs)
+    for (const row of overdue.slice(0, limit - dead.length)) {
       deadLetter(row, unknownTypeFailure(type), { now, keepMs: deadRetentionIn(request, name) })
       ended(row)
       dead.push(row.definition.id)

@@ -139,13 +139,11 @@ export class TopicPartitions {
     heads.sort((a, b) => (isBefore(a, b) ? -1 : 1))
     let next = 0
     return {
-      isFor,
       firstReady: () => heads[next],
       takeReady: () => {
         next += 1
         return heads[next - 1]
       },
-      defer: () => undefined,
       preservesOrder: true,
     }
   }

@@ -1,0 +1,65 @@
+/** Answers `key.list` in the memory store. Keys are listed in ascending order. */
+import { invalidArgument } from '../../../core/errors.ts'
+import { KEY_WAITING_MAX, type KeyQuery, type KeyUsage, type Reply } from '../../protocol/index.ts'
+import { NO_LIMITS } from '../../shared/limits.ts'
+import { isBefore } from '../jobs/deferred-types.ts'
+import type { Queue } from '../jobs/queue.ts'
+import type { JobRow } from '../jobs/row.ts'
+import { keyOf, NO_KEY } from './key-index.ts'
+import { Limiter, tally } from './limiter.ts'
+
+const CURSOR_PREFIX = 'k.'
+/** The number of jobs outside the key index that one call examines. */
+const SCAN_MAX = KEY_WAITING_MAX
+
+export function listKeys(
+  queue: Queue | undefined,
+  query: KeyQuery,
+  { running, now }: { readonly running: readonly JobRow[]; readonly now: number },
+): Reply<'key.list'> {
+  const { index, keys: limits } = queue?.limiter ?? new Limiter(NO_LIMITS)
+  const runningOf = tally(running.filter(({ definition }) => definition.queue === query.queue)).keys
+  const scanned = queue?.unindexedRows(SCAN_MAX + 1) ?? []
+  const unindexed = byKey(scanned)
+  const usageOf = (key: string): KeyUsage => {
+    const rows = unindexed.get(key) ?? []
+    const next = rows.reduce<JobRow | undefined>(
+      (best, row) => (best === undefined || isBefore(row, best) ? row : best),
+      index.firstOf(key, null),
+    )
+    const count = runningOf.get(key) ?? 0
+    return {
+      key,
+      waiting: Math.min(KEY_WAITING_MAX, rows.length + index.count(key, KEY_WAITING_MAX)),
+      running: count,
+      oldestReadyMs: next === undefined ? null : Math.max(0, now - next.runAt),
+      ...limits.blockOf(key, count, now),
+      ...limits.settingsOf(key, now),
+    }
+  }
+  const isPartial = scanned.length > SCAN_MAX
+  if (query.keys !== null) return { keys: query.keys.map(usageOf), cursor: null, isPartial }
+  const after = keyAfter(query.cursor)
+  const indexed = [...index.keys()].filter((key) => key > after && index.firstOf(key, null) !== undefined)
+  const all = new Set([...indexed, ...unindexed.keys(), ...runningOf.keys(), ...limits.configuredKeys(now)])
+  const remaining = [...all].filter((key) => key > after).sort()
+  const page = remaining.slice(0, query.limit)
+  const cursor = remaining.length > page.length ? `${CURSOR_PREFIX}${page.at(-1)}` : null
+  return { keys: page.map(usageOf), cursor, isPartial }
+}
+
+function keyAfter(cursor: string | null): string {
+  if (cursor === null) return NO_KEY
+  if (cursor.startsWith(CURSOR_PREFIX)) return cursor.slice(CURSOR_PREFIX.length)
+  throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
+}
+
+function byKey(rows: readonly JobRow[]): ReadonlyMap<string, readonly JobRow[]> {
+  const groups = new Map<string, JobRow[]>()
+  for (const row of rows) {
+    const group = groups.get(keyOf(row)) ?? []
+    group.push(row)
+    groups.set(keyOf(row), group)
+  }
+  return groups
+}

@@ -1,0 +1,138 @@
+/** Client operations that limit, pause and resume queues and their concurrency keys. */
+import { recallJobs } from '../../actors/dispatch/recall.ts'
+import type { KeyChange, PolicyChange } from '../../backends/protocol/index.ts'
+import { NO_LIMITS } from '../../backends/shared/limits.ts'
+import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { withLane } from '../../core/lane-aliases.ts'
+import { parseName } from '../../core/options/config.ts'
+import {
+  type KeyListOptions,
+  type KeyPage,
+  type KeyPolicyOptions,
+  keyInfoOf,
+  parseKeyPolicy,
+  parseKeyQuery,
+} from '../../definitions/key-policy.ts'
+import {
+  type PauseOptions,
+  type PauseRequest,
+  parsePause,
+  parsePolicy,
+  parseResume,
+  type QueuePolicy,
+  type QueuePolicyOptions,
+  type QueuePolicyReport,
+  type ResumeOptions,
+} from '../../definitions/queue-policy.ts'
+import type { Engine } from '../../worker/engine.ts'
+
+/** The methods of a client that limit, pause and resume queues and concurrency keys. */
+export interface FlowControlClient {
+  /**
+   * Pauses a queue, or one concurrency key in it, until `resume` or for a fixed time. Running jobs continue. No further
+   * job starts in this process; other processes may start jobs that they had already claimed.
+   */
+  pause(queue: string, options?: PauseOptions): Promise<void>
+  /** Resumes a paused queue. Keys that were paused separately stay paused. */
+  // A separate signature, so that `queues.map(hf.resume)` compiles.
+  resume(queue: string): Promise<void>
+  /** Resumes one concurrency key, or the queue if no key is given. */
+  resume(queue: string, options?: ResumeOptions): Promise<void>
+  /**
+   * Sets the concurrency limits, rate limits and fairness of a queue. The policy is stored, and applies to all workers
+   * once this resolves. Pass null to remove a limit.
+   */
+  setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
+  /**
+   * Overrides the queue's limits for one concurrency key, and sets its weight in a fair queue. Omitted settings are
+   * unchanged. Null removes one setting, or the whole override.
+   */
+  setKeyPolicy(queue: string, key: string, policy: KeyPolicyOptions | null): Promise<void>
+  /** Returns the limits of a queue, their current usage, and how often they throttled jobs. */
+  policy(queue: string): Promise<QueuePolicyReport>
+  /** Returns the policies of all queues that are paused, fair or have limits. */
+  policies(): Promise<readonly QueuePolicy[]>
+  /**
+   * Returns one page of the concurrency keys that have ready or running jobs, an override or a pause. The order of the
+   * keys depends on the store.
+   */
+  keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
+}
+
+type Context = Pick<Engine, 'backend' | 'clock'>
+
+export const flowControlCalls = (context: Context): FlowControlClient => ({
+  pause: async (queue, options = {}) => setPaused(context, parsePause(queue, options)),
+  resume: async (queue: string, options: ResumeOptions = {}) => setPaused(context, parseResume(queue, options)),
+  setPolicy: async (queue, policy) => setPolicy(context, parsePolicy(queue, policy)),
+  setKeyPolicy: async (queue, key, policy) =>
+    setKeyPolicy(context, parseName(queue, 'queue'), parseKeyPolicy(key, policy)),
+  policy: async (queue) => policyOf(context, parseName(queue, 'queue')),
+  policies: async () => (await context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane),
+  keys: async (queue, options = {}) => {
+    const query = parseKeyQuery(queue, options)
+    await requireKeys(context, query.queue, { field: 'queue', feature: 'hf.keys', instead: 'Use hf.topics()' })
+    const page = await context.backend.ask('key.list', query)
+    return { ...page, keys: page.keys.map(keyInfoOf) }
+  },
+})
+
+async function setPaused(context: Context, { queue, key, change }: PauseRequest): Promise<void> {
+  if (key === undefined) await context.backend.ask('queue.policy', { changes: [{ queue, ...change }] })
+  else {
+    const instead = 'A paused key would block its whole partition. Pause the topic instead'
+    await requireKeys(context, queue, { field: 'key', feature: 'pausing a key', instead })
+    await context.backend.ask('key.change', { queue, changes: [{ key, ...change }] })
+  }
+  if (change.paused === true) recallJobs(context.clock, queue, 'paused', key)
+}
+
+async function setPolicy(context: Context, change: PolicyChange): Promise<void> {
+  const { queue, fair = false, ratePerKey = null } = change
+  requireLimits(context)
+  if (fair || ratePerKey !== null) {
+    const field = fair ? 'fair' : 'ratePerKey'
+    await requireKeys(context, queue, { field, feature: field, instead: USE_A_QUEUE })
+  }
+  let reply = await context.backend.ask('queue.policy', { changes: [change] })
+  recallJobs(context.clock, queue, 'limited')
+  while (reply.isIndexing === true) reply = await context.backend.ask('queue.policy', { changes: [change] })
+}
+
+async function setKeyPolicy(context: Context, queue: string, change: KeyChange): Promise<void> {
+  await requireKeys(context, queue, { field: 'queue', feature: 'setKeyPolicy', instead: USE_A_QUEUE })
+  await context.backend.ask('key.change', { queue, changes: [change] })
+  recallJobs(context.clock, queue, 'limited', change.key)
+}
+
+async function policyOf(context: Context, queue: string): Promise<QueuePolicyReport> {
+  requireLimits(context)
+  const { policies, usage } = await context.backend.ask('queue.policy', { changes: [], usage: [queue] })
+  const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
+  const [used] = usage
+  if (used === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
+  return withLane({ ...policy, ...used })
+}
+
+function requireLimits({ backend: { backend } }: Context): void {
+  if (backend.capabilities.rateLimits) return
+  const details = { capability: 'rateLimits' }
+  throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} does not support queue limits`, { details })
+}
+
+const USE_A_QUEUE = 'A topic runs the jobs of a partition in order, whatever their key. Use an ordinary queue'
+
+interface KeyFeature {
+  readonly field: string
+  readonly feature: string
+  readonly instead: string
+}
+
+/** Throws unless the queue supports flow control per key. Topics do not. */
+async function requireKeys(context: Context, queue: string, { field, feature, instead }: KeyFeature): Promise<void> {
+  requireLimits(context)
+  if (!context.backend.backend.capabilities.partitions) return
+  const { topics } = await context.backend.ask('topic.describe', { changes: [], lines: [] })
+  if (topics.some(({ topic }) => topic === queue))
+    throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${instead}`)
+}

@@ -1,0 +1,86 @@
+/** Flow control for single concurrency keys: overrides and listings. All values are validated here. */
+import { KEY_WAITING_MAX, type KeyChange, type KeyQuery, type KeyUsage } from '../backends/protocol/index.ts'
+import { invalidArgument } from '../core/errors.ts'
+import { DEFAULTS, LIMITS, parseInteger, parseName, parseText, refuseUnknown, show } from '../core/options/config.ts'
+import { parseCount, parseKey, parseStartRate, type StartRate } from './queue-policy.ts'
+
+/** The settings of one key to change. Null removes a setting, and an omitted setting is unchanged. */
+export interface KeyPolicyOptions {
+  /** Maximum number of running jobs with this key, 1 to 1,000,000. It replaces the queue's `maxPerKey`. */
+  readonly maxInFlight?: number | null
+  /** Rate limit for starting jobs with this key. It replaces the queue's `ratePerKey`. */
+  readonly rate?: StartRate | null
+  /** The number of jobs that the key starts per round in a fair queue, 1 to 1,000. Default 1. */
+  readonly weight?: number | null
+}
+
+/** Selects the concurrency keys that `keys()` returns. */
+export interface KeyListOptions {
+  /** Returns exactly these keys, in this order, even if they are idle. At most 500. */
+  readonly keys?: readonly string[]
+  /** Maximum number of keys on the page, 1 to 500. Default 100. */
+  readonly limit?: number
+  /** The `cursor` of the previous page. */
+  readonly cursor?: string | null
+}
+
+/** The waiting and running jobs of one concurrency key, its settings, and the limit or pause that blocks it. */
+export interface KeyInfo extends KeyUsage {
+  /** True if `waiting` has reached 10,000, where counting stops. */
+  readonly isWaitingCapped: boolean
+}
+
+/** One page of the concurrency keys of a queue. */
+export interface KeyPage {
+  readonly keys: readonly KeyInfo[]
+  /** Pass this to get the next page. Null on the last page. */
+  readonly cursor: string | null
+  /**
+   * True if the store examined only the front of a long backlog, so keys may be missing and `waiting` may be too low.
+   * The list of a fair queue is exact.
+   */
+  readonly isPartial: boolean
+}
+
+const POLICY_OPTIONS = new Set(['maxInFlight', 'rate', 'weight'])
+const LIST_OPTIONS = new Set(['keys', 'limit', 'cursor'])
+const WEIGHT_MAX = 1_000
+const CURSOR_CHARS = 2_048
+
+export function parseKeyPolicy(key: unknown, options: KeyPolicyOptions | null): KeyChange {
+  if (options === null) return { key: parseKey(key), maxInFlight: null, rate: null, weight: null }
+  const parsedKey = parseKey(key)
+  refuseUnknown(options, POLICY_OPTIONS, 'policy')
+  const { maxInFlight, rate, weight } = options
+  return {
+    key: parsedKey,
+    ...(maxInFlight !== undefined && { maxInFlight: parseCount(maxInFlight, 'maxInFlight') }),
+    ...(rate !== undefined && { rate: parseStartRate(rate, 'rate') }),
+    ...(weight !== undefined && { weight: weight === null ? null : parseInteger(weight, 'weight', 1, WEIGHT_MAX) }),
+  }
+}
+
+export function parseKeyQuery(name: unknown, options: KeyListOptions): KeyQuery {
+  const queue = parseName(name, 'queue')
+  refuseUnknown(options, LIST_OPTIONS, 'options')
+  const { keys, limit, cursor = null } = options
+  if (keys === undefined) {
+    return {
+      queue,
+      keys: null,
+      limit: limit === undefined ? DEFAULTS.listLimit : parseInteger(limit, 'limit', 1, LIMITS.listLimit),
+      cursor: cursor === null ? null : parseText(cursor, 'cursor', CURSOR_CHARS),
+    }
+  }
+  if (!Array.isArray(keys) || keys.length > LIMITS.listLimit) {
+    const got = Array.isArray(keys) ? `${keys.length} keys` : show(keys)
+    const problem = `expected an array of at most ${LIMITS.listLimit} keys; got ${got}`
+    throw invalidArgument('keys', problem, { limit: LIMITS.listLimit })
+  }
+  if (limit !== undefined || cursor !== null)
+    throw invalidArgument(cursor === null ? 'limit' : 'cursor', 'named keys are not paged. Remove this option or keys')
+  const parsed = Array.from(keys, (key, index) => parseKey(key, `keys[${index}]`))
+  return { queue, keys: parsed, limit: LIMITS.listLimit, cursor: null }
+}
+
+export const keyInfoOf = (usage: KeyUsage): KeyInfo => ({ ...usage, isWaitingCapped: usage.waiting >= KEY_WAITING_MAX })
