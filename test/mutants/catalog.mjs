@@ -101,6 +101,8 @@ export const MUTANTS = [
   { guard: 'postgres-reap-checks-expiry', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-token-reset-checks-token', change: 'drop', test: 'test/postgres/statement.test.ts' },
   { guard: 'postgres-limited-claim-locks-queue', change: 'drop', test: 'test/postgres/policy.test.ts' },
+  { guard: 'sql-claim-skips-blocked-key', change: 'false', test: 'test/sql/key-flow.test.ts' },
+  { guard: 'sql-late-hint-reopens-keys', change: 'drop', test: 'test/postgres/key-flow.test.ts' },
   { guard: 'postgres-reports-partial-write', change: 'false', test: 'test/postgres/runner.test.ts' },
   { guard: 'postgres-batch-deduplicates-id', change: 'false', test: 'test/postgres/enqueue.test.ts' },
   { guard: 'postgres-detects-rolled-back-commit', change: 'false', test: 'test/postgres/database.test.ts' },

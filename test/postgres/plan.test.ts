@@ -102,6 +102,16 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['ready_keys', () => ({}), { queue: 'a', limit: BATCH, offset: BATCH }],
   ['parked_keys', () => ({}), { queue: 'a', after: '', limit: BATCH }],
   ['parked_first', () => ({ queue: 'a', key: 'k', limit: 1 }), undefined],
+  ['key_status', () => ({}), { queue: 'a' }],
+  ['key_next', () => ({}), { queue: 'a', limit: BATCH, offset: 0 }],
+  ['key_due', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
+  ['key_expired', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
+  ['key_page', () => ({}), { queue: 'a', after: '', with_settings: 0, limit: BATCH }],
+  ['key_find', (index) => ({ key: `g${index + 1}` }), { queue: 'a' }],
+  ['key_drop', (index) => ({ key: `g${index + 1}` }), { queue: 'a' }],
+  ['key_count', (index) => ({ key: `g${index + 1}` }), { queue: 'a', limit: BATCH }],
+  ['hint_take', () => ({}), { queue: 'a', after: '', limit: BATCH }],
+  ['hint_queues', () => ({}), {}],
   ['head_list', (index) => ({ queue: 'o', line: index }), undefined],
   ['head_claim', () => ({}), { ...claim, queue: 'o', partitions: numbers }],
   ['topic_enqueue', (index) => ({ ...keyed(index), queue: 'o', key_hash: index, source: `c/${index + 1}` }), undefined],
@@ -225,6 +235,12 @@ const fillTopic = () =>
       type, payload, parked, line, key_hash)
     SELECT 1, 1, 1, 1, 0, 7, 3, false, 'o/' || i, 'o', 'queued', 't', '{}', true, i % ${BATCH}, i FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
+/** Inserts many keys, half of them blocked, and a hint for each. */
+const fillKeys = () =>
+  admin.query(`INSERT INTO holdfast.key_state (ns, lane, key, rank_priority, rank_at, rank_seq, wake_at, limited_until)
+    SELECT 1, 'a', 'g' || i, 0, 0, i, CASE WHEN i % 2 = 0 THEN i END, i FROM generate_series(1, ${4 * BATCH * BATCH}) AS i;
+    INSERT INTO holdfast.key_hint (ns, lane, key, seq) SELECT ns, lane, key, rank_seq FROM holdfast.key_state`)
+
 /** Inserts schedules, of which only the first few are due. */
 const fillSchedules = () =>
   admin.query(`INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
@@ -306,6 +322,7 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       await fill()
       await fillArchive()
       await fillTopic()
+      await fillKeys()
       await fillSchedules()
       await fillLinks()
       await fillSeries()

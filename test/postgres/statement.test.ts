@@ -97,10 +97,11 @@ describe('PostgreSQL statements', () => {
     const given = (name: StatementName) => [...statements.get(name).args, ...statements.get(name).rows]
     /** Fields that the bulk insert does not support. It also skips rate-limited queues, so it has no `admitted`. */
     const none = ['idempotency_key', 'key', 'concurrency_key', 'retry', 'metadata', 'trace_id', 'replay_of', 'admitted']
-    const isThere = (name: string): boolean => !none.includes(name)
+    // Only `job_enqueue` inserts into a fair queue, which parks new jobs.
+    const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
     expect(written('job_add').length).toBeGreaterThan(15)
     expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
-    expect([...written('job_write'), 'idempotency_key'].toSorted()).toEqual(written('job_enqueue').toSorted())
+    expect([...written('job_write'), 'idempotency_key', 'parked'].toSorted()).toEqual(written('job_enqueue').toSorted())
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
     expect(names('job_add').toSorted()).toEqual(
       names('job_enqueue')

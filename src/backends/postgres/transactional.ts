@@ -9,7 +9,7 @@ import type { JobDefinition } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
 import { enqueue } from '../sql/jobs/enqueue.ts'
-import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
+import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import {
   driverErrorOf,
   firstValue,
@@ -111,8 +111,13 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
+    if (isOneWithoutKey(step)) {
+      const result = yield* this.step({ ...step, name: 'job_write' })
+      // `job_write` leaves the jobs of a fair queue to `job_enqueue`.
+      if ((result as Written).written[0] === true) return result
+    }
     const { statements, mark } = this.options
-    const statement = statements.get(isOneWithoutKey(step) ? 'job_write' : step.name)
+    const statement = statements.get(step.name)
     const [, ...values] = valuesFor(statement, 0, step)
     const isRead = step.kind === 'read'
     const rows = yield { text: this.textOf(statement, isRead), values: [mark, ...values.map(toText)] }

@@ -15,6 +15,8 @@ import { get, history, positions, states } from './jobs/read.ts'
 import { purge, remove } from './jobs/remove.ts'
 import { stats } from './jobs/stats.ts'
 import { logs, updateJobs } from './jobs/update.ts'
+import { changeKeys } from './limits/keys/key-change.ts'
+import { listKeys } from './limits/keys/key-list.ts'
 import { policy } from './limits/policy.ts'
 import { maintain } from './maintenance/maintenance.ts'
 import { Trim } from './maintenance/retention-by-count.ts'
@@ -68,14 +70,10 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.history': history,
     'queue.stats': stats,
     'queue.policy': (request) => policy(request, fence),
-    'key.change': () => {
-      throw new Error('not supported by this store')
-    },
-    'key.list': () => {
-      throw new Error('not supported by this store')
-    },
+    'key.change': (request) => changeKeys(request, fence),
+    'key.list': listKeys,
     'queue.purge': purge,
-    'store.maintain': (request) => maintain(request, trim),
+    'store.maintain': (request) => maintain(request, trim, fence),
     'topic.describe': describeTopics,
     'schedule.change': changeSchedules,
     'schedule.list': listSchedules,
@@ -102,6 +100,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.list',
   'job.history',
   'queue.stats',
+  'key.list',
   'schedule.list',
   'store.health',
   'worker.list',

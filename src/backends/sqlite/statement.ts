@@ -89,8 +89,18 @@ export class Statements {
       return rows.flatMap((row) => select(parts, row, scope))
     }
     const changes = changesOf(parts, rows, scope)
+    if (name === 'job_enqueue') this.indexFairJobs(rows, changes, scope)
     if (kind === 'write') return { written: changes.map((count) => count > 0), now: scope.now }
     return changes.reduce((total, count) => total + count, 0)
+  }
+
+  /** Parks the new jobs of fair queues by key. As a separate statement, it costs other queues one lookup per step. */
+  private indexFairJobs(rows: readonly Row[], changes: readonly number[], scope: Scope): void {
+    const fair = select(this.prepare('fair_queues'), {}, scope)
+    if (fair.length === 0) return
+    const queues = new Set(fair.map(({ lane }) => lane))
+    const added = rows.filter(({ queue }, index) => changes[index] !== 0 && queues.has(queue))
+    changesOf(this.prepare('job_index'), added, scope)
   }
 
   /** Checked once per step, because another process may have enabled the feed since the last transaction. */

@@ -2,7 +2,7 @@
 -- then selects, locks and leases ready jobs. `picked` is materialized so that the limit holds under any plan. The
 -- update goes by primary key (by_seq), and `|| ''` stops the planner from scanning the index of all ready jobs.
 policy AS MATERIALIZED (
-  SELECT policy.lane, policy.paused, limits.exist AS has_limits, NOT policy.paused AND (
+  SELECT policy.lane, policy.paused, policy.pause_until, limits.exist AS has_limits, NOT policy.paused AND (
     NOT limits.exist OR (
       SELECT job.seq FROM holdfast.job AS job
       WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND NOT job.parked
@@ -30,15 +30,16 @@ lane AS MATERIALIZED (
     SELECT open.i FROM open WHERE open.lane IN (SELECT policy.lane FROM policy WHERE policy.is_separate) IS TRUE LIMIT 1
   )) IS NOT TRUE
 ),
+-- The end of a timed pause counts as a due time. The caller then resumes the queue and claims again.
 overdue AS MATERIALIZED (
   SELECT
-    (
+    least((SELECT min(policy.pause_until) FROM policy WHERE policy.paused), (
       SELECT min(next.run_at) FROM open CROSS JOIN LATERAL (
         SELECT job.run_at FROM holdfast.job AS job
         WHERE job.ns = $1 AND job.lane = open.lane AND job.state IN ('scheduled', 'retry_wait')
         ORDER BY job.run_at LIMIT 1
       ) AS next
-    ) AS due_at,
+    )) AS due_at,
     (
       SELECT min(next.deadline_at) FROM open CROSS JOIN LATERAL (
         SELECT job.deadline_at FROM holdfast.job AS job

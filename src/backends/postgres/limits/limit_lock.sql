@@ -1,9 +1,11 @@
 -- Locks the queues' policies, which serializes their claims until commit. The time is read after the lock is acquired.
 --! rows: queue text
-SELECT lane, paused::integer, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited::integer,
-  parked_after, pause_since, pause_by, pause_reason, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
+SELECT
+--@include policy_columns
 FROM (
-  SELECT * FROM holdfast.lane WHERE ns = $1 AND lane = ANY ($2::text[]) ORDER BY lane
-  -- @guard postgres-limited-claim-locks-queue
-  FOR NO KEY UPDATE
-) AS locked
+  SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now FROM (
+    SELECT * FROM holdfast.lane WHERE ns = $1 AND lane = ANY ($2::text[]) ORDER BY lane
+    -- @guard postgres-limited-claim-locks-queue
+    FOR NO KEY UPDATE
+  ) AS locked
+) AS policy

@@ -1,20 +1,24 @@
--- Stores queue policies. A `pause_since` of 0 means now.
---! rows: queue text, paused integer, max_in_flight bigint, rate_limit bigint, rate_per_ms bigint, rate_burst bigint, rate_debt bigint, rate_at bigint, max_per_key bigint, limited integer, pause_since bigint, pause_by text, pause_reason text
+-- Stores queue policies.
+--! rows: queue text, paused integer, max_in_flight bigint, rate_limit bigint, rate_per_ms bigint, rate_burst bigint, rate_debt bigint, rate_at bigint, max_per_key bigint, limited integer, pause_since bigint, pause_by text, pause_reason text, pause_until bigint, key_rate_limit bigint, key_rate_per_ms bigint, key_rate_burst bigint, fair integer
 INSERT INTO holdfast.lane (
   ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
-  pause_since, pause_by, pause_reason
+  pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
 SELECT $1, lane, paused <> 0, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited <> 0,
-  CASE WHEN pause_since = 0 THEN floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint ELSE pause_since END, pause_by, pause_reason
+  pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair <> 0
 FROM unnest(
   $2::text[], $3::integer[], $4::bigint[], $5::bigint[], $6::bigint[], $7::bigint[], $8::bigint[], $9::bigint[],
-  $10::bigint[], $11::integer[], $12::bigint[], $13::text[], $14::text[]
+  $10::bigint[], $11::integer[], $12::bigint[], $13::text[], $14::text[], $15::bigint[], $16::bigint[], $17::bigint[],
+  $18::bigint[], $19::integer[]
 ) AS input (
-  lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, pause_since, pause_by, pause_reason
+  lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, pause_since, pause_by, pause_reason,
+  pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
 ORDER BY lane
 ON CONFLICT (ns, lane) DO UPDATE SET
   paused = excluded.paused, max_in_flight = excluded.max_in_flight, rate_limit = excluded.rate_limit,
   rate_per_ms = excluded.rate_per_ms, rate_burst = excluded.rate_burst, rate_debt = excluded.rate_debt,
   rate_at = excluded.rate_at, max_per_key = excluded.max_per_key, limited = excluded.limited,
-  pause_since = excluded.pause_since, pause_by = excluded.pause_by, pause_reason = excluded.pause_reason
+  pause_since = excluded.pause_since, pause_by = excluded.pause_by, pause_reason = excluded.pause_reason,
+  pause_until = excluded.pause_until, key_rate_limit = excluded.key_rate_limit, key_rate_per_ms = excluded.key_rate_per_ms,
+  key_rate_burst = excluded.key_rate_burst, fair = excluded.fair

@@ -1,6 +1,6 @@
 /** Determines which queues may have ready jobs after a message, so that idle workers wake up. Null means any queue. */
 
-import type { MessageType, Reply, Request, WithFinishedParents } from '../../protocol/index.ts'
+import type { MessageType, PauseChange, Reply, Request, WithFinishedParents } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
 const ANY: readonly null[] = [null]
@@ -35,10 +35,18 @@ function filledQueues<T extends MessageType>(
   if ('promoted' in reply && reply.promoted > 0) return ANY
   if (type === 'queue.policy') {
     const { changes } = request as Request<'queue.policy'>
-    return changes.filter(({ paused }) => paused !== true).map(({ queue }) => queue)
+    return changes.filter(mayUnblock).map(({ queue }) => queue)
+  }
+  if (type === 'key.change') {
+    const { queue, changes } = request as Request<'key.change'>
+    return changes.some(mayUnblock) ? [queue] : []
   }
   return []
 }
+
+/** A timed pause may replace a longer one, so idle workers must learn its end. */
+const mayUnblock = ({ paused, pause }: PauseChange): boolean =>
+  paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)
 
 function releasedQueues(
   { notifications }: Request<'dependency.notify'>,

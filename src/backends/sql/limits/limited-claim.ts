@@ -9,15 +9,17 @@
  * Cost, for n claimed jobs, R running jobs and K keys with parked jobs: O(R) to count, min(K, KEYS_MAX) lookups by key,
  * O(n) to lease, and at most SCANNED_MAX jobs parked. A job is parked at most once each time its key fills up, so a
  * flood of jobs with one key is skipped only once.
+ *
+ * Queues with per-key flow control use `keys/key-claim.ts` instead.
  */
-import type { JobId } from '../../../core/job.ts'
-import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import type { Load } from '../../shared/claim-bytes.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, taken, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
-import { isAnyParked, runningCounts } from './policy.ts'
-import { bucketOf, type EnqueueRateRow, enqueueRateOf, limitsOf, type QueueRow } from './policy-row.ts'
+import { claimByKey } from './keys/key-claim.ts'
+import { dropUnusedRows, isAnyParked, runningCounts } from './policy.ts'
+import { bucketOf, limitsOf, type QueueRow } from './policy-row.ts'
+import { byReadiness, type Candidate, type Lease, type QueueClaim, type QueueClaimResult } from './queue-claim.ts'
 
 /** The most keys with parked jobs that one claim checks. The next claim continues after the last one. */
 const KEYS_MAX = 250
@@ -27,39 +29,7 @@ const BATCH = 100
 /** The most parked jobs that one claim reads. */
 const PARKED_READ_MAX = 5_000
 
-export interface Candidate {
-  readonly seq: number
-  readonly id: JobId
-  readonly type: string
-  readonly key: string | null
-  readonly priority: number
-  readonly run_at: number
-  /** The size of the stored payload. */
-  readonly bytes: number
-  readonly isParked: boolean
-  /** The key or type label under which the job is parked. */
-  readonly place?: string
-}
-
-export interface QueueClaim {
-  readonly claim: Claim
-  readonly queue: string
-  readonly requested: number
-  /** The position of the first claimed job within the whole claim. It becomes part of the lease token. */
-  readonly ordinal: number
-  /** The payload bytes of the whole claim, across its queues. */
-  readonly load: Load
-}
-
-export interface QueueClaimResult {
-  readonly jobs: readonly ClaimedJob[]
-  readonly more: boolean
-  readonly throttle: Throttle | null
-  /** False if the queue has no limits and only has jobs deferred for other workers. */
-  readonly isLimited: boolean
-  /** True if this claim deferred jobs for other workers. */
-  readonly isForOthers: boolean
-}
+export type { Candidate, QueueClaim } from './queue-claim.ts'
 
 const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 
@@ -67,23 +37,17 @@ const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLim
  * Handles the first claim that finds job types for other workers in a queue. It marks the queue, so that later claims
  * also check its parked jobs.
  */
-export function* claimMixed(
-  queueClaim: QueueClaim,
-  lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<QueueClaimResult> {
+export function* claimMixed(queueClaim: QueueClaim, lease: Lease): Plan<QueueClaimResult> {
   yield* change('queue_mix', [{ queue: queueClaim.queue }])
   return yield* claimLimited(queueClaim, lease)
 }
 
-/** `lease` writes the leases for the picked jobs, in the order given. */
-export function* claimLimited(
-  queueClaim: QueueClaim,
-  lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
-): Plan<QueueClaimResult> {
+export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueClaimResult> {
   const { queue, requested } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
+  if (row.by_key === 1) return yield* claimByKey(queueClaim, row, lease)
   const limits = limitsOf(row, undefined)
   const { inFlight, keys } = yield* runningCounts(queue)
   const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
@@ -107,14 +71,6 @@ export function* claimLimited(
   const throttle = reason === null ? null : { queue, reason, inMs }
   const isLimited = staysLimited || picker.hadKeys
   return { jobs, more: mayClaimMore(allowance, outcome), throttle, isLimited, isForOthers: picker.isForOthers }
-}
-
-/** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
-function* dropUnusedRows(queue: string): Plan<void> {
-  yield* change('queue_drop', [{ queue }])
-  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
-  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && enqueueRateOf(enqueueRate) !== null))
-    yield* change('throttle_drop', [{ queue }])
 }
 
 /** Picks the jobs for a claim in run order, and parks the jobs that it has to skip. */
@@ -254,6 +210,3 @@ class JobPicker {
     this.load.add(candidate.bytes)
   }
 }
-
-const byReadiness = (a: Candidate, b: Candidate): number =>
-  b.priority - a.priority || a.run_at - b.run_at || a.seq - b.seq

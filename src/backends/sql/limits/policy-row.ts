@@ -23,6 +23,20 @@ export interface QueueRow {
   readonly pause_since: number | null
   readonly pause_by: string | null
   readonly pause_reason: string | null
+  /** The end of a timed pause. It stays set for a while after `paused` has become 0. */
+  readonly pause_until: number | null
+  readonly fair: number
+  readonly key_rate_limit: number | null
+  readonly key_rate_per_ms: number | null
+  readonly key_rate_burst: number | null
+  /** 1 if claims find the parked jobs through `key_state`. `parked_after` is then the cursor over the hints. */
+  readonly by_key: number
+  /** The highest turn number that a key of this fair queue has received. */
+  readonly last_turn: number
+  /** The cursor of the scan over all keys. */
+  readonly scan_after: string
+  /** 1 while claims continue that scan, because the policy has changed. */
+  readonly is_rescanning: number
   /** Only in `queue_list`: 1 if the row is a placeholder for a topic. The topic's policy, if any, is a separate row. */
   readonly is_topic?: number
   readonly now: number
@@ -60,19 +74,30 @@ export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bu
 export function limitsOf(row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): QueueLimits {
   const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
   if (row === undefined) return { ...NO_LIMITS, enqueueRate }
-  const { rate_limit: limit, rate_per_ms: perMs, rate_burst: burst } = row
-  const rate = limit === null || perMs === null || burst === null ? null : { limit, perMs, burst }
-  return { maxInFlight: row.max_in_flight, rate, maxPerKey: row.max_per_key, enqueueRate }
+  const ratePerKey = rateOf(row.key_rate_limit, row.key_rate_per_ms, row.key_rate_burst)
+  return {
+    maxInFlight: row.max_in_flight,
+    rate: rateOf(row.rate_limit, row.rate_per_ms, row.rate_burst),
+    maxPerKey: row.max_per_key,
+    enqueueRate,
+    ...(ratePerKey !== null && { ratePerKey }),
+    ...(row.fair === 1 && { fair: true }),
+  }
 }
+
+const rateOf = (limit: number | null, perMs: number | null, burst: number | null): RateLimit | null =>
+  limit === null || perMs === null || burst === null ? null : { limit, perMs, burst }
 
 /** Returns who paused the queue, why and when. Returns null if it is not paused or these details were not stored. */
 export function pauseOf(row: QueueRow | undefined): NonNullable<QueuePolicy['pause']> | null {
   if (row === undefined || row.paused === 0 || row.pause_since === null) return null
-  return { by: row.pause_by, reason: row.pause_reason, since: row.pause_since }
+  const { pause_by: by, pause_reason: reason, pause_since: since, pause_until: until } = row
+  return { by, reason, since, ...(until !== null && { until }) }
 }
 
 /** Returns the parameters of `queue_set`. */
-export function queueRow({ queue, paused, pause, maxInFlight, rate, maxPerKey }: QueuePolicy, bucket: Bucket): Row {
+export function queueRow(policy: QueuePolicy, bucket: Bucket): Row {
+  const { queue, paused, pause, maxInFlight, rate, maxPerKey, ratePerKey, fair } = policy
   return {
     queue,
     paused: paused ? 1 : 0,
@@ -86,5 +111,10 @@ export function queueRow({ queue, paused, pause, maxInFlight, rate, maxPerKey }:
     pause_since: pause?.since ?? null,
     pause_by: pause?.by ?? null,
     pause_reason: pause?.reason ?? null,
+    pause_until: pause?.until ?? null,
+    key_rate_limit: ratePerKey?.limit ?? null,
+    key_rate_per_ms: ratePerKey?.perMs ?? null,
+    key_rate_burst: ratePerKey?.burst ?? null,
+    fair: fair === true ? 1 : 0,
   }
 }

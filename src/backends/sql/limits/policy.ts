@@ -3,10 +3,13 @@
  * no job is claimed after a pause has returned, and a new limit counts every running job.
  */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { PolicyChange, QueuePolicy, QueueUsage, Reply, Request, ThrottleCount } from '../../protocol/index.ts'
 import { FULL_KEYS_MAX } from '../../protocol/index.ts'
+import { pauseAfter } from '../../shared/key-flow.ts'
 import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, tokensAt } from '../../shared/limits.ts'
-import { atomically, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
+import { indexBacklog, statusOf } from './keys/key-index.ts'
 import {
   bucketOf,
   type EnqueueRateRow,
@@ -18,16 +21,19 @@ import {
   queueRow,
 } from './policy-row.ts'
 
-export function* policy(
-  { changes, usage = [] }: Request<'queue.policy'>,
-  fence: (() => Plan<unknown>) | null,
-): Plan<Reply<'queue.policy'>> {
+/** Waits for the claims in progress. Null if the dialect runs one writer at a time. */
+export type Fence = (() => Plan<unknown>) | null
+
+export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence: Fence): Plan<Reply<'queue.policy'>> {
   if (changes.length > 0) {
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
       for (const one of changes) yield* changeQueue(one)
     })
   }
+  let isIndexing = false
+  for (const { queue, fair } of changes)
+    if (fair === true && (yield* atomically(() => indexBacklog(queue)))) isIndexing = true
   const rows = yield* read<QueueRow>('queue_list', [{}])
   const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
   const used: QueueUsage[] = []
@@ -35,7 +41,7 @@ export function* policy(
     const same = (row: { readonly lane: string }): boolean => row.lane === queue
     used.push(yield* usageOf(queue, rows.find(same), enqueueRates.find(same)))
   }
-  return { policies: policiesOf(rows, enqueueRates), usage: used }
+  return { policies: policiesOf(rows, enqueueRates), usage: used, ...(isIndexing && { isIndexing }) }
 }
 
 function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
@@ -52,35 +58,61 @@ function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRat
   })
 }
 
-const NOW = 0
-
-/** Pausing a queue that is already paused replaces `by` and `reason`, but keeps the original time. */
-function pauseAfter(row: QueueRow | undefined, { paused, pause }: PolicyChange): Pick<QueuePolicy, 'pause'> {
+/** Returns whether the queue is paused after the change, with the details if there are any. */
+function* pauseStateAfter(
+  row: QueueRow | undefined,
+  requested: PolicyChange,
+): Plan<Pick<QueuePolicy, 'paused' | 'pause'>> {
   const before = pauseOf(row)
-  if (paused === undefined) return before === null ? {} : { pause: before }
-  return paused ? { pause: { by: null, reason: null, ...pause, since: before?.since ?? NOW } } : {}
+  const paused = requested.paused ?? row?.paused === 1
+  // An older release pauses without details. Such a pause has no end, so no other pause is longer.
+  const isKept = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
+  if (!paused || isKept) return { paused }
+  const { now } = row ?? (yield* statusOf(requested.queue))
+  const pause = pauseAfter(before, requested, now)
+  return { paused, ...(pause !== null && { pause }) }
+}
+
+/** Clears the timed pauses that have run out. Until then, reads of the policy already report them as ended. */
+export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
+  const ended = rows.filter(({ paused, pause_until }) => paused === 0 && pause_until !== null)
+  yield* change('queue_resume', byQueue(ended.map(({ lane }) => lane)))
+}
+
+/** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
+export function* dropUnusedRows(queue: string): Plan<void> {
+  yield* change('queue_drop', [{ queue }])
+  const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
+  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && enqueueRateOf(enqueueRate) !== null))
+    yield* change('throttle_drop', [{ queue }])
 }
 
 function* changeQueue(requested: PolicyChange): Plan<void> {
-  const { queue, paused } = requested
+  const { queue } = requested
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const [rateRow] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
   const before = limitsOf(row, rateRow)
   const after = changed(before, requested)
-  const isPaused = paused ?? row?.paused === 1
+  const pauseState = yield* pauseStateAfter(row, requested)
+  const isFair = after.fair === true
+  // The ranks and wake times of the keys depend on these two settings.
+  const mustRescan =
+    isFair !== (before.fair === true) || !isDeepStrictEqual(before.ratePerKey ?? null, after.ratePerKey ?? null)
   const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
-  const needsLimitedClaim = limitsClaims(after) || hasParked
-  if (isPaused || needsLimitedClaim) {
+  const needsLimitedClaim = limitsClaims(after) || hasParked || mustRescan || row?.by_key === 1
+  if (pauseState.paused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
-    const policy = { queue, paused: isPaused, ...pauseAfter(row, requested), ...after }
+    const policy = { queue, ...pauseState, ...after }
     const set = { ...queueRow(policy, bucket), limited: needsLimitedClaim ? 1 : 0 }
     yield* change('queue_set', [set])
+    if (mustRescan) yield* change('queue_rescan', [{ queue }])
   } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
   const isTopic = (rateRow?.partitions ?? null) !== null
-  if (after.enqueueRate !== null || isTopic) {
+  if (after.enqueueRate !== null || isTopic || isFair) {
     const rate = after.enqueueRate
     const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(rateRow))
     yield* change(isTopic ? 'topic_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
+    if (mustRescan) yield* change('gate_fair', [{ queue, fair: Number(isFair) }])
   } else if (rateRow !== undefined) yield* change('gate_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
 }
@@ -114,7 +146,8 @@ function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRate
   const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
   const { inFlight, keys } = yield* runningCounts(queue)
   const full = [...keys].filter(([, running]) => maxPerKey !== null && running >= maxPerKey).map(([key]) => key)
-  const [parked] = yield* read<{ jobs: number }>('parked_count', [{ queue }])
+  // A fair queue parks every ready job, so the count would say nothing about its limits.
+  const [parked] = row?.fair === 1 ? [] : yield* read<{ jobs: number }>('parked_count', [{ queue }])
   const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
   const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
   return {

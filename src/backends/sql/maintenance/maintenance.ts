@@ -7,9 +7,11 @@ import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type Type
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { isLabel, labelOf, typeIn } from '../jobs/deferred-types.ts'
+import { isLabel, labelOf, NO_KEY, typeIn } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { FINISH_DEFAULTS } from '../jobs/finish.ts'
+import { maintainKeys } from '../limits/keys/key-change.ts'
+import { endPauses, type Fence } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
 import { byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
@@ -18,7 +20,7 @@ import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
 import type { Trim } from './retention-by-count.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
-export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<Reply<'store.maintain'>> {
+export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence: Fence): Plan<Reply<'store.maintain'>> {
   const { limit, keepCounts } = request
   if (request.isContinuation !== true) trim.forget()
   let pruned = yield* change('archive_prune', [{ limit }])
@@ -36,6 +38,8 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   }
   const deadlined = overdue.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
+  yield* endPauses(queues)
+  const hasMoreKeys = yield* maintainKeys(queues, limit, fence)
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
@@ -45,7 +49,9 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim): Plan<
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const isFeedLong = yield* pruneFeed()
   const more =
-    isFeedLong || [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
+    isFeedLong ||
+    hasMoreKeys ||
+    [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
   return {
     pruned,
     outputsDropped,
@@ -64,7 +70,7 @@ function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]>
   for (const { lane: queue, limited } of queues) {
     const limit = DEFERRED_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
-    const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit }])
+    const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: NO_KEY, limit }])
     for (const { key } of keys) if (isLabel(key)) deferred.push({ queue, type: typeIn(key) })
   }
   return deferred

@@ -26,6 +26,7 @@ import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
 import { readClaimed, type TimedRow } from '../../../sql/jobs/row.ts'
 import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
+import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
 import { inClaimOrder } from './lock-order.ts'
@@ -135,6 +136,7 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   }
   // Paused queues are skipped: nothing in them is promoted or expired.
   const rows = yield* read<QueueRow>('queue_list', [{}])
+  yield* endPauses(rows)
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
   yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)

@@ -14,6 +14,7 @@ import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
 import { type ClaimLease, type ClaimRow, readClaimed } from '../../../sql/jobs/row.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
+import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
 import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
 
@@ -54,8 +55,16 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
     }
     if (isMany && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
     if (occupied?.has(queue) === false) continue
-    const [policy] = yield* read<{ paused: number; limited: number }>('queue_find', [{ queue }])
-    if (policy?.paused === 1) continue
+    const [policy] = yield* read<Pick<QueueRow, 'paused' | 'pause_until' | 'limited'>>('queue_find', [{ queue }])
+    if (policy?.paused === 1) {
+      const until = policy.pause_until
+      if (until === null) continue
+      if (until > now) {
+        dueAt = Math.min(dueAt ?? until, until)
+        continue
+      }
+      yield* change('queue_resume', [{ queue }])
+    }
     const firstDueAt = yield* nextDueAt(queue)
     if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
     const expiry = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }

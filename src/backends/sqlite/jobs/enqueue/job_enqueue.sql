@@ -20,5 +20,5 @@ SELECT
 FROM (SELECT now, coalesce(?, now + ?) AS run_at FROM (SELECT ? AS now)) AS eligible
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND id = ?)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND lane = ? AND idempotency_key = ?)
-  AND NOT EXISTS (SELECT 1 FROM holdfast_gate WHERE ns = ? AND lane = ? AND (topic = 1 OR ? = 0))
+  AND NOT EXISTS (SELECT 1 FROM holdfast_gate WHERE ns = ? AND lane = ? AND (topic = 1 OR ? = 0 AND rate_limit > 0))
 ON CONFLICT DO NOTHING

@@ -1,0 +1,66 @@
+/** Changes the overrides and pauses of keys, and removes the state of idle keys. */
+import type { Reply, Request } from '../../../protocol/index.ts'
+import { limitsClaims } from '../../../shared/limits.ts'
+import { atomically, change, type Plan, read } from '../../plan.ts'
+import { dropUnusedRows, type Fence } from '../policy.ts'
+import type { QueueRow } from '../policy-row.ts'
+import { KEYS_PER_BATCH, KeyIndex, keysAfter, keysIn, statusOf } from './key-index.ts'
+
+/** Runs `plan` under the lock on the queue's policy, after making sure that claims serve the queue by key. */
+function* withKeys<T>(queue: string, fence: Fence, plan: (row: QueueRow) => Plan<T>): Plan<T> {
+  for (let isFenced = false; ; isFenced = true) {
+    const result = yield* atomically(function* () {
+      if (isFenced) {
+        // Claims on an ordinary queue lock no row, so only the fence waits for them.
+        if (fence !== null) yield* fence()
+        yield* change('queue_rescan', [{ queue }])
+      }
+      const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+      return row?.by_key === 1 ? { value: yield* plan(row) } : null
+    })
+    if (result !== null) return result.value
+  }
+}
+
+export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fence): Plan<Reply<'key.change'>> {
+  if (changes.length === 0) return {}
+  return yield* withKeys(queue, fence, function* (row) {
+    const index = new KeyIndex(row)
+    const { table } = index
+    const keys = keysIn(changes)
+    yield* table.load(keys)
+    for (const one of changes) table.get(one.key).apply(one, table.now)
+    yield* table.refresh(keys)
+    yield* index.save()
+    return {}
+  })
+}
+
+/** Returns true if some queue has more work than one call does. */
+export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence: Fence): Plan<boolean> {
+  const names = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ lane }) => lane))
+  // An enqueue that saw a fair queue can commit after the queue has become an ordinary one again.
+  // @guard sql-late-hint-reopens-keys
+  for (const { lane } of yield* read<{ lane: string }>('hint_queues', [{}])) names.add(lane)
+  let hasMore = false
+  for (const queue of names) if (yield* withKeys(queue, fence, (row) => maintainQueue(row, limit))) hasMore = true
+  return hasMore
+}
+
+function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
+  const { lane: queue, now } = row
+  // Claims on this queue wait meanwhile, so the batch is no larger than theirs.
+  const limit = Math.min(rowsMax, KEYS_PER_BATCH)
+  const index = new KeyIndex(row)
+  const { limits } = index.table
+  const expired = keysIn(yield* read('key_expired', [{ queue, until: now, limit }]))
+  yield* index.table.refresh(expired)
+  const status = yield* statusOf(queue)
+  const hasMore = (yield* index.update(status, KEYS_PER_BATCH, true)) || expired.length >= limit
+  const mayEnd = limits.fair !== true && (limits.ratePerKey ?? null) === null && !hasMore
+  const isUnused = mayEnd && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* statusOf(queue)).has_hints === 0
+  if (isUnused) index.set({ by_key: 0 })
+  yield* index.save()
+  if (isUnused && row.paused === 0 && !limitsClaims(limits)) yield* dropUnusedRows(queue)
+  return hasMore
+}

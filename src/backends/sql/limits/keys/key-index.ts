@@ -1,0 +1,127 @@
+/**
+ * Keeps `key_state` in step with the parked jobs of a queue. Claims and maintenance each do one bounded batch of:
+ *
+ * - Hints. An enqueue into a fair queue parks its jobs and inserts a hint per key, in the same transaction. It locks
+ *   nothing that a claim needs. A hint is deleted only before the key's jobs are read, so a job that commits after its
+ *   key was removed as empty still has its hint.
+ * - Ready jobs. Retries, due jobs and an existing backlog are in the ready index. A fair queue parks them by key.
+ * - Keys whose pause or rate limit has ended.
+ * - A scan over all keys. Claims run it after a policy change. Maintenance always runs it, which removes keys whose jobs
+ *   were cancelled, and finds jobs that were parked without a hint.
+ */
+import { NO_KEY } from '../../jobs/deferred-types.ts'
+import { change, type Plan, read } from '../../plan.ts'
+import { limitsOf, type QueueRow } from '../policy-row.ts'
+import type { Candidate } from '../queue-claim.ts'
+import { KeyTable } from './key-table.ts'
+
+/** How many keys of each kind one claim brings up to date, unless it asks for more jobs than that. */
+export const KEYS_PER_BATCH = 250
+/** A batch parks this many ready jobs per key that it may update. */
+const JOBS_PER_KEY = 4
+
+export interface KeyStatus {
+  readonly has_ready: number
+  readonly has_hints: number
+  readonly wake_at: number | null
+  readonly limited_until: number | null
+  readonly now: number
+}
+
+export function* statusOf(queue: string): Plan<KeyStatus> {
+  const [status] = yield* read<KeyStatus>('key_status', [{ queue }])
+  return status ?? { has_ready: 0, has_hints: 0, wake_at: null, limited_until: null, now: 0 }
+}
+
+/** Orders keys by their UTF-8 bytes, as both databases do. */
+export const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b))
+
+export const keysIn = (rows: readonly { readonly key: string }[]): string[] => rows.map(({ key }) => key)
+
+/** Returns the first keys after `after` that have parked jobs or state. `withSettings` ignores other state. */
+export function* keysAfter(queue: string, after: string, limit: number, withSettings = false): Plan<string[]> {
+  const page = { queue, after, limit, with_settings: Number(withSettings) }
+  const parked = yield* read<{ key: string }>('parked_keys', [page])
+  const stored = yield* read<{ key: string }>('key_page', [page])
+  return [...new Set(keysIn([...parked, ...stored]))].sort(byBytes).slice(0, limit)
+}
+
+type Progress = Pick<QueueRow, 'rate_debt' | 'rate_at' | 'parked_after' | 'scan_after' | 'is_rescanning' | 'by_key'>
+
+/** The caller must hold the lock on `row`. */
+export class KeyIndex {
+  readonly table: KeyTable
+  private readonly queue: string
+  /** The columns of the queue's row that have changed. */
+  private progress: Partial<Progress> = {}
+
+  constructor(private readonly row: QueueRow) {
+    this.queue = row.lane
+    this.table = new KeyTable(row.lane, limitsOf(row, undefined), row.now, row.last_turn)
+  }
+
+  /** Does one batch of the pending work. Returns true if there may be more. */
+  *update(status: KeyStatus, limit: number, isScanning = this.row.is_rescanning === 1): Plan<boolean> {
+    const { queue, table } = this
+    const isDue = status.wake_at !== null && status.wake_at <= table.now
+    const due = isDue ? keysIn(yield* read('key_due', [{ queue, until: table.now, limit }])) : []
+    const jobsMax = limit * JOBS_PER_KEY
+    const parked = table.isFair && status.has_ready === 1 ? yield* this.parkReady(jobsMax) : []
+    const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : { keys: [], hasMore: false }
+    const scanned = isScanning ? yield* this.scan(limit) : []
+    yield* table.refresh([...due, ...parked, ...hints.keys, ...scanned])
+    yield* table.save()
+    const isRescanning = this.row.is_rescanning === 1 && scanned.length >= limit
+    return due.length >= limit || parked.length >= jobsMax || hints.hasMore || isRescanning
+  }
+
+  /** Parks the first ready jobs, and returns the key of each. */
+  private *parkReady(limit: number): Plan<readonly string[]> {
+    const jobs = yield* read<Candidate>('ready_keys', [{ queue: this.queue, limit, offset: 0 }])
+    yield* change(
+      'job_park',
+      jobs.map(({ seq, key }) => ({ seq, label: key === null ? NO_KEY : null })),
+    )
+    return jobs.map(({ key }) => key ?? NO_KEY)
+  }
+
+  /** Returns hinted keys in the order of their enqueues. The cursor wraps around, so that every key is reached. */
+  private *takeHints(limit: number): Plan<{ readonly keys: readonly string[]; readonly hasMore: boolean }> {
+    const after = this.row.parked_after
+    const hints = yield* read<{ key: string; seq: number }>('hint_take', [{ queue: this.queue, after, limit }])
+    const keys = keysIn(hints.toSorted((a, b) => a.seq - b.seq))
+    const isFull = keys.length >= limit
+    this.set({ parked_after: isFull ? (keys.toSorted().at(-1) ?? '') : '' })
+    return { keys, hasMore: isFull || after !== '' }
+  }
+
+  private *scan(limit: number): Plan<readonly string[]> {
+    const keys = yield* keysAfter(this.queue, this.row.scan_after, limit)
+    this.set(keys.length < limit ? { scan_after: '', is_rescanning: 0 } : { scan_after: keys.at(-1) ?? '' })
+    return keys
+  }
+
+  set(progress: Partial<Progress>): void {
+    this.progress = { ...this.progress, ...progress }
+  }
+
+  /** Saves the keys and the queue's row. It must be the last call. */
+  *save(): Plan<void> {
+    const { queue, row, table } = this
+    yield* table.save()
+    const changes = { ...this.progress, last_turn: table.lastTurn }
+    const isChanged = Object.entries(changes).some(([column, value]) => row[column as keyof QueueRow] !== value)
+    if (isChanged) yield* change('queue_advance', [{ ...row, ...changes, queue }])
+  }
+}
+
+/** Indexes one large batch of a queue that was just made fair. Returns true if there may be more. */
+export function* indexBacklog(queue: string): Plan<boolean> {
+  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  if (row?.by_key !== 1) return false
+  const index = new KeyIndex(row)
+  // Hints are left to claims. Producers can add them as fast as they are taken, and the caller waits for the end.
+  const hasMore = yield* index.update({ ...(yield* statusOf(queue)), has_hints: 0, wake_at: null }, 2 * KEYS_PER_BATCH)
+  yield* index.save()
+  return hasMore
+}

@@ -1,0 +1,249 @@
+/**
+ * Picks the jobs of one claim from a queue that is served by key. It reads the next keys from `key_state` and a few
+ * parked jobs of each. A fair queue takes them in weighted round robin. Any other queue merges them with its ready jobs
+ * in run order, and parks the ready jobs whose key is blocked.
+ *
+ * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
+ */
+import type { Load } from '../../../shared/claim-bytes.ts'
+import { keyAllowance } from '../../../shared/key-flow.ts'
+import { isLabel, labelOf, NO_KEY, typeIn } from '../../jobs/deferred-types.ts'
+import { change, groupBy, type Plan, read } from '../../plan.ts'
+import { byReadiness, type Candidate, type QueueClaim } from '../queue-claim.ts'
+import { byRank, type KeyRow, type KeyState, type KeyTable, type Rank, rankOf } from './key-table.ts'
+
+/** A claim stops after this much work that starts no job: parking a job, or removing a key that has become empty. */
+const SKIPPED_MAX = 1_000
+
+/** The jobs of one key or label, or the ready jobs if `state` is null. */
+interface Source {
+  readonly state: KeyState | null
+  /** The jobs that were read and are not yet taken. */
+  readonly jobs: Candidate[]
+  readonly seen: Set<number>
+  /** The limit of the latest read. */
+  limit: number
+  isDrained: boolean
+}
+
+type KeySource = Source & { readonly state: KeyState }
+
+const needsRead = ({ jobs, isDrained }: Source): boolean => jobs.length === 0 && !isDrained
+
+export class KeyPicker {
+  readonly picked: Candidate[] = []
+  /** True if the claim parked jobs for other workers. */
+  isForOthers = false
+  private readonly types: ReadonlySet<string> | null
+  private readonly load: Load
+  private readonly sources: Source[] = []
+  private readonly moved: { readonly job: Candidate; readonly label: string | null; readonly place: string }[] = []
+  /** The keys with parked jobs that the claim has met, including those at their concurrency limit. */
+  private readonly met: KeyState[] = []
+  private skipped = 0
+  private keysRead = 0
+  private hasMoreKeys = true
+  private lastRank: Rank | null = null
+
+  constructor(
+    { claim, load }: QueueClaim,
+    private readonly table: KeyTable,
+    private readonly running: Map<string, number>,
+    private readonly allowed: number,
+  ) {
+    this.types = claim.types === undefined ? null : new Set(claim.types)
+    this.load = load
+  }
+
+  /** True if more jobs might be able to start. */
+  get hasReady(): boolean {
+    return this.hasMoreKeys || this.sources.some((source) => this.isOpen(source))
+  }
+
+  /** True if jobs remain under a key that may not start any. */
+  get hasBlocked(): boolean {
+    return this.met.some((state) => state.rank !== null && this.isBlocked(state))
+  }
+
+  *pick(hasReadyJobs: boolean): Plan<void> {
+    const first = yield* this.openKeys()
+    if (this.table.isFair) yield* this.rotate(first)
+    else {
+      if (hasReadyJobs) this.sources.push(sourceOf(null))
+      yield* this.merge()
+    }
+    yield* this.finish()
+  }
+
+  private *rotate(first: readonly KeySource[]): Plan<void> {
+    let round = first
+    let nextRound: KeySource[] = []
+    while (this.hasRoom()) {
+      for (const source of round) if (yield* this.serveTurn(source)) nextRound.push(source)
+      if (!this.hasRoom()) return
+      if (this.hasMoreKeys) round = yield* this.openKeys()
+      else if (nextRound.length === 0) return
+      else [round, nextRound] = [nextRound, []]
+    }
+  }
+
+  /** Returns true if the key used its whole turn. A turn that is cut short continues in a later claim. */
+  private *serveTurn(source: KeySource): Plan<boolean> {
+    const { state } = source
+    while (this.hasRoom() && this.isOpen(source)) {
+      if (needsRead(source)) yield* this.readMore()
+      if (!this.takeFrom(source)) return false
+      // A job that was parked for another worker counts too, so that a backlog of such jobs delays no other key.
+      state.served += 1
+      if (state.served < state.weight) continue
+      this.table.endTurn(state)
+      return true
+    }
+    return false
+  }
+
+  private *merge(): Plan<void> {
+    while (this.hasRoom()) {
+      if (this.sources.some(needsRead)) yield* this.readMore()
+      let best: Source | undefined
+      let head: Candidate | undefined
+      for (const source of this.sources) {
+        const job = source.jobs[0]
+        if (job === undefined || (head !== undefined && byReadiness(job, head) > 0) || !this.isOpen(source)) continue
+        best = source
+        head = job
+      }
+      const mayBeLate = head === undefined || this.lastRank === null || byRank(this.lastRank, rankOf(head)) < 0
+      if (this.hasMoreKeys && mayBeLate) yield* this.openKeys()
+      else if (best === undefined) return
+      else this.takeFrom(best)
+    }
+  }
+
+  /** Reads the next page of keys, and for each about as many jobs as it will start, plus one. */
+  private *openKeys(): Plan<readonly KeySource[]> {
+    const { table, keysRead: offset } = this
+    const max = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
+    const full = offset > 0 ? 0 : [...this.running.values()].filter((jobs) => jobs >= max).length
+    const limit = Math.max(this.room + full + 1, offset)
+    const rows = yield* read<KeyRow>('key_next', [{ queue: table.queue, limit, offset }])
+    this.keysRead += rows.length
+    this.hasMoreKeys = rows.length >= limit
+    const states = rows.map((row) => table.adopt(row))
+    this.lastRank = states.at(-1)?.rank ?? this.lastRank
+    const own = states.filter(({ key }) => this.mayServe(key))
+    this.met.push(...own)
+    const opened = own.filter((state) => !this.isBlocked(state)).map(sourceOf)
+    const shareOf = ({ state }: KeySource): number => (table.isFair ? state.weight : 1)
+    const shares = opened.reduce((sum, source) => sum + shareOf(source), 0)
+    for (const source of opened)
+      source.limit = Math.min(Math.ceil((this.room * shareOf(source)) / shares), this.free(source.state)) + 1
+    this.sources.push(...opened)
+    yield* this.readJobs(opened)
+    this.skipped += opened.filter(({ jobs }) => jobs.length === 0).length
+    return opened
+  }
+
+  /** Reads further in every source that has run out. Doubling keeps the number of statements small. */
+  private *readMore(): Plan<void> {
+    const sources = this.sources.filter(needsRead)
+    for (const source of sources)
+      source.limit = source.limit === 0 ? this.room + 1 : source.limit * (source.state === null ? 4 : 2)
+    yield* this.readJobs(sources)
+  }
+
+  private *readJobs(sources: readonly Source[]): Plan<void> {
+    const { queue } = this.table
+    const wanted = sources.flatMap(({ state, limit }) => (state === null ? [] : [{ queue, key: state.key, limit }]))
+    const parked = groupBy(yield* read<Candidate>('parked_first', wanted), ({ place }) => place)
+    const keys: string[] = []
+    for (const source of sources) {
+      const { state, limit, seen } = source
+      const jobs =
+        state === null
+          ? yield* read<Candidate>('ready_keys', [{ queue, limit, offset: 0 }])
+          : (parked.get(state.key) ?? [])
+      source.isDrained = jobs.length < limit
+      for (const job of jobs) {
+        if (seen.has(job.seq)) continue
+        seen.add(job.seq)
+        source.jobs.push(job)
+        if (job.key !== null && job.key !== state?.key) keys.push(job.key)
+      }
+    }
+    yield* this.table.load(keys)
+  }
+
+  /** Picks the source's first job, or moves it to where a claim that can run it will look. False if there is none. */
+  private takeFrom(source: Source): boolean {
+    const job = source.jobs.shift()
+    if (job === undefined) return false
+    const state = job.key === null ? null : this.table.get(job.key)
+    if (this.types !== null && !this.types.has(job.type)) {
+      this.isForOthers = true
+      this.move(job, labelOf(job.type))
+    } else if (state !== null && this.isBlocked(state)) this.move(job, state.key)
+    else {
+      if (state !== null) this.running.set(state.key, (this.running.get(state.key) ?? 0) + 1)
+      state?.useToken(this.table.now)
+      this.picked.push({ ...job, isParked: source.state !== null })
+      this.load.add(job.bytes)
+    }
+    return true
+  }
+
+  private move(job: Candidate, place: string): void {
+    this.skipped += 1
+    this.moved.push({ job, place, label: isLabel(place) ? place : null })
+  }
+
+  /** Parks the moved jobs, and gives each key that the claim touched the rank of the jobs that it has left. */
+  private *finish(): Plan<void> {
+    const { table, moved } = this
+    if (this.sources.some(needsRead)) yield* this.readMore()
+    for (const { state, jobs } of this.sources) if (state !== null) table.setHead(state, jobs[0])
+    yield* change(
+      'job_park',
+      moved.map(({ job, label }) => ({ seq: job.seq, label })),
+    )
+    yield* table.load(moved.map(({ place }) => place))
+    for (const { job, place } of moved) {
+      const state = table.get(place)
+      if (state.rank === null || byRank(rankOf(job), state.rank) < 0) table.setHead(state, job)
+      this.met.push(state)
+    }
+  }
+
+  private get room(): number {
+    return this.allowed - this.picked.length
+  }
+
+  private hasRoom(): boolean {
+    return this.room > 0 && !this.load.isFull && this.skipped < SKIPPED_MAX
+  }
+
+  private free(state: KeyState): number {
+    return keyAllowance(state, this.running.get(state.key) ?? 0, this.table.now)
+  }
+
+  private isBlocked(state: KeyState): boolean {
+    // @guard sql-claim-skips-blocked-key
+    return this.free(state) === 0
+  }
+
+  private isOpen({ state, jobs, isDrained }: Source): boolean {
+    return (jobs.length > 0 || !isDrained) && (state === null || !this.isBlocked(state))
+  }
+
+  private mayServe(key: string): boolean {
+    return this.types === null || !isLabel(key) || key === NO_KEY || this.types.has(typeIn(key))
+  }
+}
+
+const sourceOf = <State extends KeyState | null>(state: State): Source & { readonly state: State } => ({
+  state,
+  jobs: [],
+  seen: new Set(),
+  limit: 0,
+  isDrained: false,
+})

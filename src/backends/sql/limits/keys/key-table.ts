@@ -1,0 +1,226 @@
+/**
+ * The state of a queue's keys during one transaction. Keys are loaded from `key_state` on demand, changed in memory, and
+ * saved with one statement. Writers hold the lock on the queue's policy, so nothing else changes these rows meanwhile.
+ *
+ * A key with parked jobs has a rank. Claims serve keys in rank order, and never read a key while `wake_at` is set. In a
+ * fair queue the rank is a turn number, so the least recently served key is next. Otherwise it is the position of the
+ * key's first job in the queue's order. Labels have rows too, but no limits.
+ */
+import type { KeyChange, QueueLimits, RateLimit } from '../../../protocol/index.ts'
+import {
+  activePause,
+  blockedUntil,
+  bucketFullAt,
+  type KeyLimits,
+  type KeySettings,
+  keyRateOf,
+  NEVER,
+  overrideAfter,
+  pauseAfter,
+} from '../../../shared/key-flow.ts'
+import { type Bucket, FULL_BUCKET, NO_LIMITS, taken } from '../../../shared/limits.ts'
+import { isLabel } from '../../jobs/deferred-types.ts'
+import { corrupt } from '../../jobs/row.ts'
+import { change, type Plan, type Row, read } from '../../plan.ts'
+import type { Candidate } from '../queue-claim.ts'
+
+export type Rank = readonly [priority: number, at: number, seq: number]
+
+export const rankOf = ({ priority, run_at, seq }: Pick<Candidate, 'priority' | 'run_at' | 'seq'>): Rank => [
+  0 - priority,
+  run_at,
+  seq,
+]
+
+export const byRank = (a: Rank, b: Rank): number => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
+
+/** The first part of every rank in a fair queue. No job priority maps to it. */
+const TURN = -(2 ** 40)
+
+export interface KeyRow {
+  readonly key: string
+  readonly rank_priority: number | null
+  readonly rank_at: number | null
+  readonly rank_seq: number | null
+  readonly served: number | null
+  readonly wake_at: number | null
+  /** Until then, the key has a limit, a pause or a token bucket that is not full. */
+  readonly limited_until: number | null
+  readonly rate_debt: number | null
+  readonly rate_at: number | null
+  /** The rate limit that the bucket was filled under. Under any other limit, the bucket counts as full. */
+  readonly rate_of: string | null
+  /** `KeySettings` as JSON. */
+  readonly settings: string | null
+}
+
+const NO_SETTINGS: KeySettings = { override: null, pause: null }
+
+const nameOf = (rate: RateLimit | null): string | null =>
+  rate === null ? null : `${rate.limit}/${rate.perMs}/${rate.burst}`
+
+function settingsIn({ key, settings }: KeyRow): KeySettings {
+  if (settings === null) return NO_SETTINGS
+  try {
+    return { ...NO_SETTINGS, ...JSON.parse(settings) }
+  } catch {
+    throw corrupt('key_state.settings: not valid JSON', { key })
+  }
+}
+
+export class KeyState implements KeyLimits, KeySettings {
+  override: KeySettings['override'] = null
+  pause: KeySettings['pause'] = null
+  bucket: Bucket = FULL_BUCKET
+  /** Null if the key has no parked jobs. */
+  rank: Rank | null = null
+  /** How many jobs the key has started in its current turn. */
+  served = 0
+
+  constructor(
+    readonly key: string,
+    private readonly queueLimits: QueueLimits,
+    public stored: KeyRow | null,
+    now: number,
+  ) {
+    if (stored === null) return
+    const { override, pause } = settingsIn(stored)
+    this.override = override
+    this.pause = activePause(pause, now)
+    if (stored.rate_of !== null && stored.rate_of === nameOf(this.rate))
+      this.bucket = { debt: stored.rate_debt ?? 0, at: stored.rate_at ?? 0 }
+    if (stored.rank_seq !== null) this.rank = [stored.rank_priority ?? 0, stored.rank_at ?? 0, stored.rank_seq]
+    this.served = stored.served ?? 0
+  }
+
+  get maxInFlight(): number | null {
+    return this.override?.maxInFlight ?? this.queueLimits.maxPerKey
+  }
+
+  get rate(): RateLimit | null {
+    return keyRateOf(this.queueLimits, this.override)
+  }
+
+  get weight(): number {
+    return this.override?.weight ?? 1
+  }
+
+  apply(keyChange: KeyChange, now: number): void {
+    const rateBefore = nameOf(this.rate)
+    this.override = overrideAfter(this.override, keyChange)
+    this.pause = pauseAfter(this.pause, keyChange, now)
+    if (nameOf(this.rate) !== rateBefore) this.bucket = FULL_BUCKET
+  }
+
+  useToken(now: number): void {
+    const { rate } = this
+    if (rate !== null) this.bucket = taken(rate, this.bucket, now, 1)
+  }
+
+  /** Returns null if the key is idle and needs no row. */
+  toRow(now: number): KeyRow | null {
+    const { key, rank, rate, bucket, override, pause } = this
+    const fullAt = rate === null ? 0 : bucketFullAt(rate, bucket)
+    const hasDebt = fullAt > now
+    const hasSettings = override !== null || pause !== null
+    if (rank === null && !hasDebt && !hasSettings) return null
+    const hasOwnLimit = override !== null && (override.maxInFlight !== null || override.rate !== null)
+    const limitedUntil = hasOwnLimit ? NEVER : Math.max(fullAt, pause === null ? 0 : (pause.until ?? NEVER))
+    return {
+      key,
+      rank_priority: rank?.[0] ?? null,
+      rank_at: rank?.[1] ?? null,
+      rank_seq: rank?.[2] ?? null,
+      served: rank === null || this.served === 0 ? null : this.served,
+      wake_at: rank === null ? null : blockedUntil(this, now),
+      limited_until: limitedUntil > now ? limitedUntil : null,
+      rate_debt: hasDebt ? bucket.debt : null,
+      rate_at: hasDebt ? bucket.at : null,
+      rate_of: hasDebt ? nameOf(rate) : null,
+      settings: hasSettings ? JSON.stringify({ override, pause }) : null,
+    }
+  }
+}
+
+const isSame = (row: KeyRow, stored: KeyRow): boolean =>
+  (Object.keys(row) as (keyof KeyRow)[]).every((column) => row[column] === stored[column])
+
+export class KeyTable {
+  private readonly states = new Map<string, KeyState>()
+  readonly isFair: boolean
+
+  constructor(
+    readonly queue: string,
+    readonly limits: QueueLimits,
+    readonly now: number,
+    public lastTurn = 0,
+  ) {
+    this.isFair = limits.fair === true
+  }
+
+  /** Returns the state of a key. A key that was not loaded is assumed to have no row. */
+  get(key: string): KeyState {
+    return this.states.get(key) ?? this.add(key, null)
+  }
+
+  /** Returns the state for a row that the caller has read. */
+  adopt(row: KeyRow): KeyState {
+    return this.states.get(row.key) ?? this.add(row.key, row)
+  }
+
+  private add(key: string, row: KeyRow | null): KeyState {
+    const state = new KeyState(key, isLabel(key) ? NO_LIMITS : this.limits, row, this.now)
+    this.states.set(key, state)
+    return state
+  }
+
+  *load(keys: Iterable<string>): Plan<void> {
+    const missing = [...new Set(keys)].filter((key) => !this.states.has(key))
+    const rows = missing.map((key) => ({ queue: this.queue, key }))
+    for (const row of yield* read<KeyRow>('key_find', rows)) this.adopt(row)
+    for (const key of missing) this.get(key)
+  }
+
+  /** Moves a key of a fair queue to the end of the rotation. */
+  endTurn(state: KeyState): void {
+    this.lastTurn += 1
+    state.rank = [TURN, 0, this.lastTurn]
+    state.served = 0
+  }
+
+  /** Sets the rank of a key, given its first parked job. A key that is already in the rotation keeps its turn. */
+  setHead(state: KeyState, head: Pick<Candidate, 'priority' | 'run_at' | 'seq'> | undefined): void {
+    if (head === undefined) state.rank = null
+    else if (!this.isFair) state.rank = rankOf(head)
+    else if (state.rank?.[0] !== TURN || this.isWaking(state)) this.endTurn(state)
+  }
+
+  private isWaking(state: KeyState): boolean {
+    return (state.stored?.wake_at ?? null) !== null && blockedUntil(state, this.now) === null
+  }
+
+  /** Updates the ranks of keys from their parked jobs. Keys that are new to a fair queue get their turns in this order. */
+  *refresh(keys: readonly string[]): Plan<void> {
+    const distinct = [...new Set(keys)]
+    yield* this.load(distinct)
+    const rows = distinct.map((key) => ({ queue: this.queue, key, limit: 1 }))
+    const heads = new Map((yield* read<Candidate>('parked_first', rows)).map((head) => [head.place, head]))
+    for (const key of distinct) this.setHead(this.get(key), heads.get(key))
+  }
+
+  /** Writes the keys that have changed, and deletes those that have become idle. */
+  *save(): Plan<void> {
+    const { queue } = this
+    const changed: Row[] = []
+    const idle: Row[] = []
+    for (const state of this.states.values()) {
+      const { key, stored } = state
+      const row = state.toRow(this.now)
+      if (row === null && stored !== null) idle.push({ queue, key })
+      else if (row !== null && (stored === null || !isSame(row, stored))) changed.push({ queue, ...row })
+      state.stored = row
+    }
+    yield* change('key_save', changed)
+    yield* change('key_drop', idle)
+  }
+}

@@ -1,0 +1,45 @@
+/** The types that all claims under a queue's limits share. */
+import type { JobId } from '../../../core/job.ts'
+import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
+import type { Load } from '../../shared/claim-bytes.ts'
+import type { Plan } from '../plan.ts'
+
+export interface Candidate {
+  readonly seq: number
+  readonly id: JobId
+  readonly type: string
+  readonly key: string | null
+  readonly priority: number
+  readonly run_at: number
+  /** The size of the stored payload. */
+  readonly bytes: number
+  readonly isParked: boolean
+  /** The key or type label under which the job is parked. */
+  readonly place?: string
+}
+
+export interface QueueClaim {
+  readonly claim: Claim
+  readonly queue: string
+  readonly requested: number
+  /** The position of the first claimed job within the whole claim. It becomes part of the lease token. */
+  readonly ordinal: number
+  /** The payload bytes of the whole claim, across its queues. */
+  readonly load: Load
+}
+
+export interface QueueClaimResult {
+  readonly jobs: readonly ClaimedJob[]
+  readonly more: boolean
+  readonly throttle: Throttle | null
+  /** False if the queue has no limits and only has jobs deferred for other workers. */
+  readonly isLimited: boolean
+  /** True if this claim deferred jobs for other workers. */
+  readonly isForOthers: boolean
+}
+
+/** Writes the leases for the picked jobs, in the order given. */
+export type Lease = (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>
+
+export const byReadiness = (a: Candidate, b: Candidate): number =>
+  b.priority - a.priority || a.run_at - b.run_at || a.seq - b.seq

@@ -1,0 +1,2 @@
+-- Deletes the state of idle keys.
+DELETE FROM holdfast_key_state WHERE ns = :ns AND lane = :queue AND key = :key
