@@ -32,6 +32,12 @@ const PAGES = [
   ],
   ['schedules', 'Schedules', 'Cron and interval schedules', /^(client\/)?schedules\//],
   ['steps', 'Steps', 'Durable steps, sleeps and signals', /^(client\/steps\/|definitions\/step)/],
+  [
+    'unique-jobs',
+    'Unique jobs',
+    'Unique and debounced jobs, and updating a job',
+    /^(client\/deduplication\/|definitions\/deduplication)/,
+  ],
   ['topics', 'Topics', 'Jobs that run in order by key', /^(client\/topics\/|definitions\/topic)/],
   [
     'streams',

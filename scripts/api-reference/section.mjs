@@ -9,7 +9,7 @@ const KINDS = {
 }
 /** The variable names that the guides use for these interfaces. */
 const RECEIVERS = [
-  [/^(Holdfast|(Schedule|Topic|Stream|Step|Metrics|Dashboard)Client)$/, 'hf'],
+  [/^(Holdfast|(Schedule|Topic|Stream|Step|Deduplication|Metrics|Dashboard)Client)$/, 'hf'],
   [/^(Job|Step)Context$/, 'ctx'],
   [/^JobLogger$/, 'ctx.log'],
   [/^EventStream$/, 'stream'],

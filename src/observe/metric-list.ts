@@ -28,7 +28,7 @@ const storeGauge = metric('gauge', 'store', 'max')
 export const METRICS = {
   holdfast_jobs_enqueued_total: counter(
     ['queue', 'type', 'outcome'],
-    'Enqueued jobs by outcome: created, deduplicated (idempotency key) or refused (enqueue rate limit)',
+    'Enqueued jobs by outcome: created, deduplicated (idempotency, unique or debounce key) or refused (enqueue rate limit)',
   ),
   holdfast_attempts_total: counter(
     ['queue', 'type', 'outcome'],

@@ -91,6 +91,23 @@ test('runs jobs by priority, with delays, idempotency keys, progress and logs', 
   expect((await hf.list({ state: 'completed' })).jobs).toHaveLength(3)
 })
 
+test('deduplicates unique jobs, debounces with a follow-up, and updates a job', async () => {
+  const hf = await client()
+  const unique = await hf.enqueue(double, 1, { unique: 'u', delay: '1h' })
+  expect(await hf.enqueue(double, 2, { unique: 'u' })).toMatchObject({ id: unique.id, deduplicated: true })
+  const debounce = { key: 'd', wait: 0 }
+  const first = await hf.enqueue(double, 3, { debounce })
+  const finish = gate()
+  await work(hf, { handlers: [handle(double, (n) => finish.passed.then(() => n * 2))] })
+  await stateOf(hf, first.id).toBe('running')
+  const followUp = await hf.enqueue(double, 4, { debounce })
+  await hf.enqueue(double, 5, { debounce })
+  await hf.update(unique.id, { input: 6, delay: 0 })
+  finish.open()
+  expect(await Promise.all([first, followUp, unique].map((job) => job.result()))).toEqual([6, 10, 12])
+  expect(await hf.findByKey(double, 'd')).toEqual([])
+})
+
 test('two workers run each job of a batch once, with zero retention', async () => {
   const hf = await client({ keepCompleted: 0 })
   const seen: number[] = []

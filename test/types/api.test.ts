@@ -38,6 +38,29 @@ test('infers the handler input, the handler return type and the result type from
   await hf.close()
 })
 
+test('types the key functions of unique and debounce, and the input of update', async () => {
+  const input = z.object({ id: z.number() })
+  const sync = defineJob('sync', { input, unique: (account) => account.id })
+  defineJob('digest', { input, unique: { key: ({ id }) => id, for: '1h' } })
+  defineJob<{ name: string }>('index', { debounce: { key: ({ name }) => name, wait: '1s' } })
+  // @ts-expect-error the input has no such field
+  defineJob('sync', { input, unique: (account) => account.name })
+  // @ts-expect-error a key is a string or an integer
+  defineJob<{ at: Date }>('index', { debounce: { key: ({ at }) => at, wait: '1s' } })
+  const hf = await connect('memory:')
+  const { id } = await hf.enqueue(sync, { id: 1 })
+  await hf.update(id, { job: sync, input: { id: 2 } })
+  await hf.findByKey(sync, 1)
+  const never = async (): Promise<void> => {
+    // @ts-expect-error the input does not match the job definition
+    await hf.update(id, { job: sync, input: { id: 'two' } })
+    // @ts-expect-error debounce needs a wait
+    await hf.enqueue(plain, { name: 'a' }, { debounce: { key: 1 } })
+  }
+  expectTypeOf(never).toBeFunction()
+  await hf.close()
+})
+
 test('infers the event types of a stream from a type parameter or from schemas', async () => {
   const hf = await connect('memory:')
   const named = hf.stream<{ created: { id: number }; paid: Date }>('named')
