@@ -247,6 +247,24 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       expect(await claim(raw, { limit: 5 })).toMatchObject([{ id: deferred, payload: '3' }])
     })
 
+    it('replaces and releases jobs in a fair queue', async () => {
+      const raw = await harness().raw()
+      const hf = await harness().connect()
+      await hf.setPolicy('default', { fair: true })
+      await hf.pause('default', { key: 'paused' })
+      const owner = await create(raw, debounced(1, {}, { concurrencyKey: 'paused' }))
+      expect(await claim(raw)).toEqual([])
+      await send(raw, debounced(2, {}, { concurrencyKey: 'free' }))
+      const job = await claimOne(raw)
+      expect(job).toMatchObject({ id: owner, payload: '2' })
+      const followUp = await create(raw, debounced(3, {}, { concurrencyKey: 'paused' }))
+      await settle(raw, complete(job))
+      await hf.update(followUp, { input: 4, priority: 1 })
+      expect(await claim(raw)).toEqual([])
+      await hf.resume('default', { key: 'paused' })
+      expect(await claim(raw, { limit: 5 })).toMatchObject([{ id: followUp, payload: '4' }])
+    })
+
     it.runIf(capabilities.durableJobs)('keeps a follow-up and its senders across a restart', async () => {
       const before = await harness().raw()
       await create(before, debounced(1))

@@ -42,6 +42,18 @@ describe('POST jobs/:queue/:id', () => {
     expect(await replaysOf(id)).toBe(2)
   })
 
+  test('reports that a job was not replayed while another job holds its key', async () => {
+    const options = { queue: 'unique', unique: 'k' }
+    const { id } = await client.enqueue('task', 1, options)
+    await client.cancel(id)
+    const current = await client.enqueue('task', 2, options)
+    for (const body of [{}, { once: true }]) await expect(act('replay', id, body)).rejects.toThrow('was not replayed')
+    await client.cancel(current.id)
+    const replay = await act('replay', id, { once: true })
+    expect(await act('replay', id, { once: true })).toEqual(replay)
+    expect(await replaysOf(id)).toBe(1)
+  })
+
   test('restores redacted values that were not changed in an edited input', async () => {
     const at = new Date('2030-01-01')
     const id = await deadJob({ at, card: '4711', to: 'anna', many: 2n })
