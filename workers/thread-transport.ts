@@ -9,6 +9,7 @@ import { parseJobType, parseName } from '../src/core/options/config.ts'
 import { writtenForm } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
+import { resolveConcurrencyKey } from '../src/definitions/concurrency-key.ts'
 import { resolveDeduplication } from '../src/definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
@@ -101,7 +102,7 @@ class ThreadTransport implements ContextTransport {
 function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
-  const plain = withDeduplicationKey(job, input, withKey(job, input, enqueueOptions))
+  const plain = withDeduplicationKey(job, input, withConcurrencyKey(job, input, withKey(job, input, enqueueOptions)))
   const options: ThreadEnqueue = {
     contract,
     options: (sendable(withPlainTimes(plain), 'options') as EnqueueOptions | undefined) ?? null,
@@ -146,6 +147,15 @@ function withKey(
   if (typeof job === 'string' || job.topic === undefined || job.key === undefined) return options
   const key = options?.key ?? (job.key as (input: unknown) => TopicKey)(input)
   return { ...options, topic: options?.topic ?? job.topic, key }
+}
+
+function withConcurrencyKey(
+  job: JobContract | string,
+  input: unknown,
+  options: EnqueueOptions | undefined,
+): EnqueueOptions | undefined {
+  if (typeof job === 'string' || job.concurrencyKey === undefined) return options
+  return { ...options, concurrencyKey: resolveConcurrencyKey(job, input, options?.concurrencyKey) }
 }
 
 /** The key functions of `unique` and `debounce` cannot be cloned either. */

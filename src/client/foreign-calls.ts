@@ -23,6 +23,13 @@ const EQUIVALENTS = {
   sendDebounced: 'hf.enqueue(job, input, { debounce: { key, wait } })',
   getDeduplicationJobId: 'hf.findByKey(job, key)',
   removeDeduplicationKey: 'hf.findByKey(job, key) and hf.cancel(id). A key is freed when its job finishes',
+  ...{ pauseGroup: 'hf.pause(queue, { key })', resumeGroup: 'hf.resume(queue, { key })' },
+  ...{ rateLimit: 'hf.pause(queue, { for })', rateLimitGroup: 'hf.pause(queue, { key, for })' },
+  ...{ getGroups: 'hf.keys(queue)', getGroupJobsCount: 'hf.keys(queue, { keys: [key] })' },
+  setGroupConcurrency: 'hf.setKeyPolicy(queue, key, { maxInFlight })',
+  setGroupRateLimit: 'hf.setKeyPolicy(queue, key, { rate: { limit, per } })',
+  setGlobalConcurrency: 'hf.setPolicy(queue, { maxInFlight })',
+  setGlobalRateLimit: 'hf.setPolicy(queue, { rate: { limit, per } })',
   ...{ retry: REPLAY, retryJobs: REPLAY },
 } as const
 

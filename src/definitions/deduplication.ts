@@ -131,7 +131,7 @@ const DEBOUNCE_CONFLICTS = {
 export const conflictsWithDebounce = (field: keyof typeof DEBOUNCE_CONFLICTS): HoldfastError =>
   invalidArgument(field, `cannot be combined with debounce, because ${DEBOUNCE_CONFLICTS[field]}`)
 
-function callKeyFunction(key: unknown, input: unknown, field: string, type: string): unknown {
+export function callKeyFunction(key: unknown, input: unknown, field: string, type: string): unknown {
   try {
     return (key as (input: unknown) => unknown)(input)
   } catch (cause) {

@@ -18,6 +18,7 @@ import {
 } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
+import { type ConcurrencyKeyContract, parseConcurrencyKeyContract } from './concurrency-key.ts'
 import {
   type DeduplicationChoice,
   type DeduplicationContract,
@@ -60,6 +61,7 @@ export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
   OutputSchema extends StandardSchemaV1 = StandardSchemaV1,
 > extends TopicContract<StandardSchemaV1.InferInput<InputSchema>>,
+    ConcurrencyKeyContract<StandardSchemaV1.InferInput<InputSchema>>,
     DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>> {
   /**
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
@@ -110,6 +112,8 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   /** The topic that orders jobs of this type by key, if any. When it is set, `queue` has the same value. */
   readonly topic?: string
   readonly key?: (input: never) => TopicKey
+  /** Returns the concurrency key for an input, if the definition sets one. */
+  readonly concurrencyKey?: (input: never) => string | null
   /** The validated `unique` option, if any. */
   readonly unique?: NonNullable<ParsedDeduplication<KeyFunction>['unique']>
   /** The validated `debounce` option, if any. */
@@ -125,12 +129,16 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
 
 const CONTRACT_OPTIONS = new Set([
   ...['input', 'output', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
-  ...['topic', 'key', 'unique', 'debounce'],
+  ...['topic', 'key', 'concurrencyKey', 'unique', 'debounce'],
 ])
 
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
-type Untyped<Input, Without extends string = never> = Omit<ContractOptions, 'key' | 'unique' | 'debounce' | Without> &
+type Untyped<Input, Without extends string = never> = Omit<
+  ContractOptions,
+  'key' | 'concurrencyKey' | 'unique' | 'debounce' | Without
+> &
   TopicContract<Input> &
+  ConcurrencyKeyContract<Input> &
   DeduplicationContract<Input>
 
 /**
@@ -188,6 +196,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     input: options.input === undefined ? null : parseSchema(options.input, 'input'),
     output: options.output === undefined ? null : parseSchema(options.output, 'output'),
     ...topic,
+    ...parseConcurrencyKeyContract(options),
     ...parseDeduplicationContract(options, type),
   })
 }
@@ -300,8 +309,8 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
    */
   readonly idempotencyKey?: string | null
   /**
-   * Groups jobs for a concurrency limit, for example by tenant. At most `maxPerKey` jobs of a queue with the same key
-   * run at once (see `setPolicy`). At most 256 bytes.
+   * Groups jobs for fairness, limits and pauses, for example by tenant (see `setPolicy` and `setKeyPolicy`). At most 256
+   * bytes. Default: the key from the job definition. Null means no key.
    */
   readonly concurrencyKey?: string | null
   /** A JSON object for your own use, included in job lists. At most 16 KiB. */

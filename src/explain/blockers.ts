@@ -3,7 +3,7 @@
  * reason that depends on unknown data is omitted rather than guessed.
  */
 
-import type { QueuePolicy } from '../backends/protocol/index.ts'
+import type { KeyUsage, Pause, QueuePolicy } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
@@ -32,6 +32,8 @@ export interface ExplainContext {
   readonly isPaused: boolean | null
   /** Who paused the queue, why and when. Absent if unknown. */
   readonly pause?: QueuePolicy['pause']
+  /** The pause and rate limit of the job's concurrency key. Absent if it has no key or they are unknown. */
+  readonly key?: KeyStatus
   /** Queue position: the number of ready jobs ahead of this one, counted up to `max`. Null if unknown. */
   readonly ahead: { readonly count: number; readonly max: number } | null
   readonly limits: QueueLimits | null
@@ -49,6 +51,11 @@ export interface ExplainContext {
   readonly children?: number
   /** Absent if the job has no steps or they are unknown. */
   readonly steps?: StepStanding
+}
+
+/** The state of a concurrency key, with the rate limit that applies to it. */
+export interface KeyStatus extends Pick<KeyUsage, 'key' | 'pause' | 'blockedBy' | 'blockedForMs'> {
+  readonly rate: NonNullable<QueueLimits['rate']> | null
 }
 
 /** The first job of a partition. The other jobs in the partition wait for it. */
@@ -71,7 +78,12 @@ export type Blocker = Described &
         readonly by?: string | null
         readonly reason?: string | null
         readonly since?: number
+        /** When the pause ends by itself. Absent if it lasts until the queue is resumed. */
+        readonly until?: number
       }
+    /** The job's concurrency key is paused. `until` is absent if the pause lasts until the key is resumed. */
+    | ({ readonly kind: 'key_paused'; readonly concurrencyKey: string } & Pause)
+    | { readonly kind: 'key_rate'; readonly concurrencyKey: string; readonly throttledInMs: number }
     | ({ readonly kind: 'no_worker'; readonly queue: string; readonly lastWorkerId: string | null } & LaneAlias)
     | {
         readonly kind: 'no_handler'
@@ -130,6 +142,7 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
         ...headBlockers(context),
         // Limits and slots do not matter until the job is the head of its partition.
         ...(context.head === undefined ? limitBlockers(job, context.limits) : []),
+        ...keyRateBlockers(job, context),
         ...(context.head === undefined ? backlogBlockers(job, context) : []),
       ]
     case 'running':
@@ -167,16 +180,32 @@ const workersServing = (queue: string, workers: readonly WorkerInfo[]): readonly
 
 function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
   if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }
-  const { by, reason, since } = pause
+  return { kind: 'paused', queue, lane: queue, ...pause, text: `queue ${queue} ${describePause(pause, nowMs)}` }
+}
+
+function keyPauseBlockers(queue: string, { key, nowMs }: ExplainContext): readonly Blocker[] {
+  if (key === undefined || key.pause === null) return []
+  const text = `key ${key.key} in queue ${queue} ${describePause(key.pause, nowMs)}`
+  return [{ kind: 'key_paused', concurrencyKey: key.key, ...key.pause, text }]
+}
+
+function describePause({ by, reason, since, until }: Pause, nowMs: number): string {
   const byText = by === null ? '' : ` by ${by}`
   const why = reason === null ? '' : `: ${reason}`
-  const text = `queue ${queue} has been paused for ${span(Math.max(0, nowMs - since))}${byText}${why}`
-  return { kind: 'paused', queue, lane: queue, by, reason, since, text }
+  const end = until === undefined ? '' : `; the pause ends in ${span(Math.max(0, until - nowMs))}`
+  return `has been paused for ${span(Math.max(0, nowMs - since))}${byText}${why}${end}`
+}
+
+function keyRateBlockers({ queue }: JobRecord, { key }: ExplainContext): readonly Blocker[] {
+  if (key?.blockedBy !== 'rate' || key.blockedForMs === null) return []
+  const limit = key.rate === null ? '' : ` to ${key.rate.limit} per ${span(key.rate.perMs)}`
+  const text = `key ${key.key} in queue ${queue} is rate limited${limit}; its next job can start in ${span(key.blockedForMs)}`
+  return [{ kind: 'key_rate', concurrencyKey: key.key, throttledInMs: key.blockedForMs, text }]
 }
 
 function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): readonly Blocker[] {
   const { isPaused, workers } = context
-  const paused: readonly Blocker[] = isPaused === true ? [pauseBlocker(queue, context)] : []
+  const paused = [...(isPaused === true ? [pauseBlocker(queue, context)] : []), ...keyPauseBlockers(queue, context)]
   if (workers === null) return paused
   const serving = workersServing(queue, workers)
   if (serving.length === 0) return [...paused, noWorker(queue, type, workers)]

@@ -3,7 +3,8 @@
  * explanation omits that detail and does not fail.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { StoredJob, Topic } from '../backends/protocol/index.ts'
+import type { KeyUsage, QueuePolicy, StoredJob, Topic } from '../backends/protocol/index.ts'
+import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 import { onceIdOf } from '../core/replay-id.ts'
@@ -69,25 +70,39 @@ async function statesOf(ids: readonly JobId[], backend: BackendActor): Promise<r
   return ids.map((id, index) => ({ id, state: states[index] ?? null }))
 }
 
-async function policyOf(
-  job: StoredJob,
-  backend: BackendActor,
-): Promise<Pick<ExplainContext, 'isPaused' | 'pause' | 'limits'>> {
+type PolicyContext = Pick<ExplainContext, 'isPaused' | 'pause' | 'limits' | 'key'>
+
+async function policyOf(job: StoredJob, backend: BackendActor): Promise<PolicyContext> {
   const { queue, concurrencyKey } = job
-  const { policies } = await backend.ask('queue.policy', { changes: [] })
-  const policy = policies.find((each) => each.queue === queue)
-  if (policy === undefined) return { isPaused: false, limits: null }
-  const { paused: isPaused, pause, maxInFlight, rate, maxPerKey } = policy
-  const pauseState = { isPaused, ...(pause !== undefined && { pause }) }
-  if (maxInFlight === null && rate === null && maxPerKey === null) return { ...pauseState, limits: null }
+  const [{ policies }, key] = await Promise.all([
+    backend.ask('queue.policy', { changes: [] }),
+    orNull(keyUsageOf(job, backend)),
+  ])
+  const policy: QueuePolicy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
+  const { paused: isPaused, pause, maxInFlight, rate, ratePerKey = null } = policy
+  const maxPerKey = key?.override?.maxInFlight ?? policy.maxPerKey
+  const state = {
+    isPaused,
+    ...(pause !== undefined && { pause }),
+    ...(key !== null && { key: { ...key, rate: key.override?.rate ?? ratePerKey } }),
+  }
+  if (maxInFlight === null && rate === null && maxPerKey === null) return { ...state, limits: null }
   const { usage } = await backend.ask('queue.policy', { changes: [], usage: [queue] })
   const { inFlight = null, tokens = null } = usage[0] ?? {}
   // With an empty bucket, the next token arrives within this time.
   const throttledInMs = rate !== null && tokens !== null && tokens < 1 ? Math.ceil(rate.perMs / rate.limit) : null
   const isKeyed = maxPerKey !== null && concurrencyKey !== null
   const holders = isKeyed ? await holdersOf(queue, concurrencyKey, backend) : null
-  const key = { concurrencyKey, maxPerKey, keyInFlight: holders?.length ?? null, holders }
-  return { ...pauseState, limits: { maxInFlight, inFlight, rate, throttledInMs, ...key } }
+  const keyLimit = { concurrencyKey, maxPerKey, keyInFlight: key?.running ?? holders?.length ?? null, holders }
+  return { ...state, limits: { maxInFlight, inFlight, rate, throttledInMs, ...keyLimit } }
+}
+
+/** Returns null if no key setting can block the job. Topics have no settings per key. */
+async function keyUsageOf(job: StoredJob, backend: BackendActor): Promise<KeyUsage | null> {
+  const { queue, concurrencyKey, partition, state } = job
+  if (concurrencyKey === null || partition !== null || state === 'running' || state === 'waiting') return null
+  const { keys } = await backend.ask('key.list', { queue, keys: [concurrencyKey], limit: 1, cursor: null })
+  return keys[0] ?? null
 }
 
 /**

@@ -177,6 +177,7 @@ function inHandlerMs({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs
 /** The suggested action for each kind of blocker. Blockers that clear on their own have none. */
 const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   paused: 'Resume the queue when the pause is no longer needed (holdfast resume QUEUE).',
+  key_paused: 'Resume the key when the pause is no longer needed: hf.resume(queue, { key }).',
   no_worker: 'Start a worker for the queue, or find out why its workers stopped (holdfast workers).',
   no_handler: 'Start a worker with a handler for this job type. Until then, the job keeps its position in the queue.',
   owner_silent: "Check the worker's process and host. The lease expires automatically.",
@@ -196,8 +197,9 @@ function adviceOn(blockers: readonly Blocker[]): string | null {
   return left.map(adviceFor).find((advice) => advice !== undefined) ?? null
 }
 
-/** Waiting for a parent needs no action, unless that parent has failed. */
+/** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
 function adviceFor(blocker: Blocker): string | undefined {
+  if ((blocker.kind === 'paused' || blocker.kind === 'key_paused') && blocker.until !== undefined) return undefined
   if (blocker.kind !== 'waiting_for_parent') return ADVICE[blocker.kind]
   return blocker.parents.some(({ state }) => state === 'dlq' || state === 'cancelled')
     ? 'Fix the parent that failed, then replay it. This job keeps waiting until that replay completes.'

@@ -52,6 +52,7 @@ import { graphSuite } from './graph.suite.ts'
 import { idempotencySuite } from './idempotency.suite.ts'
 import { jobClaimSuite } from './job-claim.suite.ts'
 import { jobEnqueueSuite } from './job-enqueue.suite.ts'
+import { keyClientSuite } from './key-client.suite.ts'
 import { keyLimitsSuite } from './key-limits.suite.ts'
 import { leaseSuite } from './lease.suite.ts'
 import { leaseKeeperSuite } from './lease-keeper.suite.ts'
@@ -123,6 +124,7 @@ const SUITES = [
   policyWorkerSuite,
   fairSuite,
   keyLimitsSuite,
+  keyClientSuite,
   unknownTypeSuite,
   topicSuite,
   streamSuite,

@@ -290,6 +290,10 @@ describe('numbers and options', () => {
     ['queueName', 'queue', /run concurrently.*use a topic/],
     ['parent', 'after', /A BullMQ parent runs last/],
     ['group', 'concurrencyKey', /maxPerKey/],
+    ['group', 'handlers', /concurrencyKey.*fair, maxPerKey, ratePerKey/],
+    ['groupKey', 'limit', /concurrencyKey.*ratePerKey/],
+    ['limiter', 'handlers', /rate: \{ limit, per \}.*groupKey, use ratePerKey/],
+    ['rateLimit', 'rate', /did you mean rate\?.*burst/],
     ['removeOnComplete', 'queue', /pass \{ count \}/],
   ])('the hint for %s states how Holdfast differs', (name, known, difference) => {
     expect(() => refuseUnknown({ [name]: 1 }, new Set([known]), 'options')).toThrow(difference)

@@ -14,7 +14,6 @@ import {
   parseInteger,
   parseJobType,
   parseName,
-  parseShortText,
   parseText,
   refuseUnknown,
 } from '../../core/options/config.ts'
@@ -22,6 +21,7 @@ import { refuseOrigin } from '../../core/origin.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { extended } from '../../core/values/extended.ts'
+import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
 import { resolveDeduplication } from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
@@ -78,6 +78,7 @@ export type EnqueueTarget = Pick<
   | 'input'
   | 'topic'
   | 'key'
+  | 'concurrencyKey'
   | 'unique'
   | 'debounce'
 >
@@ -166,10 +167,7 @@ function toDefinition(
       idempotencyKey === undefined || idempotencyKey === null
         ? null
         : parseText(idempotencyKey, 'idempotencyKey', LIMITS.idempotencyKeyChars),
-    concurrencyKey:
-      concurrencyKey === undefined || concurrencyKey === null
-        ? null
-        : parseShortText(concurrencyKey, 'concurrencyKey', LIMITS.concurrencyKeyBytes),
+    concurrencyKey: resolveConcurrencyKey(target, input, concurrencyKey),
     metadata,
     traceId: traceId === undefined ? findTraceId(metadata, input) : parseText(traceId, 'traceId', LIMITS.nameChars),
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),

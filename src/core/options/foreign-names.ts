@@ -13,6 +13,7 @@ interface Equivalent {
 const ATTEMPTS = ['maxAttempts', 'retry']
 const START = ['runAt', 'startAt']
 const IN_MILLISECONDS = "A number is milliseconds; write seconds as a duration such as '30s'"
+const BURST = 'It is a token bucket that allows limit starts at once, unless you set a lower burst'
 const IDEMPOTENCY =
   'It drops every later job with the same key for as long as the first job is retained, even after that job has finished (by default 7 days, and forever for a dead letter)'
 
@@ -82,13 +83,18 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
   [['pattern'], { names: ['cron'] }],
   [['tz', 'timezone'], { names: ['timeZone'] }],
   [
-    ['group'],
+    ['group', 'groupId', 'groupKey', 'tenant', 'fairnessKey'],
     {
       names: ['concurrencyKey'],
       difference:
-        'It only limits concurrency, once hf.setPolicy(queue, { maxPerKey }) is set; for strict order per key, use a topic',
+        'It has no effect until hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }) is set; for strict order per key, use a topic',
     },
   ],
+  [['limiter', 'rateLimit'], { names: ['rate'], difference: `It takes { limit, per }. ${BURST}` }],
+  [['groupConcurrency'], { names: ['maxPerKey'] }],
+  [['max'], { names: ['limit'] }],
+  [['duration', 'period'], { names: ['per', 'for'] }],
+  [['fairnessWeight'], { names: ['weight'] }],
   [['lockDuration'], { names: ['lease'] }],
   [
     ['visibilityTimeout'],
@@ -123,8 +129,14 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   [['handler', 'processor', 'run'], 'pass handlers to a worker: hf.worker({ handlers: [handle(job, handler)] })'],
   [
     ['limiter', 'rateLimit'],
-    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } })',
+    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } }). For a limit per group or groupKey, use ratePerKey with a concurrencyKey',
   ],
+  [
+    ['group', 'groupId', 'groupKey', 'groupConcurrency', 'fairnessKey'],
+    'give the jobs a concurrencyKey, and set hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }). To pause one group, use hf.pause(queue, { key })',
+  ],
+  [['fair', 'maxPerKey', 'ratePerKey'], 'set it for the whole queue with hf.setPolicy(queue, policy)'],
+  [['weight', 'fairnessWeight'], 'set the weight of a concurrency key with hf.setKeyPolicy(queue, key, { weight })'],
   [
     ['removeOnComplete'],
     'set retention in connect(url, { keepCompleted }). A number is milliseconds; to keep a number of jobs, pass { count }',

@@ -102,6 +102,8 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
       return jobLinks([blocker.jobId])
     case 'limit':
     case 'rate':
+    case 'key_rate':
+    case 'key_paused':
       return queueLink(queue)
     case 'busy':
       return link(jobsIn(queue, 'state=running'), 'View running jobs')
