@@ -37,6 +37,8 @@ const DRAINING: Readonly<Record<string, string>> = {
   job_promote: 'lets jobs run and finish',
   job_remove: 'removes jobs',
   job_ack_and_claim: 'finishes jobs, and workers must reach the jobs that fill the memory',
+  key_change: 'an operator may need to pause or resume a key just then; writes one record per key',
+  key_maintain: 'removes the state of idle keys, and indexes jobs so that workers can reach them',
   keyspace_step: 'a started migration must finish; writes one number',
   queue_expire_deadlines: 'finishes jobs',
   queue_drop: 'deletes the keys of an empty queue',

@@ -13,7 +13,7 @@ const SCAN_MAX = 400
 const DIGESTS_MAX = 100
 
 const limit = (inFlight: string | number, rate: string, perKey: string | number, gate = '-') =>
-  queue.run('queue_policy', ['-', inFlight, rate, perKey, gate, ''])
+  queue.run('queue_policy', ['-', inFlight, rate, perKey, gate, '', '', '', '-', '-'])
 const claimed = (reply: ScriptReply): readonly string[] => (reply as readonly ScriptReply[])[4] as readonly string[]
 const claim = async (count: number): Promise<readonly string[]> =>
   claimed(await queue.run('job_claim', [count, 'w', 'n', 60_000, 0]))

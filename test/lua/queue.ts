@@ -28,6 +28,8 @@ export class Queue {
   private readonly topic = new QueueKeys(NAMESPACE, QUEUE, true)
   /** A queue whose jobs have dependencies. */
   private readonly linked = new QueueKeys(NAMESPACE, 'linked')
+  /** A fair queue whose backlog is not indexed yet. */
+  private readonly fair = new QueueKeys(NAMESPACE, 'fair')
   /** A partition of a stream. */
   private readonly partition = new QueueKeys(NAMESPACE, '$orders/0')
 
@@ -69,6 +71,7 @@ export class Queue {
     if (name === 'dependency_probe') return ['untold', 'leaving', 'questions'].map((role) => this.linked.key(role))
     if (this.scripts[name].keys.includes('positions') || this.scripts[name].keys.includes('events'))
       return this.partition.of(this.scripts[name])
+    if (name.startsWith('key_')) return this.fair.of(this.scripts[name])
     if (name.startsWith('dependency_')) return this.linked.of(this.scripts[name])
     return (name.startsWith('topic_') ? this.topic : this.keys).of(this.scripts[name])
   }
@@ -166,6 +169,7 @@ export class Queue {
     await this.fillTopic()
     await this.fillDependencies()
     await this.fillStream()
+    await this.fillFair()
     return tokens
   }
 
@@ -183,6 +187,13 @@ export class Queue {
     const cancel = ending.get('job_cancel')
     if (cancel === undefined) throw new Error('job_cancel has no dependency variant')
     await this.call(cancel, [0, 0, '{}', 'o1', 'o2'], this.linked.of(cancel))
+  }
+
+  private async fillFair(): Promise<void> {
+    const run = (name: ScriptName, args: readonly Argument[]) => this.run(name, args, this.fair.of(this.scripts[name]))
+    await run('job_enqueue', ['a1', '@1 a 0    ', 't\n\nu', 'b1', '@1 b 5    ', 't\n\nu', 'n1', '', 't\n\nu'])
+    await run('queue_policy', ['-', '-', '-', '-', '-', '', '', '', 1, '-'])
+    await run('key_change', ['b', '-', '-', '-', 1, '[null,null]', 1000, ''])
   }
 
   /** Publishes four events. The group `billing` has acknowledged one, and holds the partition. */
@@ -287,6 +298,9 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       ...['3600000', '60000', 1, 'r2', of('r2'), 3, '=j2'],
       ...acks.flat(),
     ],
+    key_change: ['a', 2, '5 1000 5', 3, 1, '[null,null]', 1000, '', 'b', '', '', '', 0, '[null,null]', '', ''],
+    key_list: [10, '', 10_000],
+    key_maintain: [],
     keyspace_step: ['token', '1', '2'],
     queue_expire_deadlines: [100, '', '{}'],
     queue_drop: [],
@@ -294,7 +308,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_forget: [QUEUE, 0],
     queue_maintain: [100],
     queue_newest: ['falckd', Date.now()],
-    queue_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]'],
+    queue_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]', 1000, '', 1, '5 1000 5'],
     queue_probe: [],
     queue_purge: ['a', 0, 100, 0, 0, 'qsw'],
     queue_register: [QUEUE],

@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from './dump.ts'
 import { LINK_TYPES, linkFaults } from './recount-dependencies.ts'
+import { KEY_META_FIELDS, KEY_TYPES, keyFaults } from './recount-keys.ts'
 import { scheduleFaults } from './recount-schedules.ts'
 import { stepFaults } from './recount-steps.ts'
 import { streamFaults, streamKeyOf } from './recount-streams.ts'
@@ -28,6 +29,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
   ...{ completed: 'zset', cancelled: 'zset', dlq: 'zset', keep: 'zset', keep_outputs: 'zset' },
   ...{ steps: 'hash', stepped: 'zset' },
   ...LINK_TYPES,
+  ...KEY_TYPES,
 }
 const META_FIELDS = [
   'sequence',
@@ -44,6 +46,7 @@ const META_FIELDS = [
   'partitions',
   'before',
   'linked',
+  ...KEY_META_FIELDS,
 ].concat(['I', 'R', 'K', 'E'].map((letter) => `held_${letter}`))
 /** The offset added to the sequence counter of a topic or a queue with an enqueue rate limit. */
 const GATED = 1e15
@@ -107,6 +110,7 @@ export function recount(dump: Dump, namespace: string): readonly string[] {
   for (const [name, columns] of queues) {
     if (!registry.has(name)) faults.push(`${name}: not in the registry of queues`)
     new QueueCount(columns, (what) => faults.push(`${name}: ${what}`)).check()
+    faults.push(...keyFaults(columns).map((fault) => `${name}: ${fault}`))
     faults.push(...linkFaults(columns).map((fault) => `${name}: ${fault}`))
   }
   for (const [name, columns] of topics) {
@@ -213,7 +217,9 @@ class QueueCount {
     for (const [id, { sequence }] of this.jobs)
       if (Number(sequence) > last) this.report(`${id} has sequence ${sequence} after the last, ${last}`)
     if (Number(meta.get('orphans') ?? 0) !== 0) this.report(`meta counts ${meta.get('orphans')} orphans`)
-    const others = [...this.columns.keys()].filter((role) => role !== 'meta' && !Object.hasOwn(LINK_TYPES, role))
+    const others = [...this.columns.keys()].filter(
+      (role) => role !== 'meta' && !Object.hasOwn({ ...LINK_TYPES, ...KEY_TYPES }, role),
+    )
     if (this.hash('defs').size === 0 && others.length > 0) this.report(`without jobs, and yet it has ${others}`)
   }
 
@@ -265,7 +271,8 @@ class QueueCount {
         .digest('hex')
       const rank = String(2 ** 31 - 1 - job.priority).padStart(10, '0')
       if (score !== 0 || member !== digest + rank + orderOf(job) + id) this.report(`parked has ${id} as ${member}`)
-      if (job.concurrencyKey === null) this.report(`parked has ${id}, which has no key`)
+      if (job.concurrencyKey === null && this.hash('meta').get('limits')?.endsWith(' k') !== true)
+        this.report(`parked has ${id}, which has no key`)
     }
   }
 

@@ -145,9 +145,12 @@ export class RedisSession {
   }
 }
 
-/** Returns the time of the server that owns the namespace-level keys. */
-export async function serverTimeMs({ servers, namespace }: RedisSession): Promise<number> {
-  const [seconds, microseconds] = listOf(await servers.command('TIME', registryKey(namespace), []))
+/** Returns the time of the server that owns `key`, or by default the namespace-level keys. */
+export async function serverTimeMs(
+  { servers, namespace }: RedisSession,
+  key = registryKey(namespace),
+): Promise<number> {
+  const [seconds, microseconds] = listOf(await servers.command('TIME', key, []))
   return numberOf(seconds) * 1_000 + Math.floor(numberOf(microseconds) / 1_000)
 }
 

@@ -15,6 +15,7 @@ import { MixedQueues } from './jobs/mixed-queues.ts'
 import { readJobs, readPositions } from './jobs/read.ts'
 import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
+import { changeKeys, listKeys } from './limits/keys.ts'
 import { policy } from './limits/policy.ts'
 import { readSeries } from './maintenance/series.ts'
 import { heartbeat, listWorkers } from './maintenance/workers.ts'
@@ -111,12 +112,8 @@ export class RedisStore {
     }),
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),
-    'key.change': () => {
-      throw new Error('not supported by this store')
-    },
-    'key.list': () => {
-      throw new Error('not supported by this store')
-    },
+    'key.change': (request) => changeKeys(this.context, request),
+    'key.list': (request) => listKeys(this.session, request),
     'queue.purge': (request) => purge(this.session, request, this.onRemoved),
     'store.maintain': async (request) => {
       const reply = await maintain(this.context, request)

@@ -1,11 +1,12 @@
+--@include lib/now
 -- Checks the keys that a claim writes, so that a wrong type or a malformed counter fails the call before any write.
 -- `defs` and `fifo` need no check, because a claim reads them first. Also notes which keys can be skipped later.
 local LATER_SETS = { scheduled, retrying, aside, deadlines }
 -- Whether any of LATER_SETS exists, and whether `ready` has members.
 local has_later, has_ready = false, false
 
--- Returns fields of `meta`: whether the queue is paused, the number of placeholders in `fifo`, its limits, until when a
--- client waits for results, and whether jobs have dependencies.
+-- Returns fields of `meta`: whether the queue is paused (for a timed pause, its end time), the number of placeholders in
+-- `fifo`, its limits, until when a client waits for results, and whether jobs have dependencies.
 local function check_claim_keys()
   redis.call('ZCARD', leases)
   has_ready = redis.call('ZCARD', ready) > 0
@@ -21,5 +22,7 @@ local function check_claim_keys()
       error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
     end
   end
-  return state[1], tonumber(state[2] or 0), state[4], tonumber(state[5] or 0) or 0, state[6]
+  -- See limits/pause_end.lua, which is not included because every call would pay for the closure.
+  local pause_end = state[1] and tonumber(string.match(state[1], ',(%d+)%]$') or '')
+  return state[1] and (not pause_end or pause_end > now and pause_end), tonumber(state[2] or 0), state[4], tonumber(state[5] or 0) or 0, state[6]
 end

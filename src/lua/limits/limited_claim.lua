@@ -7,11 +7,17 @@
 -- DIGESTS_MAX) lookups, O(n) to lease, and at most SCAN_MAX jobs parked (a job is parked once each time its key fills
 -- up).
 --
+-- A queue that is fair, or has key pauses, overrides or rate limits, uses keyed_claim.lua instead.
+--
 -- Everything is defined inside this function, because creating closures costs time that other queues should not pay.
 local function limited_claims(limits_text)
 --@include limits/read_limits
 --@include limits/type_label
 --@include limits/parked_member
+  if limits_text and string.sub(limits_text, -1) == 'k' then
+--@include limits/keyed_claim
+  end
+
   -- Whether this claim parked the first job of some type, and whether it saw any job that is parked under a type.
   local has_new_label, has_label = false, false
 

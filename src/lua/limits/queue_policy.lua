@@ -1,27 +1,49 @@
 --! keys: meta parked
---! args: paused in_flight rate per_key enqueue_rate note
+--! args: paused in_flight rate per_key enqueue_rate note pause_ms only_if_longer fair key_rate
 --! flags: allow-oom
 --! returns: 1
 -- Changes a queue's policy. It also runs when Redis is out of memory, because an operator may need it just then. For
 -- each argument, `-` leaves the setting unchanged and an empty string removes it.
 -- - paused: 1 or 0. `note` says who paused the queue and why, and is stored after the time of the pause.
--- - rate: `<limit> <per ms> <burst>`, for job starts.
+--   `pause_ms` is its duration or empty. With `only_if_longer`, it does not replace a pause that ends later.
+-- - rate, key_rate: `<limit> <per ms> <burst>`, for job starts in the queue and per concurrency key.
+-- - fair: 1 or empty.
 -- - enqueue_rate: `<limit> <per ms>`, for enqueues.
 --@include lib/now
 --@include lib/sequence_flags
 --@include lib/permissions
-local before = redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused')
+--@include limits/pause_end
+local before = redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused', 'fair', 'key_rate', 'key_epoch')
 local is_valid = not before[3] or (#before[3] <= 16 and string.find(before[3], '^%-?%d+$'))
--- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty.
-local old_in_flight, old_rate, old_per_key = string.match(before[1] or '    ', '^(%d*) (%d* %d* %d*) (%d*)$')
-if not old_in_flight or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
+-- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty. The suffix is
+-- described in key_policy.lua.
+local old_in_flight, old_rate, old_per_key, mode = string.match(before[1] or '    ', '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
+if (mode ~= '' and mode ~= ' k') or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
 local is_parked = redis.call('ZCARD', parked) > 0
 check_permissions(meta, MOVE_COMMANDS)
-if paused == '1' then redis.call('HSET', meta, 'paused', (string.match(before[4] or '', '^%d+ ') or now_text .. ' ') .. note) elseif paused == '0' then redis.call('HDEL', meta, 'paused') end
+local old_pause, ends = is_pause_active(before[4]) and before[4], tonumber(pause_ms) and now + pause_ms
+local is_shorter = old_pause and (ends or math.huge) <= (pause_end_of(old_pause) or math.huge)
+if paused == '1' and not (only_if_longer == '1' and is_shorter) then
+  local details = ends and string.sub(note, 1, -2) .. string.format(',%.0f]', ends) or note
+  redis.call('HSET', meta, 'paused', (string.match(old_pause or '', '^%d+ ') or now_text .. ' ') .. details)
+elseif paused == '0' then
+  redis.call('HDEL', meta, 'paused')
+end
+if fair == '' then redis.call('HDEL', meta, 'fair') end
+if fair == '1' and not before[5] then redis.call('HSET', meta, 'fair', string.format('%.0f', (before[3] or 0) % RATE_LIMITER_FLAG)) end
+if key_rate ~= '-' and key_rate ~= (before[6] or '') then
+  if key_rate == '' then redis.call('HDEL', meta, 'key_rate') else redis.call('HSET', meta, 'key_rate', key_rate) end
+  redis.call('HSET', meta, 'key_epoch', ((tonumber(before[7]) or 0) + 1) % 1000000000)
+end
+-- Only a claim or key_maintain ends keyed mode, because it lasts while jobs are parked.
+if mode == '' and (fair == '1' or #key_rate > 1) then
+  mode = ' k'
+  if is_parked then redis.call('HSET', meta, 'unindexed', '') end
+end
 local new_rate = rate == '-' and old_rate or (rate == '' and '  ' or rate)
 local new_in_flight = in_flight == '-' and old_in_flight or in_flight
 local new_per_key = per_key == '-' and old_per_key or per_key
-local text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key
+local text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. mode
 local is_limited = text ~= '    '
 if new_rate ~= old_rate then redis.call('HDEL', meta, 'starts') end
 if is_limited or (is_parked and before[1]) then

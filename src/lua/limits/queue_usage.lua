@@ -1,13 +1,13 @@
---! keys: meta leases concurrency parked
+--! keys: meta leases concurrency parked key_state
 --! args: keys_max
 --! flags: no-writes
 --! returns: running jobs, parked jobs, start tokens or empty, enqueue tokens or empty, concurrency keys at their limit, then `held_I`, `held_R`, `held_K` and `held_E` or nil
 -- Reads how much of a queue's limits is in use.
 --@include lib/now
 --@include lib/batch
---@include limits/token_bucket
+--@include limits/key_state
 local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
-local limit_, per, burst, per_key = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) (%d*)$')
+local limit_, per, burst = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) ')
 -- `gate` is the enqueue rate limit, stored as `<limit> <period>`.
 local enqueue_limit, enqueue_per = string.match(state[3] or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
@@ -15,20 +15,22 @@ local function tokens(rate, text)
   local numbers = { limit = tonumber(rate.limit), per = tonumber(rate.per), burst = tonumber(rate.burst) }
   return string.format('%.0f', available_tokens(numbers, current_debt(numbers.limit, text)))
 end
-local running, full = {}, {}
-if per_key and per_key ~= '' then
+local policy, running, names, full = read_key_policy(), {}, {}, {}
+if policy.per_key or policy.has_state then
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for _, key in ipairs(read('HMGET', concurrency, ids)) do
+    if key and not running[key] then names[#names + 1] = key end
     if key then running[key] = (running[key] or 0) + 1 end
   end
 end
+local key_named = load_keys(policy, names)
 for key, count in pairs(running) do
-  if count >= tonumber(per_key) then full[#full + 1] = key end
+  if count >= (key_named(key).max or math.huge) then full[#full + 1] = key end
 end
 table.sort(full)
 while #full > tonumber(keys_max) do table.remove(full) end
 return {
-  redis.call('ZCARD', leases), redis.call('ZCARD', parked), tokens({ limit = limit_, per = per, burst = burst }, state[2]),
+  redis.call('ZCARD', leases), policy.is_fair and 0 or redis.call('ZCARD', parked), tokens({ limit = limit_, per = per, burst = burst }, state[2]),
   tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, state[4]), full,
   state[5], state[6], state[7], state[8],
 }

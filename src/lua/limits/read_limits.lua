@@ -1,9 +1,9 @@
 --@include limits/throttle_counters
 -- Parses a queue's limits. `limits` in `meta` is `<max in flight> <rate limit> <per ms> <burst> <max per key>`, with an
--- empty field for each limit that is not set. Fails before any write if the value is malformed.
+-- empty field for each limit that is not set, and ` k` in keyed mode. Fails before any write if the value is malformed.
 local function read_limits(text)
-  local in_flight, limit_, per, burst, per_key = string.match(text, '^(%d*) (%d*) (%d*) (%d*) (%d*)$')
-  if not in_flight or #text > 64 then error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' }) end
+  local in_flight, limit_, per, burst, per_key, mode = string.match(text, '^(%d*) (%d*) (%d*) (%d*) (%d*)(.*)$')
+  if (mode ~= '' and mode ~= ' k') or #text > 64 then error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' }) end
   local state = redis.call('HMGET', meta, 'starts', 'parked_after')
   local limits = { in_flight = tonumber(in_flight), per_key = tonumber(per_key), after = state[2] or '' }
   if limit_ ~= '' then
@@ -13,5 +13,10 @@ local function read_limits(text)
   redis.call('HLEN', run)
   redis.call('HLEN', concurrency)
   redis.call('ZCARD', parked)
+  if mode ~= '' then
+    redis.call('ZCARD', key_order)
+    redis.call('HLEN', key_state)
+    redis.call('ZCARD', key_expiry)
+  end
   return limits
 end

@@ -1,7 +1,7 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit
 --! flags: allow-oom
---! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked
+--! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked, the queue is in keyed mode
 -- Applies retention to jobs and outputs, deletes orphaned checkpoints, and promotes due jobs.
 --@include lib/now
 --@include lib/batch
@@ -9,6 +9,7 @@
 --@include jobs/ack/finish
 --@include lib/check_keys
 --@include lib/permissions
+--@include limits/pause_end
 --@if dependencies
 
 -- Returns the jobs that have no children. A parent leaves the retention set `set` and is pinned until its children
@@ -27,8 +28,9 @@ local function without_parents(ids, set, letter)
 end
 
 --@end
-check_keys()
+local paused, _, limits_text = check_keys()
 check_permissions(meta, MOVE_COMMANDS)
+if not paused and pause_end_of(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
 local promoted = promote_due(scheduled, 500) + promote_due(retrying, 500)
 local gone = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
 --@if dependencies
@@ -46,4 +48,4 @@ write('HDEL', outputs, dropped)
 write('ZREM', keep_outputs, dropped)
 local is_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or left <= #stale
 local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
-return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked) }
+return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked), string.sub(limits_text or '', -1) == 'k' and 1 or 0 }

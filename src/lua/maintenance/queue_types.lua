@@ -11,11 +11,15 @@
 --@include jobs/ack/finish
 --@include lib/check_keys
 --@include lib/permissions
---@include limits/type_label
-check_keys()
+--@include limits/key_labels
+local _, _, limits_text = check_keys()
 check_permissions(meta, MOVE_COMMANDS)
 local parked_types, from = {}, '-'
-while #parked_types < tonumber(types_max) do
+local is_keyed = string.sub(limits_text or '', -1) == 'k'
+for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', meta, 'labels') or '')) do
+  if #parked_types < tonumber(types_max) and first_under(label) then parked_types[#parked_types + 1] = label.type end
+end
+while not is_keyed and #parked_types < tonumber(types_max) do
   local member = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
   if not member then break end
   local place = parked_under(member)
@@ -50,9 +54,9 @@ local function dead_letter(member, failure)
   dead[#dead + 1] = id
 end
 for at = known_end + 1, #ARGV, 2 do
-  local left, digest = limit - #dead, redis.sha1hex(label_of(ARGV[at]))
+  local left, prefix = limit - #dead, label_prefix(ARGV[at])
   if left > 0 and now - since_of[ARGV[at]][1] >= tonumber(dead_after_ms) then
-    for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, left)) do dead_letter(member, ARGV[at + 1]) end
+    for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. prefix, '(' .. prefix .. 'g', 'LIMIT', 0, left)) do dead_letter(member, ARGV[at + 1]) end
   end
 end
 return { parked_types, dead }

@@ -141,7 +141,7 @@ local function claim_and_reply(first, paused, _, limits_text)
     flags = (more and 'm' or '') .. (is_for_others and 'o' or '') .. (limits_text and limits_text ~= BLANK_LIMITS and 'l' or '')
   end
   has_later = is_any_delayed()
-  due = not paused and next_due()
+  due = paused ~= true and (paused or next_due())
   local next_text = due and string.format('%.0f', due) or ''
   return { first, string.format('%.0f', now_us), flags, next_text, claimed[1], claimed[2], claimed[3], claimed[4], throttle ~= '' and throttle or nil }
 end

@@ -5,6 +5,7 @@
 -- Counts the jobs of a topic from the sizes of its sets. Only heads are considered for the oldest runnable job.
 --@include lib/now
 --@include lib/count_due
+--@include limits/pause_end
 --@include topics/first_in_partition
 local time = string.format('%.0f', now)
 
@@ -21,7 +22,7 @@ end
 
 local state = redis.call('HMGET', meta, 'paused', 'orphans')
 local waiting = redis.call('ZCARD', aside) - redis.call('ZCARD', scheduled) - redis.call('ZCARD', retrying)
-local counts = { state[1] and 1 or 0, tonumber(state[2] or 0) or 0, waiting }
+local counts = { is_pause_active(state[1]) and 1 or 0, tonumber(state[2] or 0) or 0, waiting }
 for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do
   counts[#counts + 1] = redis.call('ZCARD', set)
 end

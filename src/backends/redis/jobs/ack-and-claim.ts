@@ -328,7 +328,7 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
   K: 'KEY_LIMIT_EXCEEDED',
 }
 
-/** Parses a throttle reason: a letter, followed for a rate limit by the milliseconds until the next start. */
+/** Parses a throttle reason: a letter, followed by the milliseconds until the next start if that is known. */
 function throttleOf(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
   return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }

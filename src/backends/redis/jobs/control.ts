@@ -16,6 +16,7 @@ import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
+import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { hasMissing, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
@@ -115,7 +116,8 @@ export async function maintain(
     }
     const dead = overdue.length + unknownDead.length
     const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
-    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasParked = 0] = reply.map(numberOf)
+    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasParked = 0, isKeyed = 0] =
+      reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
     total.promoted += promoted
@@ -137,6 +139,7 @@ export async function maintain(
       unknownDead.push(...unknown.dead)
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
+    if (isKeyed === 1 && (await maintainKeys(session, queue))) total.more = true
     const hasFreed = overdue.length + unknownDead.length > dead
     if (session.isTopic(queue) && ((await repairTopic(session, queue)) || hasFreed)) onReady(queue)
   }

@@ -205,6 +205,9 @@ export async function readPositions(
 async function positionOf(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
   const name = localId(id)
   if (name === null) return null
+  // In a fair queue, the position depends on the other keys.
+  const meta = session.keys(name.queue).key('meta')
+  if (numberOf(await session.servers.command('HEXISTS', meta, [meta, 'fair'])) === 1) return null
   const head = await headOf(session, name.queue, limit)
   const place = head.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
   return place === -1 ? limit : Math.min(place, limit)

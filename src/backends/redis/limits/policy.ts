@@ -16,78 +16,85 @@ import { NO_LIMITS } from '../../shared/limits.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import type { ControlContext } from '../jobs/control.ts'
 import { listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
-import type { RedisSession } from '../session.ts'
+import { type RedisSession, serverTimeMs } from '../session.ts'
+import { maintainKeys } from './maintain-keys.ts'
+import { numbersOf, pauseArguments, pauseDetails, rateArgument, rateOf, setting } from './settings.ts'
 
 export async function policy(
   { session, registry, onReady }: ControlContext,
   { changes, usage = [] }: Request<'queue.policy'>,
 ): Promise<Reply<'queue.policy'>> {
+  let isIndexing = false
   for (const change of changes) {
     const registering = registry.register(change.queue)
     if (registering !== null) await registering
     await session.detectTopic(change.queue)
     await session.run('queue_policy', change.queue, changeArguments(change))
-    if (change.paused !== true) onReady(change.queue)
+    const affectsKeys = change.fair !== undefined || change.ratePerKey !== undefined
+    if (affectsKeys && (await maintainKeys(session, change.queue))) isIndexing = true
+    // Workers must learn when a timed pause ends, because it may replace a longer one.
+    const { paused, pause } = change
+    if (paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)) onReady(change.queue)
   }
   const policies = await Promise.all((await registry.list()).map((queue) => policyOf(session, queue)))
   return {
     policies: policies.flatMap((each) => each ?? []),
     usage: await Promise.all(usage.map((queue) => usageOf(session, queue))),
+    ...(isIndexing && { isIndexing }),
   }
 }
 
-/** The argument that leaves a setting unchanged. */
-const UNCHANGED = '-'
-
 function changeArguments(change: PolicyChange): readonly string[] {
-  const { paused, pause, maxInFlight, rate, maxPerKey, enqueueRate } = change
-  const part = <T>(value: T | null | undefined, pack: (value: T) => string): string =>
-    value === undefined ? UNCHANGED : value === null ? '' : pack(value)
+  const { maxInFlight, rate, maxPerKey, enqueueRate, fair, ratePerKey } = change
+  const [paused = '', ...pause] = pauseArguments(change)
   return [
-    part(paused, (is) => (is ? '1' : '0')),
-    part(maxInFlight, String),
-    part(rate, ({ limit, perMs, burst }) => `${limit} ${perMs} ${burst}`),
-    part(maxPerKey, String),
-    part(enqueueRate, ({ limit, perMs }) => `${limit} ${perMs}`),
-    JSON.stringify([pause?.by ?? null, pause?.reason ?? null]),
+    paused,
+    setting(maxInFlight, String),
+    rateArgument(rate),
+    setting(maxPerKey, String),
+    setting(enqueueRate, ({ limit, perMs }) => `${limit} ${perMs}`),
+    ...pause,
+    setting(fair, (is) => (is ? '1' : '')),
+    rateArgument(ratePerKey),
   ]
 }
 
+const POLICY_FIELDS = ['paused', 'limits', 'gate', 'fair', 'key_rate']
+
 async function policyOf(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
   const meta = session.keys(queue).key('meta')
-  const fields = listOf(await session.servers.command('HMGET', meta, [meta, 'paused', 'limits', 'gate']))
-  const [paused, limits, enqueueRate] = fields.map(optionalText)
+  const fields = listOf(await session.servers.command('HMGET', meta, [meta, ...POLICY_FIELDS]))
+  const [paused = null, limits = null, enqueueRate = null, fair = null, keyRate = null] = fields.map(optionalText)
   const policy: QueuePolicy = {
     queue,
-    paused: paused !== null,
-    ...limitsOf(limits ?? null),
-    enqueueRate: enqueueRateOf(enqueueRate ?? null),
-    ...pauseOf(paused ?? null),
+    ...(await pauseOf(session, meta, paused)),
+    ...limitsOf(limits),
+    enqueueRate: enqueueRateOf(enqueueRate),
+    ...(keyRate !== null && { ratePerKey: rateOf(numbersOf(keyRate)) }),
+    ...(fair !== null && { fair: true }),
   }
-  const isAny = policy.paused || [policy.maxInFlight, policy.rate, policy.maxPerKey, policy.enqueueRate].some(Boolean)
-  return isAny ? policy : null
+  const settings = [policy.maxInFlight, policy.rate, policy.maxPerKey, policy.enqueueRate, keyRate, fair]
+  return policy.paused || settings.some((each) => each !== null) ? policy : null
 }
 
 /** Returns no details if an older release, which stores only a flag, paused the queue. */
-function pauseOf(text: string | null): Pick<QueuePolicy, 'pause'> {
-  const [, since, details = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
-  if (since === undefined) return {}
-  try {
-    const [by = null, reason = null] = JSON.parse(details)
-    return { pause: { by, reason, since: Number(since) } }
-  } catch {
-    return {}
-  }
+async function pauseOf(
+  session: RedisSession,
+  meta: string,
+  text: string | null,
+): Promise<Pick<QueuePolicy, 'paused' | 'pause'>> {
+  const [, since, note = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
+  if (since === undefined) return { paused: text !== null }
+  const pause = { ...pauseDetails(note), since: Number(since) }
+  const hasEnded = pause.until !== undefined && pause.until <= (await serverTimeMs(session, meta))
+  return hasEnded ? { paused: false } : { paused: true, pause }
 }
 
 function limitsOf(text: string | null): QueueLimits {
   if (text === null) return NO_LIMITS
-  const [maxInFlight, limit, perMs, burst, maxPerKey] = text.split(' ').map(numberOrNull)
-  const rate = limit == null || perMs == null || burst == null ? null : { limit, perMs, burst }
-  return { ...NO_LIMITS, maxInFlight: maxInFlight ?? null, rate, maxPerKey: maxPerKey ?? null }
+  const [maxInFlight = null, limit, perMs, burst, maxPerKey = null] = numbersOf(text)
+  return { ...NO_LIMITS, maxInFlight, rate: rateOf([limit, perMs, burst]), maxPerKey }
 }
-
-const numberOrNull = (text: string): number | null => (text === '' ? null : Number(text))
 
 function enqueueRateOf(text: string | null): RateLimit | null {
   if (text === null) return null

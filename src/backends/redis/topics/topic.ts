@@ -28,7 +28,7 @@ export async function describeTopics(
 const PRESERVED = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
-  ...['parents', 'children', 'untold', 'leaving', 'feed'],
+  ...['parents', 'children', 'untold', 'leaving', 'feed', 'key_order', 'key_state', 'key_expiry', 'key_settings'],
 ]
 
 /** A crash between the two writes leaves the topic out of the topic list until it is registered again. */

@@ -1,4 +1,4 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked key_order key_state key_expiry
 --! args: limit worker nonce lease_ms ordinal update_count unretained_count retained_groups other_count ...
 --! topic_fast_path: topics/ack_fast_path
 --! flags: allow-oom

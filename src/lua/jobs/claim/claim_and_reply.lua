@@ -30,14 +30,14 @@ local function claim_and_reply(first, paused, removed, limits_text)
       ids, definitions, before, retry_terms = lease_jobs(read_claimable(tonumber(limit), removed), removed)
     end
   end
-  -- A paused queue reports no due time, because a worker would wake up for nothing.
   if claim_limited then
     if more == nil then more = redis.call('EXISTS', fifo, ready, parked) > 0 end
     flags = flags .. (is_limited and 'l' or '') .. (more and 'm' or '') .. marks
   elseif not paused and redis.call('EXISTS', fifo, ready) > 0 then
     flags = flags .. 'm'
   end
-  local due = not paused and next_due()
+  -- A paused queue reports only the end of its pause, because a worker would otherwise wake up for nothing.
+  local due = paused ~= true and (paused or next_due())
   local next_text = due and string.format('%.0f', due) or ''
   return { first, string.format('%.0f', now_us), flags, next_text, ids, definitions, before, retry_terms, throttle ~= '' and throttle or nil }
 end

@@ -1,4 +1,4 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked feed
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked key_order key_state key_expiry feed
 --! args: limit worker nonce lease_ms ordinal ...
 --! flags: allow-oom
 --! returns: as job_ack_and_claim, without ack results

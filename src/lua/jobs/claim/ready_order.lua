@@ -1,5 +1,6 @@
 --@include jobs/waiting/promote_due
 --@include jobs/claim/read_definitions
+--@include jobs/claim/remove_claimed
 -- The order in which jobs are claimed: first `ready` above priority 0, then `ready` at priority 0 merged with `fifo` by
 -- time and sequence, then the rest. A claim reads first, and then removes the claimed jobs from the front of both.
 local MOVED_MAX = 250
@@ -44,19 +45,4 @@ local function first_waiting(limit, removed)
     fifo_taken[n] = f - 1
   end
   return entries, is_ready, fifo_taken, { (p - 1) / 2, f - 1 }
-end
-
--- Removes claimed entries from `ready` and `fifo`. `fifo` has `removed` placeholders, of which `skipped` go too. A
--- `fifo` with only placeholders left is deleted, because it would look like runnable work.
-local function remove_claimed(taken, skipped, removed)
-  if taken[1] > 0 then redis.call('ZREMRANGEBYRANK', ready, 0, taken[1] - 1) end
-  -- @guard redis-claim-removes-job-from-queue
-  if taken[2] > 0 then redis.call('LTRIM', fifo, taken[2], -1) end
-  if removed == 0 then return end
-  if redis.call('LLEN', fifo) == removed - skipped then
-    redis.call('DEL', fifo)
-    redis.call('HDEL', meta, 'removed')
-  elseif skipped > 0 then
-    redis.call('HINCRBY', meta, 'removed', -skipped)
-  end
 end

@@ -1,4 +1,4 @@
---! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency feed wake?
+--! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency parked key_order feed wake?
 --! args: ...3
 --! returns: one letter per job (q queued, s scheduled, e id exists, d idempotency key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried
 -- Enqueues jobs. Each has three arguments: id, spec (see enqueue_spec.lua) and definition. If the wake key is given, it
@@ -11,14 +11,15 @@
 --@include jobs/enqueue/wake_worker
 
 -- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), and the current owners of
--- their idempotency keys. An invalid spec or a key of the wrong type fails the call before any write.
+-- their idempotency keys, and whether any job has a concurrency key. An invalid spec or a key of the wrong type fails the
+-- call before any write.
 local function read_specs(count, is_plain)
-  local specs, owners = {}, {}
+  local specs, owners, has_concurrency_key = {}, {}, false
   for index = 1, count do
     local spec = ARGV[index * 3 - 1]
     if spec ~= '' or not is_plain then
       local each = parse_spec(spec)
-      specs[index] = each
+      specs[index], has_concurrency_key = each, has_concurrency_key or each.shared ~= ''
       if each.name ~= '' and owners[each.name] == nil then owners[each.name] = owner_of(each.name) end
     end
   end
@@ -28,7 +29,7 @@ local function read_specs(count, is_plain)
     redis.call('HLEN', concurrency)
   end
   check_permissions(meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
-  return specs, owners
+  return specs, owners, has_concurrency_key
 end
 
 -- Returns a 14-digit sequence number as its first 13 digits and its last digit. Lua formats numbers as floats, which is
@@ -44,7 +45,11 @@ local ARGV, last = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
 local is_plain, ids, seen = now_text >= last, {}, {}
 for index = 1, #ARGV / 3 do ids[index] = ARGV[index * 3 - 2] end
 local existing = read('HMGET', defs, ids)
-local specs, owners = read_specs(#ids, is_plain)
+local specs, owners, has_concurrency_key = read_specs(#ids, is_plain)
+local is_fair = has_concurrency_key and redis.call('HEXISTS', meta, 'fair') == 1
+if is_fair then
+  for _, set in ipairs({ parked, key_order }) do redis.call('ZCARD', set) end
+end
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, first_at = {}, {}, nil
 local stored, fresh, prior, later, index_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
@@ -92,6 +97,9 @@ local is_sooner = false
 if first_at then
   local first_due = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
   is_sooner = not first_due or first_at < tonumber(first_due)
+end
+if is_fair then
+--@include limits/fair_enqueue
 end
 -- An existing `fifo` always has a runnable job, because it is deleted when only placeholders remain.
 if not is_sooner and #fresh + #prior > 0 and last == '' then is_sooner = redis.call('EXISTS', ready) == 0 end

@@ -6,7 +6,8 @@
 -- eleven keys: meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits.
 --@include lib/now
 --@include lib/count_due
-local PRIORITIES_MAX = 100
+--@include limits/pause_end
+local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
 local function oldest_fresh(key)
   -- The first entry is almost always a job, and not the placeholder of a cancelled one.
@@ -32,15 +33,24 @@ local function oldest_of(set, oldest)
   return oldest
 end
 
+-- The same holds for each key and priority in `parked`. With more groups than are read, the result is a sample.
+local function oldest_parked(set, oldest)
+  local from = '-'
+  for _ = 1, PARKED_GROUPS_MAX do
+    local member = redis.call('ZRANGEBYLEX', set, from, '+', 'LIMIT', 0, 1)[1]
+    if not member then break end
+    oldest, from = earlier(oldest, string.sub(member, 51, 63)), '(' .. string.sub(member, 1, 50) .. ':'
+  end
+  return oldest
+end
+
 local time = string.format('%.0f', now)
 local counts = {}
 for at = 1, #KEYS, 11 do
   local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans')
   local deferred_count = redis.call('ZCARD', KEYS[at + 9])
   local oldest = oldest_of(KEYS[at + 2], oldest_fresh(KEYS[at + 1]))
-  if deferred_count > 0 then
-    for _, member in ipairs(redis.call('ZRANGE', KEYS[at + 9], 0, 999)) do oldest = earlier(oldest, string.sub(member, 51, 63)) end
-  end
+  if deferred_count > 0 then oldest = oldest_parked(KEYS[at + 9], oldest) end
   local due = { 0, 0 }
   for index = 1, 2 do
     local set = KEYS[at + 2 + index]
@@ -50,7 +60,7 @@ for at = 1, #KEYS, 11 do
       oldest = earlier(oldest, string.format('%013.0f', first))
     end
   end
-  counts[#counts + 1] = state[1] and 1 or 0
+  counts[#counts + 1] = is_pause_active(state[1]) and 1 or 0
   counts[#counts + 1] = tonumber(state[3] or 0) or 0
   counts[#counts + 1] = redis.call('LLEN', KEYS[at + 1]) + redis.call('ZCARD', KEYS[at + 2]) + deferred_count - (tonumber(state[2] or 0) or 0)
   for place = 3, 8 do counts[#counts + 1] = redis.call('ZCARD', KEYS[at + place]) end

@@ -61,8 +61,8 @@ end
 
 local function unpark(id, header, entry)
   if redis.call('EXISTS', parked) == 0 then return false end
-  local key = redis.call('HGET', concurrency, id)
-  return key and redis.call('ZREM', parked, parked_member(key, header.priority, entry)) == 1
+  local key = redis.call('HGET', concurrency, id) or ''
+  return redis.call('ZREM', parked, parked_member(key, header.priority, entry)) == 1
 end
 
 -- Removes a job from whichever key it waits in. `run` is nil for a job that never ran.

@@ -1,0 +1,83 @@
+/** Changes and lists the overrides, pauses and usage of concurrency keys. */
+import { invalidArgument } from '../../../core/errors.ts'
+import type { KeyBlocker, KeyChange, KeyOverride, KeyUsage, Reply, Request } from '../../protocol/index.ts'
+import { KEY_WAITING_MAX } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import type { ControlContext } from '../jobs/control.ts'
+import { listOf, meaningOf, numberOf, optionalNumber, textOf } from '../reply.ts'
+import { chunksOf, type RedisSession } from '../session.ts'
+import { numbersOf, pauseArguments, pauseDetails, rateArgument, rateOf, setting } from './settings.ts'
+
+const CHANGES_PER_CALL = 100
+/** Counting the jobs of a key takes up to two binary searches. */
+const KEYS_PER_CALL = 25
+
+export async function changeKeys(
+  { session, registry, onReady }: ControlContext,
+  { queue, changes }: Request<'key.change'>,
+): Promise<Reply<'key.change'>> {
+  await registry.register(queue)
+  for (const chunk of chunksOf(changes, CHANGES_PER_CALL, () => 0))
+    await session.run('key_change', queue, chunk.flatMap(changeArguments))
+  // Even a pause can let a job start sooner, if it replaces a longer one.
+  if (changes.some(({ pause }) => pause?.onlyIfLonger !== true)) onReady(queue)
+  return {}
+}
+
+const changeArguments = (change: KeyChange): readonly string[] => [
+  change.key,
+  setting(change.maxInFlight, String),
+  rateArgument(change.rate),
+  setting(change.weight, String),
+  ...pauseArguments(change),
+]
+
+export async function listKeys(session: RedisSession, request: Request<'key.list'>): Promise<Reply<'key.list'>> {
+  const { queue, keys: named, limit } = request
+  await session.detectTopic(queue)
+  const keys: KeyUsage[] = []
+  let isPartial = false
+  const readPage = async (count: number, after: string, names: readonly string[]): Promise<string> => {
+    const reply = await session.run('key_list', queue, [count, after, KEY_WAITING_MAX, ...names])
+    const [next, partial, now, rows] = listOf(reply)
+    keys.push(...listOf(rows).map((row) => usageOf(listOf(row), numberOf(now))))
+    isPartial ||= numberOf(partial) === 1
+    return textOf(next)
+  }
+  if (named !== null) {
+    for (const names of chunksOf(named, KEYS_PER_CALL, () => 0)) await readPage(0, '', names)
+    return { keys, cursor: null, isPartial }
+  }
+  let cursor = checkedCursor(request.cursor)
+  do cursor = await readPage(Math.min(limit - keys.length, KEYS_PER_CALL), cursor, [])
+  while (cursor !== '' && keys.length < limit)
+  return { keys, cursor: cursor === '' ? null : cursor, isPartial }
+}
+
+function checkedCursor(cursor: string | null): string {
+  if (cursor === null || /^[0-9a-f]{20}$/.test(cursor)) return cursor ?? ''
+  throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
+}
+
+const BLOCKERS: Readonly<Record<string, KeyBlocker>> = { p: 'paused', m: 'maxInFlight', r: 'rate' }
+
+function usageOf(row: readonly RedisReply[], now: number): KeyUsage {
+  const [key, waiting, running, readyAt, blocker, blockedUntil, override, pausedSince, note] = row
+  const [oldest, until, since] = [optionalNumber(readyAt), optionalNumber(blockedUntil), optionalNumber(pausedSince)]
+  return {
+    key: textOf(key),
+    waiting: numberOf(waiting),
+    running: numberOf(running),
+    oldestReadyMs: oldest === null ? null : Math.max(0, now - oldest),
+    blockedBy: textOf(blocker) === '' ? null : meaningOf(BLOCKERS, textOf(blocker)),
+    blockedForMs: until === null ? null : until - now,
+    pause: since === null ? null : { ...pauseDetails(textOf(note)), since, ...(until !== null && { until }) },
+    override: overrideOf(textOf(override)),
+  }
+}
+
+function overrideOf(text: string): KeyOverride | null {
+  if (text.trim() === '') return null
+  const [maxInFlight = null, limit, perMs, burst, weight = null] = numbersOf(text)
+  return { maxInFlight, rate: rateOf([limit, perMs, burst]), weight }
+}

@@ -1,0 +1,119 @@
+--! keys: meta fifo ready leases concurrency parked key_state key_settings
+--! args: limit cursor waiting_max ...
+--! flags: no-writes
+--! returns: the next cursor or empty; 1 if some runnable jobs were not examined; now; per key: key, waiting, running, run time of its next job, blocker (p paused, m max in flight, r rate), until when, override, and the start and note of its pause (each empty if there is none)
+-- Reports the usage of the listed concurrency keys. If none is listed, it reports up to `limit` keys after the cursor.
+-- Keys are ordered by their short digest, which is the first half of the digest.
+--@include lib/now
+--@include lib/batch
+--@include limits/key_state
+--@include limits/key_labels
+--@include limits/parked_member
+local WINDOW, FEW = 1000, 16
+local policy, found, candidates = read_key_policy(), {}, {}
+local labels = parse_labels(policy.labels)
+limit = tonumber(limit)
+
+local function usage_of(key)
+  if not found[key] then
+    local digest = redis.sha1hex(key)
+    found[key] = { key = key, digest = digest, short = string.sub(digest, 1, 20), waiting = 0, running = 0 }
+    if key ~= '' and found[key].short > cursor then candidates[#candidates + 1] = found[key] end
+  end
+  return found[key]
+end
+
+local function add_waiting(usage, count, order)
+  usage.waiting = usage.waiting + count
+  if not usage.order or order < usage.order then usage.order = order end
+end
+
+-- Counts the jobs at the front of `fifo` and `ready`. Returns whether jobs with a key may lie beyond.
+local function count_unparked()
+  local fresh, prior = redis.call('LRANGE', fifo, 0, WINDOW - 1), redis.call('ZRANGE', ready, 0, WINDOW - 1, 'WITHSCORES')
+  local ids, orders, default_rank = {}, {}, rank_of(0)
+  for _, entry in ipairs(fresh) do
+    if #entry > 27 then ids[#ids + 1], orders[#orders + 1] = string.sub(entry, 28), default_rank .. entry end
+  end
+  for index = 1, #prior, 2 do
+    ids[#ids + 1], orders[#orders + 1] = string.sub(prior[index], 28), rank_of(tonumber(prior[index + 1])) .. prior[index]
+  end
+  for index, key in ipairs(read('HMGET', concurrency, ids)) do
+    if key then add_waiting(usage_of(key), 1, orders[index]) end
+  end
+  local beyond = redis.call('LINDEX', fifo, WINDOW)
+  return redis.call('ZCARD', ready) > WINDOW or (beyond and (not policy.is_fair or has_unindexed_backlog(policy, beyond)))
+end
+
+-- Adds the next keys among the groups of `parked` whose digests start with `prefix`. Returns whether it met jobs that
+-- are parked under a type alone, whose keys are unknown.
+local function add_parked(prefix)
+  local from, count, has_unknown = cursor == '' and '[' .. prefix or '(' .. prefix .. cursor .. 'g', 0, false
+  while count <= limit do
+    local member = redis.call('ZRANGEBYLEX', parked, from, '(' .. prefix .. 'g', 'LIMIT', 0, 1)[1]
+    if not member then break end
+    local place = parked_under(member)
+    local key = is_label(place) and string.match(place, '\2(.*)$')
+    has_unknown = has_unknown or (is_label(place) and not key)
+    if prefix == '' then key = not is_label(place) and place end
+    if key and key ~= '' then
+      usage_of(key)
+      count = count + 1
+    end
+    from = '(' .. string.sub(member, 1, #prefix + 20) .. 'g'
+  end
+  return has_unknown
+end
+
+-- Returns the number of members of `parked` that sort before `bound`. This is a binary search, because ACLs written for
+-- earlier releases allow no command that returns a rank.
+local function count_before(bound)
+  local low, high = 0, redis.call('ZCARD', parked)
+  while low < high do
+    local middle = math.floor((low + high) / 2)
+    if string.sub(redis.call('ZRANGE', parked, middle, middle)[1], 1, 41) < bound then low = middle + 1 else high = middle end
+  end
+  return low
+end
+
+local function count_parked(usage, digest)
+  local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, FEW)
+  if #members == 0 then return end
+  add_waiting(usage, #members < FEW and #members or count_before(digest .. 'g') - count_before(digest), string.sub(members[1], 41))
+end
+
+local function report(usage, each)
+  count_parked(usage, usage.digest)
+  for _, label in ipairs(labels) do count_parked(usage, label.prefix .. usage.short) end
+  local blocker, ends = '', nil
+  if each.paused_until then blocker, ends = 'p', each.paused_until
+  elseif each.max and usage.running >= each.max then blocker = 'm'
+  elseif blocked_until(each) then blocker, ends = 'r', blocked_until(each) end
+  return {
+    usage.key, math.min(usage.waiting, tonumber(waiting_max)), usage.running, string.sub(usage.order or '', 11, 23), blocker,
+    ends and ends < FOREVER and ends or '', format_override(each), each.paused_until and each.paused_since or '', each.note or '',
+  }
+end
+
+local is_partial, is_listing, next_cursor = count_unparked(), #ARGV == args_read, ''
+for _, key in ipairs(read('HMGET', concurrency, redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases)))) do
+  if key then usage_of(key).running = usage_of(key).running + 1 end
+end
+local names, rows = { unpack(ARGV, args_read + 1) }, {}
+if is_listing then
+  is_partial = add_parked('') or is_partial
+  for _, label in ipairs(labels) do add_parked(label.prefix) end
+  local from = cursor == '' and '-' or '(' .. cursor .. 'g'
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', key_settings, from, '+', 'LIMIT', 0, limit + 1)) do usage_of(string.sub(member, 41)) end
+  table.sort(candidates, function(a, b) return a.short < b.short end)
+  for index = 1, math.min(#candidates, limit) do names[index] = candidates[index].key end
+  if #candidates > limit then next_cursor = candidates[limit].short end
+end
+local key_named, reported = load_keys(policy, names), {}
+for _, key in ipairs(names) do
+  local usage, each = usage_of(key), key_named(key)
+  reported[key] = reported[key] or report(usage, each)
+  -- A key whose pause has ended stays in `key_settings` until maintenance removes it.
+  if not is_listing or usage.waiting + usage.running > 0 or has_override(each) or each.paused_until then rows[#rows + 1] = reported[key] end
+end
+return { next_cursor, is_partial and 1 or 0, now, rows }

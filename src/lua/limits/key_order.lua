@@ -1,0 +1,24 @@
+-- `key_order` says in which order claims visit the concurrency keys that have parked jobs. Its scores form three bands:
+--   HEAD: `<inverted priority 10><run_at 13><sequence 14><key>` of a key's first job, in a queue that is not fair.
+--   0 to BLOCKED: `<digest><key>`, scored by its turn in a fair queue. The least recently served key is first.
+--   BLOCKED and above: `<digest><key>`, scored by when its pause or rate limit allows a start (see key_state.lua).
+--
+-- Every key with parked jobs has a member. Cancelling a job does not update the set, so a claim that finds an outdated
+-- member corrects it. Jobs without a key use the empty key.
+local HEAD, BLOCKED, BELOW_BLOCKED = '-1', 1000000000000000, '(1000000000000000'
+
+local function last_turn()
+  return tonumber(redis.call('ZREVRANGEBYSCORE', key_order, BELOW_BLOCKED, '0', 'WITHSCORES', 'LIMIT', 0, 1)[2]) or 0
+end
+
+-- Adds keys to the end of the rotation, and returns how many were new. A key that has a turn or is blocked stays where
+-- it is, so enqueueing never moves a key forward.
+local function join_rotation(members)
+  local turn, added = #members > 0 and last_turn(), 0
+  for from = 1, #members, CHUNK do
+    local scored = {}
+    for index = from, math.min(#members, from + CHUNK - 1) do add(scored, turn + index, members[index]) end
+    added = added + redis.call('ZADD', key_order, 'NX', unpack(scored))
+  end
+  return added
+end
