@@ -262,6 +262,21 @@ export const MUTANTS = [
   { guard: 'redis-feed-relays-once', change: 'true', test: 'test/redis/feed.test.ts' },
   { guard: 'postgres-publish-locks-partition', change: 'drop', test: 'test/postgres/stream.test.ts' },
 
+  // Deduplication on the SQL stores
+  {
+    guard: 'sql-follow-up-takes-over-key',
+    change: 'false',
+    test: 'test/conformance/sqlite.test.ts',
+    suite: 'test/conformance/debounce.suite.ts',
+  },
+  {
+    guard: 'sql-resend-keeps-newer-input',
+    change: 'false',
+    test: 'test/conformance/sqlite.test.ts',
+    suite: 'test/conformance/debounce.suite.ts',
+  },
+  { guard: 'postgres-ack-skips-locked-key', change: 'drop', test: 'test/postgres/deduplication.test.ts' },
+
   // Transactions
   { guard: 'enqueue-requires-open-transaction', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
   { guard: 'sqlite-transaction-checks-database', change: 'drop', test: 'test/transactional/synchronous.test.ts' },

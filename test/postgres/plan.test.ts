@@ -45,6 +45,7 @@ const found = (index: number) => (index % 2 === 0 ? held(index) : over(index))
 const due = (index: number) => ({ id: `a/${JOBS - index}` })
 /** A child that waits for the archived job with the same number. */
 const waiting = (index: number) => ({ id: `d/${index + 1}` })
+const deduplicated = (index: number) => ({ name: `n${index + 1}` })
 const claim = { queues: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 1, ordinal: 0 }
 
 /** Each hot statement with its input rows and arguments. */
@@ -154,6 +155,14 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parent_leaving', () => ({ limit: BATCH }), undefined],
   ['parent_defer', (index) => ({ ...over(index), in_ms: 1 }), undefined],
   ['parent_forget', over, undefined],
+  ['deduplication_find', (index) => ({ ...deduplicated(index), queue: 'a' }), undefined],
+  ['deduplication_try_lock', deduplicated, undefined],
+  ['deduplication_set', (index) => ({ ...deduplicated(index), owner_id: 'a/1' }), undefined],
+  ['deduplication_drop', deduplicated, undefined],
+  ['deduplication_prune', () => ({}), { limit: BATCH }],
+  ['deduplication_take_deferred', () => ({}), { limit: BATCH }],
+  ['job_replace', (index) => ({ ...due(index), ...PLAIN, state: 'queued', updated_at: 1, run_at: 1 }), undefined],
+  ['job_edit', () => ({}), { seq: JOBS / 2, priority: 1, sets_metadata: 0 }],
   ['job_park', (index) => ({ seq: JOBS / 2 + index }), undefined],
   ['event_list', (i) => ({ i, stream: `s${i}`, partition: 0, after: JOBS / 2, limit: 1, bytes: 9 }), undefined],
   [
@@ -246,6 +255,12 @@ const fillSchedules = () =>
   admin.query(`INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
     SELECT 1, 's/' || i, 'r', CASE WHEN i <= ${2 * BATCH} THEN i ELSE 9e15 END, '{}' FROM generate_series(1, ${2 * BATCH * BATCH}) AS i`)
 
+/** Inserts deduplication keys. Every second one is an expired throttle key, and all are deferred. */
+const fillDeduplication = () =>
+  admin.query(`INSERT INTO holdfast.deduplication (ns, name, owner_id, follow_up_id, debounced_id, expires_at)
+    SELECT 1, 'n' || i, 'a/' || i, 'd/' || i, 'd/' || i, CASE WHEN i % 2 = 0 THEN i END FROM generate_series(1, ${2 * BATCH * BATCH}) AS i;
+    INSERT INTO holdfast.deduplication_deferred (ns, name) SELECT ns, name FROM holdfast.deduplication`)
+
 /** Inserts metric buckets. */
 const fillSeries = () =>
   admin.query(`INSERT INTO holdfast.series (ns, every_ms, at, lane, type, numbers)
@@ -326,6 +341,7 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       await fillSchedules()
       await fillLinks()
       await fillSeries()
+      await fillDeduplication()
       await fillStreams()
       if (state === 'analysed') await admin.query('ANALYZE')
       const rowsLeft = new Map(Object.entries(VACUUMED)).get(state)

@@ -96,7 +96,18 @@ describe('PostgreSQL statements', () => {
     }
     const given = (name: StatementName) => [...statements.get(name).args, ...statements.get(name).rows]
     /** Fields that the bulk insert does not support. It also skips rate-limited queues, so it has no `admitted`. */
-    const none = ['idempotency_key', 'key', 'concurrency_key', 'retry', 'metadata', 'trace_id', 'replay_of', 'admitted']
+    const none = [
+      'idempotency_key',
+      'key',
+      'concurrency_key',
+      'retry',
+      'metadata',
+      'trace_id',
+      'replay_of',
+      'admitted',
+      'deduplication',
+      'linked',
+    ]
     // Only `job_enqueue` inserts into a fair queue, which parks new jobs.
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
     expect(written('job_add').length).toBeGreaterThan(15)

@@ -51,6 +51,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   parent_leaving: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
   archive_trim: 'SEARCH holdfast_parent USING INDEX holdfast_parent_record (ns=? AND lane=? AND state=? AND seq<?)',
+  deduplication_find: 'SEARCH key USING PRIMARY KEY (ns=? AND name=?) LEFT-JOIN',
   due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=?)',
   due_promote: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=? AND run_at<?)',
   deadline_passed: 'SEARCH holdfast_job USING INDEX holdfast_job_deadline (ns=? AND lane=? AND deadline_at<?)',

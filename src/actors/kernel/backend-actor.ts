@@ -14,6 +14,7 @@ import type { JobDefinition } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
+import { LockingEnqueues } from './locking-enqueues.ts'
 import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import {
@@ -82,6 +83,8 @@ export class BackendActor {
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
   /** Debounced enqueues are sent one call at a time, so that the latest input of this client is applied last. */
   private readonly debouncedEnqueues: Merger<Enqueue, Enqueued>
+  /** Null unless the application's transactions can lock single deduplication keys. */
+  private readonly lockingEnqueues: LockingEnqueues | null
   private readonly claims: Merger<AckAndClaim, AckAndClaimReply>
   private readonly acks: Merger<AckAndClaim, AckAndClaimReply>
   /** One merger per stream. */
@@ -106,11 +109,16 @@ export class BackendActor {
     this.enqueues = this.enqueueMerger()
     this.keyedEnqueues = this.enqueueMerger()
     this.debouncedEnqueues = this.enqueueMerger(1)
+    this.lockingEnqueues =
+      options.backend.transactional?.dialect === 'postgres'
+        ? new LockingEnqueues(this.enqueueMerger.bind(this), this.clock, this.deadlineMs)
+        : null
     this.claims = this.ackMerger()
     this.acks = this.ackMerger()
   }
 
-  private enqueueMerger(inFlightMax = ENQUEUES_IN_FLIGHT): Merger<Enqueue, Enqueued> {
+  /** `flags` are added to every request. */
+  private enqueueMerger(inFlightMax = ENQUEUES_IN_FLIGHT, flags?: Omit<Enqueue, 'jobs'>): Merger<Enqueue, Enqueued> {
     const { limits } = this.backend
     return new Merger({
       inFlightMax,
@@ -120,8 +128,11 @@ export class BackendActor {
       join: joinEnqueues,
       split: splitEnqueued,
       call: (request, until) =>
-        this.caller.call('job.enqueue', request, this.remainingMs(until), (same, mayBeDone) =>
-          mayBeDone ? { ...same, resend: true } : same,
+        this.caller.call(
+          'job.enqueue',
+          flags ? { ...request, ...flags } : request,
+          this.remainingMs(until),
+          (same, mayBeDone) => (mayBeDone ? { ...same, resend: true } : same),
         ),
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('job.enqueue'),
@@ -226,6 +237,7 @@ export class BackendActor {
   private enqueue(request: Enqueue): Promise<Enqueued> {
     const { jobs } = request
     if (!jobs.some(isKeyed)) return this.enqueues.send(request)
+    if (this.lockingEnqueues?.accepts(request)) return this.lockingEnqueues.send(request)
     // A first try that timed out can still reach the store after newer inputs, so it must be checked like a resend.
     // @guard debounce-checks-late-first-try
     if (jobs.some(isDebounced)) return this.debouncedEnqueues.send({ jobs, resend: true })

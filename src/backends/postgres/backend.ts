@@ -16,6 +16,7 @@ import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
 import { queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
+import { isDeduplicated } from '../sql/deduplication/deduplicate.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { hintsOf } from '../sql/jobs/wake-hints.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
@@ -24,6 +25,7 @@ import type { PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { missingRights } from './connection/rights.ts'
 import { durabilityOf } from './connection/server-facts.ts'
+import { PostgresDeduplication } from './deduplication/deduplication.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
@@ -65,6 +67,7 @@ interface Parts {
   readonly wake: Wake
   readonly finishNotifications: FinishNotifications
   readonly transactional: PostgresTransactional
+  readonly deduplication: PostgresDeduplication
   readonly maintenance: Maintenance
   readonly sweep: Sweep
   readonly options: PostgresBackendOptions
@@ -120,11 +123,20 @@ export class PostgresBackend implements Backend {
       const { wake, finishNotifications } = await openWake(db, options)
       const notify = (queue: string): void => wake.ready(queue)
       const notifyPublished = (hint: string): void => finishNotifications.published(hint)
-      const transactional = new PostgresTransactional({ statements, mark, server, notify, notifyPublished })
+      const deduplication = new PostgresDeduplication(runner, notify)
+      const keysUnlocked = (): void => deduplication.releaseInBackground()
+      const transactional = new PostgresTransactional({
+        statements,
+        mark,
+        server,
+        notify,
+        notifyPublished,
+        keysUnlocked,
+      })
       const { schema } = location
       const sweep = new Sweep(db, schema, options.clock)
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const rest = { wake, finishNotifications, transactional, maintenance, sweep, options, leases }
+      const rest = { wake, finishNotifications, transactional, deduplication, maintenance, sweep, options, leases }
       return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...rest })
     } catch (error) {
       await db.close()
@@ -147,6 +159,7 @@ export class PostgresBackend implements Backend {
   }
 
   private async answer<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
+    if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deduplication.release()
     const reply = await this.run(type as PlannedType, request)
     const { wake, finishNotifications } = this.parts
     if (type === 'stream.publish')
@@ -163,10 +176,15 @@ export class PostgresBackend implements Backend {
   }
 
   private run(type: PlannedType, request: unknown): Promise<unknown> {
-    if (type === 'job.enqueue') return runEnqueue(this.parts.runner, request as Request<'job.enqueue'>)
+    if (type === 'job.enqueue') return this.enqueue(request as Request<'job.enqueue'>)
     const plan = this.plans[type] as (request: unknown) => Plan<unknown>
     if (type === 'queue.stats') return this.parts.runner.runCount(() => plan(request))
     return this.parts.runner.run(() => plan(request))
+  }
+
+  private enqueue(request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
+    const { runner, deduplication } = this.parts
+    return request.jobs.some(isDeduplicated) ? deduplication.enqueue(request) : runEnqueue(runner, request)
   }
 
   private async maintain(request: Request<'store.maintain'>): Promise<Reply<'store.maintain'>> {

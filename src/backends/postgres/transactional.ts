@@ -9,6 +9,7 @@ import type { JobDefinition } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
 import { enqueue } from '../sql/jobs/enqueue.ts'
+import { wakesWorkers } from '../sql/jobs/wake-hints.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import {
   driverErrorOf,
@@ -36,6 +37,8 @@ export interface PostgresTransactionalOptions {
   readonly notify: (queue: string) => void
   /** Wakes waiting consumers in this process or another. */
   readonly notifyPublished: (hint: string) => void
+  /** Called when a transaction that locked deduplication keys has ended. */
+  readonly keysUnlocked: () => void
 }
 
 export class PostgresTransactional implements TransactionalEnqueue {
@@ -82,9 +85,9 @@ export class PostgresTransactional implements TransactionalEnqueue {
    * server-wide lock and would prevent PREPARE TRANSACTION. If the library cannot report the end of the transaction,
    * workers find the job by polling.
    */
-  written({ queue }: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
-    if (result.outcome !== 'created' || result.state !== 'queued') return
-    onEnd?.(this.notifierFor(queue, this.options.notify))
+  written(job: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
+    if (job.deduplication !== undefined) onEnd?.(this.options.keysUnlocked)
+    if (wakesWorkers(job, result)) onEnd?.(this.notifierFor(job.queue, this.options.notify))
   }
 
   published({ stream }: TransactionalEvent, onEnd: ((listener: () => void) => void) | null): void {

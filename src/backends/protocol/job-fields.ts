@@ -51,7 +51,7 @@ export const JOB_FIELDS = {
   keepResultMs:     { sql: { param: 'keep_result_ms' },                 bulk: 'batch', redis: NULL,                   isRead: true },
   replayOf:         { sql: { param: 'replay_of' },                      bulk: 'unset', redis: NULL,                   isRead: true },
   keyHash:          { sql: SEPARATE,                                    bulk: 'unset', redis: { default: undefined }, isRead: true },
-  deduplication:    { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
+  deduplication:    { sql: { param: 'deduplication', as: 'json' },      bulk: 'unset', redis: SEPARATE,               isRead: false },
   after:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   children:         { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   steps:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },

@@ -36,7 +36,7 @@ export type EnqueueResult =
        */
       readonly isWithParents?: true
     }
-  | { readonly outcome: 'refused'; readonly id: JobId; readonly retryAfterMs: number }
+  | { readonly outcome: 'refused'; readonly id: JobId; readonly retryAfterMs: number; readonly isLocked?: true }
   | { readonly outcome: 'misplaced'; readonly id: JobId; readonly isTopic: boolean }
 
 /** One line of a job's log. `number` counts from 1 in each attempt. `text` is JSON that stores do not parse. */
@@ -266,7 +266,15 @@ export interface ListQuery {
 export interface JobProtocol {
   'job.enqueue': {
     /** `resend: false` promises that the ids are new, so a store need not search for them among finished jobs. */
-    request: { readonly jobs: readonly JobDefinition[]; readonly resend?: boolean }
+    request: {
+      readonly jobs: readonly JobDefinition[]
+      readonly resend?: boolean
+      /**
+       * A job whose deduplication key stays locked by an open transaction is `refused` with `isLocked` after a short
+       * wait, and the other jobs are enqueued. Without this, the whole request waits.
+       */
+      readonly skipLocked?: true
+    }
     reply: { readonly results: readonly EnqueueResult[] }
   }
   'job.ackAndClaim': {

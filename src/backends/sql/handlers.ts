@@ -5,6 +5,8 @@
 
 import type { Clock } from '../../core/clock.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
+import { edit } from './deduplication/edit.ts'
+import { keyHolders } from './deduplication/stored-keys.ts'
 import { notifyChildren } from './dependencies/child.ts'
 import { createDependencies, dueDependencyWork } from './dependencies/dependencies.ts'
 import { cancel, promote } from './jobs/control.ts'
@@ -58,12 +60,8 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.cancel': cancel,
     'job.remove': remove,
     'job.promote': promote,
-    'job.edit': () => {
-      throw new Error('not supported by this store')
-    },
-    'job.keyHolders': () => {
-      throw new Error('not supported by this store')
-    },
+    'job.edit': edit,
+    'job.keyHolders': keyHolders,
     'job.get': get,
     'job.position': positions,
     'job.list': (request) => list(request, clock),
@@ -96,6 +94,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.steps',
   'job.states',
   'job.get',
+  'job.keyHolders',
   'job.position',
   'job.list',
   'job.history',

@@ -45,7 +45,7 @@ export const enqueueTx = (
 ): Promise<EnqueueResult> =>
   throughTransaction(context.backend, transaction, {
     now: (caller) => enqueueNow(context, caller, request),
-    later: (caller) => enqueueLater(context, caller, request),
+    later: (caller) => enqueueLater(context, caller, request, transaction as object),
   })
 
 interface Writes<T> {
@@ -117,6 +117,7 @@ async function enqueueLater(
   { backend, definition, dependencyResolver, spans }: EnqueueTxContext,
   caller: AsynchronousTransaction,
   request: EnqueueTxRequest,
+  transaction: object,
 ): Promise<EnqueueResult> {
   const store = storeOf(backend, caller)
   const target = toTarget(request.job)
@@ -126,13 +127,30 @@ async function enqueueLater(
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
-    const result = await traced(spans, [prepared], ([job = prepared]) => awaitSteps(store.enqueue(job), caller.execute))
+    const result = await traced(spans, [prepared], ([job = prepared]) => {
+      const write = (): Promise<EnqueueResult> => awaitSteps(store.enqueue(job), caller.execute)
+      return job.deduplication === undefined ? write() : afterEarlierWrites(transaction, write)
+    })
     store.written?.(prepared, result, caller.onEnd ?? null)
     if (prepared.after !== undefined) caller.onEnd?.(() => dependencyResolver.register(dependenciesOf([prepared])))
     return result
   } catch (error) {
     throw toHoldfastError(store, error)
   }
+}
+
+/** The last write of a unique or debounced job in each transaction. */
+const lastWrites = new WeakMap<object, Promise<unknown>>()
+
+/** A transaction's lock on a deduplication key does not exclude its own concurrent enqueues, so they take turns. */
+function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Promise<T> {
+  const result = lastWrites.get(transaction)?.then(write, write) ?? write()
+  const done = (): void => {
+    if (lastWrites.get(transaction) === result) lastWrites.delete(transaction)
+  }
+  lastWrites.set(transaction, result)
+  result.then(done, done)
+  return result
 }
 
 export function storeOf(backend: BackendActor, caller: CallerTransaction): TransactionalEnqueue {

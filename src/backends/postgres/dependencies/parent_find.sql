@@ -1,6 +1,7 @@
--- Finds unfinished jobs whose outcome affects other jobs, because they have dependencies or are replays.
+-- Finds unfinished jobs whose outcome affects other jobs, because they have dependencies or a deduplication key, or are
+-- replays.
 --! rows: id text
-SELECT job.id, job.replay_of, EXISTS (
+SELECT job.id, job.replay_of, job.lane, job.type, job.deduplication, EXISTS (
   SELECT FROM holdfast.parent AS parent WHERE true
 --@include parent_by_id
 )::integer AS is_parent

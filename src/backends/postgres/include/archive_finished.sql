@@ -7,7 +7,7 @@ archived AS (
     keep_until, output_until, duration_ms, expiry_day, ns, priority, attempts, max_attempts, crashes, max_crashes,
     max_attempts_fixed, cancel_requested, id, lane, state, type, token, worker_id, idempotency_key, trace_id, replay_of,
     dlq_code, retry, metadata, last_failure, history, log, payload, payload_bytes, progress, progress_bytes, output, output_bytes,
-    left_out, line, place, key_hash, concurrency_key, steps
+    left_out, line, place, key_hash, concurrency_key, steps, deduplication
   )
   SELECT
     seq, created_at, now, run_at, lease_epoch, now, deadline_at, timeout_ms, keep_result_ms, started_at,
@@ -38,7 +38,7 @@ archived AS (
     CASE WHEN left(output, 2) <> E'\\x' THEN output::json END,
     CASE WHEN left(output, 2) = E'\\x' THEN decode(substr(output, 3), 'hex') END,
     left_out, line, place, key_hash, CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END,
-    steps
+    steps, deduplication
   FROM ended WHERE keep_ms IS NULL OR keep_ms > 0
 ),
 counted AS (

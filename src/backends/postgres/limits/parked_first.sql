@@ -8,5 +8,6 @@ CROSS JOIN LATERAL (
     coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
   FROM holdfast.job AS job
   WHERE job.ns = $1 AND job.lane = input.lane AND job.concurrency_key = input.key AND job.state = 'queued' AND job.parked
+--@include skip_replaced
   ORDER BY job.priority DESC, job.run_at, job.seq LIMIT input."limit"
 ) AS first

@@ -1,17 +1,17 @@
 -- Inserts topic jobs (see job_enqueue). A replay takes the position of its `source`. After repartitioning, it also goes
 -- to the source's old partition queue, unless that is empty. If the source is not retained, the replay goes before all
 -- waiting jobs. `line` is the job's partition queue, and `place` is its position there.
---! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text, deduplication json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now, topic.first_line, topic.partitions
   FROM clock, unnest(
     $2::text[], $3::text[], $4::text[], $5::text[], $6::integer[], $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[],
     $11::integer[], $12::integer[], $13::integer[], $14::text[], $15::text[], $16::text[], $17::text[], $18::bigint[],
-    $19::text[], $20::text[], $21::integer[], $22::bigint[], $23::text[]
+    $19::text[], $20::text[], $21::integer[], $22::bigint[], $23::text[], $24::text[]
   ) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
-    retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash, source, i
+    retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash, source, deduplication, i
   )
   JOIN holdfast.topic AS topic ON topic.ns = $1 AND topic.lane = input.lane
   -- A topic with an enqueue rate limit accepts only admitted jobs.
@@ -32,13 +32,14 @@ added AS (
   INSERT INTO holdfast.job (
     ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
     max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes,
-    own_key, parked, key_hash, place, line
+    deduplication, linked, own_key, parked, key_hash, place, line
   )
   SELECT
     $1, input.id, input.lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
     eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes, retry::json, metadata::json,
     trace_id, replay_of, keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, concurrency_key, true, key_hash,
+    CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
+    deduplication, CASE WHEN deduplication IS NOT NULL THEN true END, concurrency_key, true, key_hash,
     CASE WHEN input.source IS NOT NULL THEN coalesce(source.place, source.seq, 0) END,
     CASE
       WHEN source.line < first_line AND EXISTS (

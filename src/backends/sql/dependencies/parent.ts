@@ -1,10 +1,12 @@
 /**
- * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children and
- * replays that complete. Those jobs are finished in a transaction that also records which children to notify.
+ * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children or a
+ * deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
+ * children to notify and frees the keys.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
+import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
 import { finishRow, type JobFinish } from '../jobs/finish.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
@@ -36,9 +38,14 @@ export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> 
   if (found.length === 0) return { ...plain, finishedParents: [] }
   const rows = new Map(found.map((row) => [row.id, row]))
   const related = left.filter(({ id }) => rows.has(id))
-  const { done, finishedParents } = yield* atomically(() => finishRelated(related, rows))
-  const written = finishes.map((jobFinish, index) => plain.written[index] === true || done.includes(jobFinish))
-  return { ...plain, written, finishedParents }
+  const { done, finishedParents, freed } = yield* atomically(function* () {
+    const finished = yield* finishRelated(related, rows)
+    return { ...finished, freed: yield* freeKeys(finished.done.flatMap(({ id }) => rows.get(id) ?? [])) }
+  })
+  const released = freed.hasDeferred ? [...freed.released, ...(yield* releaseDeferred())] : freed.released
+  const finished = new Set(done)
+  const written = finishes.map((jobFinish, index) => plain.written[index] === true || finished.has(jobFinish))
+  return { ...plain, written, finishedParents: [...finishedParents, ...releasedBy(done[0]?.id ?? '', released)] }
 }
 
 interface Replay {
@@ -50,7 +57,7 @@ interface SourceRow extends Replay {
   readonly state: string
 }
 
-interface RelatedRow extends Replay {
+interface RelatedRow extends Replay, KeyedJobRow {
   readonly is_parent: number
 }
 
@@ -107,10 +114,12 @@ function* release(parents: readonly JobId[]): Plan<Notified> {
   const releasedIds = yield* removeCompletedParents(dependencies)
   yield* change('dependency_notified', dependencies.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
   yield* markNotified([...children.keys()].sort())
-  const [parent = ''] = parents
-  const first = { parent, state: 'completed', isResolvedByReplay: false, children: [] } as const
-  return { fullyNotified, released: releasedIds.length === 0 ? [] : [{ ...first, released: releasedIds }] }
+  return { fullyNotified, released: releasedBy(parents[0] ?? '', releasedIds) }
 }
+
+/** Reports released jobs, so that workers are woken for them. The entry has no children to notify. */
+const releasedBy = (parent: JobId, released: readonly JobId[]): readonly FinishedParent[] =>
+  released.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children: [], released }]
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 

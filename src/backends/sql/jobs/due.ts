@@ -4,7 +4,7 @@ import type { DeadRetention } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
 import { deadRetentionIn, queueOf } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { byQueue, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import type { FoundRow } from './row.ts'
 
@@ -24,7 +24,13 @@ export interface ExpiryScan {
 }
 
 /** Dead-letters jobs that waited past their deadline. The token is kept, so a resent ack is still recognised. */
-export function* deadLetterExpired({ queues, limit, keepDead }: ExpiryScan): Plan<readonly JobId[]> {
+export function* deadLetterExpired(scan: ExpiryScan): Plan<readonly JobId[]> {
+  if ((yield* read('deadline_passed', byQueue(scan.queues, { limit: 1 }))).length === 0) return []
+  // The jobs stay locked until they are finished, because a debounced enqueue could give one a new deadline.
+  return yield* atomically(() => finishExpired(scan))
+}
+
+function* finishExpired({ queues, limit, keepDead }: ExpiryScan): Plan<readonly JobId[]> {
   const rows = yield* read<Pick<FoundRow, 'id' | 'state' | 'token'>>('deadline_passed', byQueue(queues, { limit }))
   const finishes = rows.map(
     ({ id, state, token }): JobFinish => ({

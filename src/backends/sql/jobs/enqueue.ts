@@ -1,12 +1,14 @@
 /** Enqueues jobs. If a live or archived job already has the id or idempotency key, the result names that job. */
 import type { JobDefinition } from '../../../core/job.ts'
-import { type EnqueueResult, JOB_FIELD_LIST, type Reply, type Request } from '../../protocol/index.ts'
+import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
+import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { holdRow, isWaiting } from '../dependencies/child.ts'
 import { markRow } from '../dependencies/dependencies.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
+import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
 import { corrupt, readState } from './row.ts'
 
@@ -14,12 +16,17 @@ import { corrupt, readState } from './row.ts'
 const TRIES_MAX = 10
 
 /** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
-export function* enqueue({ jobs, resend }: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
+export function* enqueue(request: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
+  const { jobs, resend, skipLocked: skipsLocked = false } = request
   const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
+  const insert = (some: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueAll(some, options)
+  const run: typeof insert = jobs.some(isDeduplicated)
+    ? (some) => deduplicate(some, { mayBeResend: options.mayBeResend, skipsLocked, insert })
+    : insert
   // If an id occurs twice, the jobs are enqueued one by one, so that the second result reflects the first.
-  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* enqueueAll(jobs, options) }
+  if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* run(jobs) }
   const results: EnqueueResult[] = []
-  for (const job of jobs) results.push(...(yield* enqueueAll([job], options)))
+  for (const job of jobs) results.push(...(yield* run([job])))
   return { results }
 }
 
@@ -116,29 +123,6 @@ function* storeBy(
   )
   const written = jobs.filter((_, index) => outcome.written[index] === true)
   return { created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])), left: missed(jobs, outcome) }
-}
-
-/** Returns the enqueue result for a job that was inserted at store time `now`. */
-export function createdAs(job: JobDefinition, now: number): EnqueueResult {
-  if (isWaiting(job)) return { outcome: 'created', id: job.id, state: 'waiting' }
-  return { outcome: 'created', id: job.id, state: runAtOf(job, now) > now ? 'scheduled' : 'queued' }
-}
-
-const runAtOf = ({ runAt, delayMs }: JobDefinition, now: number): number => runAt ?? now + delayMs
-
-const COLUMNS = JOB_FIELD_LIST.flatMap(([name, { sql }]) => (sql === 'separate' ? [] : [{ name, ...sql }]))
-/** Rows are copied from this one, so that they share a shape and only the fields that are set need a write. */
-const EMPTY_ROW: Row = Object.fromEntries([...COLUMNS.map(({ param }) => [param, null]), ['admitted', 0]])
-
-/** Builds the parameters of `job_enqueue` for a job. */
-export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
-  const row: Record<string, unknown> = { ...EMPTY_ROW }
-  row.admitted = isAdmitted ? 1 : 0
-  for (const { name, param, as } of COLUMNS) {
-    const value = job[name]
-    if (value !== null) row[param] = as === 'json' ? JSON.stringify(value) : as === 'flag' ? Number(value) : value
-  }
-  return row
 }
 
 /** Returns the parameters of `topic_enqueue`. A replay takes the position of its `source` in the partition. */

@@ -13,7 +13,7 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
   for (const { id, state, waits, is_parent } of rows) {
     const job = jobs.get(id)
     if (job === undefined || !(state === 'waiting' || is_parent === 1)) continue
-    const openParents = state === 'waiting' && { openParents: openParentsIn(waits, id) }
+    const openParents = state === 'waiting' && job.followUpOf === undefined && { openParents: openParentsIn(waits, id) }
     const children = is_parent === 1 && { children: yield* childrenOf(id, childrenAfter) }
     jobs.set(id, { ...job, ...openParents, ...children })
   }

@@ -78,6 +78,7 @@ export interface JobRow {
   /** The job's partition queue. Null unless the job belongs to a topic. */
   readonly line: number | null
   readonly key_hash: number | null
+  readonly deduplication: string | null
 }
 
 export interface AttemptRow {
@@ -189,6 +190,7 @@ export function readJob(row: JobRow): StoredJob {
     replayOf: row.replay_of,
     partition: row.line === null ? null : partitionIn(row.line),
     ...(row.key_hash !== null && { keyHash: row.key_hash }),
+    ...(row.deduplication !== null && readDeduplication(row)),
     workerId: row.worker_id,
     leaseEpoch: row.lease_epoch === 0 ? null : row.lease_epoch,
     leaseExpiresAt: row.state === 'running' ? row.lease_expires_at : null,
@@ -202,6 +204,16 @@ export function readJob(row: JobRow): StoredJob {
     output: readPayloadOrNull(row.output, id, 'output'),
     progress: readPayloadOrNull(row.progress, id, 'progress'),
   }
+}
+
+/** The JSON in the `deduplication` column. A follow-up also names the job that it waits for. */
+export type StoredDeduplication = NonNullable<StoredJob['deduplication']> & Pick<StoredJob, 'followUpOf'>
+
+function readDeduplication({ id, state, deduplication }: JobRow): Pick<StoredJob, 'deduplication' | 'followUpOf'> {
+  const stored = readObject<StoredDeduplication>(deduplication, id, 'deduplication')
+  if (stored === null) return {}
+  const { kind, key, followUpOf } = stored
+  return { deduplication: { kind, key }, ...(state === 'waiting' && followUpOf !== undefined && { followUpOf }) }
 }
 
 export function readAttempt(row: AttemptRow, id: string): AttemptRecord {

@@ -1,6 +1,14 @@
 /** Determines which queues may have ready jobs after a message, so that idle workers wake up. Null means any queue. */
 
-import type { MessageType, PauseChange, Reply, Request, WithFinishedParents } from '../../protocol/index.ts'
+import type { JobDefinition } from '../../../core/job.ts'
+import type {
+  EnqueueResult,
+  MessageType,
+  PauseChange,
+  Reply,
+  Request,
+  WithFinishedParents,
+} from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
 const ANY: readonly null[] = [null]
@@ -27,7 +35,7 @@ function filledQueues<T extends MessageType>(
   reply: Reply<T>,
 ): readonly (string | null)[] {
   if ('jobs' in request) return enqueuedQueues(request, reply as Reply<'job.enqueue'>)
-  if (type === 'job.promote' || type === 'job.signal') return ANY
+  if (type === 'job.promote' || type === 'job.signal' || type === 'job.edit') return ANY
   if (type === 'schedule.change')
     return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
   if (type === 'dependency.notify')
@@ -56,11 +64,18 @@ function releasedQueues(
   return [...new Set(released.map(({ child }) => queueOf(child)))]
 }
 
+/** A debounced enqueue can make an existing job ready, or due before the next poll. */
+export function wakesWorkers({ deduplication }: JobDefinition, result: EnqueueResult): boolean {
+  if (result.outcome !== 'created' && result.outcome !== 'deduplicated') return false
+  if (deduplication?.kind === 'debounce') return result.state === 'queued' || result.state === 'scheduled'
+  return result.outcome === 'created' && result.state === 'queued'
+}
+
 function enqueuedQueues({ jobs }: Request<'job.enqueue'>, { results }: Reply<'job.enqueue'>): readonly string[] {
   const queues = new Set<string>()
   results.forEach((result, index) => {
-    const queue = jobs[index]?.queue
-    if (result.outcome === 'created' && result.state === 'queued' && queue !== undefined) queues.add(queue)
+    const job = jobs[index]
+    if (job !== undefined && wakesWorkers(job, result)) queues.add(job.queue)
   })
   return [...queues]
 }

@@ -13,7 +13,7 @@ import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
 import { endPauses, type Fence } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
-import { byQueue, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
 import type { TopicLines } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
@@ -48,10 +48,11 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const isFeedLong = yield* pruneFeed()
+  const expiredKeys = yield* change('deduplication_prune', [{ limit }])
   const more =
     isFeedLong ||
     hasMoreKeys ||
-    [pruned + outputsDropped, promoted, deadlined, unknownDead.length].some((count) => count >= limit)
+    [pruned + outputsDropped, promoted, deadlined, unknownDead.length, expiredKeys].some((count) => count >= limit)
   return {
     pruned,
     outputsDropped,
@@ -123,7 +124,8 @@ function* deadLetterUnknown(
   const cutoff = now - report.deadAfterMs
   for (const row of rows) {
     const limit = request.limit - dead.length
-    if (row.since <= cutoff && limit > 0) dead.push(...(yield* deadLetterType(row, request, { before: cutoff, limit })))
+    if (row.since > cutoff || limit <= 0) continue
+    dead.push(...(yield* atomically(() => deadLetterType(row, request, { before: cutoff, limit }))))
   }
   return dead
 }

@@ -118,7 +118,7 @@ function stepsOf(
 }
 
 /** A job row that is locked until the transaction ends. */
-interface LockedRow {
+export interface LockedRow {
   readonly seq: number
   readonly id: string
   readonly state: string

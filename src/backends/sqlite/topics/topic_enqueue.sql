@@ -4,13 +4,13 @@
 INSERT INTO holdfast_job (
   seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
   max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, own_key, payload,
-  attempts, crashes, lease_epoch, cancel_requested, recorded, parked, key_hash, place, line
+  attempts, crashes, lease_epoch, cancel_requested, recorded, deduplication, linked, parked, key_hash, place, line
 )
 SELECT
   eligible.seq, :ns, :id, :queue, :key, CASE WHEN eligible.run_at > :now THEN 'scheduled' ELSE 'queued' END, :type, :priority,
   :now, :now, eligible.run_at, :deadline_at, :timeout_ms,
   :max_attempts, :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload,
-  0, 0, 0, 0, 0, 1, :key_hash,
+  0, 0, 0, 0, 0, :deduplication, iif(:deduplication IS NULL, NULL, 1), 1, :key_hash,
   CASE WHEN :source IS NULL THEN eligible.seq ELSE coalesce(source.place, source.seq, 0) END,
   CASE
     WHEN source.line < topic.first_line AND EXISTS (

@@ -36,6 +36,8 @@ const FINISHED = 0
 const CLAIMED = 1
 const SUMMARY = 2
 
+const LOCKED_RECHECK_MS = 100
+
 export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedRow]
 
 export function* ackAndClaimQueues({
@@ -139,12 +141,15 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   yield* endPauses(rows)
   const policies = new Map(rows.flatMap((row) => (row.is_topic === 1 ? [] : [[row.lane, row]])))
   const queues = claim.queues.filter((queue) => policies.get(queue)?.paused !== 1)
-  yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
+  const promoted = yield* promoteDue(queues, MOVED_PER_CLAIM_MAX)
   const expiry = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
   const deadlined: JobId[] = [...(yield* deadLetterExpired(expiry))]
   // Force the claim, because other sessions may have locked due jobs, and more may have become due since.
   const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
-  return { ...second, jobs: [...leased, ...second.jobs], deadlined }
+  // A due job that could not be promoted is locked, perhaps by the application's transaction. Reporting it as due now
+  // would make the worker claim in a tight loop.
+  const isLocked = promoted === 0 && second.dueInMs !== null && second.dueInMs <= 0
+  return { ...second, ...(isLocked && { dueInMs: LOCKED_RECHECK_MS }), jobs: [...leased, ...second.jobs], deadlined }
 }
 
 /**

@@ -1,6 +1,6 @@
 -- Inserts jobs. Idempotency keys are inserted first, and a job whose key is taken is skipped. Keys are sorted so that
 -- concurrent calls cannot deadlock. `job.state <> ''` rules out an index-only scan, which might read the whole index.
---! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, deduplication json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now,
@@ -8,10 +8,10 @@ input AS MATERIALIZED (
   FROM clock, unnest(
     $2::text[], $3::text[], $4::text[], $5::text[], $6::integer[], $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[],
     $11::integer[], $12::integer[], $13::integer[], $14::text[], $15::text[], $16::text[], $17::text[], $18::bigint[],
-    $19::text[], $20::text[], $21::integer[]
+    $19::text[], $20::text[], $21::integer[], $22::text[]
   ) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
-    retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, i
+    retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, deduplication, i
   )
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
@@ -34,13 +34,14 @@ added AS (
   INSERT INTO holdfast.job (
     ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
     max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes,
-    concurrency_key, parked
+    deduplication, linked, concurrency_key, parked
   )
   SELECT
     $1, id, lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
     eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes, retry::json, metadata::json,
     trace_id, replay_of, keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
+    deduplication, CASE WHEN deduplication IS NOT NULL THEN true END,
     -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
     coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN E'\x01' END), is_fair AND eligible_at <= now
   FROM input WHERE key IS NULL OR id IN (SELECT id FROM taken) ORDER BY i

@@ -1,16 +1,17 @@
 -- A simpler `job_enqueue` for one job without a key, used in the application's transaction. Statements cannot be
 -- prepared there, and planning `job_enqueue` takes longer than planning and running this. It inserts nothing if the
 -- queue is a topic or is fair.
---! args: id text, queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
+--! args: id text, queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, deduplication json
 INSERT INTO holdfast.job (
   ns, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
-  max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes, concurrency_key
+  max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes, concurrency_key, deduplication, linked
 )
 SELECT
   ns, $2::text, $3::text, CASE WHEN coalesce($6::bigint, now + $7::bigint) > now THEN 'scheduled' ELSE 'queued' END, $4::text,
   $5::integer, now, now, coalesce($6::bigint, now + $7::bigint), $8::bigint, $9::bigint, $10::integer, $11::integer <> 0, $12::integer,
   $13::text::json, $14::text::json, $15::text, $16::text, $17::bigint, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-  CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, $19::text
+  CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, $19::text, $20::text,
+  CASE WHEN $20::text IS NOT NULL THEN true END
 FROM (SELECT $1::integer AS ns, $18::text AS payload, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS input
 WHERE $2::text IS NOT NULL AND (SELECT gate.topic OR gate.fair FROM holdfast.gate AS gate WHERE gate.ns = input.ns AND gate.lane = $3::text) IS NOT TRUE
 ON CONFLICT DO NOTHING

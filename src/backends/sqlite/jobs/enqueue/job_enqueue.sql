@@ -2,11 +2,11 @@
 -- bound by position. The new `seq` is higher than that of every live or archived job. Nothing is inserted if a live or
 -- archived job has the same id or idempotency key, if the queue is a topic, or if the queue has an enqueue rate limit
 -- and the job was not `admitted`.
---! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now, ns, id, ns, queue, key, ns, queue, admitted
+--! bind: ns, id, queue, key, type, priority, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload, run_at, delay_ms, now, deduplication, ns, id, ns, queue, key, ns, queue, admitted
 INSERT INTO holdfast_job (
   seq, ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
   max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, concurrency_key, payload,
-  attempts, crashes, lease_epoch, cancel_requested, recorded
+  attempts, crashes, lease_epoch, cancel_requested, recorded, deduplication, linked
 )
 SELECT
   max(
@@ -16,8 +16,8 @@ SELECT
   ?, ?, ?, ?, CASE WHEN eligible.run_at > eligible.now THEN 'scheduled' ELSE 'queued' END, ?, ?,
   eligible.now, eligible.now, eligible.run_at, ?, ?,
   ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
-  0, 0, 0, 0, 0
-FROM (SELECT now, coalesce(?, now + ?) AS run_at FROM (SELECT ? AS now)) AS eligible
+  0, 0, 0, 0, 0, eligible.deduplication, iif(eligible.deduplication IS NULL, NULL, 1)
+FROM (SELECT now, coalesce(?, now + ?) AS run_at, deduplication FROM (SELECT ? AS now, ? AS deduplication)) AS eligible
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND id = ?)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND lane = ? AND idempotency_key = ?)
   AND NOT EXISTS (SELECT 1 FROM holdfast_gate WHERE ns = ? AND lane = ? AND (topic = 1 OR ? = 0 AND rate_limit > 0))

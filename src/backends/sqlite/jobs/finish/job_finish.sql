@@ -16,7 +16,7 @@ INSERT INTO holdfast_archive (
   max_attempts, max_attempts_fixed, crashes, max_crashes, retry, idempotency_key, metadata, trace_id, replay_of,
   keep_result_ms, token, lease_epoch, worker_id, started_at, finished_at, duration_ms, cancel_requested, last_failure,
   dlq_code, recorded, keep_until, output_until, payload, progress, output, left_out,
-  line, place, key_hash, concurrency_key
+  line, place, key_hash, deduplication, concurrency_key
 )
 SELECT
   seq, ns, id, lane, :to, type, priority, created_at, :now, run_at, deadline_at, timeout_ms, attempts,
@@ -25,7 +25,7 @@ SELECT
   CASE WHEN :outcome IS NULL THEN :duration_ms END, cancel_requested, coalesce(:failure, last_failure, :failure_if_none),
   :dlq_code, CASE WHEN :outcome IS NULL THEN recorded ELSE 1 END, :now + :keep_ms,
   CASE WHEN :output IS NOT NULL THEN :now + :keep_output_ms END, payload, progress, :output, left_out,
-  line, place, key_hash,
+  line, place, key_hash, deduplication,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END
 FROM holdfast_job
 WHERE ns = :ns AND id = :id AND state = :from

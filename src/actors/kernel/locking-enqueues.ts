@@ -1,0 +1,77 @@
+/**
+ * Sends unique and debounced jobs to a store in which an open transaction can lock their keys. The store skips the jobs
+ * whose key is locked, so the other jobs of a merged call are not delayed. Skipped jobs are sent again in calls of
+ * their own, and later jobs with the same keys join them there.
+ */
+import type { EnqueueResult, Reply, Request } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { JobDefinition } from '../../core/job.ts'
+import type { Merger } from './merger.ts'
+
+type Enqueue = Request<'job.enqueue'>
+type Enqueued = Reply<'job.enqueue'>
+
+const isLocked = (result: EnqueueResult | undefined): boolean =>
+  result?.outcome === 'refused' && result.isLocked === true
+
+const nameOf = ({ queue, type, deduplication }: JobDefinition): string =>
+  JSON.stringify([queue, type, deduplication?.key])
+
+export class LockingEnqueues {
+  private readonly unique: Merger<Enqueue, Enqueued>
+  private readonly debounced: Merger<Enqueue, Enqueued>
+  private readonly retries: Merger<Enqueue, Enqueued>
+  /** The keys that were found locked, and whose jobs are still being sent. */
+  private readonly lockedKeys = new Set<string>()
+
+  constructor(
+    createMerger: (inFlightMax: number | undefined, flags: Omit<Enqueue, 'jobs'>) => Merger<Enqueue, Enqueued>,
+    private readonly clock: Pick<Clock, 'monotonic'>,
+    private readonly deadlineMs: number,
+  ) {
+    this.unique = createMerger(undefined, { skipLocked: true })
+    // Debounced jobs go one call at a time and are marked as resends, so that none overwrites a newer input.
+    this.debounced = createMerger(1, { skipLocked: true, resend: true })
+    this.retries = createMerger(1, { skipLocked: true, resend: true })
+  }
+
+  /** An idempotency key can block the whole call, so a request that has one is not merged with these. */
+  accepts({ jobs }: Enqueue): boolean {
+    return jobs.some((job) => job.deduplication !== undefined) && jobs.every((job) => job.idempotencyKey === null)
+  }
+
+  async send(request: Enqueue): Promise<Enqueued> {
+    const until = this.clock.monotonic() + this.deadlineMs
+    const { lockedKeys } = this
+    const isKnownLocked = lockedKeys.size > 0 && request.jobs.some((job) => lockedKeys.has(nameOf(job)))
+    const first = request.jobs.some((job) => job.deduplication?.kind === 'debounce') ? this.debounced : this.unique
+    const reply = await (isKnownLocked ? this.retries : first).send(request)
+    return reply.results.some(isLocked) ? this.retry(request, reply, until) : reply
+  }
+
+  /** Needs no backoff, because the store waits for a key before it reports the key as locked. */
+  private async retry({ jobs }: Enqueue, { results }: Enqueued, until: number): Promise<Enqueued> {
+    const latest = new Map(jobs.map((job, index) => [job, results[index]]))
+    let locked = jobs.filter((job) => isLocked(latest.get(job)))
+    const names = locked.map(nameOf)
+    try {
+      while (locked.length > 0) {
+        if (this.clock.monotonic() >= until) throw this.stillLocked()
+        for (const job of locked) this.lockedKeys.add(nameOf(job))
+        const reply = await this.retries.send({ jobs: locked })
+        for (const [index, job] of locked.entries()) latest.set(job, reply.results[index])
+        locked = locked.filter((job) => isLocked(latest.get(job)))
+      }
+    } finally {
+      for (const name of names) this.lockedKeys.delete(name)
+    }
+    return { results: jobs.flatMap((job) => latest.get(job) ?? []) }
+  }
+
+  /** The outcome is unknown, because the other jobs of the request are stored. */
+  private stillLocked(): HoldfastError {
+    const message = `a unique or debounce key stayed locked for ${this.deadlineMs} ms; commit or roll back the transaction that passed the same key to enqueueTx`
+    return new HoldfastError('STORE_BUSY', message, { details: { outcome: 'unknown' } })
+  }
+}

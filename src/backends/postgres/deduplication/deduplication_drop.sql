@@ -1,0 +1,5 @@
+-- Deletes locked keys.
+--! rows: name text
+DELETE FROM holdfast.deduplication AS key USING unnest($2::text[]) AS input (name)
+WHERE true
+--@include key_by_name

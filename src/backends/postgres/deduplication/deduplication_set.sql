@@ -1,0 +1,9 @@
+-- Writes locked keys.
+--! rows: name text, owner_id text, follow_up_id text, debounced_id text, expires_at bigint, senders text
+UPDATE holdfast.deduplication AS key SET
+  owner_id = input.owner_id, follow_up_id = input.follow_up_id, debounced_id = input.debounced_id,
+  expires_at = input.expires_at, senders = input.senders
+FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::bigint[], $7::text[])
+  AS input (name, owner_id, follow_up_id, debounced_id, expires_at, senders)
+WHERE true
+--@include key_by_name

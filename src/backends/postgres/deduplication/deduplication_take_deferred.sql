@@ -1,0 +1,20 @@
+-- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
+--! args: limit bigint
+WITH free AS MATERIALIZED (
+  SELECT input.seq, input.name, locked.name IS NOT NULL AS is_locked
+  FROM holdfast.deduplication_deferred AS input LEFT JOIN LATERAL (
+    SELECT key.name FROM holdfast.deduplication AS key WHERE true
+--@include key_by_name
+    LIMIT 1 FOR UPDATE SKIP LOCKED
+  ) AS locked ON true
+  WHERE input.ns = $1 AND (locked.name IS NOT NULL OR (
+    SELECT true FROM holdfast.deduplication AS key WHERE true
+--@include key_by_name
+  ) IS NULL)
+  ORDER BY input.seq LIMIT $2::bigint FOR UPDATE OF input SKIP LOCKED
+),
+taken AS (
+  DELETE FROM holdfast.deduplication_deferred AS deferred
+  WHERE deferred.ns = $1 AND deferred.seq = ANY (ARRAY(SELECT seq FROM free))
+)
+SELECT name, is_locked::integer FROM free

@@ -1,0 +1,35 @@
+/** Changes a job that has not started. The job is locked first, so a concurrent claim gets all changes or none. */
+import type { EditResult, JobEdit } from '../../protocol/index.ts'
+import { type ChildRow, waitsIn } from '../dependencies/release.ts'
+import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
+import { atomically, change, type Plan, read } from '../plan.ts'
+import type { LockedRow } from '../steps/checkpoints.ts'
+
+export const edit = (request: JobEdit): Plan<EditResult> =>
+  atomically(function* (): Plan<EditResult> {
+    const { id, payload = null, priority = null, metadata, runAt = null, delayMs = null } = request
+    const [job] = yield* read<LockedRow>('signal_lock', [{ id }])
+    if (job === undefined) {
+      const [finished] = yield* read<FoundRow>('job_find', [{ id }])
+      if (finished === undefined) return { outcome: 'not_found' }
+      return { outcome: 'started', state: readState(finished.state, id) }
+    }
+    if (yield* hasStarted(job)) return { outcome: 'started', state: readState(job.state, id) }
+    if (job.state === 'waiting' && (runAt ?? delayMs) !== null) yield* setDelayAfterParents(id, delayMs)
+    const fields = { payload, priority, run_at: runAt, delay_ms: delayMs, metadata: writeObject(metadata ?? null) }
+    const row = { ...fields, seq: job.seq, sets_metadata: metadata === undefined ? 0 : 1 }
+    const [edited = job] = yield* read<{ state: string }>('job_edit', [row])
+    return { outcome: 'edited', state: readState(edited.state, id) }
+  })
+
+/** A job that a worker prefetched and released has not started. `awaits` is set from a job's first suspension on. */
+function* hasStarted({ id, state, awaits }: LockedRow): Plan<boolean> {
+  return state === 'running' || awaits !== null || (yield* read('attempt_list', [{ id }])).length > 0
+}
+
+/** Sets the delay that starts when the job's parents have finished. A follow-up has no parents, and is unchanged. */
+function* setDelayAfterParents(id: string, delayMs: number | null): Plan<void> {
+  const [child] = yield* read<ChildRow>('child_find', [{ id }])
+  const waits = waitsIn(child?.waits ?? null, id)
+  if (waits.parents.length > 0) yield* change('child_set', [{ id, waits: writeObject({ ...waits, delayMs }) }])
+}

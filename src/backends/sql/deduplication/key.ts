@@ -1,0 +1,149 @@
+/**
+ * One deduplication key while it is locked: applies the rules of `deduplication-messages.ts` without any I/O, and
+ * collects what must be written. Only unfinished jobs hold a `unique` or `debounce` key, whatever its row says.
+ */
+import type { Deduplication, JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
+import { readObject, readState } from '../jobs/row.ts'
+import type { Row } from '../plan.ts'
+
+const THROTTLE_PREFIX = 'throttle'
+
+/** Returns the key's `name` column. `unique` and `debounce` share their keys, and `throttle` has its own. */
+export const keyName = ({ queue, type, key }: DeduplicationKey, kind: Deduplication['kind']): string =>
+  (kind === 'throttle' ? THROTTLE_PREFIX : '') + JSON.stringify([queue, type, key])
+
+/** A row of `deduplication_find`. */
+export interface KeyRow {
+  readonly name: string
+  readonly owner_id: JobId | null
+  readonly follow_up_id: JobId | null
+  /** The last job that `debounce` created. */
+  readonly debounced_id: JobId | null
+  /** The end of a throttle period. Null for other keys. */
+  readonly expires_at: number | null
+  readonly senders: string | null
+  readonly owner_state: string | null
+  readonly follow_up_state: string | null
+  readonly unclaimed_since: number | null
+  readonly is_topic: number
+  readonly now: number
+}
+
+export interface Holder {
+  readonly id: JobId
+  state: JobState
+  /** The job's creation time if `debounce` may replace it, otherwise null. */
+  readonly replaceableSince: number | null
+  /** True if this request creates the job. */
+  readonly isNew: boolean
+  /** The definition to write. Null for a stored job that is unchanged. */
+  job: JobDefinition | null
+}
+
+type Debounce = Extract<Deduplication, { kind: 'debounce' }>
+/** Each sender with its last applied id, least recent first. */
+type Senders = readonly (readonly [sender: string, id: JobId])[]
+
+export class Key {
+  owner: Holder | null
+  followUp: Holder | null
+  /** A stored follow-up that has become the owner and must be released. */
+  readonly released: JobId | null = null
+  private expiresAt: number | null
+  private senders: Senders
+
+  constructor(readonly row: KeyRow) {
+    const { owner_id: ownerId, expires_at: expiresAt, now } = row
+    const isOpen = expiresAt !== null && expiresAt > now
+    const throttledBy = isOpen ? (row.owner_state ?? 'completed') : null
+    this.expiresAt = isOpen ? expiresAt : null
+    this.owner = this.stored(ownerId, row.name.startsWith(THROTTLE_PREFIX) ? throttledBy : row.owner_state)
+    this.followUp = this.stored(row.follow_up_id, row.follow_up_state)
+    // @guard sql-follow-up-takes-over-key
+    if (this.owner === null && this.followUp !== null) {
+      this.released = this.followUp.id
+      this.owner = this.followUp
+      this.followUp = null
+    }
+    this.senders = this.owner === null ? [] : (readObject<Senders>(row.senders, this.owner.id, 'senders') ?? [])
+  }
+
+  private stored(id: JobId | null, state: string | null): Holder | null {
+    if (id === null || state === null) return null
+    const replaceableSince = id === this.row.debounced_id ? this.row.unclaimed_since : null
+    return { id, state: readState(state, id), replaceableSince, isNew: false, job: null }
+  }
+
+  get holders(): readonly Holder[] {
+    return [this.owner, this.followUp].filter((holder) => holder !== null)
+  }
+
+  /** Applies one enqueue. `state` is the state that the job would have without deduplication. */
+  enqueue(job: JobDefinition, rule: Deduplication, state: JobState, mayBeResend: boolean): EnqueueResult {
+    const same = this.holders.find(({ id }) => id === job.id)
+    if (same !== undefined) return resultOf('created', same)
+    if (rule.kind === 'debounce') return this.debounce(job, rule, mayBeResend)
+    const newest = this.followUp ?? this.owner
+    if (newest !== null) return resultOf('deduplicated', newest)
+    if (rule.kind === 'throttle') this.expiresAt = this.row.now + rule.forMs
+    this.owner = { id: job.id, state, replaceableSince: null, isNew: true, job }
+    return resultOf('created', this.owner)
+  }
+
+  private debounce(job: JobDefinition, rule: Debounce, mayBeResend: boolean): EnqueueResult {
+    const { now } = this.row
+    const newest = this.followUp ?? this.owner
+    const lastId = this.senders.find(([sender]) => sender === rule.sender)?.[1] ?? ''
+    const isSuperseded = lastId >= job.id
+    // @guard sql-resend-keeps-newer-input
+    if (newest !== null && mayBeResend && isSuperseded) return resultOf('deduplicated', newest)
+    const others = this.senders.filter(([sender]) => sender !== rule.sender).slice(1 - DEBOUNCE_SENDERS_MAX)
+    this.senders = [...others, [rule.sender, isSuperseded ? lastId : job.id]]
+    if (newest !== null && newest.replaceableSince !== null) {
+      this.replace(newest, job, rule, newest.replaceableSince)
+      return resultOf('deduplicated', newest)
+    }
+    const holder: Holder = { id: job.id, state: 'waiting', replaceableSince: now, isNew: true, job }
+    if (this.owner === null) this.owner = holder
+    else this.followUp = holder
+    this.replace(holder, job, rule, now)
+    return resultOf('created', holder)
+  }
+
+  private replace(holder: Holder, job: JobDefinition, rule: Debounce, createdAt: number): void {
+    const { now } = this.row
+    const runAt = Math.min(now + rule.waitMs, createdAt + (rule.maxWaitMs ?? Number.POSITIVE_INFINITY))
+    const followUpOf = holder === this.followUp ? this.owner?.id : undefined
+    const deduplication = followUpOf === undefined ? rule : { ...rule, followUpOf }
+    // The wait of a new job counts from its insert.
+    const start = holder.isNew ? { runAt: null, delayMs: rule.waitMs } : { runAt, delayMs: 0 }
+    const { children: _, ...fields } = job
+    const children = holder.job?.children
+    holder.job = { ...fields, ...start, ...(children && { children }), id: holder.id, deduplication }
+    if (followUpOf === undefined) holder.state = runAt > now ? 'scheduled' : 'queued'
+  }
+
+  /** Forgets a new job that the store did not create. */
+  withdraw(holder: Holder): void {
+    if (holder === this.owner) this.owner = null
+    this.followUp = null
+    this.senders = readObject<Senders>(this.row.senders, holder.id, 'senders') ?? []
+  }
+
+  /** The parameters of `deduplication_set`, or null if the key is free. */
+  toRow(): Row | null {
+    const { owner, followUp, row } = this
+    if (owner === null) return null
+    return {
+      name: row.name,
+      owner_id: owner.id,
+      follow_up_id: followUp?.id ?? null,
+      debounced_id: this.holders.findLast(({ replaceableSince }) => replaceableSince !== null)?.id ?? null,
+      expires_at: this.expiresAt,
+      senders: this.senders.length === 0 ? null : JSON.stringify(this.senders),
+    }
+  }
+}
+
+const resultOf = (outcome: 'created' | 'deduplicated', { id, state }: Holder): EnqueueResult => ({ outcome, id, state })

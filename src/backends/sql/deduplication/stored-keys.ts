@@ -1,0 +1,107 @@
+/**
+ * Reads, writes and frees deduplication keys. A job with a key is marked `linked`, so it always finishes in a
+ * transaction that calls `freeKeys`.
+ *
+ * Finishing a job never waits for a key, because the application's transaction may hold its lock. On PostgreSQL such a
+ * key is recorded as deferred, and `releaseDeferred` updates it once the lock is free.
+ */
+import type { JobId } from '../../../core/job.ts'
+import type { Reply, Request } from '../../protocol/index.ts'
+import { type JobRow, readObject, type StoredDeduplication } from '../jobs/row.ts'
+import { atomically, change, type Plan, type Row, read } from '../plan.ts'
+import { Key, type KeyRow, keyName } from './key.ts'
+
+const findKeys = (names: readonly string[]): Plan<readonly KeyRow[]> =>
+  read<KeyRow>(
+    'deduplication_find',
+    names.map((name) => ({ name, queue: null })),
+  )
+
+/** Releases the follow-ups that have become owners, and returns their ids. They keep their run time. */
+export function* releaseFollowUps(keys: readonly Key[]): Plan<readonly JobId[]> {
+  const ids = keys.flatMap(({ released }) => released ?? [])
+  yield* change(
+    'child_release',
+    ids.map((id) => ({ id, delay_ms: null })),
+  )
+  return ids
+}
+
+/** Writes the locked keys that have changed, and deletes those that are free. */
+export function* saveKeys(keys: readonly Key[]): Plan<void> {
+  const changed: Row[] = []
+  const free: Row[] = []
+  for (const key of keys) {
+    const row = key.toRow()
+    const before: Row = { ...key.row }
+    if (row === null) free.push({ name: key.row.name })
+    else if (Object.entries(row).some(([column, value]) => before[column] !== value)) changed.push(row)
+  }
+  yield* change('deduplication_set', changed)
+  yield* change('deduplication_drop', free)
+}
+
+/** Removes finished jobs from locked keys. Returns the released follow-ups. */
+function* updateKeys(names: readonly string[]): Plan<readonly JobId[]> {
+  const keys = (yield* findKeys(names)).map((row) => new Key(row))
+  const released = yield* releaseFollowUps(keys)
+  yield* saveKeys(keys)
+  return released
+}
+
+export interface FreedKeys {
+  readonly released: readonly JobId[]
+  /** True if a key was locked. The caller must then run `releaseDeferred` after its commit. */
+  readonly hasDeferred: boolean
+}
+
+export type KeyedJobRow = Pick<JobRow, 'id' | 'lane' | 'type' | 'deduplication'>
+
+/** A throttle key outlives its job. A corrupt column must not keep a job from finishing, so it counts as no key. */
+function keysHeldBy({ id, lane: queue, type, deduplication }: KeyedJobRow): readonly string[] {
+  try {
+    const rule = readObject<StoredDeduplication>(deduplication, id, 'deduplication')
+    return rule === null || rule.kind === 'throttle' ? [] : [keyName({ queue, type, key: rule.key }, rule.kind)]
+  } catch {
+    return []
+  }
+}
+
+/** Updates the keys of jobs that the current transaction has finished. */
+export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
+  const distinct = [...new Set(jobs.flatMap(keysHeldBy))]
+  const rows = yield* read<{ name: string }>(
+    'deduplication_try_lock',
+    distinct.map((name) => ({ name })),
+  )
+  const deferred = new Set(rows.map(({ name }) => name))
+  const released = yield* updateKeys(distinct.filter((name) => !deferred.has(name)))
+  return { released, hasDeferred: deferred.size > 0 }
+}
+
+const DEFERRED_PER_CALL_MAX = 5_000
+
+/**
+ * PostgreSQL only. Updates the deferred keys that are no longer locked, and returns the released follow-ups. The enqueue
+ * that held a lock and the ack that skipped it both call this after their commit, so the later of the two succeeds.
+ */
+export function* releaseDeferred(): Plan<readonly JobId[]> {
+  if ((yield* read('deduplication_any_deferred', [{}])).length === 0) return []
+  return yield* atomically(function* () {
+    const rows = yield* read<DeferredRow>('deduplication_take_deferred', [{ limit: DEFERRED_PER_CALL_MAX }])
+    return yield* updateKeys([...new Set(rows.flatMap(({ name, is_locked }) => (is_locked === 1 ? name : [])))])
+  })
+}
+
+interface DeferredRow {
+  readonly name: string
+  /** 0 if the key no longer exists. */
+  readonly is_locked: number
+}
+
+export function* keyHolders(key: Request<'job.keyHolders'>): Plan<Reply<'job.keyHolders'>> {
+  const ids: JobId[] = []
+  for (const kind of ['unique', 'throttle'] as const)
+    for (const row of yield* findKeys([keyName(key, kind)])) ids.push(...new Key(row).holders.map(({ id }) => id))
+  return { ids }
+}

@@ -1,0 +1,2 @@
+-- Deletes a key.
+DELETE FROM holdfast_deduplication WHERE ns = :ns AND name = :name
