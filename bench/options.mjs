@@ -26,6 +26,7 @@ const OURS = [
   'feed',
   'flow',
   'lanes',
+  'fair',
   'dashboard',
 ]
 
