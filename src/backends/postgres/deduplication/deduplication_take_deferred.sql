@@ -1,7 +1,7 @@
 -- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
 --! args: limit bigint
 WITH free AS MATERIALIZED (
-  SELECT input.seq, input.name, locked.name IS NOT NULL AS is_locked
+  SELECT input.ctid AS address, input.name, locked.name IS NOT NULL AS is_locked
   FROM holdfast.deduplication_deferred AS input LEFT JOIN LATERAL (
     SELECT key.name FROM holdfast.deduplication AS key WHERE true
 --@include key_by_name
@@ -15,6 +15,6 @@ WITH free AS MATERIALIZED (
 ),
 taken AS (
   DELETE FROM holdfast.deduplication_deferred AS deferred
-  WHERE deferred.ns = $1 AND deferred.seq = ANY (ARRAY(SELECT seq FROM free))
+  WHERE deferred.ctid = ANY (ARRAY(SELECT address FROM free))
 )
 SELECT name, is_locked::integer FROM free
