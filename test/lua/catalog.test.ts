@@ -39,6 +39,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   job_ack_and_claim: 'finishes jobs, and workers must reach the jobs that fill the memory',
   key_change: 'an operator may need to pause or resume a key just then; writes one record per key',
   key_maintain: 'removes the state of idle keys, and indexes jobs so that workers can reach them',
+  key_refund: 'is part of a claim; updates records in place',
   keyspace_step: 'a started migration must finish; writes one number',
   queue_expire_deadlines: 'finishes jobs',
   queue_drop: 'deletes the keys of an empty queue',

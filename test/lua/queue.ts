@@ -191,6 +191,9 @@ export class Queue {
 
   private async fillFair(): Promise<void> {
     const run = (name: ScriptName, args: readonly Argument[]) => this.run(name, args, this.fair.of(this.scripts[name]))
+    await run('key_change', ['t', '-', '1 86400000 1', '-', '-', '', '', ''])
+    await run('job_enqueue', ['t1', '@1 t 0    ', 't\n\nu'])
+    await run('job_claim', [1, WORKER, 'nonce', 60_000, 0])
     await run('job_enqueue', ['a1', '@1 a 0    ', 't\n\nu', 'b1', '@1 b 5    ', 't\n\nu', 'n1', '', 't\n\nu'])
     await run('queue_policy', ['-', '-', '-', '-', '-', '', '', '', 1, '-'])
     await run('key_change', ['b', '-', '-', '-', 1, '[null,null]', 1000, ''])
@@ -301,6 +304,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     key_change: ['a', 2, '5 1000 5', 3, 1, '[null,null]', 1000, '', 'b', '', '', '', 0, '[null,null]', '', ''],
     key_list: [10, '', 10_000],
     key_maintain: [],
+    key_refund: ['t1', 'none'],
     keyspace_step: ['token', '1', '2'],
     queue_expire_deadlines: [100, '', '{}'],
     queue_drop: [],

@@ -8,6 +8,7 @@
 --@include lib/batch
 --@include lib/permissions
 --@include limits/key_store
+--@include limits/unlist_keys
 local policy, names = read_key_policy(), {}
 for at = 1, #ARGV, 8 do names[#names + 1] = ARGV[at] end
 for _, set in ipairs({ key_order, key_expiry, key_settings }) do redis.call('ZCARD', set) end
@@ -44,16 +45,16 @@ for at = 1, #ARGV, 8 do
 end
 
 -- A blocked key gets its member even if it has no jobs, so that an enqueue does not add it to the rotation.
-local listed, unlisted, blocked, unblocked = {}, {}, {}, {}
+local listed, blocked, unblocked = {}, {}, {}
 for _, each in ipairs(changed) do
   local member, at = each.digest .. each.key, blocked_until(each)
-  if has_override(each) or each.paused_until then add(listed, '0', member) else unlisted[#unlisted + 1] = member end
+  if has_override(each) or each.paused_until then add(listed, '0', member) end
   if at then add(blocked, time_score(policy, at), member)
   elseif tonumber(redis.call('ZSCORE', key_order, member) or 0) >= BLOCKED then unblocked[#unblocked + 1] = each end
 end
 save_keys(policy, changed)
 write('ZADD', key_settings, listed)
-write('ZREM', key_settings, unlisted)
+unlist_keys(changed)
 write('ZADD', key_order, blocked)
 reorder_keys(policy, unblocked)
 if policy.has_state and not policy.is_keyed then

@@ -7,6 +7,7 @@
 --@include lib/batch
 --@include lib/permissions
 --@include limits/key_index
+--@include limits/unlist_keys
 local BATCH = 200
 local policy = read_key_policy()
 if not policy.is_keyed then return 0 end
@@ -29,14 +30,11 @@ local function index_backlog()
 end
 
 local function expire_keys()
-  local names, list, unlisted = due_members(policy, key_expiry, '-inf', BATCH), {}, {}
+  local names, list = due_members(policy, key_expiry, '-inf', BATCH), {}
   local key_named = load_keys(policy, names)
-  for index, key in ipairs(names) do
-    list[index] = key_named(key)
-    if not (has_override(list[index]) or list[index].paused_until) then unlisted[#unlisted + 1] = redis.sha1hex(key) .. key end
-  end
+  for index, key in ipairs(names) do list[index] = key_named(key) end
   save_keys(policy, list)
-  write('ZREM', key_settings, unlisted)
+  unlist_keys(list)
   return #names >= BATCH
 end
 
