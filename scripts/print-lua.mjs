@@ -1,15 +1,21 @@
 // Prints a Lua script exactly as Redis receives it, so the line numbers match those in Redis error messages.
 // Run `npm run build` first.
 import { parseArgs } from 'node:util'
-import { loadCatalog, loadDependencyCatalog, loadTopicCatalog, SCRIPT_NAMES } from '../dist/src/lua/catalog.js'
+import {
+  loadCatalog,
+  loadDeduplicatingEnqueue,
+  loadDependencyCatalog,
+  loadTopicCatalog,
+  SCRIPT_NAMES,
+} from '../dist/src/lua/catalog.js'
 
-const USAGE = `Usage: node scripts/print-lua.mjs SCRIPT [--topic] [--dependencies]\nScripts: ${SCRIPT_NAMES.join(' ')}`
+const USAGE = `Usage: node scripts/print-lua.mjs SCRIPT [--topic] [--dependencies] [--deduplication]\nScripts: ${SCRIPT_NAMES.join(' ')}`
 
 const { values, positionals } = parseArgs({
   strict: false,
-  options: { topic: { type: 'boolean' }, dependencies: { type: 'boolean' } },
+  options: { topic: { type: 'boolean' }, dependencies: { type: 'boolean' }, deduplication: { type: 'boolean' } },
 })
-const { topic, dependencies, ...unknown } = values
+const { topic, dependencies, deduplication, ...unknown } = values
 const name = SCRIPT_NAMES.find((each) => each === positionals[0])
 if (name === undefined || positionals.length > 1 || Object.keys(unknown).length > 0) {
   console.error(USAGE)
@@ -22,4 +28,6 @@ if (dependencies || name === 'dependency_notify') {
   const { ending, enqueue } = loadDependencyCatalog(topic === true || name === 'topic_enqueue')
   script = enqueue.name === name ? enqueue : (ending.get(name) ?? script)
 }
+if (deduplication && name.endsWith('_enqueue'))
+  script = loadDeduplicatingEnqueue(name === 'topic_enqueue', dependencies === true)
 process.stdout.write(script.source)

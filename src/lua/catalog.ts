@@ -7,8 +7,10 @@ export const SCRIPT_NAMES = [
   'job_add',
   'job_cancel',
   'job_claim',
+  'job_edit',
   'job_enqueue',
   'job_inherit',
+  'job_key_holders',
   'job_list',
   'job_logs',
   'job_update',
@@ -84,6 +86,7 @@ export type LuaCatalog = Readonly<Record<ScriptName, LuaScript>>
 /** Scripts that have a variant for topics. Every other script runs on a topic unchanged, or not at all. */
 const WITH_TOPIC_VARIANT = [
   'job_cancel',
+  'job_edit',
   'job_promote',
   'job_remove',
   'job_signal',
@@ -122,6 +125,7 @@ export interface DependencyCatalog {
 let loaded: LuaCatalog | null = null
 let loadedForTopics: VariantCatalog | null = null
 const loadedForDependencies = new Map<boolean, DependencyCatalog>()
+const loadedForDeduplication = new Map<string, LuaScript>()
 
 /** Returns the scripts for ordinary queues. They are built once per process. */
 export function loadCatalog(): LuaCatalog {
@@ -157,4 +161,16 @@ export function loadDependencyCatalog(isForTopic: boolean): DependencyCatalog {
     loadedForDependencies.set(isForTopic, catalog)
   }
   return catalog
+}
+
+/** Returns the script that enqueues a batch in which some jobs are unique or debounced. It is built on first use. */
+export function loadDeduplicatingEnqueue(isForTopic: boolean, hasDependencies: boolean): LuaScript {
+  const name = isForTopic ? 'topic_enqueue' : 'job_enqueue'
+  const label = hasDependencies ? `${name} with dependencies` : name
+  let script = loadedForDeduplication.get(label)
+  if (script === undefined) {
+    script = loadScript(name, { deduplication: true, ...(hasDependencies && { dependencies: 'enqueue' }) })
+    loadedForDeduplication.set(label, script)
+  }
+  return script
 }

@@ -6,9 +6,11 @@
  *   A call with the wrong number of keys or arguments is rejected before anything runs. A final `...3` accepts any
  *   number of groups of three, and a final `wake?` is an optional key that is nil when it is omitted.
  * - `--@include jobs/ack/finish` inserts that file where it is first named.
- * - `--@if topic`, `--@if dependencies` (or `--@if not …`), `--@else` and `--@end` select the lines of a variant. The
- *   loader resolves them, so a queue pays nothing for features that it does not use. They do not nest.
- * - Each variant runs inside a wrapper file, in place of the wrapper's `--@script` line.
+ * - `--@if topic`, `--@if dependencies`, `--@if deduplication` (or `--@if not …`), `--@else` and `--@end` select the
+ *   lines of a variant. The loader resolves them, so a queue pays nothing for features that it does not use. They do
+ *   not nest.
+ * - The topic and dependency variants run inside a wrapper file, in place of the wrapper's `--@script` line.
+ * - `--! deduplication_keys: dedupe` names the keys that only the deduplication variant of an enqueue script takes.
  * - `--! topic_fast_path: FILE` names code that the topic variant tries first, and that may return the reply.
  */
 import { createHash } from 'node:crypto'
@@ -16,9 +18,10 @@ import { HoldfastError } from '../core/errors.ts'
 import type { LuaScript } from './script.ts'
 import { TEXTS } from './texts.js'
 
-const HEADER = /^--! (keys|args|flags|returns|topic_fast_path): *(.*)$/gm
+const HEADER = /^--! (keys|deduplication_keys|args|flags|returns|topic_fast_path): *(.*)$/gm
 const INCLUDE = /^--@include (\S+)$/gm
-const CONDITIONAL = /^--@if (not )?(topic|dependencies)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
+const CONDITIONAL =
+  /^--@if (not )?(topic|dependencies|deduplication)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
 
 export const WRAPPERS = {
   topic: 'topics/topic_wrapper',
@@ -36,6 +39,8 @@ export interface Variant {
   readonly topic?: boolean
   /** Set for queues in which jobs have dependencies: whether the script enqueues or finishes such jobs. */
   readonly dependencies?: 'enqueue' | 'finish'
+  /** Set to enqueue a batch in which some jobs are unique or debounced. */
+  readonly deduplication?: boolean
 }
 
 function broken(name: string, problem: string): HoldfastError {
@@ -120,7 +125,10 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
   const header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
   for (const field of ['keys', 'args', 'returns'])
     if (!header.has(field)) throw broken(name, `no '${field}' in the header`)
-  const declared = words(header.get('keys'))
+  const declared = [
+    ...words(variant.deduplication ? header.get('deduplication_keys') : ''),
+    ...words(header.get('keys')),
+  ]
   const args = words(header.get('args'))
   const flags = words(header.get('flags'))
   const required = declared.filter((role) => !role.endsWith('?'))

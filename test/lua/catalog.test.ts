@@ -3,7 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { loadCatalog, loadDependencyCatalog, loadTopicCatalog, SCRIPT_NAMES } from '#dist/src/lua/catalog.js'
+import {
+  loadCatalog,
+  loadDeduplicatingEnqueue,
+  loadDependencyCatalog,
+  loadTopicCatalog,
+  SCRIPT_NAMES,
+} from '#dist/src/lua/catalog.js'
 import { loadScript, parseScript, WRAPPERS } from '#dist/src/lua/loader.js'
 
 const folder = fileURLToPath(new URL('../../src/lua/', import.meta.url))
@@ -24,6 +30,10 @@ const bodyOf = (source: string): string => source.slice(source.indexOf('local ar
 const isNamed = (code: string, name: string): boolean => new RegExp(`(?<![\\w.])${name}\\b(?! = )`).test(code)
 
 const catalog = Object.values(loadCatalog())
+
+const deduplicating = [false, true].flatMap((isTopic) =>
+  [false, true].map((hasDependencies) => loadDeduplicatingEnqueue(isTopic, hasDependencies)),
+)
 
 /** Every key role that any script declares. */
 const ROLES = new Set(catalog.flatMap(({ keys }) => keys).filter((key) => !key.startsWith('...')))
@@ -127,7 +137,12 @@ describe('names', () => {
       (script) => [`${script.name} with dependencies${isTopic ? ' in topics' : ''}`, script] as const,
     )
   })
-  const each = [...catalog.map((script) => [script.name, script] as const), ...forTopics, ...forDependencies]
+  const each = [
+    ...catalog.map((script) => [script.name, script] as const),
+    ...forTopics,
+    ...forDependencies,
+    ...deduplicating.map((script) => [`${script.name} with deduplication`, script] as const),
+  ]
   test.each(each)('%s uses every name that it declares, and no undeclared key', (_name, script) => {
     const code = withoutTexts(codeOf(bodyOf(script.source)))
     const declared = [...script.keys, script.optionalKey ?? '...', ...script.args].filter(
@@ -212,7 +227,7 @@ test('the loader resolves every directive', () => {
   const variants = [false, true]
     .map(loadDependencyCatalog)
     .flatMap(({ ending, enqueue }) => [...ending.values(), enqueue])
-  for (const { name, source } of [...catalog, ...loadTopicCatalog().values(), ...variants])
+  for (const { name, source } of [...catalog, ...loadTopicCatalog().values(), ...variants, ...deduplicating])
     expect(source, name).not.toMatch(/^\s*--[@!]/m)
 })
 

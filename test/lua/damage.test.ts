@@ -17,6 +17,7 @@ beforeAll(async () => {
   clock = await ServerClock.make()
   queue = await Queue.open(clock.env)
   tokens = await queue.fill()
+  await queue.fillKeys()
   const keys = await queue.redis.keys('*')
   saved = await Promise.all(keys.map(async (key) => [key, (await queue.redis.dumpBuffer(key)) ?? Buffer.of()] as const))
   clock.set(7_200_000)
@@ -46,12 +47,24 @@ type Damage =
   | { readonly kind: 'lost'; readonly role: string; readonly field: string }
   | { readonly kind: 'gone'; readonly role: string }
 
-const HASHES = ['defs', 'run', 'idempotency', 'keyed', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs']
+const HASHES = [
+  'defs',
+  'run',
+  'idempotency',
+  'keyed',
+  'failures',
+  'terms',
+  'history',
+  'outputs',
+  'progress',
+  'logs',
+  'dedupe',
+]
 const SETS = [
   ...['ready', 'scheduled', 'retrying', 'aside', 'leases', 'deadlines'],
   ...['completed', 'cancelled', 'dlq', 'keep', 'keep_outputs'],
 ]
-const IDS = ['r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'w1', 'f1', 'f2', 'p1', 's1', 'dl', 'i1', 'past']
+const IDS = ['r1', 'r2', 'r3', 'r4', 'x1', 'c1', 'k1', 'd1', 'w1', 'f1', 'f2', 'p1', 's1', 'dl', 'i1', 'past', 'u2']
 const COUNTERS = ['paused', 'removed', 'orphans', 'sequence']
 
 const digits = fc.oneof(

@@ -1,8 +1,9 @@
 /** A test fixture that drives one queue on a private server through the raw scripts, with a job in every state. */
 import { Redis } from 'ioredis'
+import { packRule } from '#dist/src/backends/redis/deduplication/keys.js'
 import { NEVER } from '#dist/src/backends/redis/jobs/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
-import { loadCatalog, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
+import { loadCatalog, loadDeduplicatingEnqueue, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
 import { RedisServer } from '../support/redis-server.ts'
 
@@ -173,6 +174,16 @@ export class Queue {
     return tokens
   }
 
+  /** After `fill`, makes `s1` own a key with the follow-up `u2`, and lets `u3` open a throttle period. */
+  async fillKeys(): Promise<void> {
+    await this.redis.hset(this.key('dedupe'), 's1', 'u\ntype\nkey', 'u\ntype\nkey', 's1 u  ')
+    const debounce = { kind: 'debounce', key: 'key', waitMs: 0, maxWaitMs: null, sender: 'sender00' } as const
+    const throttle = { kind: 'throttle', key: 'key', forMs: 60_000 } as const
+    const script = loadDeduplicatingEnqueue(false, false)
+    const args = ['u2', packRule('type', debounce, false), 't\n\nu', 'u3', packRule('type', throttle, false), 't\n\nu']
+    await this.call(script, args, this.keys.of(script))
+  }
+
   /** `l1` waits for jobs in other queues. `l2` to `l5` wait for `o1`, which was cancelled. `o2` is a pinned parent. */
   private async fillDependencies(): Promise<void> {
     const { enqueue, ending } = loadDependencyCatalog(false)
@@ -265,6 +276,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
     job_claim: [5, WORKER, 'n3', 60_000, 0],
+    job_edit: ['f1', 'j2', 3, '', 1000, '{"a":1}'],
     job_enqueue: [
       'n1',
       '',
@@ -277,6 +289,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
       'x',
     ],
     job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
+    job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type'],
     job_logs: everyId,
     job_update: [

@@ -39,6 +39,7 @@ async function refused(name: ScriptName, args: readonly Argument[], keys?: reado
 async function fillAndWait(): Promise<void> {
   clock.set(0)
   tokens = await queue.fill()
+  await queue.fillKeys()
   clock.set(7_200_000)
 }
 

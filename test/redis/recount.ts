@@ -5,6 +5,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { Column, Dump } from './dump.ts'
+import { deduplicationFaults, followUpsIn } from './recount-deduplication.ts'
 import { LINK_TYPES, linkFaults } from './recount-dependencies.ts'
 import { KEY_META_FIELDS, KEY_TYPES, keyFaults } from './recount-keys.ts'
 import { scheduleFaults } from './recount-schedules.ts'
@@ -28,6 +29,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
   },
   ...{ completed: 'zset', cancelled: 'zset', dlq: 'zset', keep: 'zset', keep_outputs: 'zset' },
   ...{ steps: 'hash', stepped: 'zset' },
+  ...{ dedupe: 'hash', throttles: 'zset' },
   ...LINK_TYPES,
   ...KEY_TYPES,
 }
@@ -47,6 +49,7 @@ const META_FIELDS = [
   'before',
   'linked',
   ...KEY_META_FIELDS,
+  'follow_ups',
 ].concat(['I', 'R', 'K', 'E'].map((letter) => `held_${letter}`))
 /** The offset added to the sequence counter of a topic or a queue with an enqueue rate limit. */
 const GATED = 1e15
@@ -54,7 +57,8 @@ const GATED = 1e15
 const PLACES: Readonly<Record<string, readonly string[]>> = {
   '-': ['fifo', 'ready', 'scheduled', 'parked'],
   // A job is in `scheduled` in this state if it waited for its parents and now waits for its delay.
-  Q: ['ready', 'parked', 'scheduled'],
+  // An edit leaves a job in `fifo` unless it changes the priority or run time.
+  Q: ['fifo', 'ready', 'parked', 'scheduled'],
   W: ['retrying', 'scheduled', 'ready', 'parked'],
   R: ['leases'],
   X: ['leases'],
@@ -161,6 +165,7 @@ class QueueCount {
     this.checkDeadlines()
     this.checkColumns()
     this.checkKeys()
+    for (const fault of deduplicationFaults(this.columns)) this.report(fault)
     for (const fault of stepFaults(this.hash('steps'), this.zset('stepped'), this.jobs)) this.report(fault)
   }
 
@@ -218,7 +223,8 @@ class QueueCount {
       if (Number(sequence) > last) this.report(`${id} has sequence ${sequence} after the last, ${last}`)
     if (Number(meta.get('orphans') ?? 0) !== 0) this.report(`meta counts ${meta.get('orphans')} orphans`)
     const others = [...this.columns.keys()].filter(
-      (role) => role !== 'meta' && !Object.hasOwn({ ...LINK_TYPES, ...KEY_TYPES }, role),
+      (role) =>
+        !['meta', 'dedupe', 'throttles'].includes(role) && !Object.hasOwn({ ...LINK_TYPES, ...KEY_TYPES }, role),
     )
     if (this.hash('defs').size === 0 && others.length > 0) this.report(`without jobs, and yet it has ${others}`)
   }
@@ -277,13 +283,14 @@ class QueueCount {
   }
 
   private countLater(set: string): void {
+    const followUps = followUpsIn(this.columns)
     for (const [entry, score] of this.zset(set)) {
       const [, sequence, priority, id = ''] = /^(.{14})(-?\d+):(.*)$/s.exec(entry) ?? []
       this.found(id, set)
       const job = this.jobs.get(id)
       if (job === undefined) continue
       if (sequence !== job.sequence || Number(priority) !== job.priority) this.report(`${set} has ${id} as ${entry}`)
-      if (score !== job.runAt) this.report(`${set} has ${id} at ${score}, not ${job.runAt}`)
+      if (score !== job.runAt && !followUps.has(id)) this.report(`${set} has ${id} at ${score}, not ${job.runAt}`)
     }
   }
 

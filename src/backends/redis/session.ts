@@ -6,6 +6,7 @@ import { chunksOf as inChunks } from '../../core/values/chunks.ts'
 import {
   type LuaCatalog,
   loadCatalog,
+  loadDeduplicatingEnqueue,
   loadDependencyCatalog,
   loadTopicCatalog,
   type ScriptName,
@@ -127,11 +128,18 @@ export class RedisSession {
   }
 
   /** Enqueues a batch in which some jobs have dependencies. The dependency arguments follow the job arguments. */
-  enqueueWithDependencies(queue: string, args: readonly RedisArgument[]): Promise<RedisReply> {
+  enqueueWithDependencies(queue: string, args: readonly RedisArgument[], hasKeys: boolean): Promise<RedisReply> {
     const keys = this.keys(queue)
-    const script = loadDependencyCatalog(keys.isTopic).enqueue
+    const script = hasKeys ? loadDeduplicatingEnqueue(keys.isTopic, true) : loadDependencyCatalog(keys.isTopic).enqueue
     this.dependencyQueues.add(queue)
     return this.servers.run(script, keys.of(script), args)
+  }
+
+  /** Enqueues a batch without dependencies in which some jobs are unique or debounced. */
+  enqueueWithKeys(queue: string, args: readonly RedisArgument[], wakeKey: string | null): Promise<RedisReply> {
+    const keys = this.keys(queue)
+    const script = loadDeduplicatingEnqueue(keys.isTopic, false)
+    return this.servers.run(script, wakeKey === null ? keys.of(script) : [...keys.of(script), wakeKey], args)
   }
 
   private async runWithDependencies(

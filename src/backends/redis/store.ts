@@ -3,6 +3,8 @@
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
+import { edit } from './deduplication/edit.ts'
+import { keyHolders } from './deduplication/keys.ts'
 import { createDependencies, notifyChildren } from './dependencies/dependencies.ts'
 import { dependenciesDue } from './dependencies/due-dependencies.ts'
 import { getJobs } from './dependencies/read-dependencies.ts'
@@ -66,10 +68,10 @@ export class RedisStore {
 
   private readonly onReady = (queue: string): void => this.queues.ready(queue)
 
-  private readonly onRemoved = (queue: string): void => {
+  private readonly onRemoved = (queue: string, hasReleased: boolean): void => {
     this.claimListener.ended(queue)
-    // The next job in the partition can start now.
-    if (this.session.isTopic(queue)) this.queues.ready(queue)
+    // The next job in the partition, or a follow-up, can start now.
+    if (hasReleased || this.session.isTopic(queue)) this.queues.ready(queue)
   }
 
   private readonly statesOf = async (ids: readonly string[]) => (await states(this.session, { ids })).states
@@ -95,12 +97,8 @@ export class RedisStore {
     'job.cancel': (request) => cancel(this.session, request, this.onReady),
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
-    'job.edit': () => {
-      throw new Error('not supported by this store')
-    },
-    'job.keyHolders': () => {
-      throw new Error('not supported by this store')
-    },
+    'job.edit': (request) => edit(this.session, request, this.onReady),
+    'job.keyHolders': (request) => keyHolders(this.session, request),
     'job.get': (request) => getJobs(this.session, request),
     'job.position': (request) => readPositions(this.session, request),
     'job.list': async (request) => {

@@ -1,7 +1,7 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: queue lost_after_ms ...7
 --! flags: allow-oom
---! returns: one letter per notification: w still waiting, r released, c cancelled, d dead, g gone
+--! returns: one letter per notification: w still waiting, r released, c cancelled, d dead, g gone; then ! if a follow-up was released
 -- Notifies children that a parent finished. Each notification has seven arguments: child, parent, outcome (w completed,
 -- b failed, u unknown), the retention if cancelled, the retention if dead, and the code and failure to finish with.
 --@include dependencies/release_child
@@ -78,4 +78,4 @@ for index = #satisfied, 1, -1 do
 end
 write('HDEL', waits, free)
 write('ZREM', questions, free)
-return table.concat(letters)
+return table.concat(letters) .. released_mark()

@@ -33,8 +33,8 @@ end
 local function store_dependencies(text, reply, sequence)
   local at, only = string.match(text, '^(%d+)|(.+)$')
   -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
-  -- Its letter in the reply is q (queued) or s (scheduled).
-  if not string.find(reply, '^[qs]', tonumber(string.match(text, '^%d+'))) then return end
+  -- Its letter in the reply is q (queued), s (scheduled) or f (follow-up).
+  if not string.find(reply, '^[qsf]', tonumber(string.match(text, '^%d+'))) then return end
   if at and is_stored[only] then
     is_inline[own[at * 3 - 2]] = true
     -- The parent record: unfinished (-), has children (n), no checks, not a replay, and one inline child.
@@ -74,7 +74,7 @@ local ARGV = own
 end
 local reply = run_wrapped()
 if reply.err then return reply end
-for place in string.gmatch(reply[1], '()[qs]') do is_stored[own[place * 3 - 2]] = true end
+for place in string.gmatch(reply[1], '()[qsf]') do is_stored[own[place * 3 - 2]] = true end
 -- The sequence before the first job of this call, without the flags of lib/sequence_flags.lua.
 local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #reply[1]
 for at = #own + 1, #all_args - 1 do store_dependencies(all_args[at], reply[1], sequence) end

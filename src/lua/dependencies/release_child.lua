@@ -1,13 +1,15 @@
 --@include jobs/waiting/unplace_job
 --@include jobs/waiting/place_job
 --@include jobs/ack/finish
+--@include lib/never
 -- Releases, cancels or dead-letters a child, depending on how its parents finished.
 
 -- Builds the header of a waiting child. Returns nil if the job no longer waits.
 local function waiting_header(id, priority)
   local sequence = redis.call('ZSCORE', aside, id)
-  if not sequence or redis.call('HEXISTS', run, id) == 1 then return end
-  return { sequence = string.format('%014.0f', sequence), priority = priority, deadline = '', run_at = now_text, created = now_text }
+  if not sequence then return end
+  local header = { sequence = string.format('%014.0f', sequence), priority = priority, deadline = '', run_at = now_text, created = now_text }
+  return redis.call('ZSCORE', scheduled, delayed_member(id, header)) == NEVER and header or nil
 end
 
 -- Places a child as if it had been enqueued now. Its definition is not read, because that includes the payload.

@@ -1,15 +1,16 @@
 --@include lib/check_claim_keys
---@if dependencies
 --@include lib/permissions
---@end
+--@include deduplication/free_keys
 -- Checks the type of every key of a queue before any write. Most of these keys usually do not exist, and one EXISTS
 -- covers them all.
-local OPTIONAL_HASHES = { idempotency, keyed, failures, terms, history, outputs, progress, logs, concurrency, steps }
+local OPTIONAL_HASHES = { idempotency, keyed, dedupe, failures, terms, history, outputs, progress, logs, concurrency, steps }
 local OPTIONAL_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
 
 local function check_each(command, keys)
   if redis.call('EXISTS', unpack(keys)) == 0 then return end
-  for _, key in ipairs(keys) do redis.call(command, key) end
+  for _, key in ipairs(keys) do
+    if redis.call(command, key) > 0 and key == dedupe then dedupe_state.exists = true end
+  end
 end
 
 local function check_keys()
@@ -18,6 +19,8 @@ local function check_keys()
   check_each('HLEN', OPTIONAL_HASHES)
   check_each('ZCARD', OPTIONAL_SETS)
   local paused, removed, limits, waited, has_dependencies = check_claim_keys()
+  -- Finishing a job can release its follow-up.
+  if dedupe_state.exists then check_permissions(meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
   if has_dependencies then check_permissions(meta, MOVE_COMMANDS) end

@@ -1,8 +1,9 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe throttles failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit
 --! flags: allow-oom
---! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked, the queue is in keyed mode
--- Applies retention to jobs and outputs, deletes orphaned checkpoints, and promotes due jobs.
+--! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked, the queue is in keyed mode; then 1 if a follow-up was released
+-- Applies retention to jobs and outputs, deletes orphaned checkpoints and expired throttle periods, and promotes due
+-- jobs.
 --@include lib/now
 --@include lib/batch
 --@include jobs/waiting/promote_due
@@ -10,6 +11,7 @@
 --@include lib/check_keys
 --@include lib/permissions
 --@include limits/pause_end
+--@include deduplication/maintain_keys
 --@if dependencies
 
 -- Returns the jobs that have no children. A parent leaves the retention set `set` and is pinned until its children
@@ -29,6 +31,7 @@ end
 
 --@end
 local paused, _, limits_text = check_keys()
+if dedupe_state.exists then redis.call('ZCARD', throttles) end
 check_permissions(meta, MOVE_COMMANDS)
 if not paused and pause_end_of(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
 local promoted = promote_due(scheduled, 500) + promote_due(retrying, 500)
@@ -47,5 +50,9 @@ dropped = without_parents(stale, keep_outputs, 'o')
 write('HDEL', outputs, dropped)
 write('ZREM', keep_outputs, dropped)
 local is_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or left <= #stale
+if dedupe_state.exists then
+  is_more = expire_throttles(500) or is_more
+  release_stranded()
+end
 local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
-return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked), string.sub(limits_text or '', -1) == 'k' and 1 or 0 }
+return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked), string.sub(limits_text or '', -1) == 'k' and 1 or 0, dedupe_state.has_released and 1 or nil }

@@ -1,7 +1,7 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: source after limit older_ms set_back_ms states
 --! flags: allow-oom
---! returns: the number of jobs removed, and the sequence to continue after (empty if this source is exhausted)
+--! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), and 1 if a follow-up was released
 -- Removes old jobs from one source, in arrival order. Age counts from the finish time for finished jobs, and from the
 -- enqueue time for waiting jobs. `source` is a letter as in job_list. `states` filters `aside`: q queued, s scheduled,
 -- h waiting, w retry_wait.
@@ -74,6 +74,7 @@ local function purge_indexes()
   return { count, #found < limit * 2 and '' or found[#found] }
 end
 
-if source == 'f' then return purge_fifo() end
-if source == 'a' then return purge_indexes() end
-return purge_finished(({ c = completed, k = cancelled, d = dlq })[source])
+local reply = source == 'f' and purge_fifo() or source == 'a' and purge_indexes()
+  or purge_finished(({ c = completed, k = cancelled, d = dlq })[source])
+if dedupe_state.has_released then reply[3] = 1 end
+return reply

@@ -81,7 +81,7 @@ end
 local function next_heads()
   local ids, tokens = completed_heads()
   local most, named, types = string.match(limit, '^(%d+)([,%x]*)(.*)$')
-  if not ids or not most or redis.call('EXISTS', heads, scheduled, retrying, deadlines, parked) > 0 then return end
+  if not ids or not most or redis.call('EXISTS', dedupe, heads, scheduled, retrying, deadlines, parked) > 0 then return end
   local state, is_retained = redis.call('HMGET', meta, 'paused', 'limits', 'before', 'waited', 'linked'), retained_groups == '1'
   if state[1] or state[2] or state[3] or state[5] then return end
   local members, followers = heads_of(ids, tokens, named .. ',', is_retained and TAIL)

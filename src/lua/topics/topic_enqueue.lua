@@ -1,4 +1,5 @@
 --! keys: meta defs run scheduled retrying aside deadlines idempotency keyed concurrency line heads places feed
+--! deduplication_keys: dedupe throttles
 --! args: ...5
 --! returns: as job_enqueue; the letter m for every job if the queue is not a topic
 -- Enqueues jobs into a topic. First come id, spec and definition per job, as in job_enqueue. Then come, per job, the
@@ -9,6 +10,9 @@
 --@include topics/partition_queue
 --@include topics/partition_generations
 --@include limits/enqueue_rate_limiter
+--@if deduplication
+--@include deduplication/unique_rules
+--@end
 
 -- A new job goes to the end of its partition. A replay takes the position of its source, or goes before all waiting
 -- jobs if the source is no longer retained.
@@ -54,6 +58,9 @@ end
 for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
 for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('HLEN', hash) end
 check_permissions(meta, MOVE_COMMANDS)
+--@if deduplication
+Keys.load(specs, count)
+--@end
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated, has_head = {}, {}, false
 local stored, positions, later, index_members, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
@@ -64,6 +71,10 @@ for index, id in ipairs(ids) do
   elseif owners[spec.name] then
     letters[index] = 'd'
     deduplicated[#deduplicated + 1] = owners[spec.name]
+--@if deduplication
+  elseif spec.rule and Keys.newest(spec.rule) then
+    letters[index], deduplicated[#deduplicated + 1] = 'd', Keys.newest(spec.rule)
+--@end
   elseif not is_admitted(gate) then
     letters[index] = 'r'
   else
@@ -89,10 +100,16 @@ for index, id in ipairs(ids) do
       add(names, id, spec.name)
     end
     if spec.shared ~= '' then add(shares, id, spec.shared) end
+--@if deduplication
+    if spec.rule then Keys.take(id, spec.rule) end
+--@end
   end
 end
 for key, list in pairs({ [defs] = stored, [places] = positions, [idempotency] = keys, [keyed] = names, [concurrency] = shares }) do write('HSET', key, list) end
 for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = index_members, [deadlines] = limits }) do write('ZADD', key, list) end
+--@if deduplication
+Keys.save()
+--@end
 has_head = next(vacated) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(letters) end

@@ -13,7 +13,7 @@ import type {
 } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import type { QueueListener } from '../notify/wake.ts'
-import { hasGoneFlag, listOf, meaningOf, textOf } from '../reply.ts'
+import { hasGoneFlag, hasReleased, listOf, meaningOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId } from '../session.ts'
 import type { DependencyContext } from './due-dependencies.ts'
 
@@ -97,7 +97,7 @@ export async function notifyChildren(
         outcomes[index] = meaningOf(OUTCOMES, letters[place])
       })
       const hasFinished = /[cd]/.test(letters)
-      if (letters.includes('r') || (hasFinished && session.isTopic(queue))) queues.ready(queue)
+      if (letters.includes('r') || hasReleased(letters) || (hasFinished && session.isTopic(queue))) queues.ready(queue)
       if (hasFinished) onFinished(queue)
     }
   })

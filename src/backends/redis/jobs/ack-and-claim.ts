@@ -47,7 +47,7 @@ interface QueueClaim {
 export interface ClaimListener {
   /** The queue still has runnable jobs that another worker could take. */
   left(queue: string, isClaimed: boolean): void
-  /** An attempt finished in a topic, and the next job is for another worker. */
+  /** A finished job unblocked one that may be for another worker: the next job of its partition, or its follow-up. */
   headReady(queue: string): void
   /** Jobs finished while a client waits for results from this queue. */
   ended(queue: string): void

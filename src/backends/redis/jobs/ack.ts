@@ -174,6 +174,7 @@ export async function expireDeadlines(session: RedisSession, queue: string, keep
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
 function termsOf(item: Ack): string {
+  if ('isUnhandled' in item) return 'unhandled'
   if (item.kind === 'wait') return [item.seen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
   return item.kind === 'retry' ? termsText(item) : ''
 }

@@ -19,7 +19,7 @@ import { KEYSPACE_VERSION } from '../keyspace.ts'
 import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { hasMissing, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
+import { hasMissing, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
 import { expireDeadlines } from './ack.ts'
 
@@ -51,7 +51,7 @@ const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] 
   JSON.stringify(dead),
 ]
 
-/** Calls `onReady` if a cancellation may let another job start: it freed a limited slot, or a topic partition. */
+/** Calls `onReady` if a cancellation may let another job start: it freed a limited slot, a topic partition or a key. */
 export async function cancel(
   session: RedisSession,
   { ids, force, keepMs, dead }: Request<'job.cancel'>,
@@ -63,7 +63,7 @@ export async function cancel(
       const cancelArguments = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
       const args = [...cancelArguments, ...chunk.map(({ local }) => local)]
       const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
-      if ((force || session.isTopic(queue)) && letters.includes('c')) onReady(queue)
+      if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
       chunk.forEach(({ item, index }, place) => {
         outcomes[index] = unlessCorrupt(meaningOf(CANCELLED, letters[place]), item)
       })
@@ -116,13 +116,21 @@ export async function maintain(
     }
     const dead = overdue.length + unknownDead.length
     const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
-    const [pruned = 0, dropped = 0, promoted = 0, isMore = 0, hasDeadlines = 0, hasParked = 0, isKeyed = 0] =
-      reply.map(numberOf)
+    const [
+      pruned = 0,
+      dropped = 0,
+      promoted = 0,
+      isMore = 0,
+      hasDeadlines = 0,
+      hasParked = 0,
+      isKeyed = 0,
+      isReleased = 0,
+    ] = reply.map(numberOf)
     total.pruned += pruned
     total.outputsDropped += dropped
     total.promoted += promoted
     total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
-    if (promoted > 0) onReady(queue)
+    if (promoted > 0 || isReleased === 1) onReady(queue)
     const remaining = Math.min(left - pruned - dropped, BATCH.acks)
     const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: remaining })
     total.pruned += trimmed
@@ -140,8 +148,9 @@ export async function maintain(
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
     if (isKeyed === 1 && (await maintainKeys(session, queue))) total.more = true
+    // A dead-lettered job frees its partition, or its key for a follow-up.
     const hasFreed = overdue.length + unknownDead.length > dead
-    if (session.isTopic(queue) && ((await repairTopic(session, queue)) || hasFreed)) onReady(queue)
+    if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasFreed) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
   return {
@@ -197,22 +206,27 @@ export async function health(
 
 const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
 
-/** Calls `onFinished` for each queue, because a client may be waiting for one of the removed jobs. */
+/** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
+type OnRemoved = (queue: string, hasReleased: boolean) => void
+
+/** Calls `onRemoved` for each queue, because a client may be waiting for one of the removed jobs. */
 export async function remove(
   session: RedisSession,
   { ids }: Request<'job.remove'>,
-  onFinished: (queue: string) => void,
+  onRemoved: OnRemoved,
 ): Promise<Reply<'job.remove'>> {
   const outcomes: RemoveOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
+    let isReleased = false
     for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
       const args = chunk.map(({ local }) => local)
       const letters = textOf(await session.runNamed('job_remove', queue, args, hasMissing))
+      isReleased ||= hasReleased(letters)
       chunk.forEach(({ index }, place) => {
         outcomes[index] = meaningOf(REMOVED, letters[place])
       })
     }
-    onFinished(queue)
+    onRemoved(queue, isReleased)
   }
   return { outcomes }
 }
@@ -235,7 +249,7 @@ const LETTERS: Readonly<Partial<Record<JobState, string>>> = {
 export async function purge(
   session: RedisSession,
   { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
-  onFinished: (queue: string) => void,
+  onRemoved: OnRemoved,
 ): Promise<Reply<'queue.purge'>> {
   const { order, after } = placeAt(cursor)
   const sources = SOURCES.filter(([, sourceStates]) => sourceStates.some((state) => states.includes(state)))
@@ -244,10 +258,10 @@ export async function purge(
   const most = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
   const letters = states.map((state) => LETTERS[state] ?? '').join('')
   const args = [source, after, most, olderThanMs, SET_BACK_MS, letters]
-  const [removed, last] = listOf(
+  const [removed, last, isReleased] = listOf(
     await session.runNamed('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
-  if (numberOf(removed) > 0) onFinished(queue)
+  if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(last) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(last) }
   return { removed: numberOf(removed), cursor: next.order < sources.length ? cursorAt(next) : null }
 }

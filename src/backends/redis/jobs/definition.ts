@@ -1,17 +1,18 @@
 /**
- * Encodes and decodes the immutable definition of a job in the `defs` hash. It has four lines: the header that Lua
+ * Encodes and decodes the definition of a job in the `defs` hash. It has four lines: the header that Lua
  * writes and reads (times, sequence, priority), the type, the non-default options as JSON, and the payload prefixed
  * with a letter for its kind.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobDefinition, Payload } from '../../../core/job.ts'
-import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS } from '../../protocol/index.ts'
+import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS, type StoredJob } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 
 /** The fields that differ from their defaults. */
 type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
   /** The job had checkpoints or signals before its first run. `job_signal.lua` may add this flag later. */
   readonly resumed?: true
+  readonly deduplication?: StoredJob['deduplication']
 }
 
 const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) => (redis === 'separate' ? [] : [{ name, ...redis }]))
@@ -27,6 +28,11 @@ function packOptions(job: JobDefinition): string {
     if (job[name] === omitted) continue
     options ??= {}
     options[name] = job[name]
+  }
+  if (job.deduplication !== undefined) {
+    const { kind, key } = job.deduplication
+    options ??= {}
+    options.deduplication = { kind, key }
   }
   if (job.steps !== undefined) options = { ...options, resumed: true }
   return options === null ? '' : JSON.stringify(options)

@@ -5,6 +5,7 @@ import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { awaitAll } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
+import { packRule } from '../deduplication/keys.ts'
 import { dependencyArguments, hasDependencies, hasParents } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
@@ -22,7 +23,8 @@ export interface EnqueueContext {
 
 export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
   const [job] = request.jobs
-  return job !== undefined && request.jobs.length === 1 ? enqueueOne(context, job) : enqueueMany(context, request)
+  const isSingle = job !== undefined && request.jobs.length === 1 && job.deduplication === undefined
+  return isSingle ? enqueueOne(context, job) : enqueueMany(context, request)
 }
 
 /** A single plain job uses a script with half the work, which dominates the latency of one awaited enqueue. */
@@ -42,7 +44,10 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
-async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
+async function enqueueMany(
+  context: EnqueueContext,
+  { jobs, resend = true }: Request<'job.enqueue'>,
+): Promise<Reply<'job.enqueue'>> {
   for (const { id, queue } of jobs) {
     if (localId(id)?.queue !== queue)
       throw new HoldfastError('INTERNAL', `the id ${id} does not belong to queue ${queue}`, {
@@ -54,8 +59,12 @@ async function enqueueMany(context: EnqueueContext, { jobs }: Request<'job.enque
     const storing: Promise<void>[] = []
     const ordered = items.filter(({ item }) => item.keyHash !== undefined)
     const others = ordered.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
-    for (const chunk of partsOf(others)) storing.push(store(context, queue, { chunk, jobs, results }))
-    if (ordered.length > 0) storing.push(storeInOrder(context, queue, { chunk: ordered.map(packed), jobs, results }))
+    const parts = partsOf(others, resend)
+    if (others.some(({ item }) => hasDebounce(item)))
+      storing.push(storeOneByOne(context, queue, parts, { jobs, results }))
+    else for (const chunk of parts) storing.push(store(context, queue, { chunk, jobs, results }))
+    if (ordered.length > 0)
+      storing.push(storeInOrder(context, queue, { chunk: ordered.map((each) => packed(each, resend)), jobs, results }))
     return storing
   })
   await awaitAll(calls)
@@ -83,11 +92,13 @@ async function send(
   },
 ): Promise<RedisReply> {
   const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
+  const hasKeys = jobs.some(({ deduplication }) => deduplication !== undefined)
+  if (dependencies === null && hasKeys) return session.enqueueWithKeys(queue, args, wakeKey)
   if (dependencies === null)
     return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
   const registering = registry.registerDependencies(queue)
   if (registering !== null) await registering
-  return session.enqueueWithDependencies(queue, [...args, ...dependencies])
+  return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasKeys)
 }
 
 const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
@@ -123,6 +134,16 @@ async function store(context: EnqueueContext, queue: string, storing: Storing): 
   if (flags.includes('n')) await registry.isFirst(queue)
 }
 
+/** Stores one batch after the other, because the last input of a debounce key must be applied last. */
+async function storeOneByOne(
+  context: EnqueueContext,
+  queue: string,
+  parts: Iterable<readonly Packed[]>,
+  request: Omit<Storing, 'chunk'>,
+): Promise<void> {
+  for (const chunk of parts) await store(context, queue, { ...request, chunk })
+}
+
 /** Stores the jobs of a topic one batch at a time, to preserve their order. */
 async function storeInOrder(context: EnqueueContext, queue: string, all: Storing): Promise<void> {
   const { session, queues } = context
@@ -154,7 +175,7 @@ async function misplace({ statesOf }: EnqueueContext, storing: Storing, isTopic:
 
 function stateOf(letter: string, job: JobDefinition | undefined): JobState {
   if (letter === 'q') return 'queued'
-  return job !== undefined && hasParents(job) ? 'waiting' : 'scheduled'
+  return letter === 'f' || (job !== undefined && hasParents(job)) ? 'waiting' : 'scheduled'
 }
 
 function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
@@ -165,7 +186,7 @@ function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, 
     const id = jobs[index]?.id ?? ''
     const letter = letters[place]
     if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isWithParents: true }
-    else if (letter === 'q' || letter === 's')
+    else if (letter === 'q' || letter === 's' || letter === 'f')
       results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
     else if (letter === 'd') {
       results[index] = { outcome: 'deduplicated', id: `${queue}/${textOf(owners[owner])}`, state: 'queued' }
@@ -210,22 +231,32 @@ interface Packed {
   readonly body: RedisArgument
   /** The number of parent and child ids that are sent with the job. */
   readonly dependencies: number
+  readonly isDebounced: boolean
 }
 
 /** The cost of one parent or child id, expressed in bytes of payload. */
 const DEPENDENCY_BYTES = 100
 
-const bytesOf = ({ body, dependencies }: Packed): number =>
-  (typeof body === 'number' ? 8 : body.length) + dependencies * DEPENDENCY_BYTES
+/** A debounced job takes about 15 commands of its own, so a batch has at most about 100 of them. */
+const DEBOUNCE_BYTES = 5_000
+
+const bytesOf = ({ body, dependencies, isDebounced }: Packed): number =>
+  (typeof body === 'number' ? 8 : body.length) + dependencies * DEPENDENCY_BYTES + (isDebounced ? DEBOUNCE_BYTES : 0)
 
 type Items = QueueGroup<JobDefinition>['items']
 
-const packed = ({ item, local, index }: Items[number]): Packed => ({
+const hasDebounce = ({ deduplication }: JobDefinition): boolean => deduplication?.kind === 'debounce'
+
+const packed = ({ item, local, index }: Items[number], mayBeResent: boolean): Packed => ({
   index,
   local,
-  spec: packSpec(item),
+  spec:
+    item.deduplication === undefined
+      ? packSpec(item)
+      : packRule(item.type, item.deduplication, mayBeResent) + packSpec(item),
   body: packDefinition(item),
   dependencies: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
+  isDebounced: hasDebounce(item),
 })
 
 /** The jobs for one call, and their size. */
@@ -243,7 +274,7 @@ class Part {
   }
 }
 
-function* partsOf(items: Items): Generator<readonly Packed[]> {
+function* partsOf(items: Items, mayBeResent: boolean): Generator<readonly Packed[]> {
   const places = new Map<JobId, number>()
   if (items.some(({ item }) => item.children !== undefined))
     items.forEach(({ item }, place) => {
@@ -251,7 +282,7 @@ function* partsOf(items: Items): Generator<readonly Packed[]> {
     })
   let [part, graph, reach] = [new Part(), new Part(), 0]
   for (const [place, each] of items.entries()) {
-    const job = packed(each)
+    const job = packed(each, mayBeResent)
     const bytes = bytesOf(job)
     if (part.jobs.length > 0 && !part.hasRoom(graph.jobs.length + 1, graph.bytes + bytes)) {
       yield part.jobs

@@ -4,7 +4,7 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { bufferOf, hasGoneFlag, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
+import { bufferOf, hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
 import { ACK_RESULTS, otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
@@ -67,6 +67,7 @@ export async function reap(
     const reply = listOf(
       await session.end('lease_reap', queue, () => reapArguments(Math.min(BATCH.reads, limit - expired.length), [])),
     )
+    if (hasReleased(textOf(reply[0]))) onReady(queue)
     expired.push(...readExpired(reply, queue))
   }
   const dependenciesDue = await isAnyDependencyDue(session, registry)

@@ -53,11 +53,12 @@ export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): read
 
 /** Releases jobs to their previous position, without using an attempt. */
 export async function releaseJobs(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
+  const release = { kind: 'release', durationMs: 0, keepMs: null, started: false, isUnhandled: true } as const
   for (const part of chunksOf(jobs, BATCH.otherAcks, () => 0)) {
     await sendOtherAcks(
       session,
       queue,
-      part.map(({ id, token }) => ({ kind: 'release', id, token, durationMs: 0, keepMs: null, started: false })),
+      part.map(({ id, token }) => ({ ...release, id, token })),
     )
   }
 }

@@ -48,6 +48,9 @@ interface Named {
   readonly place: string | null
 }
 
+/** The position in the reply of the job that a follow-up waits for. */
+const FOLLOWED = 12
+
 function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisReply[]): JobView {
   const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, dependencies] =
     reply
@@ -65,7 +68,9 @@ function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisRe
   const stored = unpackDefinition(bufferOf(definition))
   const retryTerms = termsText === null ? null : parseTerms(termsText)
   const { options } = stored
-  const runAt = parsed?.runAt ?? columns.placedAt ?? stored.runAt
+  const followed = optionalText(reply[FOLLOWED])
+  // The due time of a follow-up is NEVER, and its definition has its run time.
+  const runAt = parsed?.runAt ?? (followed === null ? columns.placedAt : null) ?? stored.runAt
   const job: StoredJob = {
     id,
     type: stored.type,
@@ -90,6 +95,8 @@ function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisRe
     replayOf: options.replayOf ?? null,
     partition: partitionOf(topicPlace),
     ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
+    ...(options.deduplication !== undefined && { deduplication: options.deduplication }),
+    ...(followed !== null && { followUpOf: `${queue}/${followed}` }),
     workerId: parsed?.workerId ?? null,
     leaseEpoch: parsed?.leaseEpoch ?? null,
     leaseExpiresAt: columns.state === 'running' ? columns.leaseExpiresAt : null,

@@ -29,6 +29,7 @@ const PRESERVED = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
   ...['parents', 'children', 'untold', 'leaving', 'feed', 'key_order', 'key_state', 'key_expiry', 'key_settings'],
+  ...['dedupe', 'throttles'],
 ]
 
 /** A crash between the two writes leaves the topic out of the topic list until it is registered again. */

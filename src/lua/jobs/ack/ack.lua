@@ -13,8 +13,9 @@ local STATES_AFTER = { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', 
 local function unapplied_result(id, text, token, kind)
   local def = redis.call('HGET', defs, id)
   if not def then
-    -- The job was deleted by hand while it ran. Free its slot in the queue's limits.
+    -- The job was deleted by hand while it ran. Free its slot in the queue's limits, and its key.
     redis.call('ZREM', leases, id)
+    free_keys({ id })
     return 'g'
   end
   if not text or not has_token(text, token) then return 'l' end

@@ -10,6 +10,11 @@ function APPLY.release(ack, job, header)
   -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
   job.state = 'Q'
+  -- The backend took this job only to find that the worker has no handler for it. If the job has no past, it counts as
+  -- never claimed again, so that a debounced enqueue can still replace it.
+  if ack.terms == 'unhandled' and redis.call('HEXISTS', history, ack.id) + redis.call('HEXISTS', steps, 'h ' .. ack.id) == 0 then
+    job.token, job.started = '', ''
+  end
   place_ready(ack.id, header, job.run_at)
 end
 

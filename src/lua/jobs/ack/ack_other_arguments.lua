@@ -1,7 +1,8 @@
 -- Decodes acks other than completions. `otherAckArguments` in backends/redis/jobs/ack.ts encodes them, as ten arguments
 -- each: kind, id, token, keep_ms, duration, outcome, crashes, failure, terms, extra.
 -- - outcome: how the attempt is recorded in the history, or empty if it is not recorded.
--- - terms: for a wait, the number of signals that the run has seen, then one line per awaited signal name.
+-- - terms: for a wait, the number of signals that the run has seen, then one line per awaited signal name. For a
+--   release, `unhandled` if the job never reached a worker.
 -- - extra: the delay in milliseconds of a retry or wait, or the code of a dead letter.
 -- An invalid ack fails the call before any write.
 local KINDS = { retry = true, dead = true, cancel = true, release = true, requeue = true, wait = true }

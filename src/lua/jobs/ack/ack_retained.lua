@@ -58,6 +58,7 @@ local function ack_retained()
   write('ZADD', completed, order)
   write('ZADD', keep, expiries)
   write('ZADD', keep_outputs, output_expiries)
+  free_keys(done)
 --@if dependencies
   after_jobs_completed(done, parent_texts, is_retained)
 --@end

@@ -1,6 +1,8 @@
 --@include lib/job_record
 --@include jobs/ack/attempt_history
 --@include steps/checkpoint_store
+--@include jobs/waiting/first_run
+--@include deduplication/free_keys
 -- Finishes and deletes jobs. A finished job is in `completed`, `cancelled` or `dlq`, scored by sequence, and its `run`
 -- record says how it finished. It is also in `keep` if retention will remove it.
 local function delete_columns(ids)
@@ -40,6 +42,7 @@ local function delete_records(ids)
   for _, id in ipairs(ids) do has_left[id] = true end
   write('HDEL', places, ids)
 --@end
+  free_keys(ids)
   delete_columns(ids)
 end
 
@@ -84,6 +87,7 @@ local function finish(id, job, ending)
   if ending.keep_ms == '0' then
     delete_jobs({ id })
   else
+    free_keys({ id })
     job.state = ending.state
     job.updated = now_text
     redis.call('HSET', run, id, format_run(job) .. '|' .. job.cancel_mark .. '|' .. ending.code)
@@ -93,12 +97,4 @@ local function finish(id, job, ending)
 --@if dependencies
   free_parents({ id })
 --@end
-end
-
--- Builds the run of a job that finishes or moves before its first claim.
-local function first_run(header)
-  return {
-    state = 'Q', token = '', attempts = 0, crashes = '0', sequence = header.sequence, started = '', updated = now_text,
-    run_at = (header.run_at ~= '' and header.run_at) or header.created, cancel_mark = '',
-  }
 end

@@ -1,8 +1,8 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked key_order key_state key_expiry
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked key_order key_state key_expiry
 --! args: limit worker nonce lease_ms ordinal update_count unretained_count retained_groups other_count ...
 --! topic_fast_path: topics/ack_fast_path
 --! flags: allow-oom
---! returns: ack results, then the claim (see jobs/claim/claim_and_reply.lua) with one more flag: w, a client waits for results
+--! returns: ack results, then the claim (see jobs/claim/claim_and_reply.lua) with two more flags: w, a client waits for results; o, a follow-up was released
 -- Applies final job updates and acks, then claims up to `limit` jobs (-1: no claim).
 --
 -- Four sections follow the named arguments, and `ackAndClaimArguments` in backends/redis/jobs/ack.ts encodes them: job
@@ -36,8 +36,9 @@ for _ = 1, tonumber(retained_groups) do ack_retained() end
 for _, each in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(each, false) end
 
 -- These acks may have put jobs back into any of the waiting keys.
-if #other_acks > 0 then has_later, has_ready = true, true end
+if #other_acks > 0 or dedupe_state.has_released then has_later, has_ready = true, true end
 local reply = claim_and_reply(table.concat(ack_results), paused, removed, limits)
 write('ZREM', leases, completed_leases)
 if waited > now then reply[3] = reply[3] .. 'w' end
+if dedupe_state.has_released then reply[3] = reply[3] .. 'o' end
 return reply

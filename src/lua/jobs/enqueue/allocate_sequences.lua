@@ -14,7 +14,7 @@ if has_feed_moves then
 --@include streams/feed_writer
   record_enqueued = feed_writer.has_moves and function(letters)
     for index, letter in ipairs(letters) do
-      local state = letter == 'q' and 'Q' or letter == 's' and (specs[index].run_at == NEVER and 'H' or 'S')
+      local state = letter == 'q' and 'Q' or letter == 'f' and 'H' or letter == 's' and (specs[index].run_at == NEVER and 'H' or 'S')
       if state then feed_writer.add_event(ids[index], state, 0, '') end
     end
     feed_writer.write()

@@ -12,12 +12,19 @@ local function owner_of(name)
   return id and redis.call('HEXISTS', defs, id) == 1 and id
 end
 
+--@if deduplication
+--@include deduplication/rule_spec
+--@end
 -- Raises an error for an invalid spec.
 local function parse_spec(spec)
+  local rule = nil
+--@if deduplication
+  rule, spec = split_rule(spec)
+--@end
   local shared, rest = '', spec
   local bytes, from = string.match(spec, '^@(%d+) ()')
   if bytes then shared, rest = string.sub(spec, from, from + bytes - 1), string.sub(spec, from + bytes + 1) end
   local priority, run_at, delay, deadline, name = string.match(rest == '' and '0    ' or rest, SPEC)
   if not priority or deadline == '-' or run_at == '-' then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
-  return { priority = priority, run_at = run_at, delay = delay, deadline = deadline, name = name, shared = shared }
+  return { priority = priority, run_at = run_at, delay = delay, deadline = deadline, name = name, shared = shared, rule = rule }
 end

@@ -1,6 +1,7 @@
 --! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency parked key_order feed wake?
+--! deduplication_keys: run retrying dedupe throttles
 --! args: ...3
---! returns: one letter per job (q queued, s scheduled, e id exists, d idempotency key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried
+--! returns: one letter per job (q queued, s scheduled, f follow-up, e id exists, d idempotency or deduplication key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried
 -- Enqueues jobs. Each has three arguments: id, spec (see enqueue_spec.lua) and definition. If the wake key is given, it
 -- also wakes a worker.
 --@include lib/now
@@ -9,6 +10,10 @@
 --@include jobs/enqueue/enqueue_spec
 --@include limits/enqueue_rate_limiter
 --@include jobs/enqueue/wake_worker
+--@if deduplication
+--@include deduplication/debounce_rules
+Debounce.check()
+--@end
 
 -- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), and the current owners of
 -- their idempotency keys, and whether any job has a concurrency key. An invalid spec or a key of the wrong type fails the
@@ -50,19 +55,37 @@ local is_fair = has_concurrency_key and redis.call('HEXISTS', meta, 'fair') == 1
 if is_fair then
   for _, set in ipairs({ parked, key_order }) do redis.call('ZCARD', set) end
 end
+--@if deduplication
+Keys.load(specs, #ids)
+--@end
 --@include jobs/enqueue/allocate_sequences
+--@if deduplication
+Debounce.repair()
+--@end
 local letters, deduplicated, first_at = {}, {}, nil
 local stored, fresh, prior, later, index_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
 for index = 1, #ids do
   local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
+--@if deduplication
+  local rule = not (existing[index] or seen[id]) and spec and spec.rule
+  local holder = rule and Debounce.absorb(id, spec, body)
+--@end
   -- @guard redis-enqueue-deduplicates-id
   if existing[index] or seen[id] then
     letters[index] = 'e'
   elseif spec and owners[spec.name] then
     letters[index] = 'd'
     deduplicated[#deduplicated + 1] = owners[spec.name]
+--@if deduplication
+  elseif holder then
+    letters[index], deduplicated[#deduplicated + 1] = 'd', holder
+--@end
   elseif gate and not is_admitted(gate) then
     letters[index] = 'r'
+--@if deduplication
+  elseif rule and rule.kind == 'd' then
+    letters[index], seen[id] = Debounce.create(id, spec, body, tens .. unit), true
+--@end
   elseif not spec then
     letters[index], seen[id] = 'q', true
     add(stored, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. body)
@@ -91,6 +114,9 @@ for index = 1, #ids do
       add(names, id, name)
     end
     if spec.shared ~= '' then add(shares, id, spec.shared) end
+--@if deduplication
+    if rule then Keys.take(id, rule) end
+--@end
   end
 end
 local is_sooner = false
@@ -112,6 +138,10 @@ write('ZADD', deadlines, limits)
 write('HSET', idempotency, keys)
 write('HSET', keyed, names)
 write('HSET', concurrency, shares)
+--@if deduplication
+Keys.save()
+is_sooner = is_sooner or Debounce.is_sooner
+--@end
 if is_sooner and wake then wake_one(1) end
 if record_enqueued then record_enqueued(letters) end
 return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_rate_limiter(gate) }

@@ -1,7 +1,7 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit other_count ...10
 --! flags: allow-oom
---! returns: ack results, now, then the ids, expiry times, definitions, runs and terms of up to `limit` expired leases
+--! returns: ack results (then ! if a follow-up was released), now, then the ids, expiry times, definitions, runs and terms of up to `limit` expired leases
 -- Applies the reaper's decisions to leases that are still expired, then returns more expired leases.
 --
 -- It also repairs inconsistent leases:
@@ -44,4 +44,4 @@ write('ZADD', leases, postponed)
 write('ZREM', leases, stray)
 write('ZREM', leases, gone)
 delete_jobs(gone)
-return { table.concat(ack_results), string.format('%.0f', now), ids, expiries, definitions, runs, read('HMGET', terms, ids) }
+return { table.concat(ack_results) .. released_mark(), string.format('%.0f', now), ids, expiries, definitions, runs, read('HMGET', terms, ids) }

@@ -1,7 +1,7 @@
 --! keys: ...11
 --! args:
 --! flags: no-writes
---! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of the oldest runnable job or empty, now, scheduled jobs that wait for parents, due scheduled jobs, due retry_wait jobs
+--! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of the oldest runnable job or empty, now, scheduled jobs that wait for parents or for their key, due scheduled jobs, due retry_wait jobs
 -- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift. Each queue has
 -- eleven keys: meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits.
 --@include lib/now
@@ -47,7 +47,7 @@ end
 local time = string.format('%.0f', now)
 local counts = {}
 for at = 1, #KEYS, 11 do
-  local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans')
+  local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans', 'follow_ups')
   local deferred_count = redis.call('ZCARD', KEYS[at + 9])
   local oldest = oldest_of(KEYS[at + 2], oldest_fresh(KEYS[at + 1]))
   if deferred_count > 0 then oldest = oldest_parked(KEYS[at + 9], oldest) end
@@ -66,7 +66,7 @@ for at = 1, #KEYS, 11 do
   for place = 3, 8 do counts[#counts + 1] = redis.call('ZCARD', KEYS[at + place]) end
   counts[#counts + 1] = oldest or ''
   counts[#counts + 1] = time
-  counts[#counts + 1] = redis.call('HLEN', KEYS[at + 10])
+  counts[#counts + 1] = redis.call('HLEN', KEYS[at + 10]) + (tonumber(state[4] or 0) or 0)
   counts[#counts + 1] = due[1]
   counts[#counts + 1] = due[2]
 end

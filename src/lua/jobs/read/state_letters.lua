@@ -3,7 +3,7 @@
 --@include lib/never
 -- Returns the states of jobs as letters: n not found, r running, q queued, s scheduled, w waiting for a retry, h
 -- waiting for parents, c completed, k cancelled, d dead.
-local OF_RUN = { R = 'r', X = 'r', Q = 'q', C = 'c', K = 'k', D = 'd' }
+local OF_RUN = { R = 'r', X = 'r', C = 'c', K = 'k', D = 'd' }
 
 local function state_letters(ids)
   local letters = {}

@@ -1,0 +1,41 @@
+/** Changes a job that has not started. */
+import type { Reply, Request } from '../../protocol/index.ts'
+import { STATES } from '../dependencies/dependencies.ts'
+import { unlessCorrupt } from '../jobs/control.ts'
+import { valueArgument } from '../jobs/update.ts'
+import { meaningOf, textOf } from '../reply.ts'
+import { localId, type RedisSession } from '../session.ts'
+
+const OUTCOMES: Readonly<Record<string, 'edited' | 'started' | 'not_found' | 'damaged'>> = {
+  e: 'edited',
+  m: 'edited',
+  t: 'started',
+  n: 'not_found',
+  x: 'damaged',
+}
+
+/** Calls `onReady` if the job may start sooner than before. */
+export async function edit(
+  session: RedisSession,
+  { id, payload, priority, runAt, delayMs, metadata }: Request<'job.edit'>,
+  onReady: (queue: string) => void,
+): Promise<Reply<'job.edit'>> {
+  const name = localId(id)
+  if (name === null) return { outcome: 'not_found' }
+  const args = [
+    name.local,
+    payload === undefined ? '' : valueArgument(payload),
+    priority ?? '',
+    runAt ?? '',
+    delayMs ?? '',
+    metadata === undefined ? '' : JSON.stringify(metadata),
+  ]
+  const [letter, stateLetter] = textOf(
+    await session.runNamed('job_edit', name.queue, args, (reply) => textOf(reply) === 'n'),
+  )
+  const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
+  const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)
+  if (outcome === 'not_found' || state === null) return { outcome: 'not_found' }
+  if (letter === 'm' && state !== 'waiting') onReady(name.queue)
+  return { outcome, state }
+}

@@ -1,0 +1,37 @@
+--@include lib/batch
+--@include lib/never
+--@include jobs/waiting/place_job
+--@include jobs/waiting/first_run
+-- `check_keys` sets `exists` if the queue has deduplication keys. `has_released` tells the client to wake a worker.
+local dedupe_state = { exists = false, has_released = false }
+
+-- Frees the unique and debounce keys of jobs that finish or are deleted, and releases their follow-ups.
+local function free_keys(ids)
+  if not dedupe_state.exists then return end
+--@include deduplication/follow_ups
+  local holding, fields, gone = {}, {}, {}
+  for index, field in ipairs(read('HMGET', dedupe, ids)) do
+    if field then holding[#holding + 1], fields[#fields + 1] = ids[index], field end
+  end
+  local changed = {}
+  for index, text in ipairs(read('HMGET', dedupe, fields)) do
+    local id, field = holding[index], fields[index]
+    local holders = parse_holders(changed[field] and redis.call('HGET', dedupe, field) or text)
+    gone[#gone + 1] = id
+    -- @guard redis-frees-only-own-key
+    if holders and (holders.owner == id or holders.follow_up == id) then
+      if holders.follow_up == '' then
+        gone[#gone + 1] = field
+      else
+        local _, is_released = leave_shared_key(field, holders, id)
+        changed[field], dedupe_state.has_released = true, dedupe_state.has_released or is_released
+      end
+    end
+  end
+  write('HDEL', dedupe, gone)
+end
+
+-- The mark that follows the letters of a reply if a follow-up was released.
+local function released_mark()
+  return dedupe_state.has_released and '!' or ''
+end

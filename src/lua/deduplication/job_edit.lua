@@ -1,0 +1,72 @@
+--! keys: meta defs run fifo ready scheduled retrying aside deadlines history steps concurrency parked waits feed
+--! args: id payload priority run_at delay_ms metadata
+--! returns: e edited, m edited and moved, or t started, each followed by the state as in state_letters.lua; n not found; x corrupt
+-- Changes a job that has not started. An empty argument leaves its field unchanged. A job stays in its place unless its
+-- priority or run time changes.
+--@include lib/now
+--@include lib/permissions
+--@include streams/feed_moves
+--@include jobs/read/state_letters
+--@include jobs/waiting/first_run
+--@include limits/type_label
+--@include deduplication/move_unstarted
+--@include deduplication/replace_metadata
+if not string.find(priority .. ' ' .. run_at .. ' ' .. delay_ms, '^%-?%d* %-?%d* %d*$') then
+  return redis.error_reply('HOLDFAST_ARGUMENTS job_edit')
+end
+for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, parked }) do redis.call('ZCARD', set) end
+redis.call('LLEN', fifo)
+redis.call('HLEN', concurrency)
+if not string.find(redis.call('HGET', meta, 'removed') or '0', '^%d%d?%d?%d?%d?%d?%d?%d?%d?%d?$') then
+  return redis.error_reply('HOLDFAST_DAMAGED a counter of the queue is not a number')
+end
+check_permissions(meta, MOVE_COMMANDS)
+
+local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+if not def then return 'n' end
+local header, stored_run = parse_header(def), text and parse_run(text)
+local type_line, options, payload_at = string.match(def, '^[^\n]*\n([^\n]*\n)([^\n]*)\n()')
+if options and metadata ~= '' then options = replace_metadata(options, metadata) end
+if not header or not options or (text and not stored_run) then return 'x' end
+
+-- A job that was claimed and released before its handler ran has a token, but no attempt and no checkpoint.
+local function has_started(job)
+  if job.state ~= 'Q' then return true end
+  if job.token == '' then return false end
+  -- A job that was suspended has a checkpoint or an awaited signal. See steps/checkpoint_header.lua.
+  local checkpoints = redis.call('HGET', steps, 'h ' .. id) or ''
+  return redis.call('HEXISTS', history, id) == 1 or string.find(checkpoints, '^[1-9]') or string.find(checkpoints, '\n')
+end
+local job = stored_run or first_run(header)
+if has_started(job) then return 't' .. state_letters({ id })[1] end
+
+local is_timed = run_at .. delay_ms ~= ''
+local is_moved = is_timed or priority ~= '' and priority ~= header.priority
+if is_moved then
+  local before = waiting_state(id, header)
+  -- The entry of a child has the options that apply at its release. See dependencies/child_record.lua.
+  local front, timing, parents_ = string.match(redis.call('HGET', waits, id) or '', '^(%S+ %S+ %S+ )%S+ (%S+ %S+)(.*)$')
+  unplace(id, header, stored_run)
+--@if not topic
+  -- The job is no longer parked for its type, so it gets its own concurrency key back.
+  if is_label(redis.call('HGET', concurrency, id)) then
+    local own = own_key(def)
+    if own then redis.call('HSET', concurrency, id, own) else redis.call('HDEL', concurrency, id) end
+  end
+--@end
+  if priority ~= '' then header.priority = priority end
+  if front then
+    if is_timed then timing = run_at ~= '' and '0 ' .. run_at or delay_ms .. ' -' end
+    redis.call('HSET', waits, id, front .. header.priority .. ' ' .. timing .. parents_)
+  elseif is_timed then
+    job.run_at = run_at ~= '' and run_at or string.format('%.0f', now + delay_ms)
+  end
+  header.run_at = job.run_at
+  local state = (before == 'H' or not is_timed) and before or tonumber(job.run_at) > now and 'S' or 'Q'
+  place_in_state(id, header, state, before)
+end
+job.updated = now_text
+redis.call('HSET', run, id, format_run(job))
+redis.call('HSET', defs, id, format_header(header) .. type_line .. options .. '\n' .. (payload ~= '' and payload or string.sub(def, payload_at)))
+feed_writer.write()
+return (is_moved and 'm' or 'e') .. state_letters({ id })[1]
