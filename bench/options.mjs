@@ -19,6 +19,7 @@ const STEPS = ['steps', 'steps-one', 'resume', 'sleepers', 'signal']
 const OURS = [
   ...EVERYWHERE,
   ...STEPS,
+  'enqueue-unique',
   'ordered',
   'schedules',
   'stream',
@@ -47,7 +48,7 @@ export const PEERS = {
   sqlite: { bare: ['enqueue-one', 'transactional'], plainjob: EMBEDDED, 'plainjob-defaults': EMBEDDED },
   redis: {
     bare: ['enqueue-one'],
-    bullmq: [...ON_REDIS, 'threads-noop', 'ordered', 'flow'],
+    bullmq: [...ON_REDIS, 'threads-noop', 'ordered', 'flow', 'enqueue-unique'],
     'bullmq-processes': ['threads-noop'],
     'bee-queue': ON_REDIS,
   },

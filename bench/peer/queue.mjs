@@ -8,6 +8,7 @@ import { ordered } from '../queue/ordered.mjs'
 import { several } from '../queue/several.mjs'
 import { steady } from '../queue/steady.mjs'
 import { fill, settled, workUntil } from '../queue/work-until.mjs'
+import { enqueueUnique } from '../scenario/enqueue-unique.mjs'
 import { inputOf, measured, perSecond, prove, timed } from '../scenario/shared.mjs'
 
 /** Those that open the queue themselves, in this process and in others. */
@@ -77,6 +78,8 @@ const scenarios = {
     prove('enqueue-concurrent', await queue.waiting(), options.jobs)
     return result
   },
+
+  'enqueue-unique': enqueueUnique,
 
   async 'enqueue-bulk'(queue, options) {
     const result = await timed(options, () => fill(queue, options.jobs, options.payloadBytes))

@@ -35,6 +35,7 @@ export async function open({ url, name: queueName = 'noop', client: given }) {
   await queue.waitUntilReady()
   return {
     add: (input) => queue.add('noop', input),
+    addUnique: (input, id) => queue.add('noop', input, { deduplication: { id } }),
     addMany: (inputs) => queue.addBulk(inputs.map((data) => ({ name: 'noop', data }))),
     waiting: () => queue.getWaitingCount(),
     work: (concurrency, handler) => work(queueName, concurrency, handler, { connection: connection() }),
