@@ -104,7 +104,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parked_keys', () => ({}), { queue: 'a', after: '', limit: BATCH }],
   ['parked_first', () => ({ queue: 'a', key: 'k', limit: 1 }), undefined],
   ['key_status', () => ({}), { queue: 'a' }],
-  ['key_next', () => ({}), { queue: 'a', limit: BATCH, offset: 0 }],
+  ['key_next', (index) => ({ type: index === 0 ? '' : `t${index}` }), { queue: 'a', limit: BATCH }],
   ['key_due', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
   ['key_expired', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
   ['key_page', () => ({}), { queue: 'a', after: '', with_settings: 0, limit: BATCH }],

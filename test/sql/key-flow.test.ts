@@ -147,6 +147,18 @@ describe.each([
     expect(keysOf(await drain(10, ['theirs'])).sort()).toEqual(['a', 'a', null])
   })
 
+  it('lists, pauses and resumes a key whose jobs were deferred for another worker', async () => {
+    await setPolicy({ fair: true })
+    await add(['a', 'a', 'b', 'a'], (index) => ({ type: index < 3 ? 'x' : 'y' }))
+    expect(await drain(10, ['mine'])).toEqual([])
+    const { keys } = await store.backend.call('key.list', { queue, keys: null, limit: 10, cursor: null })
+    expect(keys.map(({ key, waiting }) => `${key} ${waiting}`)).toEqual(['a 3', 'b 1'])
+    await setKeys([{ key: 'a', paused: true }])
+    expect(keysOf(await drain(10))).toEqual(['b'])
+    await setKeys([{ key: 'a', paused: false }])
+    expect(keysOf(await drain(10, ['x']))).toEqual(['a', 'a'])
+  })
+
   it('removes the state of keys whose jobs were cancelled, without a claim', async () => {
     await setPolicy({ fair: true })
     const ids = (await add(names(300))).map(({ id }) => id)

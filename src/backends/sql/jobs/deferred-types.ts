@@ -2,7 +2,10 @@
  * Labels for deferred jobs: jobs that a claim skipped because its worker has no handler for their type. Such a job is
  * parked like a job whose concurrency key is at its limit, with a label for its type in place of the key. Keys never
  * contain control characters, so a label cannot equal a key, and all labels sort before all keys.
+ *
+ * A queue that is served by key also appends the job's key to the label, so that each key has its own deferred jobs.
  */
+import { type Plan, read } from '../plan.ts'
 
 const MARK = '\u0001'
 
@@ -14,4 +17,34 @@ export const NO_KEY = MARK
 
 export const labelOf = (type: string): string => MARK + type
 export const isLabel = (key: string): boolean => key.startsWith(MARK)
-export const typeIn = (label: string): string => label.slice(MARK.length)
+export const keyedLabelOf = (type: string, key: string | null): string => labelOf(type) + MARK + (key ?? '')
+
+/** Returns the key and its labels for these types. */
+export const placesOf = (key: string, types: readonly string[]): string[] => [
+  key,
+  ...types.map((type) => keyedLabelOf(type, key)),
+]
+
+/** Returns the type in a label, or an empty string for a key and for `NO_KEY`. */
+export const typeIn = (place: string): string => (isLabel(place) ? (place.split(MARK)[1] ?? '') : '')
+
+/** Returns the concurrency key of the jobs that are parked under a key or a keyed label. */
+export const keyIn = (place: string): string | null => (isLabel(place) ? place.split(MARK)[2] || null : place)
+
+/** True for a label that has a type but no key. The jobs under it may have any keys. */
+export const isTypeLabel = (place: string): boolean => place !== NO_KEY && place === labelOf(typeIn(place))
+
+const LABELS_PER_READ = 16
+
+/** Lists up to `limit` types of which a queue has deferred jobs. It skips the remaining labels of each type. */
+export function* deferredTypesOf(queue: string, limit = Number.POSITIVE_INFINITY): Plan<readonly string[]> {
+  const types = new Set<string>()
+  for (let after = NO_KEY; types.size < limit; ) {
+    const places = yield* read<{ key: string }>('parked_keys', [{ queue, after, limit: LABELS_PER_READ }])
+    const found = places.filter(({ key }) => isLabel(key)).map(({ key }) => typeIn(key))
+    for (const type of found) types.add(type)
+    if (found.length < LABELS_PER_READ) break
+    after = labelOf(found.at(-1) ?? '') + AFTER_LABELS
+  }
+  return [...types].slice(0, limit)
+}

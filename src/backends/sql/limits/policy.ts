@@ -10,6 +10,7 @@ import { pauseAfter } from '../../shared/key-flow.ts'
 import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, tokensAt } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { indexBacklog, statusOf } from './keys/key-index.ts'
+import { KeyTable } from './keys/key-table.ts'
 import {
   bucketOf,
   type EnqueueRateRow,
@@ -143,9 +144,14 @@ interface ThrottleRow {
 }
 
 function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
-  const { rate, maxPerKey } = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
+  const limits = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
+  const { rate } = limits
   const { inFlight, keys } = yield* runningCounts(queue)
-  const full = [...keys].filter(([, running]) => maxPerKey !== null && running >= maxPerKey).map(([key]) => key)
+  const table = new KeyTable(queue, limits, row?.now ?? 0)
+  if (row?.by_key === 1) yield* table.load([...keys.keys()])
+  const isFull = ([key, running]: readonly [string, number]): boolean =>
+    running >= (table.get(key).maxInFlight ?? Number.POSITIVE_INFINITY)
+  const full = [...keys].filter(isFull).map(([key]) => key)
   // A fair queue parks every ready job, so the count would say nothing about its limits.
   const [parked] = row?.fair === 1 ? [] : yield* read<{ jobs: number }>('parked_count', [{ queue }])
   const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)

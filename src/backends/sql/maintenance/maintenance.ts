@@ -7,7 +7,7 @@ import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type Type
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { isLabel, labelOf, NO_KEY, typeIn } from '../jobs/deferred-types.ts'
+import { deferredTypesOf, labelOf } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
@@ -71,8 +71,7 @@ function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]>
   for (const { lane: queue, limited } of queues) {
     const limit = DEFERRED_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
-    const keys = yield* read<{ key: string }>('parked_keys', [{ queue, after: NO_KEY, limit }])
-    for (const { key } of keys) if (isLabel(key)) deferred.push({ queue, type: typeIn(key) })
+    for (const type of yield* deferredTypesOf(queue, limit)) deferred.push({ queue, type })
   }
   return deferred
 }

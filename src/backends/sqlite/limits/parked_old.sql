@@ -1,4 +1,5 @@
--- Lists the jobs parked under a key or label that have been ready since `before` or earlier.
+-- Lists the jobs parked under the labels of a type that have been ready since `before` or earlier.
 SELECT id, token FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE ns = :ns AND lane = :queue AND concurrency_key = :key AND state = 'queued' AND parked = 1 AND updated_at <= :before
+WHERE ns = :ns AND lane = :queue AND concurrency_key >= :key AND concurrency_key < :key || char(2)
+  AND state = 'queued' AND parked = 1 AND updated_at <= :before
 LIMIT :limit

@@ -1,12 +1,12 @@
 -- Stores the state of keys. The caller holds the lock on the queue's policy.
 --! args: queue text
---! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint, limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text
+--! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint, limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
 INSERT INTO holdfast.key_state (
-  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
+  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings, type
 )
 SELECT $1, $2::text, input.* FROM unnest(
   $3::text[], $4::bigint[], $5::bigint[], $6::bigint[], $7::bigint[], $8::bigint[], $9::bigint[],
-  $10::bigint[], $11::bigint[], $12::text[], $13::text[]
+  $10::bigint[], $11::bigint[], $12::text[], $13::text[], $14::text[]
 ) AS input
 ON CONFLICT (ns, lane, key) DO UPDATE SET
   rank_priority = excluded.rank_priority, rank_at = excluded.rank_at, rank_seq = excluded.rank_seq,

@@ -1,12 +1,14 @@
--- Returns what a claim needs to know before it picks jobs: whether there are unparked ready jobs or hints, when the
--- next blocked key may be served, and until when any key has a limit of its own.
+-- Returns what a claim needs to know before it picks jobs: whether there are unparked ready jobs, hints or deferred jobs,
+-- when the next blocked key may be served, and until when any key has a limit of its own.
 --! args: queue text
 SELECT ((
   SELECT seq FROM holdfast.job WHERE ns = $1 AND lane = $2::text AND state = 'queued' AND NOT parked
   ORDER BY priority DESC, run_at, seq LIMIT 1
 ) IS NOT NULL)::integer AS has_ready, ((
   SELECT key FROM holdfast.key_hint WHERE ns = $1 AND lane = $2::text ORDER BY key LIMIT 1
-) IS NOT NULL)::integer AS has_hints, (
+) IS NOT NULL)::integer AS has_hints, ((
+  SELECT key FROM holdfast.key_state WHERE ns = $1 AND lane = $2::text AND key > E'\x01' AND key < E'\x02' ORDER BY key LIMIT 1
+) IS NOT NULL)::integer AS has_deferred, (
   SELECT wake_at FROM holdfast.key_state WHERE ns = $1 AND lane = $2::text AND wake_at IS NOT NULL
   ORDER BY wake_at LIMIT 1
 ) AS wake_at, (

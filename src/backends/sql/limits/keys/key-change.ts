@@ -1,6 +1,7 @@
 /** Changes the overrides and pauses of keys, and removes the state of idle keys. */
 import type { Reply, Request } from '../../../protocol/index.ts'
 import { limitsClaims } from '../../../shared/limits.ts'
+import { deferredTypesOf, placesOf } from '../../jobs/deferred-types.ts'
 import { atomically, change, type Plan, read } from '../../plan.ts'
 import { dropUnusedRows, type Fence } from '../policy.ts'
 import type { QueueRow } from '../policy-row.ts'
@@ -30,7 +31,8 @@ export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fe
     const keys = keysIn(changes)
     yield* table.load(keys)
     for (const one of changes) table.get(one.key).apply(one, table.now)
-    yield* table.refresh(keys)
+    const types = yield* deferredTypesOf(queue)
+    yield* table.refresh(keys.flatMap((key) => placesOf(key, types)))
     yield* index.save()
     return {}
   })

@@ -26,7 +26,7 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   let bucket = bucketOf(row)
   const allowance = allowanceOf(limits, bucket, inFlight, now)
   const picker = new KeyPicker(queueClaim, index.table, keys, Math.min(requested, allowance.slots, allowance.tokens))
-  yield* picker.pick(status.has_ready === 1)
+  yield* picker.pick(status)
   const { picked, isForOthers } = picker
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
   if (rate !== null && jobs.length > 0) bucket = taken(rate, bucket, now, jobs.length)

@@ -9,7 +9,7 @@
  * - A scan over all keys. Claims run it after a policy change. Maintenance always runs it, which removes keys whose jobs
  *   were cancelled, and finds jobs that were parked without a hint.
  */
-import { NO_KEY } from '../../jobs/deferred-types.ts'
+import { isTypeLabel, keyedLabelOf, NO_KEY } from '../../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../../plan.ts'
 import { limitsOf, type QueueRow } from '../policy-row.ts'
 import type { Candidate } from '../queue-claim.ts'
@@ -23,6 +23,7 @@ const JOBS_PER_KEY = 4
 export interface KeyStatus {
   readonly has_ready: number
   readonly has_hints: number
+  readonly has_deferred: number
   readonly wake_at: number | null
   readonly limited_until: number | null
   readonly now: number
@@ -30,7 +31,7 @@ export interface KeyStatus {
 
 export function* statusOf(queue: string): Plan<KeyStatus> {
   const [status] = yield* read<KeyStatus>('key_status', [{ queue }])
-  return status ?? { has_ready: 0, has_hints: 0, wake_at: null, limited_until: null, now: 0 }
+  return status ?? { has_ready: 0, has_hints: 0, has_deferred: 0, wake_at: null, limited_until: null, now: 0 }
 }
 
 /** Orders keys by their UTF-8 bytes, as both databases do. */
@@ -45,6 +46,13 @@ export function* keysAfter(queue: string, after: string, limit: number, withSett
   const stored = yield* read<{ key: string }>('key_page', [page])
   return [...new Set(keysIn([...parked, ...stored]))].sort(byBytes).slice(0, limit)
 }
+
+interface Batch {
+  readonly keys: readonly string[]
+  readonly hasMore: boolean
+}
+
+const NO_BATCH: Batch = { keys: [], hasMore: false }
 
 type Progress = Pick<QueueRow, 'rate_debt' | 'rate_at' | 'parked_after' | 'scan_after' | 'is_rescanning' | 'by_key'>
 
@@ -67,11 +75,11 @@ export class KeyIndex {
     const due = isDue ? keysIn(yield* read('key_due', [{ queue, until: table.now, limit }])) : []
     const jobsMax = limit * JOBS_PER_KEY
     const parked = table.isFair && status.has_ready === 1 ? yield* this.parkReady(jobsMax) : []
-    const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : { keys: [], hasMore: false }
-    const scanned = isScanning ? yield* this.scan(limit) : []
-    yield* table.refresh([...due, ...parked, ...hints.keys, ...scanned])
+    const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : NO_BATCH
+    const scanned = isScanning ? yield* this.scan(limit) : NO_BATCH
+    yield* table.refresh([...due, ...parked, ...hints.keys, ...scanned.keys])
     yield* table.save()
-    const isRescanning = this.row.is_rescanning === 1 && scanned.length >= limit
+    const isRescanning = this.row.is_rescanning === 1 && scanned.hasMore
     return due.length >= limit || parked.length >= jobsMax || hints.hasMore || isRescanning
   }
 
@@ -86,7 +94,7 @@ export class KeyIndex {
   }
 
   /** Returns hinted keys in the order of their enqueues. The cursor wraps around, so that every key is reached. */
-  private *takeHints(limit: number): Plan<{ readonly keys: readonly string[]; readonly hasMore: boolean }> {
+  private *takeHints(limit: number): Plan<Batch> {
     const after = this.row.parked_after
     const hints = yield* read<{ key: string; seq: number }>('hint_take', [{ queue: this.queue, after, limit }])
     const keys = keysIn(hints.toSorted((a, b) => a.seq - b.seq))
@@ -95,10 +103,23 @@ export class KeyIndex {
     return { keys, hasMore: isFull || after !== '' }
   }
 
-  private *scan(limit: number): Plan<readonly string[]> {
-    const keys = yield* keysAfter(this.queue, this.row.scan_after, limit)
-    this.set(keys.length < limit ? { scan_after: '', is_rescanning: 0 } : { scan_after: keys.at(-1) ?? '' })
-    return keys
+  /** Also moves jobs that were deferred under their type alone to keyed labels. The cursor waits until all have moved. */
+  private *scan(limit: number): Plan<Batch> {
+    const { queue } = this
+    const places = yield* keysAfter(queue, this.row.scan_after, limit)
+    const labels = places.filter(isTypeLabel)
+    const perLabel = Math.ceil((limit * JOBS_PER_KEY) / Math.max(1, labels.length))
+    const jobs = yield* read<Candidate>(
+      'parked_first',
+      labels.map((key) => ({ queue, key, limit: perLabel })),
+    )
+    const moves = jobs.map(({ seq, type, key }) => ({ seq, label: keyedLabelOf(type, key) }))
+    yield* change('job_park', moves)
+    const keys = [...places.filter((place) => !isTypeLabel(place)), ...moves.map(({ label }) => label)]
+    if (moves.length >= perLabel) return { keys, hasMore: true }
+    const hasMore = places.length >= limit
+    this.set(hasMore ? { scan_after: places.at(-1) ?? '' } : { scan_after: '', is_rescanning: 0 })
+    return { keys, hasMore }
   }
 
   set(progress: Partial<Progress>): void {

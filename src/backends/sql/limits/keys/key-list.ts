@@ -2,7 +2,15 @@
 import { invalidArgument } from '../../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyUsage, type Reply, type Request } from '../../../protocol/index.ts'
 import { keyBlockerOf } from '../../../shared/key-flow.ts'
-import { AFTER_LABELS, isLabel, NO_KEY } from '../../jobs/deferred-types.ts'
+import {
+  AFTER_LABELS,
+  deferredTypesOf,
+  keyedLabelOf,
+  keyIn,
+  labelOf,
+  placesOf,
+  typeIn,
+} from '../../jobs/deferred-types.ts'
 import { groupBy, type Plan, read } from '../../plan.ts'
 import { runningCounts } from '../policy.ts'
 import { limitsOf, type QueueRow } from '../policy-row.ts'
@@ -12,7 +20,6 @@ import { KeyTable } from './key-table.ts'
 
 /** How many ready jobs, and how many jobs under type labels, are examined. Those jobs are not indexed by key. */
 const FRONT_MAX = 2_000
-const LABELS_MAX = 20
 const CURSOR_PREFIX = 'k.'
 
 export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
@@ -20,14 +27,16 @@ export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): 
   const { now } = row ?? (yield* statusOf(queue))
   const table = new KeyTable(queue, limitsOf(row, undefined), now)
   const { keys: running } = yield* runningCounts(queue)
-  const { front, isPartial } = yield* frontOf(queue)
+  const types = yield* deferredTypesOf(queue)
+  const { front, isPartial } = yield* frontOf(queue, types)
   const unindexed = [...running.keys(), ...front.keys()].filter((key) => key !== null)
-  const found = keys ?? (yield* pageOf(queue, unindexed, keyIn(cursor), limit + 1))
+  const found = keys ?? (yield* pageOf({ queue, types, unindexed }, keyAfter(cursor), limit + 1))
   const page = keys ?? found.slice(0, limit)
   yield* table.load(page)
-  const perKey = (most: number) => page.map((key) => ({ queue, key, limit: most }))
+  const perKey = (most: number) =>
+    [...new Set(page)].flatMap((key) => placesOf(key, types)).map((key) => ({ queue, key, limit: most }))
   const counts = yield* read<{ key: string; jobs: number }>('key_count', perKey(KEY_WAITING_MAX))
-  const parked = new Map(counts.map(({ key, jobs }) => [key, jobs]))
+  const parked = groupBy(counts, ({ key }) => keyIn(key))
   const heads = groupBy(yield* read<Candidate>('parked_first', perKey(1)), ({ key }) => key)
   const usage = page.map((key): KeyUsage => {
     const state = table.get(key)
@@ -35,7 +44,10 @@ export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): 
     const [next] = [...(heads.get(key) ?? []), ...ready].sort(byReadiness)
     return {
       key,
-      waiting: Math.min(KEY_WAITING_MAX, ready.length + (parked.get(key) ?? 0)),
+      waiting: Math.min(
+        KEY_WAITING_MAX,
+        (parked.get(key) ?? []).reduce((sum, { jobs }) => sum + jobs, ready.length),
+      ),
       running: running.get(key) ?? 0,
       oldestReadyMs: next === undefined ? null : Math.max(0, now - next.run_at),
       ...keyBlockerOf(state, running.get(key) ?? 0, now),
@@ -47,7 +59,7 @@ export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): 
   return { keys: usage.filter(isInUse), cursor: found.length > limit ? CURSOR_PREFIX + page.at(-1) : null, isPartial }
 }
 
-function keyIn(cursor: string | null): string {
+function keyAfter(cursor: string | null): string {
   if (cursor === null) return AFTER_LABELS
   const key = cursor.slice(CURSOR_PREFIX.length)
   if (cursor.startsWith(CURSOR_PREFIX) && key > AFTER_LABELS && !key.includes('\0')) return key
@@ -58,25 +70,36 @@ function keyIn(cursor: string | null): string {
 const isInUse = ({ waiting, running, pause, override }: KeyUsage): boolean =>
   waiting + running > 0 || pause !== null || override !== null
 
-function* pageOf(queue: string, unindexed: readonly string[], after: string, limit: number): Plan<readonly string[]> {
-  const indexed = yield* keysAfter(queue, after, limit, true)
-  return [...new Set([...indexed, ...unindexed.filter((key) => byBytes(key, after) > 0)])].sort(byBytes)
+interface KeySources {
+  readonly queue: string
+  readonly types: readonly string[]
+  readonly unindexed: readonly string[]
 }
 
-/** Returns the first waiting jobs that are not parked under their own key, grouped by key. */
+/** Returns at least the first `limit` keys after `after`, in order. */
+function* pageOf({ queue, types, unindexed }: KeySources, after: string, limit: number): Plan<readonly string[]> {
+  const keys = [...(yield* keysAfter(queue, after, limit, true)), ...unindexed]
+  for (const type of types) {
+    const labels = keysIn(yield* read('parked_keys', [{ queue, after: keyedLabelOf(type, after), limit }]))
+    keys.push(...labels.filter((label) => typeIn(label) === type).flatMap((label) => keyIn(label) ?? []))
+  }
+  return [...new Set(keys)].filter((key) => byBytes(key, after) > 0).sort(byBytes)
+}
+
+/** Returns the first waiting jobs that are not indexed by key, grouped by key. */
 function* frontOf(
   queue: string,
+  types: readonly string[],
 ): Plan<{ readonly front: ReadonlyMap<string | null, readonly Candidate[]>; readonly isPartial: boolean }> {
   const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: FRONT_MAX + 1, offset: 0 }])
-  const labels = keysIn(yield* read('parked_keys', [{ queue, after: NO_KEY, limit: LABELS_MAX }])).filter(isLabel)
-  const limit = Math.ceil(FRONT_MAX / Math.max(1, labels.length))
+  const limit = Math.ceil(FRONT_MAX / Math.max(1, types.length))
   const deferred = yield* read<Candidate>(
     'parked_first',
-    labels.map((key) => ({ queue, key, limit })),
+    types.map((type) => ({ queue, key: labelOf(type), limit })),
   )
-  const hasLongLabel = [...groupBy(deferred, ({ place }) => place).values()].some(({ length }) => length >= limit)
+  const hasLongLabel = [...groupBy(deferred, ({ type }) => type).values()].some(({ length }) => length >= limit)
   return {
     front: groupBy([...ready, ...deferred], ({ key }) => key),
-    isPartial: ready.length > FRONT_MAX || labels.length >= LABELS_MAX || hasLongLabel,
+    isPartial: ready.length > FRONT_MAX || hasLongLabel,
   }
 }

@@ -7,10 +7,11 @@
  */
 import type { Load } from '../../../shared/claim-bytes.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
-import { isLabel, labelOf, NO_KEY, typeIn } from '../../jobs/deferred-types.ts'
+import { deferredTypesOf, isLabel, keyedLabelOf } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'
 import { byReadiness, type Candidate, type QueueClaim } from '../queue-claim.ts'
-import { byRank, type KeyRow, type KeyState, type KeyTable, type Rank, rankOf } from './key-table.ts'
+import type { KeyStatus } from './key-index.ts'
+import { byRank, type KeyRow, type KeyState, type KeyTable, type Rank, rankIn, rankOf } from './key-table.ts'
 
 /** A claim stops after this much work that starts no job: parking a job, or removing a key that has become empty. */
 const SKIPPED_MAX = 1_000
@@ -40,6 +41,8 @@ export class KeyPicker {
   private readonly moved: { readonly job: Candidate; readonly label: string | null; readonly place: string }[] = []
   /** The keys with parked jobs that the claim has met, including those at their concurrency limit. */
   private readonly met: KeyState[] = []
+  /** The rotations to read: the main one, and one for each of the worker's types that has deferred jobs. */
+  private readonly rotations = ['']
   private skipped = 0
   private keysRead = 0
   private hasMoreKeys = true
@@ -65,11 +68,13 @@ export class KeyPicker {
     return this.met.some((state) => state.rank !== null && this.isBlocked(state))
   }
 
-  *pick(hasReadyJobs: boolean): Plan<void> {
+  *pick(status: KeyStatus): Plan<void> {
+    const deferred = status.has_deferred === 1 ? yield* deferredTypesOf(this.table.queue) : []
+    this.rotations.push(...deferred.filter((type) => this.types?.has(type) !== false))
     const first = yield* this.openKeys()
     if (this.table.isFair) yield* this.rotate(first)
     else {
-      if (hasReadyJobs) this.sources.push(sourceOf(null))
+      if (status.has_ready === 1) this.sources.push(sourceOf(null))
       yield* this.merge()
     }
     yield* this.finish()
@@ -95,7 +100,7 @@ export class KeyPicker {
       if (!this.takeFrom(source)) return false
       // A job that was parked for another worker counts too, so that a backlog of such jobs delays no other key.
       state.served += 1
-      if (state.served < state.weight) continue
+      if (state.served < state.owner.weight) continue
       this.table.endTurn(state)
       return true
     }
@@ -125,16 +130,19 @@ export class KeyPicker {
     const { table, keysRead: offset } = this
     const max = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
     const full = offset > 0 ? 0 : [...this.running.values()].filter((jobs) => jobs >= max).length
-    const limit = Math.max(this.room + full + 1, offset)
-    const rows = yield* read<KeyRow>('key_next', [{ queue: table.queue, limit, offset }])
-    this.keysRead += rows.length
+    const limit = offset + Math.max(this.room + full + 1, offset)
+    const rows = yield* read<KeyRow>(
+      'key_next',
+      this.rotations.map((type) => ({ queue: table.queue, type, limit })),
+    )
+    const page = rows.toSorted((a, b) => byRank(rankIn(a), rankIn(b))).slice(offset, limit)
+    this.keysRead += page.length
     this.hasMoreKeys = rows.length >= limit
-    const states = rows.map((row) => table.adopt(row))
+    const states = yield* table.adopt(page)
     this.lastRank = states.at(-1)?.rank ?? this.lastRank
-    const own = states.filter(({ key }) => this.mayServe(key))
-    this.met.push(...own)
-    const opened = own.filter((state) => !this.isBlocked(state)).map(sourceOf)
-    const shareOf = ({ state }: KeySource): number => (table.isFair ? state.weight : 1)
+    this.met.push(...states)
+    const opened = states.filter((state) => !this.isBlocked(state)).map(sourceOf)
+    const shareOf = ({ state }: KeySource): number => (table.isFair ? state.owner.weight : 1)
     const shares = opened.reduce((sum, source) => sum + shareOf(source), 0)
     for (const source of opened)
       source.limit = Math.min(Math.ceil((this.room * shareOf(source)) / shares), this.free(source.state)) + 1
@@ -168,7 +176,7 @@ export class KeyPicker {
         if (seen.has(job.seq)) continue
         seen.add(job.seq)
         source.jobs.push(job)
-        if (job.key !== null && job.key !== state?.key) keys.push(job.key)
+        if (job.key !== null && state === null) keys.push(job.key)
       }
     }
     yield* this.table.load(keys)
@@ -181,7 +189,7 @@ export class KeyPicker {
     const state = job.key === null ? null : this.table.get(job.key)
     if (this.types !== null && !this.types.has(job.type)) {
       this.isForOthers = true
-      this.move(job, labelOf(job.type))
+      this.move(job, keyedLabelOf(job.type, job.key))
     } else if (state !== null && this.isBlocked(state)) this.move(job, state.key)
     else {
       if (state !== null) this.running.set(state.key, (this.running.get(state.key) ?? 0) + 1)
@@ -222,8 +230,8 @@ export class KeyPicker {
     return this.room > 0 && !this.load.isFull && this.skipped < SKIPPED_MAX
   }
 
-  private free(state: KeyState): number {
-    return keyAllowance(state, this.running.get(state.key) ?? 0, this.table.now)
+  private free({ owner }: KeyState): number {
+    return keyAllowance(owner, this.running.get(owner.key) ?? 0, this.table.now)
   }
 
   private isBlocked(state: KeyState): boolean {
@@ -233,10 +241,6 @@ export class KeyPicker {
 
   private isOpen({ state, jobs, isDrained }: Source): boolean {
     return (jobs.length > 0 || !isDrained) && (state === null || !this.isBlocked(state))
-  }
-
-  private mayServe(key: string): boolean {
-    return this.types === null || !isLabel(key) || key === NO_KEY || this.types.has(typeIn(key))
   }
 }
 

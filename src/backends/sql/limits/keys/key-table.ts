@@ -4,7 +4,7 @@
  *
  * A key with parked jobs has a rank. Claims serve keys in rank order, and never read a key while `wake_at` is set. In a
  * fair queue the rank is a turn number, so the least recently served key is next. Otherwise it is the position of the
- * key's first job in the queue's order. Labels have rows too, but no limits.
+ * key's first job in the queue's order. Labels have rows too, and follow the limits of their key.
  */
 import type { KeyChange, QueueLimits, RateLimit } from '../../../protocol/index.ts'
 import {
@@ -19,7 +19,7 @@ import {
   pauseAfter,
 } from '../../../shared/key-flow.ts'
 import { type Bucket, FULL_BUCKET, NO_LIMITS, taken } from '../../../shared/limits.ts'
-import { isLabel } from '../../jobs/deferred-types.ts'
+import { isLabel, keyIn, typeIn } from '../../jobs/deferred-types.ts'
 import { corrupt } from '../../jobs/row.ts'
 import { change, type Plan, type Row, read } from '../../plan.ts'
 import type { Candidate } from '../queue-claim.ts'
@@ -54,6 +54,8 @@ export interface KeyRow {
   readonly settings: string | null
 }
 
+export const rankIn = (row: KeyRow): Rank => [row.rank_priority ?? 0, row.rank_at ?? 0, row.rank_seq ?? 0]
+
 const NO_SETTINGS: KeySettings = { override: null, pause: null }
 
 const nameOf = (rate: RateLimit | null): string | null =>
@@ -76,6 +78,8 @@ export class KeyState implements KeyLimits, KeySettings {
   rank: Rank | null = null
   /** How many jobs the key has started in its current turn. */
   served = 0
+  /** The state that holds the limits: that of the key in a keyed label, and otherwise this one. */
+  owner: KeyState = this
 
   constructor(
     readonly key: string,
@@ -89,7 +93,7 @@ export class KeyState implements KeyLimits, KeySettings {
     this.pause = activePause(pause, now)
     if (stored.rate_of !== null && stored.rate_of === nameOf(this.rate))
       this.bucket = { debt: stored.rate_debt ?? 0, at: stored.rate_at ?? 0 }
-    if (stored.rank_seq !== null) this.rank = [stored.rank_priority ?? 0, stored.rank_at ?? 0, stored.rank_seq]
+    if (stored.rank_seq !== null) this.rank = rankIn(stored)
     this.served = stored.served ?? 0
   }
 
@@ -132,7 +136,7 @@ export class KeyState implements KeyLimits, KeySettings {
       rank_at: rank?.[1] ?? null,
       rank_seq: rank?.[2] ?? null,
       served: rank === null || this.served === 0 ? null : this.served,
-      wake_at: rank === null ? null : blockedUntil(this, now),
+      wake_at: rank === null ? null : blockedUntil(this.owner, now),
       limited_until: limitedUntil > now ? limitedUntil : null,
       rate_debt: hasDebt ? bucket.debt : null,
       rate_at: hasDebt ? bucket.at : null,
@@ -144,6 +148,9 @@ export class KeyState implements KeyLimits, KeySettings {
 
 const isSame = (row: KeyRow, stored: KeyRow): boolean =>
   (Object.keys(row) as (keyof KeyRow)[]).every((column) => row[column] === stored[column])
+
+/** Returns the keys in the keyed labels among `places`. */
+const ownersOf = (places: readonly string[]): string[] => places.filter(isLabel).flatMap((label) => keyIn(label) ?? [])
 
 export class KeyTable {
   private readonly states = new Map<string, KeyState>()
@@ -163,22 +170,29 @@ export class KeyTable {
     return this.states.get(key) ?? this.add(key, null)
   }
 
-  /** Returns the state for a row that the caller has read. */
-  adopt(row: KeyRow): KeyState {
-    return this.states.get(row.key) ?? this.add(row.key, row)
-  }
-
   private add(key: string, row: KeyRow | null): KeyState {
     const state = new KeyState(key, isLabel(key) ? NO_LIMITS : this.limits, row, this.now)
     this.states.set(key, state)
+    const [owner] = ownersOf([key])
+    if (owner !== undefined) state.owner = this.get(owner)
     return state
   }
 
-  *load(keys: Iterable<string>): Plan<void> {
-    const missing = [...new Set(keys)].filter((key) => !this.states.has(key))
-    const rows = missing.map((key) => ({ queue: this.queue, key }))
-    for (const row of yield* read<KeyRow>('key_find', rows)) this.adopt(row)
-    for (const key of missing) this.get(key)
+  /** Returns the states for rows that the caller has read. */
+  *adopt(rows: readonly KeyRow[]): Plan<readonly KeyState[]> {
+    yield* this.load(ownersOf(rows.map(({ key }) => key)))
+    return rows.map((row) => this.states.get(row.key) ?? this.add(row.key, row))
+  }
+
+  *load(keys: readonly string[]): Plan<void> {
+    // Owners come first, because `add` looks them up.
+    const missing = [...new Set([...ownersOf(keys), ...keys])].filter((key) => !this.states.has(key))
+    const found = yield* read<KeyRow>(
+      'key_find',
+      missing.map((key) => ({ queue: this.queue, key })),
+    )
+    const rows = new Map(found.map((row) => [row.key, row]))
+    for (const key of missing) this.add(key, rows.get(key) ?? null)
   }
 
   /** Moves a key of a fair queue to the end of the rotation. */
@@ -196,7 +210,7 @@ export class KeyTable {
   }
 
   private isWaking(state: KeyState): boolean {
-    return (state.stored?.wake_at ?? null) !== null && blockedUntil(state, this.now) === null
+    return (state.stored?.wake_at ?? null) !== null && blockedUntil(state.owner, this.now) === null
   }
 
   /** Updates the ranks of keys from their parked jobs. Keys that are new to a fair queue get their turns in this order. */
@@ -217,7 +231,8 @@ export class KeyTable {
       const { key, stored } = state
       const row = state.toRow(this.now)
       if (row === null && stored !== null) idle.push({ queue, key })
-      else if (row !== null && (stored === null || !isSame(row, stored))) changed.push({ queue, ...row })
+      else if (row !== null && (stored === null || !isSame(row, stored)))
+        changed.push({ queue, type: typeIn(key), ...row })
       state.stored = row
     }
     yield* change('key_save', changed)
