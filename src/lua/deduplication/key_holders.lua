@@ -19,7 +19,9 @@ local function throttled_by(text)
   return ends_at and tonumber(ends_at) > now and id or nil
 end
 
--- A job holds no key if it was deleted by hand, or finished by a release that does not know these keys.
-local function is_unfinished(id)
-  return redis.call('HEXISTS', defs, id) == 1 and not string.find(redis.call('HGET', run, id) or '', '^[CKD]')
+-- A job holds no key if it was deleted by hand, or finished by a release that does not know these keys. `text` is
+-- its `run` record (false for none), if the caller has read it.
+local function is_unfinished(id, text)
+  if text == nil then text = redis.call('HGET', run, id) end
+  return not (text and string.find(text, '^[CKD]')) and redis.call('HEXISTS', defs, id) == 1
 end

@@ -3,7 +3,7 @@
 -- Applies `unique` and `throttle` to the jobs of one enqueue. backends/protocol/deduplication-messages.ts has the rules.
 -- The keys are read once and written once. In between, `holders` has their state by field, so later jobs of the call
 -- see the earlier ones.
-local Keys = { holders = {}, changed = {}, stale = {}, fields = {}, periods = {} }
+local Keys = { holders = {}, changed = {}, stale = {}, fields = {}, periods = {}, has_throttle = false }
 
 -- Reads the keys that `specs` name. Writes nothing.
 function Keys.load(specs, count)
@@ -14,16 +14,23 @@ function Keys.load(specs, count)
   end
   redis.call('HLEN', run)
   redis.call('ZCARD', throttles)
+  local owners, owned = {}, {}
   for index, text in ipairs(read('HMGET', dedupe, fields)) do
     local field = fields[index]
     if text and kinds[field] == 't' then
       local id = throttled_by(text)
-      Keys.holders[field] = id and { owner = id, follow_up = '' }
+      Keys.holders[field], Keys.has_throttle = id and { owner = id, follow_up = '' }, true
     elseif text then
       local holders = parse_holders(text)
+      Keys.holders[field] = holders
       -- `Debounce.repair` checks the keys that have a follow-up.
-      if holders and holders.follow_up == '' and not is_unfinished(holders.owner) then add(Keys.stale, holders.owner, field)
-      else Keys.holders[field] = holders end
+      if holders and holders.follow_up == '' then owners[#owners + 1], owned[#owned + 1] = holders.owner, field end
+    end
+  end
+  for index, text in ipairs(read('HMGET', run, owners)) do
+    if not is_unfinished(owners[index], text) then
+      add(Keys.stale, owners[index], owned[index])
+      Keys.holders[owned[index]] = nil
     end
   end
 end

@@ -6,10 +6,10 @@ import { awaitAll } from '../combined-call.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { packRule } from '../deduplication/keys.ts'
-import { dependencyArguments, hasDependencies, hasParents } from '../dependencies/dependencies.ts'
+import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { listOf, numberOf, textOf } from '../reply.ts'
+import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, localId, type QueueGroup, type RedisSession } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
 
@@ -20,6 +20,9 @@ export interface EnqueueContext {
   readonly statesOf: (ids: readonly string[]) => Promise<readonly (JobState | null)[]>
   readonly queues: QueueListener
 }
+
+/** The state of an existing job may still have to be read: the job itself (null), or the owner of its key (`unread`). */
+type Result = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
 
 export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
   const [job] = request.jobs
@@ -54,7 +57,7 @@ async function enqueueMany(
         details: { outcome: 'refused' },
       })
   }
-  const results: (EnqueueResult | null)[] = jobs.map(() => null)
+  const results: Result[] = jobs.map(() => null)
   const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
     const storing: Promise<void>[] = []
     const ordered = items.filter(({ item }) => item.keyHash !== undefined)
@@ -74,7 +77,7 @@ async function enqueueMany(
 interface Storing {
   readonly chunk: readonly Packed[]
   readonly jobs: readonly JobDefinition[]
-  readonly results: (EnqueueResult | null)[]
+  readonly results: Result[]
 }
 
 /** Runs the enqueue script. If any job has dependencies, it first registers the queue so that polling finds it. */
@@ -181,6 +184,7 @@ function stateOf(letter: string, job: JobDefinition | undefined): JobState {
 function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
   const letters = textOf(reply[0])
   const owners = listOf(reply[1])
+  const states = reply[4] === undefined ? null : textOf(reply[4])
   let owner = 0
   chunk.forEach(({ index }, place) => {
     const id = jobs[index]?.id ?? ''
@@ -189,32 +193,35 @@ function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, 
     else if (letter === 'q' || letter === 's' || letter === 'f')
       results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
     else if (letter === 'd') {
-      results[index] = { outcome: 'deduplicated', id: `${queue}/${textOf(owners[owner])}`, state: 'queued' }
+      const ownerId = `${queue}/${textOf(owners[owner])}`
+      results[index] =
+        states === null
+          ? { outcome: 'unread', id: ownerId }
+          : { outcome: 'deduplicated', id: ownerId, state: meaningOf(STATES, states[owner]) ?? 'completed' }
       owner += 1
     } else if (letter === 'm') results[index] = { outcome: 'misplaced', id, isTopic: false }
     else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(reply[3]) }
   })
 }
 
-const isFinal = (result: EnqueueResult | null): result is EnqueueResult =>
-  result !== null && result.outcome !== 'deduplicated'
+const isFinal = (result: Result): result is EnqueueResult => result !== null && result.outcome !== 'unread'
 
 /** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
 async function withExistingJobs(
   { statesOf }: EnqueueContext,
-  results: readonly (EnqueueResult | null)[],
+  results: readonly Result[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
   const existing = results.map((result, index) => {
     if (result === null) return { outcome: 'created' as const, id: jobs[index]?.id ?? '' }
-    return result.outcome === 'deduplicated' ? { outcome: result.outcome, id: result.id } : null
+    return result.outcome === 'unread' ? { outcome: 'deduplicated' as const, id: result.id } : null
   })
   const existingIds = existing.flatMap((each) => each?.id ?? [])
   const states = await statesOf(existingIds)
   let next = 0
   return results.flatMap((result, index) => {
     const each = existing[index]
-    if (each === null || each === undefined) return result ?? []
+    if (each === null || each === undefined) return isFinal(result) ? result : []
     next += 1
     return { ...each, state: states[next - 1] ?? 'completed' }
   })

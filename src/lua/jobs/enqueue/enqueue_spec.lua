@@ -20,6 +20,9 @@ local function parse_spec(spec)
   local rule = nil
 --@if deduplication
   rule, spec = split_rule(spec)
+  if spec == '' then
+    return { priority = '0', run_at = '', delay = '', deadline = '', name = '', shared = '', rule = rule, is_default = true }
+  end
 --@end
   local shared, rest = '', spec
   local bytes, from = string.match(spec, '^@(%d+) ()')

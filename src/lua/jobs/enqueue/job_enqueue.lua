@@ -1,7 +1,7 @@
 --! keys: meta defs fifo ready scheduled aside deadlines idempotency keyed concurrency parked key_order feed wake?
 --! deduplication_keys: run retrying dedupe throttles
 --! args: ...3
---! returns: one letter per job (q queued, s scheduled, f follow-up, e id exists, d idempotency or deduplication key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried
+--! returns: one letter per job (q queued, s scheduled, f follow-up, e id exists, d idempotency or deduplication key exists, r rate limited); the owners of the existing keys; flags (w a job can start sooner than before, n first jobs of the queue); ms until rate-limited jobs may be retried; with deduplication, the states of the owners
 -- Enqueues jobs. Each has three arguments: id, spec (see enqueue_spec.lua) and definition. If the wake key is given, it
 -- also wakes a worker.
 --@include lib/now
@@ -12,6 +12,7 @@
 --@include jobs/enqueue/wake_worker
 --@if deduplication
 --@include deduplication/debounce_rules
+--@include deduplication/holder_states
 Debounce.check()
 --@end
 
@@ -85,8 +86,11 @@ for index = 1, #ids do
 --@if deduplication
   elseif rule and rule.kind == 'd' then
     letters[index], seen[id] = Debounce.create(id, spec, body, tens .. unit), true
---@end
+  elseif not spec or spec.is_default and is_plain then
+    if rule then Keys.take(id, rule) end
+--@else
   elseif not spec then
+--@end
     letters[index], seen[id] = 'q', true
     add(stored, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. body)
     fresh[#fresh + 1] = now_text .. tens .. unit .. id
@@ -144,4 +148,8 @@ is_sooner = is_sooner or Debounce.is_sooner
 --@end
 if is_sooner and wake then wake_one(1) end
 if record_enqueued then record_enqueued(letters) end
-return { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_rate_limiter(gate) }
+local reply = { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_rate_limiter(gate) }
+--@if deduplication
+reply[4], reply[5] = reply[4] or '', holder_states(deduplicated, not Keys.has_throttle)
+--@end
+return reply
