@@ -180,6 +180,23 @@ test('enforces pauses, concurrency limits and rate limits', async () => {
   await expect.poll(async () => (await hf.stats()).counts, WAIT).toMatchObject({ completed: 3, queued: 1 })
 })
 
+test('serves keys fairly, and enforces their overrides and timed pauses', async () => {
+  const hf = await client()
+  const keys = ['large', 'large', 'large', 'large', 'small', 'slow', 'slow', 'paused']
+  for (const [n, concurrencyKey] of keys.entries()) await hf.enqueue(double, n, { concurrencyKey })
+  await hf.setPolicy('default', { fair: true, ratePerKey: { limit: 10, per: '1h' } })
+  await hf.setKeyPolicy('default', 'slow', { rate: { limit: 1, per: '1h' } })
+  await hf.pause('default', { key: 'paused', for: '1h' })
+  const order: number[] = []
+  await hf.runUntilEmpty({ handlers: [handle(double, (n) => order.push(n))], concurrency: 1 })
+  expect(order.slice(0, 3).sort()).toEqual([0, 4, 5])
+  const listed = (await hf.keys('default')).keys.map(({ key, waiting, blockedBy }) => `${key} ${waiting} ${blockedBy}`)
+  expect(listed.sort()).toEqual(['paused 1 paused', 'slow 1 rate'])
+  await hf.pause('default', { key: 'paused', for: 50 })
+  await work(hf, { handlers: [doubling] })
+  await expect.poll(async () => (await hf.stats()).counts, WAIT).toMatchObject({ completed: 7, queued: 1 })
+})
+
 test('runs handlers in a thread and in a child process', async () => {
   const hf = await client()
   const module = new URL('./square.mjs', import.meta.url)

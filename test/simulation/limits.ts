@@ -2,6 +2,7 @@
  * Queue and per-key concurrency limits in a simulation. They use a separate random stream, so they do not change the
  * rest of a seed's scenario. They are checked from the facts alone.
  */
+import type { KeyChange, RateLimit } from '#dist/src/backends/protocol/index.js'
 import { collect, type Violation } from './checkers.ts'
 import type { Fact, Run } from './history.ts'
 import { isAccepted, replay } from './ledger.ts'
@@ -11,9 +12,18 @@ export interface SimulatedLimits {
   readonly queue: string
   readonly maxInFlight: number | null
   readonly maxPerKey: number | null
+  readonly fair: boolean
+  readonly ratePerKey: RateLimit | null
+  readonly keys: readonly KeyChange[]
 }
 
 const STREAM = 2 ** 33
+
+const KEY_CHANGES: readonly KeyChange[] = [
+  { key: 'tenant-0', maxInFlight: 1 },
+  { key: 'tenant-1', maxInFlight: 3, weight: 2 },
+  { key: 'tenant-2', paused: true, pause: { by: null, reason: null, forMs: 3_000 } },
+]
 
 /** Returns null if there are no limits, as for most seeds. */
 export function planLimits(seed: number, queues: readonly string[]): SimulatedLimits | null {
@@ -24,6 +34,9 @@ export function planLimits(seed: number, queues: readonly string[]): SimulatedLi
     queue: random.pick(queues),
     maxInFlight: what === 'key' ? null : random.integer(1, 4),
     maxPerKey: what === 'lane' ? null : random.integer(1, 2),
+    fair: random.chance(0.5),
+    ratePerKey: random.chance(0.3) ? { limit: 5, perMs: 1_000, burst: 1 } : null,
+    keys: random.chance(0.5) ? KEY_CHANGES : [],
   }
 }
 
@@ -37,7 +50,7 @@ const ends = (fact: Fact): boolean =>
   (fact.kind === 'settle' && isAccepted(fact)) || (fact.kind === 'cancel' && fact.outcome === 'cancelled')
 
 /** I15: A queue never has more leases than its limits allow. An expired lease counts until it is reaped. */
-export function checkLimits(run: Run, { queue, maxInFlight, maxPerKey }: SimulatedLimits): Violation[] {
+export function checkLimits(run: Run, { queue, maxInFlight, maxPerKey, keys: changes }: SimulatedLimits): Violation[] {
   return collect('I15', (report) => {
     const keys = new Map<string, string | null>()
     const running = new Set<string>()
@@ -50,8 +63,9 @@ export function checkLimits(run: Run, { queue, maxInFlight, maxPerKey }: Simulat
         report(fact.at, fact.job, `${running.size} run at once in ${queue}; at most ${maxInFlight} may`)
       const key = keys.get(fact.job) ?? null
       const alike = [...running].filter((job) => keys.get(job) === key).length
-      if (maxPerKey !== null && key !== null && alike > maxPerKey)
-        report(fact.at, fact.job, `${alike} of ${key} run at once; at most ${maxPerKey} may`)
+      const max = changes.find((change) => change.key === key)?.maxInFlight ?? maxPerKey
+      if (max !== null && key !== null && alike > max)
+        report(fact.at, fact.job, `${alike} of ${key} run at once; at most ${max} may`)
     })
   })
 }

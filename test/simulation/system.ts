@@ -98,7 +98,9 @@ export class System {
     const { limits } = this.scenario
     if (limits === null) return
     this.store.count('limited')
-    this.store.execute('queue.policy', { changes: [limits] }, { origin: 'operator', copy: 0 })
+    const { keys, ...policy } = limits
+    this.store.execute('queue.policy', { changes: [policy] }, { origin: 'operator', copy: 0 })
+    this.store.execute('key.change', { queue: limits.queue, changes: keys }, { origin: 'operator', copy: 0 })
   }
 
   private order(): void {

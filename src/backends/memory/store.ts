@@ -18,6 +18,7 @@ import type {
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
 import { Load } from '../shared/claim-bytes.ts'
+import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
 import { edit } from './deduplication/edit.ts'
 import { JobKeys } from './deduplication/job-keys.ts'
@@ -31,7 +32,6 @@ import { statsOf } from './jobs/stats.ts'
 import { attemptsOf, claimedOf, expiredOf, linesOf, listOf, queuePositionOf, statesOf, stepsOf } from './jobs/view.ts'
 import { listKeys } from './limits/key-list.ts'
 import type { Claiming, Limiter, Taken } from './limits/limiter.ts'
-import { pauseAt } from './limits/pause.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
 import { maintain, purge } from './maintenance/maintenance.ts'
 import { Series, Workers } from './maintenance/workers.ts'
@@ -240,7 +240,7 @@ export class MemoryStore {
     for (const name of claim.queues) {
       const queue = this.queues.get(name)
       if (queue === undefined) continue
-      const pause = pauseAt(queue.pause, now)
+      const pause = activePause(queue.pause, now)
       if (pause !== null) {
         dueAt = Math.min(dueAt, pause.until ?? dueAt)
         continue

@@ -17,7 +17,7 @@ import { byDeadline, byReadiness, byRunAt, isCurrent, RowQueue } from './row-hea
 const INDEX_BATCH = 10_000
 
 export class Queue {
-  /** May be a timed pause that has ended. Read it through `pauseAt`. */
+  /** May be a timed pause that has ended. Read it through `activePause`. */
   pause = null as Pause | null
   /** Null if the queue and its keys have no limits. The limiter outlives them while it has indexed jobs. */
   limiter: Limiter | null = null

@@ -2,7 +2,7 @@
 
 import type { QueueStats } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
-import { pauseAt } from '../limits/pause.ts'
+import { activePause } from '../../shared/key-flow.ts'
 import { TopicRow } from '../topics/topic.ts'
 import { noJobs } from './job-index.ts'
 import type { Queue } from './queue.ts'
@@ -25,7 +25,7 @@ export function statsOf(
     }
     return {
       queue: name,
-      paused: pauseAt(queue.pause, now) !== null,
+      paused: activePause(queue.pause, now) !== null,
       counts: queue.index.counts(),
       ...dueField(due),
       oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,

@@ -1,13 +1,9 @@
 /** The overrides, pauses and token buckets of the concurrency keys of one queue in the memory store. */
 import type { KeyChange, KeyOverride, KeyUsage, Pause, QueueLimits, RateLimit } from '../../protocol/index.ts'
-import { type Bucket, bucketUnder, FULL_BUCKET, nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
-import { pauseAfter, pauseAt } from './pause.ts'
+import { activePause, keyBlockerOf, keyRateOf, overrideAfter, pauseAfter } from '../../shared/key-flow.ts'
+import { type Bucket, bucketUnder, FULL_BUCKET, taken, tokensAt } from '../../shared/limits.ts'
 
 export type KeyBlock = Pick<KeyUsage, 'blockedBy' | 'blockedForMs'>
-
-const NO_OVERRIDE: KeyOverride = { maxInFlight: null, rate: null, weight: null }
-const NOT_BLOCKED: KeyBlock = { blockedBy: null, blockedForMs: null }
-const AT_LIMIT: KeyBlock = { blockedBy: 'maxInFlight', blockedForMs: null }
 
 export class KeyLimits {
   private readonly overrides = new Map<string, KeyOverride>()
@@ -26,27 +22,29 @@ export class KeyLimits {
     return this.overrides.size === 0 && this.pauses.size === 0
   }
 
+  /** The number of stored overrides, pauses and buckets. */
   get size(): number {
     return this.overrides.size + this.pauses.size + this.buckets.size
   }
 
   change(change: KeyChange, now: number): void {
-    const before = this.overrides.get(change.key) ?? NO_OVERRIDE
-    const { key, maxInFlight = before.maxInFlight, rate = before.rate, weight = before.weight } = change
-    if (maxInFlight === null && rate === null && weight === null) this.overrides.delete(key)
-    else this.overrides.set(key, { maxInFlight, rate, weight })
-    const pause = pauseAfter(this.pauses.get(key) ?? null, change, now)
+    const { key } = change
+    const before = this.settingsOf(key, now)
+    const override = overrideAfter(before.override, change)
+    if (override === null) this.overrides.delete(key)
+    else this.overrides.set(key, override)
+    const pause = pauseAfter(before.pause, change, now)
     if (pause === null) this.pauses.delete(key)
     else this.pauses.set(key, pause)
   }
 
   settingsOf(key: string, now: number): Pick<KeyUsage, 'pause' | 'override'> {
-    return { pause: pauseAt(this.pauses.get(key) ?? null, now), override: this.overrides.get(key) ?? null }
+    return { pause: activePause(this.pauses.get(key) ?? null, now), override: this.overrides.get(key) ?? null }
   }
 
   /** Returns the keys that have an override or a pause. A key may appear twice. */
   configuredKeys(now: number): readonly string[] {
-    const paused = [...this.pauses].filter(([, pause]) => pauseAt(pause, now) !== null)
+    const paused = [...this.pauses].filter(([, pause]) => activePause(pause, now) !== null)
     return [...this.overrides.keys(), ...paused.map(([key]) => key)]
   }
 
@@ -55,19 +53,19 @@ export class KeyLimits {
   }
 
   isFull(key: string, running: number): boolean {
-    const max = this.overrides.get(key)?.maxInFlight ?? this.queue.limits.maxPerKey
-    return max !== null && running >= max
+    return running >= (this.maxInFlightOf(key) ?? Number.POSITIVE_INFINITY)
   }
 
   blockOf(key: string, running: number, now: number): KeyBlock {
-    const pause = pauseAt(this.pauses.get(key) ?? null, now)
-    // @guard memory-claim-skips-paused-key
-    if (pause !== null)
-      return { blockedBy: 'paused', blockedForMs: pause.until === undefined ? null : pause.until - now }
-    if (this.isFull(key, running)) return AT_LIMIT
     const rate = this.rateOf(key)
-    const waitMs = rate === null ? 0 : nextTokenInMs(rate, this.bucketOf(key, rate), now)
-    return waitMs === 0 ? NOT_BLOCKED : { blockedBy: 'rate', blockedForMs: waitMs }
+    const limits = {
+      maxInFlight: this.maxInFlightOf(key),
+      rate,
+      weight: this.weightOf(key),
+      pause: activePause(this.pauses.get(key) ?? null, now),
+      bucket: rate === null ? FULL_BUCKET : this.bucketOf(key, rate),
+    }
+    return keyBlockerOf(limits, running, now)
   }
 
   /** Takes a token if the key has a rate limit. */
@@ -79,15 +77,19 @@ export class KeyLimits {
 
   /** Removes the pauses that have ended and the buckets that are full. */
   prune(now: number): void {
-    for (const [key, pause] of this.pauses) if (pauseAt(pause, now) === null) this.pauses.delete(key)
+    for (const [key, pause] of this.pauses) if (activePause(pause, now) === null) this.pauses.delete(key)
     for (const key of this.buckets.keys()) {
       const rate = this.rateOf(key)
       if (rate === null || tokensAt(rate, this.bucketOf(key, rate), now) >= rate.burst) this.buckets.delete(key)
     }
   }
 
+  private maxInFlightOf(key: string): number | null {
+    return this.overrides.get(key)?.maxInFlight ?? this.queue.limits.maxPerKey
+  }
+
   private rateOf(key: string): RateLimit | null {
-    return this.overrides.get(key)?.rate ?? this.queue.limits.ratePerKey ?? null
+    return keyRateOf(this.queue.limits, this.overrides.get(key) ?? null)
   }
 
   private bucketOf(key: string, rate: RateLimit): Bucket {

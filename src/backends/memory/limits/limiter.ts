@@ -197,6 +197,7 @@ export class Limiter {
   private firstIndexed(picking: Picking): JobRow | undefined {
     for (;;) {
       const row = this.index.first(picking.types)
+      // @guard memory-claim-checks-indexed-key
       if (row === undefined || this.mayStart(row, picking)) return row
       this.index.block(keyOf(row))
     }

@@ -1,22 +1,22 @@
 /** Sets and reads queue policies in the memory store. */
 
 import type { PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
+import { activePause, pauseAfter } from '../../shared/key-flow.ts'
 import { changed, isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Limiter } from './limiter.ts'
-import { pauseAfter, pauseAt } from './pause.ts'
 
 /** Omitted fields are unchanged. */
 export function changePolicy(queue: Queue, change: PolicyChange, now: number): void {
-  queue.pause = pauseAfter(queue.pause, change, now)
+  queue.pause = pauseAfter(activePause(queue.pause, now), change, now)
   queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, change))
 }
 
 /** Returns an empty array if the queue has no policy. */
 export function policyOf(queue: Queue, now: number): QueuePolicy[] {
   const limits = queue.limiter?.limits ?? NO_LIMITS
-  const pause = pauseAt(queue.pause, now)
+  const pause = activePause(queue.pause, now)
   if (pause === null) return isLimited(limits) ? [{ queue: queue.name, paused: false, ...limits }] : []
   return [{ queue: queue.name, paused: true, pause, ...limits }]
 }
