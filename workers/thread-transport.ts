@@ -9,7 +9,6 @@ import { parseJobType, parseName } from '../src/core/options/config.ts'
 import { writtenForm } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
-import { resolveConcurrencyKey } from '../src/definitions/concurrency-key.ts'
 import { resolveDeduplication } from '../src/definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
@@ -149,13 +148,17 @@ function withKey(
   return { ...options, topic: options?.topic ?? job.topic, key }
 }
 
+/** Calls the `concurrencyKey` function for the same reason. `validateAsClient` describes an invalid result. */
 function withConcurrencyKey(
   job: JobContract | string,
   input: unknown,
   options: EnqueueOptions | undefined,
 ): EnqueueOptions | undefined {
-  if (typeof job === 'string' || job.concurrencyKey === undefined) return options
-  return { ...options, concurrencyKey: resolveConcurrencyKey(job, input, options?.concurrencyKey) }
+  if (typeof job === 'string' || job.concurrencyKey === undefined || options?.concurrencyKey !== undefined)
+    return options
+  const concurrencyKey = (job.concurrencyKey as (input: unknown) => unknown)(input)
+  if (concurrencyKey !== null && typeof concurrencyKey !== 'string') throw new TypeError('invalid concurrencyKey')
+  return { ...options, concurrencyKey }
 }
 
 /** The key functions of `unique` and `debounce` cannot be cloned either. */

@@ -28,7 +28,7 @@ const PAGES = [
     'queues',
     'Queues',
     'Concurrency limits, rate limits, pausing and retention',
-    /^definitions\/(queue-policy|retention)/,
+    /^definitions\/(queue-policy|key-policy|retention)/,
   ],
   ['schedules', 'Schedules', 'Cron and interval schedules', /^(client\/)?schedules\//],
   ['steps', 'Steps', 'Durable steps, sleeps and signals', /^(client\/steps\/|definitions\/step)/],

@@ -283,6 +283,20 @@ export const MUTANTS = [
   },
   { guard: 'postgres-ack-skips-locked-key', change: 'drop', test: 'test/postgres/deduplication.test.ts' },
 
+  // Flow control per key in the memory store
+  {
+    guard: 'memory-claim-checks-indexed-key',
+    change: 'true',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/key-limits.suite.ts',
+  },
+  {
+    guard: 'memory-start-takes-key-token',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/key-limits.suite.ts',
+  },
+
   // Transactions
   { guard: 'enqueue-requires-open-transaction', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
   { guard: 'sqlite-transaction-checks-database', change: 'drop', test: 'test/transactional/synchronous.test.ts' },

@@ -353,7 +353,7 @@ export interface JobProtocol {
   }
   /**
    * Returns the number of ready jobs ahead of each job in its queue, capped at `limit`. An entry is null if the job is
-   * not ready, or is ordered by its key.
+   * not ready, is ordered by its key, or is in a fair queue.
    */
   'job.position': {
     request: { readonly ids: readonly JobId[]; readonly limit: number }

@@ -6,6 +6,8 @@
 import TinyQueue from 'tinyqueue'
 import type { JobRow } from './row.ts'
 
+export { TinyQueue as Heap }
+
 /** The sort keys are copies from the time of insertion, so that a later change to the row cannot corrupt the order. */
 export interface Entry {
   readonly row: JobRow

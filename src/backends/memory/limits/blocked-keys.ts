@@ -1,5 +1,5 @@
 /** Remembers when to check each blocked key again, so that a claim does not have to check all of them. */
-import TinyQueue from 'tinyqueue'
+import { Heap } from '../jobs/row-heap.ts'
 import type { KeyBlock } from './key-limits.ts'
 
 interface Timer {
@@ -10,7 +10,7 @@ interface Timer {
 export class BlockedKeys {
   /** The keys at their concurrency limit. There are at most as many as there are running jobs. */
   private readonly full = new Set<string>()
-  private readonly timers = new TinyQueue<Timer>([], (a, b) => a.at - b.at)
+  private readonly timers = new Heap<Timer>([], (a, b) => a.at - b.at)
   private readonly timerOf = new Map<string, Timer>()
 
   /** A key that is paused without an end needs no entry, because only a change to the key unblocks it. */

@@ -6,9 +6,8 @@
  * turn in a fair queue and by their first job otherwise. A blocked group leaves its heap until `unblock`, so a claim
  * visits neither blocked keys nor keys that have only jobs of other types.
  */
-import TinyQueue from 'tinyqueue'
 import type { JobRow } from '../jobs/row.ts'
-import { byReadiness, isCurrent, RowQueue } from '../jobs/row-heap.ts'
+import { byReadiness, Heap, isCurrent, RowQueue } from '../jobs/row-heap.ts'
 
 /** Stands for the jobs without a key. A real key is never empty. */
 export const NO_KEY = ''
@@ -45,7 +44,7 @@ class Group {
 }
 
 class TypeGroups {
-  heap = new TinyQueue<Rank>([], byRank)
+  heap = new Heap<Rank>([], byRank)
   /** Includes groups that were unblocked or removed since. They are dropped when they reach the end. */
   blocked: Group[] = []
   size = 0
@@ -78,7 +77,7 @@ export class KeyIndex {
   reset(isFair: boolean): void {
     this.isFair = isFair
     for (const type of this.types.values()) {
-      type.heap = new TinyQueue<Rank>([], byRank)
+      type.heap = new Heap<Rank>([], byRank)
       type.blocked = []
     }
     for (const group of [...this.groups.values()].flat()) {
