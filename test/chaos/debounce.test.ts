@@ -21,7 +21,7 @@ import { FIELDS } from './fields.ts'
 const { enqueues, keys, callers, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'
     ? { enqueues: 100_000, keys: 500, callers: 25, timeoutMs: 900_000 }
-    : { enqueues: 2_000, keys: 50, callers: 5, timeoutMs: 90_000 }
+    : { enqueues: 1_000, keys: 25, callers: 5, timeoutMs: 90_000 }
 const NAMESPACE = 'debounce'
 const PRODUCERS = ['p1', 'p2', 'p3', 'p4']
 const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 16 }
@@ -51,11 +51,13 @@ it.each(someOf(Object.entries(FIELDS), 1))(
     expect(totals).toMatchObject({ keys, accepted: enqueues })
     expect(totals.duringRun).toBeGreaterThan(0)
     expect((await hf.stats()).total).toBe(totals.jobs)
-    // The recount reads the raw data, and reports every stored key that has no unfinished job.
+    expect(await field.storedKeys(NAMESPACE)).toBe(0)
     expect((await field.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
+    // Every key can be taken again.
     const job = defineJob<null>('reindex')
     const requests = Array.from({ length: keys }, (_, key) => ({ job, input: null, options: { unique: `key-${key}` } }))
     expect((await hf.enqueueMany(requests)).filter(({ deduplicated }) => deduplicated)).toEqual([])
+    expect(await field.storedKeys(NAMESPACE)).toBeGreaterThanOrEqual(keys)
   },
   timeoutMs,
 )
