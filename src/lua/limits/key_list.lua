@@ -1,4 +1,4 @@
---! keys: meta fifo ready leases concurrency parked key_state key_settings
+--! keys: meta defs fifo ready leases concurrency parked key_state key_settings
 --! args: limit cursor waiting_max ...
 --! flags: no-writes
 --! returns: the next cursor or empty; 1 if some runnable jobs were not examined; now; per key: key, waiting, running, run time of its next job, blocker (p paused, m max in flight, r rate), until when, override, and the start and note of its pause (each empty if there is none)
@@ -9,7 +9,7 @@
 --@include limits/key_state
 --@include limits/key_labels
 --@include limits/parked_member
-local WINDOW, FEW = 1000, 16
+local WINDOW, FEW, GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 1000, 16, 100, 200, 524288
 local policy, found, candidates = read_key_policy(), {}, {}
 local labels = parse_labels(policy.labels)
 limit = tonumber(limit)
@@ -45,8 +45,32 @@ local function count_unparked()
   return redis.call('ZCARD', ready) > WINDOW or (beyond and (not policy.is_fair or has_unindexed_backlog(policy, beyond)))
 end
 
+-- Counts the first jobs that are parked under a type alone. Only their definitions have their keys, so this is bounded by
+-- count and size. Returns the set of labels whose jobs were all counted.
+local function count_deferred()
+  local counted, from, room, bytes = {}, '-', DEFINITIONS_MAX, 0
+  for _ = 1, GROUPS_MAX do
+    local first = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
+    if not first then break end
+    local place, digest = parked_under(first), string.sub(first, 1, 40)
+    from = '(' .. digest .. 'g'
+    if is_label(place) and not string.find(place, '\2', 1, true) then
+      for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, from, 'LIMIT', 0, room + 1)) do
+        if room == 0 or bytes >= BYTES_MAX then return counted end
+        local def = redis.call('HGET', defs, string.sub(member, 78)) or ''
+        local key = own_key(def)
+        room, bytes = room - 1, bytes + #def
+        if key then add_waiting(usage_of(key), 1, string.sub(member, 41)) end
+      end
+      counted[place] = true
+    end
+  end
+  return counted
+end
+local counted_labels = count_deferred()
+
 -- Adds the next keys among the groups of `parked` whose digests start with `prefix`. Returns whether it met jobs that
--- are parked under a type alone, whose keys are unknown.
+-- are parked under a type alone and were not counted.
 local function add_parked(prefix)
   local from, count, has_unknown = cursor == '' and '[' .. prefix or '(' .. prefix .. cursor .. 'g', 0, false
   while count <= limit do
@@ -54,7 +78,7 @@ local function add_parked(prefix)
     if not member then break end
     local place = parked_under(member)
     local key = is_label(place) and string.match(place, '\2(.*)$')
-    has_unknown = has_unknown or (is_label(place) and not key)
+    has_unknown = has_unknown or (is_label(place) and not key and not counted_labels[place])
     if prefix == '' then key = not is_label(place) and place end
     if key and key ~= '' then
       usage_of(key)
