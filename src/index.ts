@@ -14,7 +14,11 @@ export type { TransactionHandle, TransactionRows, TransactionValue } from './bac
 export type { Holdfast } from './client/client.ts'
 export { connect } from './client/client.ts'
 export type { ConnectOptions, StoreClient, StorePool } from './client/connect-options.ts'
-export type { DeduplicationClient, FindByKeyOptions, UpdateOptions } from './client/deduplication/deduplication-client.ts'
+export type {
+  DeduplicationClient,
+  FindByKeyOptions,
+  UpdateOptions,
+} from './client/deduplication/deduplication-client.ts'
 export type { JobHandle, ResultOptions } from './client/jobs/job-handle.ts'
 export type { LogOptions } from './client/jobs/job-logs.ts'
 export type { PurgeOptions } from './client/jobs/removal.ts'

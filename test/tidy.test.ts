@@ -106,9 +106,10 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|options\/config|time\/(instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
+      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
-    const shared = /^src\/(actors\/(attempt\/handler-context|pool\/run-message)|definitions\/input-validation)\.ts$/
+    const shared =
+      /^src\/(actors\/(attempt\/handler-context|pool\/run-message)|definitions\/(deduplication|input-validation))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random))/,

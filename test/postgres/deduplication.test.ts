@@ -113,7 +113,7 @@ describe.each(['COMMIT', 'ROLLBACK'])('an open transaction that ends with %s', (
 
   it.each(['new', 'stored'])('delays only the enqueues of its own %s key in a merged call', async (kind) => {
     const hf = await connect(server.url, { namespace })
-    const options = (key: string) => ({ debounce: { key, wait: '1h' } })
+    const options = (key: string) => ({ debounce: { key, wait: '1h' as const } })
     try {
       if (kind === 'stored') await hf.enqueue('task', 0, options('locked'))
       await tx.query('BEGIN')
