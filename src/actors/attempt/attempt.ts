@@ -155,11 +155,15 @@ export function ackRelease(
   durationMs: number | null,
 ): Ack {
   const { id, token } = job
+  // If cancellation was requested in the meantime, the store cancels the job instead of releasing it.
   const keepMs = retentionOf(retention, job).cancelledMs
   return { kind: 'release', id, token, durationMs: durationMs ?? 0, keepMs, started: durationMs !== null }
 }
 
-/** How a job continues when its attempt ends without waiting for the handler: it is either released or suspended. */
+/**
+ * Ends an attempt without waiting for its handler. `release` returns the job to the queue. `wait` suspends the job for
+ * `delayMs`, or until a signal named in `awaits` arrives. `seen` is the number of signals that this run has seen.
+ */
 export type Suspension =
   | { readonly kind: 'release' }
   | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
@@ -225,6 +229,7 @@ export async function ackFailure(
         crashes: decision.crashes,
         retry: policy,
         maxAttempts,
+        // If cancellation was requested in the meantime, the store cancels the job instead of retrying it.
         keepMs: cancelledMs,
       }
     default:

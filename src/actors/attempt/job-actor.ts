@@ -38,7 +38,10 @@ export type OverListener = (actor: JobActor, ack: Ack | null) => void
 export interface JobHooks {
   readonly claimedAt: number
   readonly onOver: OverListener
-  /** Resolves to the time for which the job must be suspended instead of started, or to 0. Returns null if it needs no check. */
+  /**
+   * A replay of a scheduled job may have to wait for other jobs of its schedule. Resolves to that delay in
+   * milliseconds, or to 0 if the replay can start now. Returns null for all other jobs.
+   */
   readonly startDelay: (job: ClaimedJob) => Promise<number> | null
   /**
    * The lease keeper. `limit` sets the monotonic time at which renewals stop, which is the end of the attempt's grace
@@ -65,6 +68,7 @@ export class JobActor implements CallOwner, Member {
   renewUntil: number | null = null
   /** The position of this lease in the lease keeper's table, or -1 if it has none. */
   tableSlot = -1
+  /** The index of this actor in its `InFlightSet`, or -1 if it is in none. */
   place = -1
   isOver = false
   private readonly hooks: JobHooks
@@ -245,6 +249,7 @@ export class JobActor implements CallOwner, Member {
     // A timeout or shutdown that only cut off the remaining steps must not hide the error that the handler had thrown.
     const isCutOff = reason?.code === 'TIMEOUT' || reason?.code === 'SHUTTING_DOWN'
     const thrown = isCutOff ? (this.openUpdates?.steps?.failure ?? null) : null
+    // A shutdown, or a handler module that did not load, is not the job's fault. Both release the job.
     if (reason?.code === 'LEASE_LOST') this.end(null)
     else if (thrown !== null) this.fail(thrown)
     else if (reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN')

@@ -12,7 +12,7 @@ import { Deadlines } from '../../core/time/deadlines.ts'
 
 const BACKOFF_BASE_MS = 20
 const BACKOFF_CAP_MS = 1_000
-/** The margin by which a lock wait may exceed the previous one. */
+/** The next wait for a lock is assumed to take as long as the previous wait, plus this margin. */
 const LOCK_SLACK_MS = 250
 
 export interface StoreCallOptions extends TimeAndRandom {
@@ -122,11 +122,12 @@ export class StoreCaller {
   }
 
   /**
-   * Returns the last lock error if too little time is left to wait for that lock. A try that timed out during the lock
-   * wait would have an unknown outcome, so it is better not to send it.
+   * Decides whether to skip a try because the store was recently locked. Returns the last STORE_BUSY error to skip it,
+   * or null to send it. A try is skipped if its deadline is shorter than the expected wait for the lock, because a
+   * timeout during that wait would leave its outcome unknown.
    *
-   * A first try is still sent from time to time. Otherwise, if all calls had short deadlines, none would discover that
-   * the lock is free again.
+   * The first try of a call is sent anyway if the error is old, or if no try could ever wait long enough. Otherwise,
+   * calls with short deadlines would never discover that the lock is free again.
    */
   private blockingLockError(
     type: MessageType,
@@ -247,11 +248,12 @@ export class OutageTracker {
   private readonly spans: Span[] = []
   private since: number | null = null
 
+  /** Records that a call was sent. */
   asked(now: number): void {
     this.since ??= now
   }
 
-  /** `isWaiting` means that other calls are still unanswered, which starts a new period. */
+  /** Records a reply. `isWaiting` means that other calls are still unanswered, which starts a new period. */
   answered(now: number, isWaiting: boolean): void {
     if (this.since !== null) this.add(this.since, now)
     this.since = isWaiting ? now : null

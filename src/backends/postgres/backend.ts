@@ -1,6 +1,6 @@
 /**
- * The PostgreSQL backend. It connects, runs migrations, executes each message as a plan, and notifies idle workers of
- * new jobs. It recovers from an outage without a restart.
+ * The PostgreSQL backend. It connects, runs migrations, executes requests and notifies idle workers of new jobs. Most
+ * requests run as a plan: a generator that yields SQL statements. An outage does not require a restart.
  */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type {
@@ -115,6 +115,7 @@ export class PostgresBackend implements Backend {
       const statements = new Statements(location.schema)
       const ns = await namespaceOf(new Runner(db, statements, NO_NAMESPACE), namespace)
       const runner = new Runner(db, statements, ns)
+      // The UUID of the namespace, which lets `enqueueTx` detect a transaction on another database.
       const mark = await markOf(db, location.schema, ns)
       const server = location.kind === 'url' ? serverOf(location.target) : 'the server of the pool'
       const { clock, warn } = options
@@ -158,6 +159,7 @@ export class PostgresBackend implements Backend {
     return reply
   }
 
+  /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
   private async answer<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deduplication.release()
     const reply = await this.run(type as PlannedType, request)
@@ -165,6 +167,7 @@ export class PostgresBackend implements Backend {
     if (type === 'stream.publish')
       finishNotifications.published(streamHint((request as Request<'stream.publish'>).stream))
     else if (finishNotifications.isAwaited) finishNotifications.ended(queuesWithFinishedJobs(type, request))
+    // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.shares(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)

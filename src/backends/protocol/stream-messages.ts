@@ -109,7 +109,8 @@ export type GroupStart = 'start' | 'end'
 /**
  * - `join`: creates the group in all partitions. From then on, pruning waits for the group.
  * - `hold`: joins the group and leases a partition to `holder` for `leaseMs`. With `epoch`, it only renews that lease.
- * Without, it succeeds only if no other consumer holds the lease, and the current holder gets the same epoch again.
+ * Without `epoch`, it succeeds only if no other consumer holds the lease. If `holder` already holds it, the epoch stays
+ * the same.
  * - `free`: releases the lease, if `epoch` is still the latest.
  * - `ack`: acknowledges all events up to `offset`, and never moves backwards. `epoch` must be the latest, even if the
  * lease has expired. With a null epoch, the partition must not be leased.
@@ -139,7 +140,7 @@ export type GroupChange =
  * - `held`: another consumer holds the partition.
  * - `lost`: the epoch is not the latest, or the group was deleted.
  * - `beyond`: the offset is negative or past the end.
- * - `unknown`: the partition does not exist, or the group to acknowledge or seek in does not.
+ * - `unknown`: the partition does not exist, or an `ack` or `seek` names a group that does not exist.
  */
 export type GroupOutcome = 'done' | 'held' | 'lost' | 'beyond' | 'unknown'
 
@@ -187,7 +188,8 @@ export interface StreamProtocol {
   }
   /**
    * Applies the changes to one group in order, then returns its positions, which are empty if the group does not exist.
-   * For an unreachable partition that no change affects, the last known position is returned.
+   * If a partition is unreachable but none of the changes affects it, the call succeeds and returns that partition's
+   * last known position.
    */
   'stream.group': {
     request: { readonly stream: string; readonly group: string; readonly changes: readonly GroupChange[] }

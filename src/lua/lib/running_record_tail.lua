@@ -1,3 +1,4 @@
--- The `run` record of a running job ends in fixed-width fields: sequence 14, started 13, updated 13, run_at 13. A
--- record that does not match is corrupt. Its job cannot be completed, so its lease expires.
+-- Matches the last 57 characters of a running job's `run` record: `|sequence|started,updated,run_at`. The sequence has
+-- 14 digits, and each timestamp has 13 characters. A record that does not match is corrupt. Its job cannot be
+-- completed, so its lease expires.
 local TAIL = '^|%d%d%d%d%d%d%d%d%d%d%d%d%d%d|%d%d%d%d%d%d%d%d%d%d%d%d%d,%d%d%d%d%d%d%d%d%d%d%d%d%d,[%-%d]%d%d%d%d%d%d%d%d%d%d%d%d$'

@@ -1,5 +1,10 @@
--- When a claim skips a job because the worker has no handler for it, the job is parked under a label for its type
--- instead of its concurrency key. Keys contain no control characters, so a label never equals a key.
+-- The `parked` set holds ready jobs that a claim had to skip, grouped by concurrency key. If the worker had no handler
+-- for a job, the job is grouped by a type label instead: the byte 1, followed by the job type. Concurrency keys contain
+-- no control characters, so a label never equals a key.
+--
+-- A member of `parked` starts with a 40-character digest of its key or label. The job id starts at character 78.
+
+-- The `limits` field of a queue that has parked jobs but no limits.
 local BLANK_LIMITS = '    '
 
 local function label_of(type_)
@@ -10,6 +15,7 @@ local function is_label(key)
   return key and string.byte(key) == 1
 end
 
+-- Returns the job type, which is the second line of the stored job (`def`).
 local function type_in(def)
   return string.match(def, '^[^\n]*\n([^\n]*)\n')
 end
@@ -33,7 +39,8 @@ end
 -- Returns the key or label that a member of `parked` is parked under.
 local function parked_under(member)
 --@if topic
-  -- A topic parks only heads for which the claiming worker had no handler. `concurrency` keeps the job's own key.
+  -- In a topic, a job is parked only for lack of a handler. The `concurrency` hash still holds the job's own key, so
+  -- the label is built from the job's type.
   local def = member and redis.call('HGET', defs, string.sub(member, 78))
   return def and label_of(type_in(def) or '') or ''
 --@else
@@ -41,7 +48,8 @@ local function parked_under(member)
 --@end
 end
 
--- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks up to `most` digests.
+-- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks one job from each of
+-- the first `most` groups.
 local function is_any_keyed(most)
   local from = '-'
   for _ = 1, redis.call('EXISTS', parked) == 1 and most or 0 do

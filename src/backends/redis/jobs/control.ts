@@ -23,6 +23,7 @@ import { hasMissing, hasReleased, listOf, meaningOf, numberOf, textOf } from '..
 import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
 import { expireDeadlines } from './ack.ts'
 
+// The scripts reply with one letter per job. These tables map each letter to an outcome.
 const CANCELLED: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
   c: 'cancelled',
   r: 'requested',
@@ -45,13 +46,14 @@ export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobI
   })
 }
 
+/** Builds the arguments that make `job_cancel.lua` dead-letter the jobs. `1=CODE` means by force, with that code. */
 const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
   `1=${dead.code}`,
   keepMs ?? '',
   JSON.stringify(dead),
 ]
 
-/** Calls `onReady` if a cancellation may let another job start: it freed a limited slot, a topic partition or a key. */
+/** Calls `onReady` if a cancellation freed a concurrency slot, topic partition or debounce key for another job. */
 export async function cancel(
   session: RedisSession,
   { ids, force, keepMs, dead }: Request<'job.cancel'>,
@@ -141,6 +143,7 @@ export async function maintain(
       overdue.push(...expired)
       total.more ||= expired.length >= BATCH.deadLetters
     }
+    // Parked jobs wait for their concurrency key, or for a worker that has a handler for their type.
     if (hasParked === 1) {
       const unknown = await maintainTypes(session, queue, request, limit - unknownDead.length)
       deferred.push(...unknown.types)
@@ -148,7 +151,7 @@ export async function maintain(
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
     if (isKeyed === 1 && (await maintainKeys(session, queue))) total.more = true
-    // A dead-lettered job frees its partition, or its key for a follow-up.
+    // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
     const hasFreed = overdue.length + unknownDead.length > dead
     if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasFreed) onReady(queue)
   }
@@ -231,7 +234,7 @@ export async function remove(
   return { outcomes }
 }
 
-/** The source letters of `job_list.lua`, and the states that each source holds. */
+/** The indexes that a purge scans, in order. Each has its letter from `job_list.lua` and its job states. */
 const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])[] = [
   ['f', ['queued']],
   ['a', ['waiting', 'queued', 'scheduled', 'retry_wait']],
@@ -239,6 +242,7 @@ const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])
   ['k', ['cancelled']],
   ['d', ['dlq']],
 ]
+/** The letters by which `queue_purge.lua` selects the states of unfinished jobs. */
 const LETTERS: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   queued: 'q',

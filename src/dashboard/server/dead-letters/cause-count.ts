@@ -40,6 +40,7 @@ export interface CauseFilter {
 export type CountedCause = CauseInfo & { readonly failure: Failure | null; readonly isSame: boolean }
 
 export class CauseCounter {
+  /** The number of dead letters counted so far. */
   looked = 0
   readonly #causes = new Set<string>()
   readonly #groups = new Map<string, Group>()
@@ -58,12 +59,14 @@ export class CauseCounter {
     if (group.hours.size > HOURS * 2) for (const each of group.hours.keys()) pruneHour(group.hours, each)
   }
 
+  /** Returns `OTHER` in place of a new cause once `CAUSES_MAX` causes are known. */
   #bounded(cause: Cause): Cause {
     if (!this.#causes.has(cause.id) && this.#causes.size >= CAUSES_MAX) return OTHER
     this.#causes.add(cause.id)
     return cause
   }
 
+  /** Finds or creates the job's group. After `GROUPS_MAX` groups, new causes and types share one group per queue. */
   #groupOf(cause: Cause, { id, queue, type }: JobRecord, at: number): Group {
     const target = this.#groups.size < GROUPS_MAX ? { cause, type } : { cause: OTHER, type: '…' }
     const key = JSON.stringify([cause.id, queue, type])
@@ -92,6 +95,7 @@ export class CauseCounter {
         causes.set(group.cause.id, [...(causes.get(group.cause.id) ?? []), group])
     const infos = [...causes.values()].map((groups) => infoOf(groups, nowMs))
     const dayAgo = nowMs - HOURS * HOUR
+    // If all causes appeared within the last day, marking each of them as new would tell the user nothing.
     const isAnyOld = infos.some(({ firstAt }) => firstAt < dayAgo)
     return infos
       .map((info) => ({ ...info, isNew: isAnyOld && info.firstAt >= dayAgo }))

@@ -1,4 +1,6 @@
--- Scans a partition's oldest events for the first one that has not expired.
+-- For each partition (`part`), returns the offset (`place`) of the oldest event that is newer than `older_ms`. The scan
+-- starts at the offset `first` and reads at most `limit` events. The query calls that parameter `most`, because LIMIT
+-- is a reserved word. A partition has no row if all scanned events have expired.
 --! rows: part integer, first bigint, limit bigint, older_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT part.part, young.place

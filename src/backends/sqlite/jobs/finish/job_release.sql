@@ -1,5 +1,6 @@
 -- Returns a running job to the queue without using an attempt. If the handler had started, the release is added to the
--- attempt history. `recorded` marks a job that has rows in other tables.
+-- attempt history. `recorded` is then set, so that finishing the job also deals with its history rows. The reaper sets
+-- `if_expired`, which releases the job only if its lease has expired.
 --! when: started
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
