@@ -2,15 +2,68 @@
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { Backend } from '#dist/src/backends/backend.js'
+import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../support/event.ts'
 import { losingReplies } from '../support/faulty-backend.ts'
+import { claimUpTo, fill, KEYLESS, keyOf, setPolicy } from '../support/keys.ts'
 import { claim, claimOf, claimOne, complete, grantOf, history, put, settle, stored } from '../support/protocol.ts'
 import type { Harness, SuiteContext } from './harness.ts'
 
 const task = defineJob<number, number>('task')
 
+const KEYS = { a: 1, b: 1, [KEYLESS]: 1 }
+
+/** Checks the keys of a claim and of its resend. The payload of each job is its key. */
+async function expectKeys(raw: Backend, overrides: Partial<Claim> = {}): Promise<void> {
+  const keysOf = (jobs: readonly ClaimedJob[]) =>
+    Object.fromEntries(jobs.map((job) => [keyOf(job), 'concurrencyKey' in job ? job.concurrencyKey : 'absent']))
+  const expected = { a: 'a', b: 'b', [KEYLESS]: 'absent' }
+  const request = { acks: [], claims: [claimOf({ limit: 3, ...overrides })] }
+  for (const resend of [false, true]) {
+    const { claimResults } = await raw.call('job.ackAndClaim', { ...request, resend })
+    expect(keysOf(claimResults[0]?.jobs ?? [])).toEqual(expected)
+  }
+}
+
+function concurrencyKeyTests({ harness }: SuiteContext): void {
+  it.each([
+    ['without limits', {}],
+    ['with a limit per key', { maxPerKey: 1 }],
+    ['that is fair', { fair: true }],
+  ])('returns the key from a queue %s', async (_name, policy) => {
+    const raw = await harness().raw()
+    await setPolicy(raw, policy)
+    await fill(raw, KEYS)
+    await expectKeys(raw)
+  })
+
+  it.each([false, true])('returns the key of a job that another worker skipped by type (fair: %s)', async (fair) => {
+    const raw = await harness().raw()
+    await setPolicy(raw, { fair })
+    await fill(raw, KEYS)
+    await put(raw, { type: 'other' })
+    expect((await claimUpTo(raw, 4, { workerId: 'worker-b', types: ['other'] })).jobs).toHaveLength(1)
+    await expectKeys(raw, { types: ['task'] })
+  })
+
+  it('returns the key of a topic job', async () => {
+    const hf = await harness().connect({ topics: { orders: { partitions: 1 } } })
+    const order = defineJob<string>('order', { topic: 'orders', key: (customer) => customer })
+    await hf.enqueue(order, 'customer', { concurrencyKey: 'a' })
+    const raw = await harness().raw()
+    const request = { acks: [], claims: [claimOf({ queues: ['orders'], partitions: { orders: [0] } })] }
+    for (const resend of [false, true]) {
+      const { claimResults } = await raw.call('job.ackAndClaim', { ...request, resend })
+      expect(claimResults[0]?.jobs).toMatchObject([{ concurrencyKey: 'a' }])
+    }
+  })
+}
+
 export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
+
+  describe('the concurrency key of a claimed job', () => concurrencyKeyTests({ harness, capabilities }))
 
   describe('job claim', () => {
     it('gives a job to exactly one of 50 concurrent claimers', async () => {

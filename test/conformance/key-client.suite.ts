@@ -1,7 +1,7 @@
 /** Tests fairness, key limits and timed pauses through the public API, with real workers. */
 import { defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { eventually } from '../support/event.ts'
+import { eventually, gate } from '../support/event.ts'
 import { claimUpTo, HOUR, QUEUE } from '../support/keys.ts'
 import type { SuiteContext } from './harness.ts'
 
@@ -37,6 +37,30 @@ function workerTests({ harness }: SuiteContext): void {
     expect(await hf.runUntilEmpty({ handlers, concurrency: 4 })).toBe(155)
     expect(started.lastIndexOf('small')).toBeLessThan(12)
     expect((await hf.keys(QUEUE)).keys).toEqual([])
+  })
+
+  it('starts no prefetched job of a paused key in this process, and keeps running the other keys', async () => {
+    const hf = await harness().connect()
+    const inputs = Array.from({ length: 300 }, (_, n) => ({ tenant: n % 2 === 0 ? 'a' : 'b' }))
+    await hf.enqueueMany(inputs.map((input) => ({ job: call, input })))
+    const started = { a: 0, b: 0 }
+    const attempts = new Set<number>()
+    const isWarm = gate()
+    const handler = handle(call, async ({ tenant }, ctx) => {
+      attempts.add(ctx.attempt)
+      started[tenant === 'a' ? 'a' : 'b'] += 1
+      if (started.a === 15) isWarm.open()
+      await new Promise((resolve) => setTimeout(resolve, 1))
+    })
+    await harness().worker(hf, { handlers: [handler], concurrency: 4, prefetch: 20 })
+    await isWarm.passed
+    await hf.pause(QUEUE, { key: 'a' })
+    const atPause = started.a
+    await eventually(async () => started.b === 150 && (await hf.stats()).counts.running === 0, 'all jobs of b')
+    expect(started.a).toBe(atPause)
+    await hf.resume(QUEUE, { key: 'a' })
+    await eventually(() => started.a === 150, 'all jobs of a')
+    expect([...attempts]).toEqual([1])
   })
 
   it('leaves the jobs of paused and rate-limited keys waiting in runUntilEmpty', async () => {

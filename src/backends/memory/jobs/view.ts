@@ -74,6 +74,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
     traceId: definition.traceId,
     keepResultMs: definition.keepResultMs,
     waitedMs: Math.max(0, (run.startedAt ?? now) - row.runAt),
+    ...(definition.concurrencyKey !== null && { concurrencyKey: definition.concurrencyKey }),
     ...(run.steps !== null && { resumed: true }),
   }
 }

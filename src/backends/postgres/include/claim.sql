@@ -79,5 +79,6 @@ claimed AS (
   WHERE job.state || '' = 'queued'
 --@include by_seq
   RETURNING job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-    deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, input.i - 1 + $8::bigint AS ordinal
+    deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, concurrency_key, own_key,
+    input.i - 1 + $8::bigint AS ordinal
 )

@@ -18,5 +18,5 @@ SELECT 2, NULL, NULL,
       ) AS ready
       WHERE ready.seq NOT IN (SELECT seq FROM claimed)
     )
-  )::integer, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, state.due_at, NULL, NULL, NULL, state.now
+  )::integer, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, state.due_at, NULL, NULL, NULL, NULL, state.now
 FROM state

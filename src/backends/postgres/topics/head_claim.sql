@@ -44,5 +44,5 @@ UNION ALL
 SELECT 2, NULL, NULL, NULL, NULL, NULL, NULL,
   (EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,
   ((SELECT count(*) FROM ready) > (SELECT count(*) FROM claimed))::integer,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, clock.now
 FROM clock

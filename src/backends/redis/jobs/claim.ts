@@ -40,7 +40,7 @@ interface Leased {
 function claimedJob(definition: ClaimedDefinition, leased: Leased): ClaimedJob {
   const { options, deadlineAt } = definition
   const { terms } = leased
-  const job: ClaimedJob = {
+  const job: ClaimedJob & { concurrencyKey?: string } = {
     id: leased.id,
     type: definition.type,
     queue: leased.queue,
@@ -60,6 +60,7 @@ function claimedJob(definition: ClaimedDefinition, leased: Leased): ClaimedJob {
     keepResultMs: options.keepResultMs ?? null,
     waitedMs: Math.max(0, leased.startedAt - (leased.runAt ?? definition.runAt)),
   }
+  if (typeof options.concurrencyKey === 'string') job.concurrencyKey = options.concurrencyKey
   return leased.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 

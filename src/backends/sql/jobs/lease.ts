@@ -76,7 +76,7 @@ export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]
   const jobs: ClaimedJob[] = []
   for (const row of yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])) {
     const token = row[17]
-    if (token?.includes(mark)) jobs.push(readClaimed(row, { token, attempt: row[5], now: row[20] }))
+    if (token?.includes(mark)) jobs.push(readClaimed(row, { token, attempt: row[5], now: row[21] }))
   }
   return jobs.sort((a, b) => ordinalOf(a.token) - ordinalOf(b.token))
 }

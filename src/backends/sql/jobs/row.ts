@@ -35,6 +35,7 @@ export type ClaimRow = readonly [
   runAt: number,
   /** 1 if the job has rows in other tables, such as attempts, logs or checkpoints. */
   recorded: number,
+  concurrencyKey: string | null,
 ]
 
 /** A job row of `lease_held`, `job_claim` or `job_ack_and_claim`: the claim columns followed by the store's time. */
@@ -140,7 +141,7 @@ export interface ClaimLease {
 /** Throws if the row is corrupt, so call it before writing the lease. */
 export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: ClaimLease): ClaimedJob {
   const [, id, type, queue, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
-  const job = {
+  const job: ClaimedJob & { concurrencyKey?: string } = {
     id,
     type,
     queue,
@@ -160,6 +161,7 @@ export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: C
     keepResultMs: row[15],
     waitedMs: Math.max(0, now - row[18]),
   }
+  if (row[20] !== null) job.concurrencyKey = row[20]
   return row[19] === 1 ? { ...job, resumed: true } : job
 }
 

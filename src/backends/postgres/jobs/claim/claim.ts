@@ -263,7 +263,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
       isBlocked = blocked === 1
       more = moreReady === 1
       const dueAt = row[16] as number | null
-      dueInMs = dueAt === null ? null : dueAt - row[20]
+      dueInMs = dueAt === null ? null : dueAt - row[21]
     }
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
@@ -279,7 +279,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
 function* decode(row: TimedRow): Plan<ClaimedJob | null> {
   const token = row[17] ?? ''
   try {
-    return readClaimed(row, { token, attempt: row[5], now: row[20] })
+    return readClaimed(row, { token, attempt: row[5], now: row[21] })
   } catch (error) {
     if (!isHoldfastError(error)) throw error
     yield* deadLetterCorrupt({ id: row[1], from: 'running', token, problem: error.message })

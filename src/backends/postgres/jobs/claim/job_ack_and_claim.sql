@@ -28,7 +28,7 @@ ended AS (
 -- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
 -- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
 SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
+  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
 FROM ended
 UNION ALL
 --@include claim_result
