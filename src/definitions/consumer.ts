@@ -11,6 +11,11 @@ import type { StreamEvent } from './stream.ts'
 export interface ConsumeOptions {
   /** Maximum number of events per handler call, 1 to 1,000. All events of a batch are from one partition. Default 1. */
   readonly batch?: number
+  /**
+   * How long the oldest event of a batch may wait for the batch to fill. Default 0: the handler is called as soon as
+   * there is an event.
+   */
+  readonly maxWait?: Duration
   /** Where a new consumer group starts reading. Ignored if the group exists. Default `start`. */
   readonly from?: 'start' | 'end'
   /** Maximum number of partitions that are processed concurrently. Default 6. */
@@ -96,6 +101,7 @@ export interface ConsumeSettings {
   /** Null means that an id is generated. */
   readonly id: string | null
   readonly batch: number
+  readonly maxWaitMs: number
   readonly from: GroupStart
   readonly concurrency: number
   readonly retry: RetryPolicy
@@ -109,7 +115,7 @@ export interface ConsumeSettings {
 }
 
 const OPTIONS = new Set([
-  ...['batch', 'from', 'concurrency', 'retry', 'onPoison', 'timeout', 'maxCrashes'],
+  ...['batch', 'maxWait', 'from', 'concurrency', 'retry', 'onPoison', 'timeout', 'maxCrashes'],
   ...['lease', 'maxBlocked', 'poll', 'killGrace', 'id'],
 ])
 const BATCH_MAX = 1_000
@@ -120,12 +126,13 @@ const MAX_CRASHES_MIN = 3
 export function parseConsume(options: ConsumeOptions): ConsumeSettings {
   refuseUnknown(options, OPTIONS, 'options')
   const { id, batch = 1, concurrency = DEFAULTS.concurrency, retry, lease, poll, killGrace } = options
-  const { timeout, maxCrashes = DEFAULTS.maxCrashes, maxBlocked } = options
+  const { timeout, maxCrashes = DEFAULTS.maxCrashes, maxBlocked, maxWait } = options
   const from = oneOf(options.from ?? 'start', 'from', ['start', 'end'])
   const onPoison = oneOf(options.onPoison ?? 'stop', 'onPoison', ['stop', 'skip'])
   return {
     id: id === undefined ? null : parseName(id, 'id'),
     batch: parseInteger(batch, 'batch', 1, BATCH_MAX),
+    maxWaitMs: maxWait === undefined ? 0 : parseDuration(maxWait, 'maxWait'),
     from,
     concurrency: parseInteger(concurrency, 'concurrency', 1, LIMITS.concurrency),
     retry: retry === undefined ? DEFAULT_RETRY : parseRetryPolicy(retry, 'retry'),

@@ -63,6 +63,46 @@ export function consumeSuite(context: SuiteContext): void {
     await third.stop()
   })
 
+  it('holds a partial batch until it is full, and stops without waiting for maxWait', async () => {
+    const orders = ordersOf(await harness().connect())
+    const batches: number[][] = []
+    const consume = (maxWait: number) =>
+      orders.consume('billing', (events) => batches.push(events.map(({ value }) => value)), {
+        ...quick,
+        batch: 3,
+        maxWait,
+      })
+    expect(await codeOf(consume(-1))).toBe('INVALID_DURATION')
+    await publish(orders, 4)
+    const patient = await consume(3_600_000)
+    await eventually(async () => (await orders.lag('billing')) <= 1, 'the ack of the first batch')
+    await publish(orders, 7, 5)
+    await eventually(async () => (await orders.lag('billing')) <= 1, 'the ack of the second batch')
+    await within(patient.stop(), 'the stop')
+    expect(batches).toEqual([upTo(3), upTo(6, 4)])
+    expect(await orders.lag('billing')).toBe(1)
+    const successor = await consume(1)
+    await eventually(() => batches.length === 3, 'the event that was left')
+    expect(batches[2]).toEqual([7])
+    await successor.stop()
+  })
+
+  it('delivers a partial batch once its oldest event has waited for maxWait', async () => {
+    const orders = ordersOf(await harness().connect())
+    const batches: { size: number; ageMs: number }[] = []
+    const consumer = await orders.consume(
+      'billing',
+      (events) => batches.push({ size: events.length, ageMs: Date.now() - (events[0]?.at ?? Number.NaN) }),
+      { batch: 500, maxWait: 300 },
+    )
+    await publish(orders, 2)
+    await eventually(() => batches.length === 1, 'the partial batch')
+    expect(batches[0]?.size).toBe(2)
+    // Timestamps are rounded to milliseconds.
+    expect(batches[0]?.ageMs).toBeGreaterThanOrEqual(298)
+    await consumer.stop()
+  })
+
   it('retries a failing event, then stops its partition until the group seeks past it', async () => {
     const orders = ordersOf(await harness().connect())
     await publish(orders, 3)

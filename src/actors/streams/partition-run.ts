@@ -4,7 +4,7 @@
  * States:
  * - acquiring: polls until no other consumer holds the partition. A lost lease returns the run to this state.
  * - delivering: reads events, passes them to the handler in order, and acknowledges them.
- * - waiting: there are no events, so the run waits for a hint or the next poll.
+ * - waiting: there are no events, or the batch is still filling, so the run waits for a hint or the next poll.
  * - stopped: an event has failed for the last time. The run keeps the lease until the group's position is moved.
  * - releasing: sends the last acks and releases the partition.
  */
@@ -59,6 +59,8 @@ export class PartitionRun {
   /** The last offset that was read. */
   private readTo = 0
   private missed = 0
+  /** The oldest event of the batch that is filling, and the monotonic time at which its `maxWait` ends. */
+  private filling: { readonly oldest: StoredEvent; readonly until: number } | null = null
   private batch: BatchRun | null = null
   private isStopping = false
   private crashes: CrashRecord = NO_CRASHES
@@ -108,18 +110,40 @@ export class PartitionRun {
   }
 
   private async step(): Promise<void> {
-    const { pollMs, batch } = this.env.settings
+    const { pollMs, batch, maxWaitMs } = this.env.settings
     const lease = this.lease ?? ((await this.isFree()) ? await this.hold(this.env.consumer) : null)
     if (lease === null || this.isStopping) {
       if (!this.isStopping) await this.pause.take(pollMs)
       return
     }
     await this.countCrash(lease)
-    if (this.buffer.length === 0) await this.fill(lease)
+    if (this.buffer.length < (maxWaitMs === 0 ? 1 : batch)) await this.fill(lease)
     const [next] = this.buffer
-    if (next !== undefined)
-      await this.deliver(lease, this.buffer.slice(0, isQuarantined(this.crashes, next.offset) ? 1 : batch))
-    else if (!this.isOver(lease)) await this.pause.take(pollMs, true)
+    if (next === undefined) {
+      if (!this.isOver(lease)) await this.pause.take(pollMs, true)
+      return
+    }
+    const size = isQuarantined(this.crashes, next.offset) ? 1 : batch
+    if (maxWaitMs > 0 && this.buffer.length < size) {
+      // The store has more events, so the batch can grow without waiting.
+      if (this.nextRead !== null || this.isOver(lease)) return
+      const waitMs = this.remainingWait(next)
+      if (waitMs > 0) return this.pause.take(Math.min(waitMs, pollMs), true)
+    }
+    await this.deliver(lease, this.buffer.slice(0, size))
+  }
+
+  /**
+   * Returns how much longer a partial batch may wait. The wait counts from the event's timestamp, so that a restart
+   * does not begin it again. It is capped at `maxWait`, because the store's clock may be ahead of this one.
+   */
+  private remainingWait(oldest: StoredEvent): number {
+    const { clock, settings } = this.env
+    if (this.filling?.oldest !== oldest) {
+      const ageMs = Math.max(0, clock.now() - oldest.at)
+      this.filling = { oldest, until: clock.monotonic() + settings.maxWaitMs - ageMs }
+    }
+    return Math.ceil(this.filling.until - clock.monotonic())
   }
 
   /** Runs once per lease, before the first event. Counts a crash of the previous holder, and records the new holder. */
@@ -201,7 +225,7 @@ export class PartitionRun {
   }
 
   private async fill(lease: Lease): Promise<void> {
-    if (lease.unacknowledged > UNACKNOWLEDGED_MAX) await lease.flush()
+    if (lease.unacknowledged + this.buffer.length > UNACKNOWLEDGED_MAX) await lease.flush()
     const reading = this.nextRead ?? this.read()
     this.nextRead = null
     const read = await reading
