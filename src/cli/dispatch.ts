@@ -20,6 +20,7 @@ import { doctorCommand } from './command/doctor.ts'
 import { enqueueCommand } from './command/enqueue.ts'
 import { showCommandHelp, showHelp } from './command/help.ts'
 import { dlqCommand, jobsCommand } from './command/jobs.ts'
+import { keysCommand } from './command/keys.ts'
 import { limitCommand } from './command/limit.ts'
 import { machineCommand } from './command/machine.ts'
 import { benchCommand, maintainCommand, migrateCommand } from './command/maintenance.ts'
@@ -69,6 +70,7 @@ const COMMANDS: readonly Command[] = [
   pauseCommand,
   resumeCommand,
   limitCommand,
+  keysCommand,
   purgeCommand,
   maintainCommand,
   migrateCommand,

@@ -12,6 +12,7 @@ import {
   missing,
   nameFlag,
   numberFlag,
+  requireFlag,
   textFlag,
   UsageError,
 } from '../input/arguments.ts'
@@ -43,9 +44,17 @@ export const enqueueCommand: Command = {
       meaning: 'with --topic, jobs with the same key run in order; otherwise an alias of --idempotency-key',
     },
     'idempotency-key': { type: 'string', meaning: 'skip the enqueue if the queue still has a job with this key' },
+    unique: { type: 'string', meaning: 'skip the enqueue if an unfinished job of this type has this key' },
+    'unique-for': { type: 'string', meaning: 'with --unique, hold the key for this long instead: 1h' },
+    debounce: {
+      type: 'string',
+      meaning: 'replace and postpone the job with this key if it has not started; requires --debounce-wait',
+    },
+    'debounce-wait': { type: 'string', meaning: 'start this long after the latest enqueue: 5s' },
+    'debounce-max-wait': { type: 'string', meaning: 'start at most this long after the first enqueue: 1m' },
     'concurrency-key': {
       type: 'string',
-      meaning: 'key for the per-key concurrency limit of the queue, such as a tenant',
+      meaning: 'key for the fairness and per-key limits of the queue, such as a tenant',
     },
     after: { type: 'string', meaning: 'start after these jobs have completed; separate IDs with commas' },
     'on-parent-failure': {
@@ -79,10 +88,15 @@ export const enqueueCommand: Command = {
     }
     const { id, deduplicated, state } = await withStore(context, add, { mayCreate: options.topic === undefined })
     output.result({ id, deduplicated, state }, () => {
-      output.line({ text: id, style: 'id' }, deduplicated ? '  already exists with this idempotency key' : '')
+      output.line({ text: id, style: 'id' }, deduplicated ? `  ${duplicateText(options)}` : '')
     })
     return 0
   },
+}
+
+function duplicateText({ unique, debounce }: EnqueueOptions): string {
+  if (debounce !== undefined) return 'already exists with this debounce key; its input was replaced'
+  return `already exists with this ${unique === undefined ? 'idempotency' : 'unique'} key`
 }
 
 /**
@@ -110,6 +124,8 @@ async function noWorkerWarning(store: Holdfast, type: string, queue: string): Pr
 function toOptions(flags: FlagValues): EnqueueOptions {
   return defined({
     ...keysOf(flags),
+    unique: toUnique(flags),
+    debounce: toDebounce(flags),
     queue: nameFlag(flags, 'queue'),
     priority: numberFlag(flags, 'priority'),
     delay: durationFlag(flags, 'delay'),
@@ -134,6 +150,21 @@ function keysOf(flags: FlagValues) {
   ]
   const isOrdered = topic !== undefined || idempotencyKey !== undefined
   return isOrdered ? { topic, key, idempotencyKey } : { idempotencyKey: key }
+}
+
+function toUnique(flags: FlagValues): EnqueueOptions['unique'] {
+  requireFlag(flags, 'unique', ['unique-for'])
+  const key = textFlag(flags, 'unique')
+  return key === undefined ? undefined : { key, ...defined({ for: durationFlag(flags, 'unique-for') }) }
+}
+
+function toDebounce(flags: FlagValues): EnqueueOptions['debounce'] {
+  requireFlag(flags, 'debounce', ['debounce-wait', 'debounce-max-wait'])
+  requireFlag(flags, 'debounce-wait', ['debounce'])
+  const [key, wait] = [textFlag(flags, 'debounce'), durationFlag(flags, 'debounce-wait')]
+  if (key === undefined || wait === undefined) return undefined
+  if (flags.unique !== undefined) throw new UsageError('pass either --unique or --debounce, not both')
+  return { key, wait, ...defined({ maxWait: durationFlag(flags, 'debounce-max-wait') }) }
 }
 
 function toMetadata(text: string | undefined): Readonly<Record<string, unknown>> | undefined {

@@ -1,20 +1,32 @@
-/** `holdfast limit QUEUE` sets or removes the limits of a queue and shows their current usage. */
-import type { QueuePolicy, QueuePolicyReport, RateLimit, StartRate } from '../../index.ts'
-import { type Command, withStore } from '../command.ts'
-import { defined, type FlagValues, nameFlag, readDuration, UsageError } from '../input/arguments.ts'
+/** `holdfast limit QUEUE` sets or removes the limits of a queue or of one key, and shows their usage. */
+import type { StartRate } from '../../index.ts'
+import { type Command, type CommandContext, withStore } from '../command.ts'
+import {
+  defined,
+  type FlagValues,
+  nameFlag,
+  readDuration,
+  requireFlag,
+  textFlag,
+  UsageError,
+} from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
-import type { Output } from '../output/output.ts'
-import { showExactSpan, showNumber, showSpan } from '../output/text.ts'
+import { keyStatus, overrideLine, showPolicy, showWaiting } from '../output/policy.ts'
+import { showNumber } from '../output/text.ts'
 
 export const limitCommand: Command = {
   name: 'limit',
   usage:
-    'limit QUEUE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--enqueue-rate N/1m] [--create]  (the value none removes a limit)',
-  summary: 'set or show the concurrency and rate limits of a queue',
+    'limit QUEUE [--max-in-flight N] [--rate N/1m[/BURST]] [--per-key N] [--rate-per-key N/1m[/BURST]] [--fair on|off] [--enqueue-rate N/1m] [--key KEY [--weight N]] [--create]  (the value none removes a limit)',
+  summary: 'set or show the concurrency and rate limits of a queue or key',
   options: {
     'max-in-flight': { type: 'string', meaning: 'maximum number of jobs running at once' },
     rate: { type: 'string', meaning: 'rate limit for job starts, with an optional burst: 100/1m, 100/1m/20' },
     'per-key': { type: 'string', meaning: 'maximum number of jobs running at once per concurrency key' },
+    'rate-per-key': { type: 'string', meaning: 'rate limit for job starts per concurrency key: 100/1m, 100/1m/20' },
+    fair: { type: 'string', meaning: 'on serves the concurrency keys in turn; off is the default' },
+    key: { type: 'string', meaning: 'set or show --max-in-flight, --rate and --weight for this concurrency key only' },
+    weight: { type: 'string', meaning: 'with --key, the number of starts per round in a fair queue; default 1' },
     'enqueue-rate': { type: 'string', meaning: 'rate limit for enqueues: 1000/1h' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
@@ -22,10 +34,15 @@ export const limitCommand: Command = {
   wordFlag: 'queue',
   async run(context) {
     const { flags, output } = context
+    requireFlag(flags, 'key', ['weight'])
+    const key = textFlag(flags, 'key')
+    if (key !== undefined) return limitKey(context, key)
     const policy = defined({
       maxInFlight: countFlag(flags, 'max-in-flight'),
       rate: rateFlag(flags, 'rate'),
       maxPerKey: countFlag(flags, 'per-key'),
+      ratePerKey: rateFlag(flags, 'rate-per-key'),
+      fair: fairFlag(flags),
       enqueueRate: rateFlag(flags, 'enqueue-rate'),
     })
     const report = await withStore(context, async (store) => {
@@ -38,7 +55,44 @@ export const limitCommand: Command = {
   },
 }
 
+const QUEUE_ONLY_FLAGS = ['per-key', 'rate-per-key', 'fair', 'enqueue-rate']
+
+async function limitKey(context: CommandContext, key: string): Promise<0> {
+  const { flags, output } = context
+  const misplaced = QUEUE_ONLY_FLAGS.find((name) => flags[name] !== undefined)
+  if (misplaced !== undefined)
+    throw new UsageError(
+      `--${misplaced} applies to the whole queue; with --key, use --max-in-flight, --rate or --weight`,
+    )
+  const override = defined({
+    maxInFlight: countFlag(flags, 'max-in-flight'),
+    rate: rateFlag(flags, 'rate'),
+    weight: countFlag(flags, 'weight'),
+  })
+  const { queue, keys, isPartial } = await withStore(context, async (store) => {
+    const queue = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
+    if (Object.keys(override).length > 0) await store.setKeyPolicy(queue, key, override)
+    return { queue, ...(await store.keys(queue, { keys: [key] })) }
+  })
+  for (const info of keys) {
+    output.result({ queue, ...info, isPartial }, () => {
+      output.line(`key ${key} of queue ${queue}: ${overrideLine(info) || 'no override'}`)
+      const waiting = `${isPartial ? 'at least ' : ''}${showWaiting(info)} waiting`
+      output.line(`${showNumber(info.running)} in flight, ${waiting}; ${keyStatus(info)}`)
+    })
+  }
+  return 0
+}
+
 const NONE = 'none'
+
+function fairFlag(flags: FlagValues): boolean | undefined {
+  const text = nameFlag(flags, 'fair')?.toLowerCase()
+  if (text === undefined) return undefined
+  if (text === 'on' || text === 'true') return true
+  if (text === 'off' || text === 'false' || text === NONE) return false
+  throw new UsageError(`--fair: expected 'on' or 'off'; got ${JSON.stringify(text)}`)
+}
 
 function countFlag(flags: FlagValues, name: string): number | null | undefined {
   const text = nameFlag(flags, name)?.toLowerCase()
@@ -48,53 +102,15 @@ function countFlag(flags: FlagValues, name: string): number | null | undefined {
   return Number(text)
 }
 
-function rateFlag(flags: FlagValues, name: 'rate' | 'enqueue-rate'): StartRate | null | undefined {
+function rateFlag(flags: FlagValues, name: 'rate' | 'rate-per-key' | 'enqueue-rate'): StartRate | null | undefined {
   const text = nameFlag(flags, name)?.toLowerCase()
   if (text === undefined || text === NONE) return text === undefined ? undefined : null
   const [, limit, per, burst] = /^(\d+) *\/ *([^/]+?)(?: *\/ *(\d+))?$/.exec(text) ?? []
-  if (limit === undefined || per === undefined || (burst !== undefined && name !== 'rate')) {
-    const shape = name === 'rate' ? '100/1m, 100/1m/20' : '100/1m'
+  if (limit === undefined || per === undefined || (burst !== undefined && name === 'enqueue-rate')) {
+    const shape = name === 'enqueue-rate' ? '100/1m' : '100/1m, 100/1m/20'
     throw new UsageError(`--${name}: expected ${shape} or 'none'; got ${JSON.stringify(text)}`)
   }
   // A unit without a number means one of that unit, as in `100/s` or `100/minute`.
   const span = readDuration(/^[a-z]/i.test(per) ? `1${per}` : per, `--${name}`)
   return { limit: Number(limit), per: span, ...(burst === undefined ? {} : { burst: Number(burst) }) }
-}
-
-const showRate = ({ limit, perMs, burst }: RateLimit): string =>
-  `${showNumber(limit)} per ${showExactSpan(perMs)}${burst === limit ? '' : `, burst ${showNumber(burst)}`}`
-
-/** Formats the limits of a queue on one line. Returns an empty string if it has none. */
-export function limitsLine({ maxInFlight, rate, maxPerKey, enqueueRate }: QueuePolicy): string {
-  return [
-    maxInFlight === null ? [] : [`max ${showNumber(maxInFlight)} in flight`],
-    rate === null ? [] : [`rate ${showRate(rate)}`],
-    maxPerKey === null ? [] : [`max ${showNumber(maxPerKey)} per key`],
-    enqueueRate === null ? [] : [`enqueue rate ${showRate(enqueueRate)}`],
-  ]
-    .flat()
-    .join('; ')
-}
-
-/**
- * Formats a pause, such as `paused for 3 h by anna: provider down`. Returns an empty string if the queue is not paused.
- */
-export function pauseText({ paused, pause }: QueuePolicy): string {
-  if (!paused || pause === undefined) return paused ? 'paused' : ''
-  const { by, reason, since } = pause
-  const byText = by === null ? '' : ` by ${by}`
-  return `paused for ${showSpan(Math.max(0, Date.now() - since))}${byText}${reason === null ? '' : `: ${reason}`}`
-}
-
-export function showPolicy(output: Output, report: QueuePolicyReport): void {
-  output.line(
-    `queue ${report.queue}: ${[limitsLine(report) || 'no limits', pauseText(report)].filter((text) => text !== '').join('; ')}`,
-  )
-  const tokens = report.tokens === null ? '' : `, ${showNumber(report.tokens)} more can start now`
-  const enqueues = report.enqueueTokens === null ? '' : `, ${showNumber(report.enqueueTokens)} more can be enqueued now`
-  output.line(`${showNumber(report.inFlight)} in flight${tokens}${enqueues}`)
-  if (report.parked > 0) output.line(`${showNumber(report.parked)} deferred by the per-key limit`)
-  if (report.fullKeys.length > 0) output.line(`keys at their limit: ${report.fullKeys.join(', ')}`)
-  for (const { reason, count, lastAt } of report.throttles)
-    output.line(`${reason}: ${showNumber(count)} times, last at ${new Date(lastAt).toISOString()}`)
 }

@@ -1,13 +1,13 @@
 /** Commands about queues: `queues`, `stats`, `pause`, `resume`. */
 import { JOB_STATES, type QueuePolicy, type QueueStats } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { defined, nameFlag } from '../input/arguments.ts'
+import { defined, durationFlag, nameFlag, textFlag } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { stateCell } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
-import { shorten, showNumber, showSpan } from '../output/text.ts'
+import { limitsLine, pauseText, showPolicy } from '../output/policy.ts'
+import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
 import { userName } from '../user-name.ts'
-import { limitsLine, pauseText, showPolicy } from './limit.ts'
 
 const PAUSE_CHARS = 80
 
@@ -76,23 +76,35 @@ export const statsCommand: Command = {
 
 async function setPaused(context: CommandContext, paused: boolean): Promise<ExitCode> {
   const { flags } = context
+  const [key, forMs] = [textFlag(flags, 'key'), durationFlag(flags, 'for')]
   const queue = await withStore(context, async (store) => {
     const found = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
-    const pauseInfo = defined({ reason: nameFlag(flags, 'reason'), by: nameFlag(flags, 'by') ?? userName() })
-    await (paused ? store.pause(found, pauseInfo) : store.resume(found))
+    const pauseInfo = defined({
+      key,
+      for: forMs,
+      reason: nameFlag(flags, 'reason'),
+      by: nameFlag(flags, 'by') ?? userName(),
+    })
+    await (paused ? store.pause(found, pauseInfo) : store.resume(found, defined({ key })))
     return found
   })
-  context.output.result({ queue, paused }, () =>
-    context.output.line(`queue ${queue} is ${paused ? 'paused' : 'active'}`),
+  const subject = key === undefined ? `queue ${queue}` : `key ${key} of queue ${queue}`
+  // A resumed key can still be blocked by a pause of its queue, so it is not called active.
+  const resumed = key === undefined ? 'active' : 'resumed'
+  const period = forMs === undefined ? '' : ` for ${showExactSpan(forMs)}`
+  context.output.result({ queue, paused, ...defined({ key, forMs }) }, () =>
+    context.output.line(`${subject} is ${paused ? `paused${period}` : resumed}`),
   )
   return 0
 }
 
 export const pauseCommand: Command = {
   name: 'pause',
-  usage: 'pause QUEUE [--reason TEXT] [--by NAME] [--create]',
-  summary: 'pause a queue; running jobs continue',
+  usage: 'pause QUEUE [--key KEY] [--for 30m] [--reason TEXT] [--by NAME] [--create]',
+  summary: 'pause a queue or one concurrency key; running jobs continue',
   options: {
+    key: { type: 'string', meaning: 'pause only the jobs with this concurrency key' },
+    for: { type: 'string', meaning: 'end the pause after this long: 30s, 2h; default: until resume' },
     reason: { type: 'string', meaning: 'reason for the pause, shown with the queue and its jobs' },
     by: { type: 'string', meaning: 'who paused the queue; default: your user name' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
@@ -104,9 +116,10 @@ export const pauseCommand: Command = {
 
 export const resumeCommand: Command = {
   name: 'resume',
-  usage: 'resume QUEUE [--create]',
-  summary: 'resume a paused queue',
+  usage: 'resume QUEUE [--key KEY] [--create]',
+  summary: 'resume a paused queue or concurrency key',
   options: {
+    key: { type: 'string', meaning: 'resume this concurrency key instead of the queue' },
     create: { type: 'boolean', meaning: 'use this queue name even if it looks like a typo of an existing one' },
   },
   words: [1, 1],

@@ -61,6 +61,8 @@ async function showGraph(context: CommandContext): Promise<0> {
 const instantCell = (ms: number | null): Cell => (ms === null ? '-' : new Date(ms).toISOString())
 const valueCell = (value: unknown): Cell => shorten(toJson(value), VALUE_CHARS)
 
+const DEDUPLICATION_LABELS = { unique: 'unique key', throttle: 'unique-for key', debounce: 'debounce key' } as const
+
 function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly AttemptRecord[]): void {
   const omitted = attempts.reduce((sum, { omittedBefore = 0 }) => sum + omittedBefore, 0)
   output.fields([
@@ -78,6 +80,10 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
     ['finished', instantCell(job.finishedAt)],
     ['worker', job.workerId ?? '-'],
     ['key', job.idempotencyKey ?? '-'],
+    ...(job.deduplication === undefined
+      ? []
+      : [[DEDUPLICATION_LABELS[job.deduplication.kind], job.deduplication.key] as const]),
+    ...(job.followUpOf === undefined ? [] : [['follow-up of', job.followUpOf] as const]),
     ['trace', job.traceId ?? '-'],
     ['replay of', job.replayOf ?? '-'],
     ['metadata', job.metadata === null ? '-' : valueCell(job.metadata)],

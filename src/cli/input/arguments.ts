@@ -153,6 +153,12 @@ export function numberFlag(flags: FlagValues, name: string): number | undefined 
   return Number(text)
 }
 
+/** Throws if one of the flags `names` is given without the flag `needed`. */
+export function requireFlag(flags: FlagValues, needed: string, names: readonly string[]): void {
+  const given = names.find((name) => flags[name] !== undefined)
+  if (given !== undefined && flags[needed] === undefined) throw new UsageError(`--${given} requires --${needed}`)
+}
+
 const BARE_NUMBER = /^\d+(\.\d+)?$/
 
 export function durationFlag(flags: FlagValues, name: string): number | undefined {
@@ -171,8 +177,13 @@ const DURATIONS = {
   'older-than': /^(.*)$/,
   timeout: /^(.*)$/,
   lease: /^(.*)$/,
+  for: /^(.*)$/,
+  'unique-for': /^(.*)$/,
+  'debounce-wait': /^(.*)$/,
+  'debounce-max-wait': /^(.*)$/,
   'stop-deadline': /^(.*)$/,
   rate: /^\d+\/([^/]*)/,
+  'rate-per-key': /^\d+\/([^/]*)/,
   'enqueue-rate': /^\d+\/([^/]*)/,
 }
 
