@@ -66,6 +66,9 @@ export type {
   DashboardOptions,
   DashboardPerson,
 } from './dashboard/server/options.ts'
+export type { BatchContext, BatchFunction, BatchJob } from './definitions/batch-handler.ts'
+export { handleBatch } from './definitions/batch-handler.ts'
+export type { BatchOptions, BatchSettings } from './definitions/batch-options.ts'
 export type { ConsumeContext, ConsumeHandler, ConsumeOptions, LoopOptions } from './definitions/consumer.ts'
 export type {
   DebounceOptions,
@@ -89,6 +92,7 @@ export type {
   RetryOption,
   RetryPolicyContext,
   ThreadHandler,
+  ThreadOptions,
 } from './definitions/job-definition.ts'
 export { defineJob, handle, inThread, retry } from './definitions/job-definition.ts'
 export type {

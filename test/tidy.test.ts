@@ -55,6 +55,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['actors/pool', /^src\/actors\/pool\//],
   ['actors/attempt', /^src\/actors\/(attempt|steps)\//],
   ['actors/lease', /^src\/actors\/(lease|maintenance|dependencies|topics)\//],
+  ['actors/batches', /^src\/actors\/batches\//],
   ['actors/streams', /^src\/actors\/streams\//],
   ['actors/dispatch', /^src\/actors\/dispatch\//],
   ['worker', /^src\/worker\//],
@@ -109,7 +110,7 @@ describe('imports', () => {
       /^src\/core\/(steps\/.*|errors|failure|clock|import-module|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
-      /^src\/(actors\/(attempt\/handler-context|pool\/run-message)|definitions\/(deduplication|input-validation))\.ts$/
+      /^src\/(actors\/(attempt\/handler-context|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random))/,

@@ -5,19 +5,17 @@
  */
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
 import type { RunRequest } from '../src/actors/pool/run-message.ts'
-import { sharedMonotonic, systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
-import { retryDelay } from '../src/core/time/retry-delay.ts'
-import { type LeftOut, salvage } from '../src/core/values/serializable-output.ts'
-import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { JobContext } from '../src/definitions/job-definition.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
-import { sendable } from './clonable.ts'
+import { runBatch } from './batch-runner.ts'
 import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
+import { failureIn, inputOf, readOutput, requireBefore } from './run-values.ts'
 import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
@@ -63,33 +61,11 @@ async function load(href: string): Promise<object> {
   }
 }
 
-/**
- * Throws if the attempt was aborted or its deadline has passed. The main thread may be too busy to report the deadline.
- */
+/** Throws if the attempt was aborted or its deadline has passed. */
 function requireTime(scope: TaskScope, startBefore: number | null): void {
   // @guard thread-skips-aborted-attempt
   if (scope.reason !== null) throw scope.reason
-  if (startBefore !== null && sharedMonotonic() >= startBefore) {
-    throw new HoldfastError('DEADLINE_EXCEEDED', "the job's deadline passed before its handler started")
-  }
-}
-
-/** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
-function readOutput(output: unknown): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
-  try {
-    return [sendable(output, 'output')]
-  } catch {
-    return readSalvaged(output)
-  }
-}
-
-function readSalvaged(output: unknown): readonly [output: unknown, failure: undefined, leftOut: LeftOut | null] {
-  const { value, leftOut } = salvage(output)
-  try {
-    return [sendable(value, 'output'), undefined, leftOut]
-  } catch (error) {
-    return [undefined, undefined, { why: toFailure(error).message, isAll: true }]
-  }
+  requireBefore(startBefore)
 }
 
 /** Resolves with the handler's output, or rejects when the job is suspended. */
@@ -104,19 +80,6 @@ function outputOf(scope: TaskScope, output: unknown): unknown {
 
 /** Distinguishes a failure to load the module from an error of its handler. */
 class NotLoaded extends Error {}
-
-/** Distinguishes a corrupt input from an error of the handler. */
-class NotDecoded extends HoldfastError {}
-
-/** Parses JSON directly, so that threads need not load the codec. */
-function inputOf({ input, isEncoded }: RunRequest): unknown {
-  if (!isEncoded) return fromCloneable(input)
-  try {
-    return JSON.parse(input as string)
-  } catch (cause) {
-    throw new NotDecoded('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
-  }
-}
 
 /** Runs attempts with the modules of one thread or process. */
 export class ModuleRunner {
@@ -146,17 +109,18 @@ export class ModuleRunner {
       const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
       const context = createContext(scope, this.#channel, request, module)
       if (request.reportsStart) this.#channel.started(scope)
-      const outcome = readOutput(await outputOf(scope, module.handler(input, context)))
+      const outcome = request.isBatch
+        ? ([await runBatch(module.handler, input as readonly ItemMessage[], context)] as const)
+        : readOutput(await outputOf(scope, module.handler(input, context)))
       this.#channel.conclude(scope)
       return [scope.sent, ...outcome]
     } catch (error) {
-      const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
+      const failure = failureIn(error)
       // Running steps may finish so that their results are stored, unless the attempt was aborted.
       if (scope.drainSteps !== null && scope.reason === null)
         await Promise.allSettled([outputOf(scope, scope.drainSteps(failure))])
       this.#channel.conclude(scope)
       if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
-      if (error instanceof NotDecoded) return [scope.sent, undefined, { ...toFailure(error), code: 'BAD_PAYLOAD' }]
       return [scope.sent, undefined, failure]
     } finally {
       this.#channel.end(scope)

@@ -3,8 +3,8 @@ import { connect, defineJob } from '../holdfast.mjs'
 
 export const noop = defineJob('noop')
 
-export function open({ url, keepCompleted }) {
-  return connect(url, { keepCompleted })
+export function open({ url, keepCompleted, namespace }) {
+  return connect(url, { keepCompleted, namespace })
 }
 
 /** An input whose JSON is `bytes` long. */

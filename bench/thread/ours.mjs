@@ -2,12 +2,12 @@
 import { inThread } from '../holdfast.mjs'
 import { fill, inputOf, noop, open, perSecond, prove } from '../scenario/shared.mjs'
 
-export async function runInThreads(options, module) {
+export async function runInThreads(options, module, threadOptions = {}) {
   const hf = await open(options)
   await fill(hf, options.jobs, options.payloadBytes)
   await hf.pause('default')
   const worker = await hf.worker({
-    handlers: [inThread(noop, module)],
+    handlers: [inThread(noop, module, threadOptions)],
     lanes: ['default', 'warm-up'],
     concurrency: options.concurrency,
   })

@@ -30,7 +30,7 @@ export interface IsolationOptions {
    * stays alive and the others are terminated after 30 s. If you set this option, it applies to all of them.
    */
   readonly idleTimeout?: Duration
-  /** Replaces a thread or process after it has run this many jobs. Default: no limit. */
+  /** Replaces a thread or process after it has run this many jobs. A batch counts as one. Default: no limit. */
   readonly maxJobsPerThread?: number
 }
 
@@ -46,7 +46,15 @@ export interface Isolation {
   readonly key: string
 }
 
-const OPTIONS = new Set(['isolation', 'maxHeapMb', 'maxYoungHeapMb', 'stackMb', 'idleTimeout', 'maxJobsPerThread'])
+const OPTIONS = new Set([
+  'isolation',
+  'maxHeapMb',
+  'maxYoungHeapMb',
+  'stackMb',
+  'idleTimeout',
+  'maxJobsPerThread',
+  'batch',
+])
 const HEAP_MB = { min: 8, max: 1_048_576 }
 const YOUNG_MB_MAX = 1_024
 const STACK_MB_MAX = { thread: 64, process: 4 }

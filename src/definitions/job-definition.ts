@@ -18,6 +18,7 @@ import {
 } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
+import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
 import { type ConcurrencyKeyContract, parseConcurrencyKeyContract } from './concurrency-key.ts'
 import {
   type DeduplicationChoice,
@@ -328,6 +329,8 @@ export interface InlineHandler<Context = AppContext> {
   readonly kind: 'inline'
   readonly contract: JobContract
   readonly run: (input: unknown, context: JobContext<Context>) => unknown
+  /** Set by `handleBatch()`. `run` then takes the arguments of a batch handler. */
+  readonly batch?: BatchSettings
 }
 
 export interface ThreadHandler {
@@ -335,6 +338,13 @@ export interface ThreadHandler {
   readonly contract: JobContract
   readonly module: URL
   readonly isolation: Isolation
+  readonly batch?: BatchSettings
+}
+
+/** Options of `inThread()`. */
+export interface ThreadOptions extends IsolationOptions {
+  /** Runs the jobs in batches, like `handleBatch()`. The module's default export then takes `(jobs, ctx)`. */
+  readonly batch?: BatchOptions
 }
 
 export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandler
@@ -353,7 +363,7 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
 }
 
 /** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
-function requireDefinition(contract: unknown, by: string): void {
+export function requireDefinition(contract: unknown, by: string): void {
   const isDefinition =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
   if (!isDefinition)
@@ -373,12 +383,13 @@ function requireDefinition(contract: unknown, by: string): void {
 export function inThread<Input, Parsed, Output, Returned>(
   contract: JobContract<Input, Parsed, Output, Returned>,
   module: URL | string,
-  options: IsolationOptions = {},
+  options: ThreadOptions = {},
 ): ThreadHandler {
   requireDefinition(contract, 'inThread')
   const by = `inThread('${contract.type}')`
   const isolation = parseIsolation(options, by)
-  return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, by), isolation }
+  const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${by}.batch`) }
+  return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, by), isolation, ...batch }
 }
 
 /**

@@ -141,6 +141,28 @@ class OpenTelemetry implements Tracing {
     this.#attempts.set(job, { span, startedAt, baggage: propagation.getBaggage(parent) })
   }
 
+  /** A span has only one parent, so the handler call starts a new trace with a link to the attempt of each job. */
+  beginBatch(batch: ClaimedJob, jobs: readonly ClaimedJob[]): void {
+    const { ROOT_CONTEXT, SpanKind } = this.#api
+    for (const job of jobs) this.begin(job)
+    const links = jobs
+      .flatMap((job) => this.#attempts.get(job) ?? [])
+      .map(({ span }) => ({ context: span.spanContext() }))
+    const attributes = { ...attributesOf(batch, 'process', 'process'), 'messaging.batch.message_count': jobs.length }
+    const span = this.#tracer.startSpan(
+      `batch ${batch.type}`,
+      { kind: SpanKind.CONSUMER, attributes, links },
+      ROOT_CONTEXT,
+    )
+    this.#attempts.set(batch, { span, startedAt: this.#clock.now(), baggage: undefined })
+  }
+
+  endBatch(batch: ClaimedJob, failure: Failure | null): void {
+    const span = this.#attempts.get(batch)?.span
+    if (span !== undefined && failure !== null) this.#fail(span, failure)
+    span?.end()
+  }
+
   within<T>(job: ClaimedJob, call: () => T): T {
     const { context, propagation, trace } = this.#api
     const attempt = this.#attempts.get(job)

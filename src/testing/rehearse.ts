@@ -28,6 +28,11 @@ export async function rehearse<Context = AppContext>(
       'handler',
       'expected handle(job, run); for a thread handler, pass the default export of its module as `run`',
     )
+  if (handler.batch !== undefined)
+    throw invalidArgument(
+      'handler',
+      "a batch handler has no steps to rehearse; test it with runUntilEmpty() on connect('memory:')",
+    )
   check(options)
   const first = new Pass(handler as InlineHandler<unknown>, options, null)
   const baseline = await first.play(input)

@@ -7,6 +7,7 @@ import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../cor
 import { nonce, type Random } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
+import { batchInTopic } from '../definitions/batch-options.ts'
 import type { AppContext, Handler, RetryOption } from '../definitions/job-definition.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { LogRetention, WorkerSettings } from './engine.ts'
@@ -16,7 +17,7 @@ import type { WorkerEvents } from './worker-events.ts'
 
 /** Options of a worker. */
 export interface WorkerOptions<Context = AppContext> {
-  /** The handlers, one per job type. Create them with `handle()` or `inThread()`. */
+  /** The handlers, one per job type. Create them with `handle()`, `handleBatch()` or `inThread()`. */
   readonly handlers: readonly Handler<Context>[]
   /**
    * The queues to claim jobs from, such as `['mail', { name: 'sms', retry }]`. Default: the queues of the handlers' job
@@ -149,6 +150,10 @@ export function toSettings(
   const { queues, queueRetry } = parseQueues(options, handlers)
   const definedTopics = new Set([...handlers.values()].map(({ contract }) => contract.topic))
   const topics = queues.filter((queue) => named.has(queue) || definedTopics.has(queue))
+  for (const { contract, batch } of handlers.values()) {
+    const isInTopic = contract.topic !== undefined || named.has(contract.queue)
+    if (batch !== undefined && isInTopic) throw batchInTopic(contract.type, contract.queue)
+  }
   const [ownLeaseMs, ownReapMs] =
     topics.length > 0 ? [DEFAULTS.topicLeaseMs, DEFAULTS.topicReapMs] : [DEFAULTS.leaseMs, DEFAULTS.reapMs]
   const leaseMs = options.lease === undefined ? ownLeaseMs : parseLease(options.lease, 'lease')
@@ -256,7 +261,7 @@ export class Worker {
     return this.#runtime.present.concurrency
   }
 
-  /** Number of handlers that are running now. */
+  /** Number of handlers that are running now. A batch counts as one. */
   get activeJobs(): number {
     return this.#runtime.present.running
   }

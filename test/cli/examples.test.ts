@@ -25,6 +25,7 @@ describe('examples', () => {
   it.each<[string, RegExp[]]>([
     ['quickstart.mjs', [/failed once, then: hello Ada/, /completed at attempt 2 of/, /1 completed/]],
     ['threads.mjs', [/primes below 2,000,000: 148,933/, /PANIC/, /TIMEOUT/]],
+    ['embed-batches.mjs', [/failed alone/, /255 of 256 texts in batches of up to 64/, /query: How to reset/]],
     ['idempotent-effects.mjs', [/5 runs/, /1 payment/]],
     [
       'nightly-report.mjs',

@@ -4,6 +4,7 @@ import {
   defineJob,
   type EnqueueRequest,
   handle,
+  handleBatch,
   type Inspect,
   inThread,
   type JobContext,
@@ -218,4 +219,19 @@ test('a job definition with only an input schema can declare its output type', a
   // @ts-expect-error the schema takes another input
   defineJob<{ to: number }, number>('mail', { input: z.object({ to: z.string() }) })
   await hf.close()
+})
+
+test('a batch handler gets the input and output types of its job definition', () => {
+  const measure = defineJob<{ text: string }, number>('measure')
+  handleBatch(
+    measure,
+    (jobs, ctx) => {
+      for (const job of jobs) {
+        expectTypeOf(job.input).toEqualTypeOf<{ text: string }>()
+        expectTypeOf(job.complete).parameters.toEqualTypeOf<[output: number]>()
+      }
+      expectTypeOf(ctx).not.toHaveProperty('step')
+    },
+    { size: 10 },
+  )
 })

@@ -41,7 +41,7 @@ export interface CallOwner extends AttemptOwner {
 export class HandlerCall {
   /** The run in the pool. Null for an inline handler, and until the input is validated. */
   thread: ThreadRun | null = null
-  private readonly owner: CallOwner
+  readonly owner: CallOwner
   private readonly handler: Handler<unknown>
   /** Settles when an asynchronous inline handler has finished. */
   private pending: PromiseLike<unknown> | null = null
@@ -71,6 +71,11 @@ export class HandlerCall {
       })
   }
 
+  /** Forwards an abort to a handler in the pool. An inline handler sees the signal of its owner. */
+  abort({ code, message }: HoldfastError): void {
+    this.thread?.abort({ code, message })
+  }
+
   /** Gives up on a handler that has ignored its abort. A thread is terminated; an inline handler cannot be, so its slot is lost. */
   terminate(reason: HoldfastError): void {
     if (this.thread !== null) {
@@ -83,7 +88,7 @@ export class HandlerCall {
   }
 
   /** JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones it. */
-  private get isSentEncoded(): boolean {
+  get isSentEncoded(): boolean {
     const { kind, contract } = this.handler
     const { payload } = this.owner.job
     return kind === 'thread' && contract.input === null && typeof payload === 'string' && payload !== ''
@@ -106,7 +111,7 @@ export class HandlerCall {
     )
   }
 
-  private run(input: unknown): void {
+  protected run(input: unknown): void {
     if (!this.owner.begin()) return
     if (this.handler.kind === 'thread') this.runInPool(this.handler, input)
     else this.runInline(this.handler, input)
@@ -163,13 +168,18 @@ export class HandlerCall {
   }
 
   /** `leftOut` describes the parts of the output that a thread could not send. */
-  private returned(output: unknown, leftOut: LeftOut | null): void {
+  protected returned(output: unknown, leftOut: LeftOut | null): void {
     const { owner } = this
     if (owner.isOver) return
     const code = owner.abortedBy?.code
-    const schema = this.handler.contract.output ?? null
     if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') owner.endWithError(owner.abortedBy)
-    else if (schema === null) this.complete(output, leftOut, false)
+    else this.accept(output, leftOut)
+  }
+
+  protected accept(output: unknown, leftOut: LeftOut | null): void {
+    const { owner } = this
+    const schema = this.handler.contract.output ?? null
+    if (schema === null) this.complete(output, leftOut, false)
     else if (leftOut !== null) owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
     else this.validate(schema, output, 'output', (valid) => this.complete(valid, null, true))
   }

@@ -35,9 +35,16 @@ const THREAD_START_MS = 30_000
 /** Called once with the ack for the store, or with null if the lease is lost and no ack may be sent. */
 export type OverListener = (actor: JobActor, ack: Ack | null) => void
 
+/** Creates the call of an attempt. A batch passes its own, so that its jobs share one handler call. */
+export type CreateCall = (owner: CallOwner, handler: Handler<unknown>) => HandlerCall
+
+const singleCall: CreateCall = (owner, handler) => new HandlerCall(owner, handler)
+
 export interface JobHooks {
   readonly claimedAt: number
   readonly onOver: OverListener
+  /** Called if the job is aborted before it has started. */
+  readonly onAbortedEarly?: (actor: JobActor) => void
   /**
    * A replay of a scheduled job may have to wait for other jobs of its schedule. Resolves to that delay in
    * milliseconds, or to 0 if the replay can start now. Returns null for all other jobs.
@@ -114,7 +121,7 @@ export class JobActor implements CallOwner, Member {
     return this.ranMs ?? this.elapsed()
   }
 
-  start(startedAt: number): void {
+  start(startedAt: number, createCall = singleCall): void {
     this.phase = 'validating'
     this.startedAt = startedAt
     // @guard cancelled-prefetched-job-never-starts
@@ -129,22 +136,22 @@ export class JobActor implements CallOwner, Member {
       return
     }
     const delay = this.hooks.startDelay(this.job)
-    if (delay === null) this.prepare(handler)
-    else void delay.then((delayMs) => this.prepareOrSuspend(handler, delayMs))
+    if (delay === null) this.prepare(handler, createCall)
+    else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
   }
 
-  private async prepareOrSuspend(handler: Handler<unknown>, delayMs: number): Promise<void> {
+  private async prepareOrSuspend(handler: Handler<unknown>, createCall: CreateCall, delayMs: number): Promise<void> {
     // The event loop may have been blocked during the check, so the lease may need a renewal.
     await this.renewIfStalled()
     if (this.isOver) return
-    if (delayMs === 0) this.prepare(handler)
+    if (delayMs === 0) this.prepare(handler, createCall)
     else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
   }
 
-  private prepare(handler: Handler<unknown>): void {
+  private prepare(handler: Handler<unknown>, createCall: CreateCall): void {
     this.armTimeout(handler.kind === 'thread' ? THREAD_START_MS : 0)
     if (this.isOver) return
-    this.call = new HandlerCall(this, handler)
+    this.call = createCall(this, handler)
     this.call.start()
   }
 
@@ -193,14 +200,17 @@ export class JobActor implements CallOwner, Member {
       return
     }
     // A job that has not started yet fails as soon as `start` is called.
-    if (this.phase === 'claimed') return
+    if (this.phase === 'claimed') {
+      this.hooks.onAbortedEarly?.(this)
+      return
+    }
     // @guard aborted-attempt-never-starts
     if (this.phase === 'validating') {
       this.endWithError(reason)
       return
     }
     this.controller?.abort(reason)
-    this.call?.thread?.abort({ code: reason.code, message: reason.message })
+    this.call?.abort(reason)
     this.env.timers.clear(this.timer)
     this.timer = this.env.timers.set(() => this.isOver || this.call?.terminate(reason), this.env.killGraceMs)
   }

@@ -15,9 +15,9 @@ export class AttemptServices implements ThreadServices {
   readonly #inline: InlineTransport
   #steps: ThreadSteps | null = null
 
-  constructor(owner: AttemptOwner) {
+  constructor(owner: AttemptOwner, inline = new InlineTransport(owner)) {
     this.#owner = owner
-    this.#inline = new InlineTransport(owner)
+    this.#inline = inline
   }
 
   get steps(): ThreadSteps {

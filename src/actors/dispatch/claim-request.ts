@@ -8,14 +8,17 @@
 import type { Claim, ClaimedJob, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { nonce } from '../../core/random.ts'
+import type { Batcher } from '../batches/batcher.ts'
 import { deadRetentionOf } from '../maintenance/retention-request.ts'
 import type { TopicPartitions } from '../topics/partition-assignment.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { isSuspect } from './quarantine.ts'
 import { QueueOrder } from './queue-order.ts'
 
+type TopicFields = Pick<Claim, 'partitions' | 'sharedTopics'>
+
 export class ClaimRequests {
-  private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions'>
+  private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions' | 'queues'>
   readonly load: ClaimLoad
   private readonly keepDead: DeadRetention
   private readonly types: readonly string[]
@@ -24,6 +27,8 @@ export class ClaimRequests {
   private othersInMs: number | null = null
   /** The number of upcoming claims that must not prefetch. */
   private claimsWithoutPrefetch = 0
+  /** The last claim, if it was a fill claim (see `Batcher`). */
+  private fillClaim: Claim | null = null
   /** True if the next claim should ask for more jobs than there are free slots. */
   shouldPrefetch = false
 
@@ -39,25 +44,49 @@ export class ClaimRequests {
   /** Records the result of a claim. Must be called before the next claim is built. */
   answered(result: ClaimResult, durationMs: number): void {
     const { jobs, more, limited } = result
-    this.othersInMs = this.queues.answered(result)
-    this.stealing.answered(result)
     this.load.answered(jobs, durationMs)
     if (this.load.slowInputWarning !== null)
       this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.slowInputWarning)
+    // A fill claim says nothing about the other queues.
+    if (this.fillClaim !== null) return
+    this.othersInMs = this.queues.answered(result)
+    this.stealing.answered(result)
     this.claimsWithoutPrefetch = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.claimsWithoutPrefetch - 1)
     // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
     this.shouldPrefetch =
       more && limited === undefined && this.claimsWithoutPrefetch === 0 && !this.queues.hasLimitedCandidate
   }
 
+  /** Builds the next claim of a worker with batch handlers. A batch needs many jobs for each of the free `slots`. */
+  nextWithBatches(batcher: Batcher, requested: number, slots: number): Claim {
+    const { queues } = this.options
+    const [only = ''] = queues
+    if (slots <= 0) return this.next(requested)
+    if (queues.length === 1) return this.next(Math.max(requested, batcher.claimLimit(only, slots)))
+    const queue = batcher.nextToFill()
+    if (queue === null) return this.next(requested)
+    this.fillClaim = this.build([queue], batcher.claimLimit(queue, slots))
+    return this.fillClaim
+  }
+
+  /** The queue of the last claim if that was a fill claim, and null otherwise. */
+  get filledQueue(): string | null {
+    return this.fillClaim?.queues[0] ?? null
+  }
+
   /** Builds a claim for `requested` jobs, capped at the store's limit for one claim. */
   next(requested: number): Claim {
-    const { backend, env, leaseMs } = this.options
+    this.fillClaim = null
     const topics = this.stealing.next(this.options.partitions?.())
+    return this.build(this.queues.next(this.shouldPrefetch, topics !== undefined), requested, topics)
+  }
+
+  private build(queues: readonly string[], requested: number, topics?: TopicFields): Claim {
+    const { backend, env, leaseMs } = this.options
     return {
       workerId: env.workerId,
       nonce: nonce(env.random),
-      queues: this.queues.next(this.shouldPrefetch, topics !== undefined),
+      queues,
       ...this.load.next(Math.min(requested, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.moduleFailures.startable(this.types) ?? this.types,
@@ -113,7 +142,7 @@ class WorkStealing {
   }
 
   /** The topic fields of the next claim. */
-  next(partitions: TopicPartitions | undefined): Pick<Claim, 'partitions' | 'sharedTopics'> | undefined {
+  next(partitions: TopicPartitions | undefined): TopicFields | undefined {
     if (partitions === undefined) return undefined
     const { all, own, shared } = partitions
     if (shared.length === 0) {

@@ -6,6 +6,8 @@
  * call once no job is running. If the backend supports overlapping calls and handlers are fast, the next claim is sent
  * before the jobs of the previous claim start.
  *
+ * Jobs of batch handlers wait in the `Batcher` until their batch is ready. A batch then uses one slot.
+ *
  * States:
  * - `active`: claims and starts jobs.
  * - `draining`: claims nothing, and waits for the running jobs and their acks.
@@ -16,6 +18,7 @@ import type { Ack, AckResult, Claim, ClaimedJob, ClaimResult } from '../../backe
 import type { HoldfastError } from '../../core/errors.ts'
 import { ackRelease } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
+import { Batcher } from '../batches/batcher.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
@@ -39,6 +42,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private isClaimDue = true
   private isDraining = false
   private readonly prefetch: Prefetch
+  private readonly batcher: Batcher | null
   private readonly overlaps: boolean
   private readonly wait: IdleWait
   private readonly watch = new Watch<Dispatcher>(this)
@@ -47,7 +51,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private recalled: ((job: ClaimedJob) => boolean)[] = []
   readonly claimHealth: ClaimHealth
   readonly quarantine: Quarantine
-  /** The total number of handlers started and of replies received. */
+  /** The total number of jobs started and of replies received. */
   readonly counts = { started: 0, answered: 0 }
 
   constructor(private readonly options: DispatcherOptions) {
@@ -59,6 +63,13 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.overlaps = options.backend.backend.overlapsAcks
     const { timers, random } = options.env
     this.quarantine = new Quarantine(timers, () => this.wake())
+    this.batcher = Batcher.for({
+      env: options.env,
+      claimJobs: options.backend.backend.limits.claimJobs,
+      waitsForJobs: options.namesAllQueues !== true,
+      concurrency: () => this.concurrency,
+      onChange: () => this.tell({ type: 'batchesChanged' }),
+    })
     this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
@@ -88,9 +99,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.isQuiet && this.emptyClaim && !this.isClaimDue
   }
 
-  /** True if no job is running or prefetched, no ack is pending, and no call is in flight. */
+  /** True if no job is running or buffered, no ack is pending, and no call is in flight. */
   get isQuiet(): boolean {
-    return this.usedSlots === 0 && this.prefetch.size === 0 && this.ackQueue.size === 0 && this.inFlight.isEmpty
+    const hasBuffered = this.prefetch.size > 0 || this.batcher?.isEmpty === false
+    return this.usedSlots === 0 && !hasBuffered && this.ackQueue.size === 0 && this.inFlight.isEmpty
   }
 
   /** Stops claiming and releases the jobs that have not started. */
@@ -99,7 +111,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.wait.end()
     if (this.inFlight.claim !== null) this.options.backend.withdraw(this.inFlight.claim)
     this.prefetch.unwatch(this.options.env.timers)
-    this.releaseUnstarted([...this.prefetch.takeMatching(() => true), ...this.quarantine.takeWaiting()])
+    this.releaseBuffered(() => true)
     this.schedule()
   }
 
@@ -114,7 +126,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     // does not refund.
     if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.push(matches)
     env.inContext(() => {
-      this.releaseUnstarted([...this.prefetch.takeMatching(isRecalled), ...this.quarantine.takeWaiting(isRecalled)])
+      this.releaseBuffered(isRecalled)
       if (reason === 'paused') for (const actor of keeper.actors.filter(isRecalled)) actor.releaseIfValidating()
       this.schedule()
     })
@@ -151,6 +163,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       case 'attemptFinished':
         this.onAttemptFinished(message.actor, message.ack)
         return
+      case 'batchesChanged':
+        this.onBatchesChanged()
+        break
       case 'replied':
         this.inFlight.finished(message.call)
         this.counts.answered += 1
@@ -238,7 +253,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private get freeSlots(): number {
-    return this.concurrency - this.usedSlots - this.prefetch.size
+    return this.concurrency - this.usedSlots - this.prefetch.size - (this.batcher?.readyCount ?? 0)
   }
 
   /** The slots in use, plus the slot that is reserved for a suspected poison job. */
@@ -249,11 +264,17 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private nextClaim(hasAcks: boolean): Claim | null {
     if (this.isDraining || this.inFlight.isClaiming || this.ackQueue.hasSuspects || !this.mayClaim) return null
     if (!this.isClaimDue && !hasAcks) return null
-    const extra = this.claims.shouldPrefetch ? this.prefetch.extra(this.concurrency) : 0
+    // Prefetched jobs start first, so a ready batch would never get a slot while prefetching continues.
+    const isBatchWaiting = this.batcher !== null && this.batcher.readyCount > 0
+    const extra = this.claims.shouldPrefetch && !isBatchWaiting ? this.prefetch.extra(this.concurrency) : 0
     const free = this.freeSlots + extra
     // Claim half of the capacity per call, so that one half runs while the store prepares the other half.
     const maxPerCall = this.overlaps && extra > 0 ? Math.ceil((this.concurrency + extra) / 2) : free
-    return free <= 0 ? null : this.claims.next(Math.min(free, maxPerCall))
+    if (free <= 0) return null
+    const limit = Math.min(free, maxPerCall)
+    return this.batcher === null
+      ? this.claims.next(limit)
+      : this.claims.nextWithBatches(this.batcher, limit, this.freeSlots)
   }
 
   private onAckResults(call: SentCall, ackResults: readonly AckResult[]): void {
@@ -273,9 +294,12 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     }
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
     this.claims.answered(result, this.options.env.clock.monotonic() - call.sentAt)
-    this.emptyClaim = result.jobs.length === 0 && !result.more
-    if (result.more) this.isClaimDue = true
+    const { filledQueue } = this.claims
+    const mayHaveMore = result.more || filledQueue !== null
+    this.emptyClaim = result.jobs.length === 0 && !mayHaveMore
+    if (mayHaveMore) this.isClaimDue = true
     this.admit(result.jobs, call.sentAt)
+    this.batcher?.answered(result, filledQueue)
     if (this.overlaps && this.claims.shouldPrefetch && this.prefetch.extra(this.concurrency) > 0) this.sendCall()
     this.fillSlots()
     this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
@@ -288,14 +312,15 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.ackQueue.size > 0 || (this.isClaimDue && this.freeSlots > 0)
   }
 
-  /** Accepts claimed jobs. They all pass through the prefetch buffer or the quarantine, even if a slot is free. */
+  /** Accepts claimed jobs. They all pass through the prefetch buffer, the batcher or the quarantine, even if a slot is free. */
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'attemptFinished', actor, ack })
     const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
     const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
+    const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     for (const job of jobs) {
-      const actor = new JobActor(job, env, hooks)
+      const actor = new JobActor(job, env, this.batcher?.handles(job) === true ? batchHooks : hooks)
       const isRecalled = this.recalled.length > 0 && this.recalled.some((matches) => matches(job))
       if (!this.isDraining && !isRecalled && this.buffer(actor, now)) keeper.hold(actor)
       else this.releaseUnstarted([actor])
@@ -311,7 +336,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
    */
   private buffer(actor: JobActor, now: number): boolean {
     const free = this.concurrency - this.usedSlots
-    if (isSuspect(actor.job)) return free > 0 && this.quarantine.add(actor)
+    const isAlone = isSuspect(actor.job)
+    if (!isAlone && this.batcher?.handles(actor.job) === true) return this.batcher.add(actor, now)
+    this.batcher?.passed(actor.job)
+    if (isAlone) return free > 0 && this.quarantine.add(actor)
     if (!this.prefetch.hasRoom(free)) return false
     this.prefetch.add(actor, now)
     return true
@@ -327,10 +355,21 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       if (this.isCatchingUp(now)) return
       const suspect = this.inFlight.isEmpty && this.ackQueue.isEmpty ? this.quarantine.start() : null
       const actor = suspect ?? (this.usedSlots < this.concurrency ? this.prefetch.take() : undefined)
-      if (actor === undefined) return
+      if (actor === undefined) break
       this.running += 1
       this.counts.started += 1
-      actor.start(now)
+      if (this.batcher?.handles(actor.job) === true) this.batcher.start([actor], now)
+      else actor.start(now)
+    }
+    if (this.batcher !== null) this.startBatches(this.batcher)
+  }
+
+  private startBatches(batcher: Batcher): void {
+    while (this.usedSlots < this.concurrency && batcher.readyCount > 0) {
+      const now = this.options.env.clock.monotonic()
+      if (this.isCatchingUp(now)) return
+      this.running += 1
+      this.counts.started += batcher.startReady(now)
     }
   }
 
@@ -354,6 +393,12 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.schedule()
   }
 
+  private releaseBuffered(matches: (actor: JobActor) => boolean): void {
+    this.releaseUnstarted(this.prefetch.takeMatching(matches))
+    this.releaseUnstarted(this.quarantine.takeWaiting(matches))
+    this.releaseUnstarted(this.batcher?.takeMatching(matches) ?? [])
+  }
+
   /**
    * Releases jobs that never started, without using an attempt. The lease keeper drops them first, so that it cannot
    * abort them and finish them a second time.
@@ -367,24 +412,37 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private onAttemptFinished(actor: JobActor, decided: Ack | null): void {
     this.running -= 1
-    this.claims.queues.hint(actor.job.queue)
     this.prefetch.record(actor.durationMs)
+    this.queueAck(actor, decided)
+    this.fillSlots()
+    // Each thread finishes in its own tick. A thread without a job is idle until the next reply, so call at once.
+    if (actor.isInThread && this.running < this.concurrency && this.maySend) this.sendCall()
+    else this.schedule()
+    if (this.isDraining || decided === null) this.watch.check()
+  }
+
+  private onBatchesChanged(): void {
+    if (this.batcher === null) return
+    const { attempts, freedSlots } = this.batcher.takeFinished()
+    this.running -= freedSlots
+    for (const { actor, ack } of attempts) this.queueAck(actor, ack)
+    this.fillSlots()
+    this.schedule()
+  }
+
+  /** Queues the ack of a finished attempt, or reports that its lease is lost. */
+  private queueAck(actor: JobActor, decided: Ack | null): void {
+    this.claims.queues.hint(actor.job.queue)
     const ack = decided ?? this.quarantine.releaseOfLost(actor)
     if (this.quarantine.ended(actor)) this.isClaimDue = true
-    this.fillSlots()
     if (ack === null) {
       this.options.keeper.drop(actor)
       this.isClaimDue = true
       this.options.onLost(actor)
-      this.watch.check()
     } else {
       this.options.keeper.limit(actor, null)
       this.ackQueue.add({ actor, ack })
     }
-    // Each thread finishes in its own tick. A thread without a job is idle until the next reply, so call at once.
-    if (actor.isInThread && this.running < this.concurrency && this.maySend) this.sendCall()
-    else this.schedule()
-    if (this.isDraining) this.watch.check()
   }
 
   private onCallFailed(call: SentCall, error: HoldfastError): void {

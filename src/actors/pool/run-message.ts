@@ -30,6 +30,8 @@ export interface RunRequest {
   readonly input: unknown
   /** True if `input` is the stored JSON text, which the thread must parse. */
   readonly isEncoded: boolean
+  /** True if `input` is the `ItemMessage` of each job of a batch. The output is then a `BatchOutcome`. */
+  readonly isBatch: boolean
   /** Set if the attempt was aborted before the message was sent. */
   readonly abort: AbortReason | null
   /** Asks the thread to report when the handler begins, so that the timeout excludes thread startup and module loading. */
@@ -44,11 +46,12 @@ export interface RunRequest {
 export type RunMessage = ReturnType<typeof encodeRun>
 
 // biome-ignore format: the rows match those of decodeRun
-export function encodeRun({ task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore, job }: RunRequest) {
+export function encodeRun(request: RunRequest) {
+  const { task, module, input, isEncoded, isBatch, abort, reportsStart, logFrom, startBefore, job } = request
   const { jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId } = job
   const { deadlineAt, scheduleId, scheduledFor, metadata, traceId } = job
   return [
-    task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore,
+    task, module, input, isEncoded, isBatch, abort, reportsStart, logFrom, startBefore,
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId,
   ] as const
@@ -57,7 +60,7 @@ export function encodeRun({ task, module, input, isEncoded, abort, reportsStart,
 // biome-ignore format: the rows match those of encodeRun
 export function decodeRun(message: RunMessage): RunRequest {
   const [
-    task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore,
+    task, module, input, isEncoded, isBatch, abort, reportsStart, logFrom, startBefore,
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId,
   ] = message
@@ -65,5 +68,5 @@ export function decodeRun(message: RunMessage): RunRequest {
     jobId, type, queue, attempt, maxAttempts, leaseEpoch, workerId,
     deadlineAt, scheduleId, scheduledFor, metadata, traceId,
   }
-  return { task, module, input, isEncoded, abort, reportsStart, logFrom, startBefore, job }
+  return { task, module, input, isEncoded, isBatch, abort, reportsStart, logFrom, startBefore, job }
 }

@@ -22,6 +22,8 @@ export interface ThreadTask {
   readonly input: unknown
   /** True if `input` is the stored JSON text instead. */
   readonly isEncoded?: boolean
+  /** See `RunRequest`. */
+  readonly isBatch?: boolean
   readonly job: JobInfo
   /** The handler is not called at or after this `sharedMonotonic()` time. */
   readonly startBefore: number | null
@@ -174,6 +176,7 @@ export function runMessage(run: PoolRun): RunMessage {
     module,
     input: task.input,
     isEncoded: task.isEncoded === true,
+    isBatch: task.isBatch === true,
     abort: run.abortReason,
     reportsStart: task.onStart !== null,
     logFrom: task.logFrom,

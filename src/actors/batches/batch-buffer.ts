@@ -1,0 +1,101 @@
+/**
+ * Groups claimed jobs into batches. A batch is *open* while it accepts jobs, and *ready* while it waits for a slot.
+ *
+ * Jobs share a batch if they have the same type, queue, timeout and attempt number, so retries never run with first
+ * attempts. The buffer holds a bounded number of batches, so that one worker cannot take jobs that it has no time for.
+ */
+import type { BatchSettings } from '../../definitions/batch-options.ts'
+import { expectedAttempts } from '../attempt/attempt.ts'
+import type { JobActor } from '../attempt/job-actor.ts'
+import { batchSizeOf } from './batch-size.ts'
+import { OpenBatch } from './open-batch.ts'
+
+export class BatchBuffer {
+  /** In the order in which they were opened. */
+  private readonly open = new Map<string, OpenBatch>()
+  private ready: OpenBatch[] = []
+  /** The total weight of the open and ready batches. */
+  private weight = 0
+
+  get isEmpty(): boolean {
+    return this.open.size === 0 && this.ready.length === 0
+  }
+
+  get readyCount(): number {
+    return this.ready.length
+  }
+
+  /** True while the batches weigh less than `capacity` full batches. */
+  hasRoom(capacity: number): boolean {
+    return this.weight < capacity
+  }
+
+  /** Adds a job to its batch. Returns the fraction of a slot that the job needs. */
+  add(actor: JobActor, { size, maxWaitMs, byKey }: BatchSettings, now: number): number {
+    const { job, env } = actor
+    const { type, queue, attempt, crashes, maxCrashes, timeoutMs, concurrencyKey = '' } = job
+    // After a crash the job has no stored policy yet. The reaper then uses its own limit, and a failure the inherited one.
+    const maxAttempts = attempt === 1 ? job.maxAttempts : Math.min(job.maxAttempts, expectedAttempts(env, job))
+    const limit = batchSizeOf(size, { attempt, maxAttempts, crashes, maxCrashes })
+    const key = `${type}\n${queue}\n${attempt}\n${limit}\n${timeoutMs}\n${byKey ? concurrencyKey : ''}`
+    let batch = this.open.get(key)
+    if (batch === undefined) {
+      batch = new OpenBatch(queue, limit, maxWaitMs)
+      this.open.set(key, batch)
+    }
+    const before = batch.weight
+    batch.add(actor, now)
+    const { weight } = batch
+    this.weight += weight - before
+    if (weight === 1) this.close(key, batch)
+    return weight - before
+  }
+
+  /** Returns the open batch of a queue that has the most jobs. */
+  fullest(queue: string): OpenBatch | null {
+    let fullest: OpenBatch | null = null
+    for (const batch of this.open.values())
+      if (batch.queue === queue && batch.actors.length > (fullest?.actors.length ?? 0)) fullest = batch
+    return fullest
+  }
+
+  /**
+   * Makes the due batches ready, and the oldest ones while the open batches weigh more than `capacity`. Returns the time
+   * at which the next batch is due, or null if none is open.
+   */
+  closeDue(now: number, capacity: number, hasBacklog: (queue: string) => boolean): number | null {
+    let excess = -capacity
+    for (const { weight } of this.open.values()) excess += weight
+    let nextAt: number | null = null
+    for (const [key, batch] of this.open) {
+      const startsAt = batch.startsAt(hasBacklog(batch.queue))
+      if (startsAt <= now || excess > 0) {
+        excess -= batch.weight
+        this.close(key, batch)
+      } else nextAt = Math.min(nextAt ?? startsAt, startsAt)
+    }
+    return nextAt
+  }
+
+  /** Removes and returns the jobs of the batch that has been ready for longest. */
+  takeReady(): readonly JobActor[] {
+    const batch = this.ready.shift()
+    this.weight = this.isEmpty ? 0 : this.weight - (batch?.weight ?? 0)
+    return batch?.actors ?? []
+  }
+
+  /** Removes and returns the jobs that match, from open and ready batches. */
+  takeMatching(matches: (actor: JobActor) => boolean): readonly JobActor[] {
+    const batches = [...this.ready, ...this.open.values()]
+    const taken = batches.flatMap((batch) => batch.takeMatching(matches))
+    this.ready = this.ready.filter(({ actors }) => actors.length > 0)
+    for (const [key, { actors }] of this.open) if (actors.length === 0) this.open.delete(key)
+    this.weight = batches.reduce((sum, { weight }) => sum + weight, 0)
+    return taken
+  }
+
+  private close(key: string, batch: OpenBatch): void {
+    this.open.delete(key)
+    this.ready.push(batch)
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * One call of a batch handler, inline or in the pool. It plays the role of the attempt for the handler's `ctx`, and
+ * turns the handler's marks into an outcome for each member. It never throws.
+ */
+import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import { sharedMonotonic } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import { type Failure, failureClass } from '../../core/job.ts'
+import { ownMetadata } from '../../core/origin.ts'
+import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
+import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
+import { type AttemptEnvironment, storedLogLevel } from '../attempt/attempt.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import type { AttemptUpdates } from '../attempt/attempt-updates.ts'
+import { HandlerContext } from '../attempt/handler-context.ts'
+import { jobInfoOf } from '../attempt/inline-transport.ts'
+import { lowestWanted } from '../attempt/job-log.ts'
+import { AttemptServices } from '../attempt/thread-services.ts'
+import { failureOf } from '../attempt/user-values.ts'
+import type { PoolActor } from '../pool/pool-actor.ts'
+import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
+import { type BatchItem, type BatchOutcome, callBatch, type Mark } from './batch-arguments.ts'
+import type { BatchMember } from './batch-member.ts'
+import type { ItemMessage } from './batch-message.ts'
+import { BatchTransport } from './batch-transport.ts'
+
+export type Members = readonly [BatchMember, ...BatchMember[]]
+
+export class BatchCall implements AttemptOwner {
+  /** A copy of the first job. Tracing looks spans up by job, and the batch has a span of its own. */
+  readonly job: ClaimedJob
+  readonly env: AttemptEnvironment
+  isOver = false
+  abortedBy: HoldfastError | null = null
+  private readonly controller = new AbortController()
+  private readonly transport: BatchTransport
+  private thread: ThreadRun | null = null
+  /** Resolves when an inline handler has finished. */
+  private pending: Promise<void> = Promise.resolve()
+
+  constructor(private readonly members: Members) {
+    const [{ owner }] = members
+    this.job = { ...owner.job }
+    this.env = owner.env
+    this.transport = new BatchTransport(this, members)
+  }
+
+  /** Required by `AttemptOwner`. The transport writes logs and progress to the members instead. */
+  get updates(): AttemptUpdates {
+    return this.members[0].owner.updates
+  }
+
+  signal(): AbortSignal {
+    return this.controller.signal
+  }
+
+  start(handler: Handler<unknown>): void {
+    const { spans, pool } = this.env
+    spans.on?.beginBatch(
+      this.job,
+      this.members.map(({ owner }) => owner.job),
+    )
+    if (handler.kind === 'inline') this.runInline(handler)
+    else if (pool !== null) this.runInPool(handler, pool)
+    else
+      this.finish({ marks: [], thrown: { code: 'INTERNAL', message: 'the worker has a thread handler but no pool' } })
+  }
+
+  abort(reason: HoldfastError): void {
+    if (this.isOver || this.abortedBy !== null) return
+    this.abortedBy = reason
+    this.controller.abort(reason)
+    this.thread?.abort({ code: reason.code, message: reason.message })
+  }
+
+  /** Gives up on a handler that has ignored its abort. A thread is terminated, and an inline handler loses its slot. */
+  terminate(reason: HoldfastError): void {
+    if (this.thread !== null) {
+      this.thread.kill()
+      return
+    }
+    const { id: jobId, type, attempt } = this.job
+    this.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
+    this.finish({ marks: [], thrown: failureOf(reason, this.env.clock) })
+  }
+
+  private runInline({ run }: InlineHandler<unknown>): void {
+    const { spans, inContext, clock } = this.env
+    const context = new HandlerContext(this.transport)
+    const call = () => callBatch(run, this.members.map(itemOf), context, (error) => failureOf(error, clock))
+    const outcome = inContext(() => (spans.on === null ? call() : spans.on.within(this.job, call)))
+    this.pending = outcome.then((finished) => this.finish(finished))
+  }
+
+  private runInPool({ module, isolation }: ThreadHandler, pool: PoolActor): void {
+    const { env, members } = this
+    const restartTimeouts = (): void => {
+      for (const { owner } of members) owner.restartTimeout()
+    }
+    const task: ThreadTask = {
+      module,
+      isolation,
+      input: members.map(messageOf),
+      isBatch: true,
+      logFrom: lowestWanted(env.logger, storedLogLevel(env)),
+      startBefore: null,
+      onStart: this.job.timeoutMs === null ? null : restartTimeouts,
+      job: jobInfoOf(this),
+    }
+    this.thread = pool.run(task, new AttemptServices(this, this.transport))
+    void this.thread.outcome.then((outcome) => this.finish(fromThread(outcome), outcome.kind === 'unloaded'))
+  }
+
+  private finish({ marks, thrown }: BatchOutcome, isUnloaded = false): void {
+    if (this.isOver) return
+    const { members, abortedBy } = this
+    this.transport.flushProgress()
+    this.isOver = true
+    this.env.spans.on?.endBatch(this.job, thrown)
+    const failure = thrown === null || members.length === 1 ? thrown : sharedFailure(thrown, members.length)
+    members.forEach((member, index) => {
+      const mark = marks[index] ?? null
+      if (member.owner.isOver) return
+      if (mark !== null) member.apply(mark)
+      else if (failure !== null) member.owner.endWithFailure(failure, isUnloaded)
+      // A handler that returns early because of its signal has not processed the unmarked jobs.
+      else if (abortedBy !== null) member.owner.endWithError(abortedBy)
+      else member.apply(NO_OUTPUT)
+    })
+  }
+}
+
+const NO_OUTPUT: Mark = [undefined]
+const FINAL_CLASSES = new Set<unknown>(['permanent', 'deadline', 'cancelled'])
+
+/** An error for a whole batch does not say which job caused it, so it must not finish any job that has attempts left. */
+function sharedFailure(failure: Failure, size: number): Failure {
+  const isFinal = failure.permanent === true || FINAL_CLASSES.has(failureClass(failure.code))
+  // @guard batch-error-is-never-permanent
+  if (!isFinal) return failure
+  return { code: 'BATCH_FAILED', message: `a batch of ${size} jobs failed: ${failure.message}`, cause: failure }
+}
+
+function itemOf({ owner: { job }, input }: BatchMember): BatchItem {
+  const { id, attempt, concurrencyKey = null } = job
+  return { id, input, attempt, metadata: ownMetadata(job.metadata), concurrencyKey }
+}
+
+function messageOf({ owner: { job, deadlineInMs }, input, isSentEncoded }: BatchMember): ItemMessage {
+  const startBefore = deadlineInMs === null ? null : sharedMonotonic() + deadlineInMs
+  const sent = isSentEncoded ? input : toCloneable(input)
+  return [job.id, job.attempt, ownMetadata(job.metadata), job.concurrencyKey ?? null, sent, isSentEncoded, startBefore]
+}
+
+/** The marks travel as the output of the run, so they are lost if the thread dies. */
+function fromThread(outcome: ThreadOutcome): BatchOutcome {
+  if (outcome.kind !== 'succeeded') return { marks: [], thrown: outcome.failure }
+  const { marks, thrown } = Object(outcome.output) as Partial<BatchOutcome>
+  if (!Array.isArray(marks) || thrown === undefined)
+    return { marks: [], thrown: { code: 'BAD_OUTPUT', message: outcome.leftOut?.why ?? 'the batch has no outcome' } }
+  return {
+    marks: marks.map((mark) => (Array.isArray(mark) ? [fromCloneable(mark[0]), mark[1], mark[2]] : null)),
+    thrown,
+  }
+}

@@ -1,0 +1,78 @@
+/** Carries out the `ctx` calls of a batch. It differs from the transport of a single job only in logs and progress. */
+import { encodeValue } from '../../backends/codec.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { Payload } from '../../core/job.ts'
+import { loggedLine } from '../../core/values/log-fields.ts'
+import type { JobLogger } from '../../definitions/job-definition.ts'
+import { storedLogLevel } from '../attempt/attempt.ts'
+import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
+import { InlineTransport } from '../attempt/inline-transport.ts'
+import { createJobLog } from '../attempt/job-log.ts'
+import { lineText } from '../attempt/log-line.ts'
+
+/** A report costs time for each job of the batch, so reports within this interval are merged. */
+const PROGRESS_INTERVAL_MS = 250
+
+export class BatchTransport extends InlineTransport {
+  #log: JobLogger | null = null
+  #progress: Payload | null = null
+  #progressTimer: TimerHandle = null
+
+  constructor(
+    private readonly batch: AttemptOwner,
+    private readonly members: readonly { readonly owner: AttemptOwner }[],
+  ) {
+    super(batch)
+  }
+
+  override get log(): JobLogger {
+    this.#log ??= this.#createLog()
+    return this.#log
+  }
+
+  override async progress(value: unknown): Promise<void> {
+    const { env, job, isOver } = this.batch
+    if (isOver) throw leaseLost(job, 'its batch has ended')
+    this.#progress = encodeValue(value, 'progress', env.payloadBytesMax)
+    if (this.#progressTimer !== null) return
+    const stored = this.#report()
+    this.#progressTimer = env.timers.set(() => this.flushProgress(), PROGRESS_INTERVAL_MS, true)
+    await stored
+  }
+
+  flushProgress(): void {
+    this.batch.env.timers.clear(this.#progressTimer)
+    this.#progressTimer = null
+    if (this.#progress !== null) void this.#report()
+  }
+
+  /** Never rejects: a job whose lease is lost must not fail the other jobs. */
+  #report(): Promise<unknown> {
+    const progress = this.#progress as Payload
+    this.#progress = null
+    const report = async ({ env, job, updates }: AttemptOwner): Promise<void> => {
+      const stored = updates.report(progress)
+      env.onProgress(job, progress)
+      await stored
+    }
+    const owners = this.members.map(({ owner }) => owner)
+    return Promise.allSettled(owners.filter(canWrite).map(report))
+  }
+
+  /** Storing every line with every job would cost the square of the batch size, so a line must name its job. */
+  #createLog(): JobLogger {
+    const { env, job } = this.batch
+    const owners = new Map<unknown, AttemptOwner>(this.members.map(({ owner }) => [owner.job.id, owner]))
+    const child = env.logger.child({ type: job.type, batch_size: owners.size, worker_id: env.workerId })
+    return createJobLog(child, storedLogLevel(env), (level, first, second) => {
+      const line = loggedLine(first, second)
+      const { job_id: id, ...fields } = line.fields
+      const owner = owners.get(id)
+      if (owner === undefined || !canWrite(owner)) return
+      const { attempt } = owner.job
+      owner.updates.log(lineText({ at: env.clock.now(), level, attempt, fields, message: line.message }))
+    })
+  }
+}
+
+const canWrite = ({ isOver, abortedBy }: AttemptOwner): boolean => !isOver && abortedBy?.code !== 'LEASE_LOST'

@@ -1,0 +1,213 @@
+/**
+ * The dispatcher's interface to batches. It buffers the jobs of batch handlers, sizes the claims that fill batches,
+ * starts batches and collects their finished attempts. A worker without batch handlers has no batcher.
+ *
+ * With one queue, the dispatcher's regular claims are simply larger. With several queues, a large claim could spill over
+ * into a queue of single jobs. A regular claim that leaves a batch open is therefore followed by *fill claims*, which
+ * name only that queue. They stop when a batch is full or a single job arrives, so that the other queues get their turn.
+ */
+import type { Ack, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { Handler } from '../../definitions/job-definition.ts'
+import type { AttemptEnvironment } from '../attempt/attempt.ts'
+import type { JobActor, JobHooks } from '../attempt/job-actor.ts'
+import { BatchBuffer } from './batch-buffer.ts'
+import { BatchRun } from './batch-run.ts'
+import { QueueDemand } from './queue-demand.ts'
+
+/** A worker may gather one batch per slot, and at least this many, so that few slots can serve several types or keys. */
+const OPEN_BATCHES_MIN = 8
+
+export interface BatcherOptions {
+  readonly env: AttemptEnvironment
+  /** The most jobs that the store returns for one claim. */
+  readonly claimJobs: number
+  /** False for a worker that stops when its queues are empty. It ignores `maxWait`. */
+  readonly waitsForJobs: boolean
+  readonly concurrency: () => number
+  /** Called when a batch has become ready or an attempt has finished. The dispatcher then calls `takeFinished`. */
+  readonly onChange: () => void
+}
+
+export interface FinishedAttempts {
+  /** An ack is null if the lease is lost. */
+  readonly attempts: { readonly actor: JobActor; readonly ack: Ack | null }[]
+  freedSlots: number
+}
+
+export class Batcher {
+  private readonly buffer = new BatchBuffer()
+  private readonly runs = new Map<JobActor, BatchRun>()
+  private readonly demands = new Map<string, QueueDemand>()
+  /** The queues that are due for fill claims, in order. */
+  private readonly filling = new Set<string>()
+  /** The queues that returned batch jobs in the current claim. */
+  private readonly claimed = new Set<string>()
+  /** True if the current claim filled a batch or returned a job that needs a slot of its own. */
+  private usedSlot = false
+  private finished: FinishedAttempts = { attempts: [], freedSlots: 0 }
+  private readonly abortedEarly = new Set<JobActor>()
+  private timer: TimerHandle = null
+
+  /** Returns null if the worker has no batch handler. */
+  static for(options: BatcherOptions): Batcher | null {
+    return [...options.env.handlers.values()].some(({ batch }) => batch !== undefined) ? new Batcher(options) : null
+  }
+
+  private constructor(private readonly options: BatcherOptions) {}
+
+  /** True if no job waits for its batch to start, and the dispatcher has taken all finished attempts. */
+  get isEmpty(): boolean {
+    return this.buffer.isEmpty && this.finished.attempts.length === 0 && this.runs.size === 0
+  }
+
+  /** The number of batches that wait for a slot. */
+  get readyCount(): number {
+    return this.buffer.readyCount
+  }
+
+  handles(job: ClaimedJob): boolean {
+    return this.options.env.handlers.get(job.type)?.batch !== undefined
+  }
+
+  /** The hooks for the actors of batch jobs. */
+  hooksFrom(hooks: JobHooks): JobHooks {
+    return { ...hooks, onOver: (actor, ack) => this.ended(actor, ack), onAbortedEarly: (actor) => this.aborted(actor) }
+  }
+
+  /** Buffers a claimed job. Returns false if there is no room, and the job must be released. */
+  add(actor: JobActor, now: number): boolean {
+    const { job } = actor
+    const { batch } = this.handlerOf(job)
+    // One claim can return far more batches than expected, for example 500 retries that must each run alone.
+    if (batch === undefined || !this.buffer.hasRoom(2 * this.capacity)) return false
+    const { readyCount } = this.buffer
+    const demand = this.demandOf(job.queue)
+    demand.add(this.buffer.add(actor, this.options.waitsForJobs ? batch : { ...batch, maxWaitMs: 0 }, now))
+    demand.size = batch.size
+    this.claimed.add(job.queue)
+    this.usedSlot ||= this.buffer.readyCount > readyCount
+    return true
+  }
+
+  /** Records a claimed job that does not join a batch. */
+  passed({ queue }: ClaimedJob): void {
+    this.demandOf(queue).addSingle()
+    this.usedSlot = true
+  }
+
+  /** Called after the jobs of a claim were added. `filled` is the queue of a fill claim, and null for a regular claim. */
+  answered({ more, jobs }: ClaimResult, filled: string | null): void {
+    if (filled !== null && (this.usedSlot || jobs.length === 0)) this.filling.delete(filled)
+    if (more) {
+      for (const queue of this.claimed) {
+        this.demandOf(queue).hasBacklog = true
+        if (filled === null) this.filling.add(queue)
+      }
+    } else {
+      for (const queue of filled === null ? this.demands.keys() : [filled]) {
+        this.demandOf(queue).hasBacklog = false
+        this.filling.delete(queue)
+      }
+    }
+    this.claimed.clear()
+    this.usedSlot = false
+    this.closeDue()
+  }
+
+  /** Returns the queue for the next claim if that should be a fill claim, and null otherwise. */
+  nextToFill(): string | null {
+    for (const queue of this.filling) {
+      if (this.buffer.fullest(queue) !== null) return queue
+      this.filling.delete(queue)
+    }
+    return null
+  }
+
+  /** Returns how many jobs of a queue to claim for this many free slots. */
+  claimLimit(queue: string, slots: number): number {
+    const demand = this.demandOf(queue)
+    const batch = this.buffer.fullest(queue)
+    const [size, gathered] = batch === null ? [demand.size, 0] : [batch.size, batch.actors.length]
+    const limit = Math.min(slots * demand.jobsPerSlot, slots * size - gathered, this.options.claimJobs)
+    // Jobs beyond the last full batch would open another one, which may not get its turn to fill.
+    const surplus = gathered + limit > size ? (gathered + limit) % size : 0
+    return limit - surplus
+  }
+
+  /** Starts the next ready batch, and returns its number of jobs. */
+  startReady(now: number): number {
+    const actors = this.buffer.takeReady()
+    this.start(actors, now)
+    return actors.length
+  }
+
+  /** Starts these jobs as one batch, which uses one slot. */
+  start(actors: readonly JobActor[], now: number): void {
+    const [first] = actors
+    if (first === undefined) return
+    const run = new BatchRun(actors, this.handlerOf(first.job))
+    for (const actor of actors) this.runs.set(actor, run)
+    run.start(now)
+  }
+
+  /** Removes and returns the jobs that match and have not started. */
+  takeMatching(matches: (actor: JobActor) => boolean): readonly JobActor[] {
+    const taken = this.buffer.takeMatching(matches)
+    this.closeDue()
+    return taken
+  }
+
+  takeFinished(): FinishedAttempts {
+    if (this.abortedEarly.size > 0) {
+      // Starting an aborted job ends it without a handler call or a slot.
+      const now = this.options.env.clock.monotonic()
+      for (const actor of this.takeMatching((each) => this.abortedEarly.has(each))) actor.start(now)
+      this.abortedEarly.clear()
+    }
+    const { finished } = this
+    this.finished = { attempts: [], freedSlots: 0 }
+    return finished
+  }
+
+  /** A job that is cancelled, or loses its lease, does not wait for its batch to start. */
+  private aborted(actor: JobActor): void {
+    if (this.abortedEarly.size === 0) this.options.onChange()
+    this.abortedEarly.add(actor)
+  }
+
+  private ended(actor: JobActor, ack: Ack | null): void {
+    const run = this.runs.get(actor)
+    this.runs.delete(actor)
+    if (this.finished.attempts.length === 0) this.options.onChange()
+    this.finished.attempts.push({ actor, ack })
+    if (run?.ended(actor) === true) this.finished.freedSlots += 1
+  }
+
+  private closeDue(): void {
+    const { env, onChange } = this.options
+    const now = env.clock.monotonic()
+    const nextAt = this.buffer.closeDue(now, this.capacity, (queue) => this.demandOf(queue).hasBacklog)
+    env.timers.clear(this.timer)
+    const onDue = (): void => {
+      this.closeDue()
+      onChange()
+    }
+    this.timer = nextAt === null ? null : env.timers.set(onDue, Math.ceil(nextAt - now))
+  }
+
+  private get capacity(): number {
+    return Math.max(OPEN_BATCHES_MIN, this.options.concurrency())
+  }
+
+  private demandOf(queue: string): QueueDemand {
+    const demand = this.demands.get(queue) ?? new QueueDemand()
+    this.demands.set(queue, demand)
+    return demand
+  }
+
+  /** Only for jobs that `handles` has accepted. */
+  private handlerOf({ type }: ClaimedJob): Handler<unknown> {
+    return this.options.env.handlers.get(type) as Handler<unknown>
+  }
+}

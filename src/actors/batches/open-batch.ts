@@ -1,0 +1,54 @@
+/** A batch that has not started. Its jobs are leased, and the lease keeper renews their leases while they wait. */
+import type { JobActor } from '../attempt/job-actor.ts'
+
+/** A batch is full when its encoded inputs reach this size, so it exceeds it by less than one input. */
+export const BATCH_BYTES_MAX = 16 * 1024 * 1024
+/** How long a batch may go on filling from a backlog, unless its `maxWait` is longer. */
+const FILL_MS = 250
+/** A nearly empty batch still needs a handler call, so it counts as at least this fraction of a full one. */
+const WEIGHT_MIN = 1 / 16
+
+export class OpenBatch {
+  actors: JobActor[] = []
+  private bytes = 0
+  /** The monotonic time at which the oldest job has waited `maxWait`. */
+  private dueAt = Number.POSITIVE_INFINITY
+  /** The monotonic time at which the batch starts even if the store has more jobs for it. */
+  private filledBy = Number.POSITIVE_INFINITY
+
+  constructor(
+    readonly queue: string,
+    readonly size: number,
+    private readonly maxWaitMs: number,
+  ) {}
+
+  add(actor: JobActor, now: number): void {
+    const { payload, waitedMs = 0, deadlineInMs } = actor.job
+    // Leave the handler at least half of the time until the job's deadline.
+    const waitMaxMs = deadlineInMs === null ? Number.POSITIVE_INFINITY : deadlineInMs / 2
+    this.dueAt = Math.min(this.dueAt, now + Math.min(this.maxWaitMs - waitedMs, waitMaxMs))
+    this.filledBy = Math.min(this.filledBy, now + Math.min(Math.max(this.maxWaitMs, FILL_MS), waitMaxMs))
+    this.bytes += payload.length
+    this.actors.push(actor)
+  }
+
+  /** The jobs of a backlog are all overdue, so a batch that did not wait for further claims would never fill. */
+  startsAt(hasBacklog: boolean): number {
+    return hasBacklog ? this.filledBy : this.dueAt
+  }
+
+  /** How full the batch is: 0 if it is empty, and 1 if it is full. */
+  get weight(): number {
+    const { length } = this.actors
+    return length === 0 ? 0 : Math.min(1, Math.max(WEIGHT_MIN, length / this.size, this.bytes / BATCH_BYTES_MAX))
+  }
+
+  /** Removes and returns the jobs that match. */
+  takeMatching(matches: (actor: JobActor) => boolean): readonly JobActor[] {
+    const taken = this.actors.filter(matches)
+    if (taken.length === 0) return taken
+    this.actors = this.actors.filter((actor) => !matches(actor))
+    for (const { job } of taken) this.bytes -= job.payload.length
+    return taken
+  }
+}

@@ -1,0 +1,75 @@
+/** `handleBatch()`, and the arguments of a batch handler. */
+import { invalidArgument } from '../core/errors.ts'
+import type { JobId } from '../core/job.ts'
+import { type BatchOptions, parseBatch } from './batch-options.ts'
+import {
+  type AppContext,
+  type InlineHandler,
+  type JobContext,
+  type JobContract,
+  type JobLogger,
+  requireDefinition,
+} from './job-definition.ts'
+
+/** One job of a batch. Its outcome is stored when the handler finishes. */
+export interface BatchJob<Input = unknown, Output = unknown> {
+  /** The id of the job. */
+  readonly id: JobId
+  /** The validated input. */
+  readonly input: Input
+  /** Attempt number, starting at 1. */
+  readonly attempt: number
+  /** The `metadata` that the job was enqueued with, or null. */
+  readonly metadata: Readonly<Record<string, unknown>> | null
+  /** The `concurrencyKey` that the job was enqueued with, or null. */
+  readonly concurrencyKey: string | null
+  /** Writes to the worker's log, and stores the line with this job (see `keepLogs`). */
+  readonly log: JobLogger
+  /**
+   * Marks the job as completed. `output` is serialized when the handler finishes, so do not change it before then.
+   * Throws INVALID_STATE if the job is already marked.
+   */
+  complete(...output: undefined extends Output ? [output?: Output] : [output: Output]): void
+  /**
+   * Marks the job as failed, as if a handler for this job alone had thrown `error`. Throws INVALID_STATE if the job is
+   * already marked.
+   */
+  fail(error: unknown): void
+}
+
+/** The second argument of a batch handler. It is the same for inline handlers and handlers in threads. */
+export interface BatchContext<Context = AppContext>
+  extends Pick<JobContext<Context>, 'type' | 'queue' | 'workerId' | 'context' | 'enqueue' | 'publish'> {
+  /**
+   * Aborts when every job of the batch has been aborted, for example by the timeout or by a shutdown. `signal.reason`
+   * is a HoldfastError with the cause.
+   */
+  readonly signal: AbortSignal
+  /** Writes to the worker's log only. Use `job.log` to store a line with a job. */
+  readonly log: JobLogger
+  /** Sets the progress of every job in the batch. */
+  progress(value: unknown): Promise<void>
+}
+
+/** A batch handler, such as the default export of a module for `inThread(job, module, { batch })`. */
+export type BatchFunction<Input = unknown, Output = unknown, Context = AppContext> = (
+  jobs: readonly BatchJob<Input, Output>[],
+  context: BatchContext<Context>,
+) => unknown
+
+/**
+ * Creates an inline handler that receives many jobs in one call, which uses one slot. When the handler returns, the
+ * jobs that it has not marked complete without an output. When it throws, those jobs fail and are retried in smaller
+ * batches. The return value is ignored. Throws INVALID_ARGUMENT or INVALID_DURATION naming the option.
+ */
+export function handleBatch<Input, Parsed, Output, Context = AppContext, Returned = Output>(
+  contract: JobContract<Input, Parsed, Output, Returned>,
+  handler: BatchFunction<NoInfer<Parsed>, NoInfer<Returned>, Context>,
+  options: BatchOptions,
+): InlineHandler<Context> {
+  requireDefinition(contract, 'handleBatch')
+  const by = `handleBatch('${contract.type}')`
+  if (typeof handler !== 'function') throw invalidArgument(by, 'expected a function')
+  const run = handler as unknown as InlineHandler<Context>['run']
+  return { kind: 'inline', contract: contract as JobContract, run, batch: parseBatch(options, by) }
+}

@@ -1,0 +1,47 @@
+/** Validates the batch options of `handleBatch()` and `inThread()`. */
+import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import { parseFlag, parseInteger, refuseUnknown } from '../core/options/config.ts'
+import { type Duration, parseDuration } from '../core/time/duration.ts'
+
+/** How a worker groups jobs into batches. */
+export interface BatchOptions {
+  /** Maximum number of jobs in one batch, 1 to 10,000. A batch is also full when its inputs total 16 MiB. */
+  readonly size: number
+  /**
+   * How long the oldest job waits for a batch to fill, counted from when that job became ready. Default 0, which runs
+   * the jobs that are ready now. Maximum 1 hour.
+   */
+  readonly maxWait?: Duration
+  /** Gives all jobs of a batch the same `concurrencyKey`. Jobs without a key are batched together. Default false. */
+  readonly byKey?: boolean
+}
+
+/** Validated batch options. */
+export interface BatchSettings {
+  readonly size: number
+  readonly maxWaitMs: number
+  readonly byKey: boolean
+}
+
+const OPTIONS = new Set(['size', 'maxWait', 'byKey'])
+const SIZE_MAX = 10_000
+const WAIT_MS_MAX = 3_600_000
+
+/** `field` names the options object in errors. Throws INVALID_ARGUMENT or INVALID_DURATION. */
+export function parseBatch(options: BatchOptions, field: string): BatchSettings {
+  refuseUnknown(options, OPTIONS, field)
+  const size = parseInteger(options.size, `${field}.size`, 1, SIZE_MAX)
+  const maxWaitMs = options.maxWait === undefined ? 0 : parseDuration(options.maxWait, `${field}.maxWait`)
+  if (maxWaitMs > WAIT_MS_MAX)
+    throw invalidArgument(`${field}.maxWait`, `expected at most 1h; got ${maxWaitMs} ms`, { max: WAIT_MS_MAX })
+  return Object.freeze({ size, maxWaitMs, byKey: parseFlag(options.byKey, `${field}.byKey`) })
+}
+
+/** A partition has only one running job at a time, so its consecutive jobs cannot form a batch. */
+export function batchInTopic(type: string, topic: string): HoldfastError {
+  return new HoldfastError(
+    'UNSUPPORTED',
+    `batch: jobs of type '${type}' are in the topic '${topic}', which runs the jobs of a partition one at a time. Use an ordinary queue, or a stream consumer for ordered batches`,
+    { details: { field: 'batch', type, topic } },
+  )
+}

@@ -1,0 +1,34 @@
+/** Calls a batch handler in a thread or process. `module-runner.ts` sends the outcome as the output of the run. */
+import { type BatchItem, type BatchOutcome, callBatch, type Mark } from '../src/actors/batches/batch-arguments.ts'
+import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
+import type { Failure } from '../src/core/job.ts'
+import type { JobContext } from '../src/definitions/job-definition.ts'
+import { failureIn, inputOf, readOutput, requireBefore } from './run-values.ts'
+
+/** A job whose input is corrupt, or whose deadline has passed, fails without reaching the handler. */
+export async function runBatch(
+  handler: Parameters<typeof callBatch>[0],
+  messages: readonly ItemMessage[],
+  context: JobContext<unknown>,
+): Promise<BatchOutcome> {
+  const items: BatchItem[] = []
+  const rejections = messages.map(([id, attempt, metadata, concurrencyKey, input, isEncoded, startBefore]) => {
+    try {
+      requireBefore(startBefore)
+      items.push({ id, attempt, metadata, concurrencyKey, input: inputOf({ input, isEncoded }) })
+      return null
+    } catch (error) {
+      return failureIn(error)
+    }
+  })
+  const { marks, thrown } = items.length === 0 ? NOT_CALLED : await callBatch(handler, items, context, failureIn)
+  const remaining = marks.values()
+  const markOf = (rejection: Failure | null): Mark | null =>
+    rejection === null ? sendableMark(remaining.next().value ?? null) : [undefined, rejection]
+  return { marks: rejections.map(markOf), thrown }
+}
+
+const NOT_CALLED: BatchOutcome = { marks: [], thrown: null }
+
+const sendableMark = (mark: Mark | null): Mark | null =>
+  mark === null || mark[1] !== undefined ? mark : readOutput(mark[0])

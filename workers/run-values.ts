@@ -1,0 +1,59 @@
+/** Converts the input, output and error of a job in a handler thread or process. Single jobs and batches share it. */
+import type { RunRequest } from '../src/actors/pool/run-message.ts'
+import { sharedMonotonic, systemClock } from '../src/core/clock.ts'
+import { HoldfastError } from '../src/core/errors.ts'
+import { toFailure } from '../src/core/failure.ts'
+import type { Failure } from '../src/core/job.ts'
+import { retryDelay } from '../src/core/time/retry-delay.ts'
+import { type LeftOut, salvage } from '../src/core/values/serializable-output.ts'
+import { fromCloneable } from '../src/core/values/structured-clone.ts'
+import { sendable } from './clonable.ts'
+
+/** Throws if the job's deadline has passed. The main thread may be too busy to report it. */
+export function requireBefore(startBefore: number | null): void {
+  if (startBefore !== null && sharedMonotonic() >= startBefore)
+    throw new HoldfastError('DEADLINE_EXCEEDED', "the job's deadline passed before its handler started")
+}
+
+/** Distinguishes a corrupt input from an error of the handler. */
+class NotDecoded extends HoldfastError {
+  readonly #brand = true
+
+  /** Unlike `instanceof`, this runs no code of a thrown proxy. */
+  static is(thrown: unknown): boolean {
+    return typeof thrown === 'object' && thrown !== null && #brand in thrown
+  }
+}
+
+/** Parses JSON directly, so that threads need not load the codec. */
+export function inputOf({ input, isEncoded }: Pick<RunRequest, 'input' | 'isEncoded'>): unknown {
+  if (!isEncoded) return fromCloneable(input)
+  try {
+    return JSON.parse(input as string)
+  } catch (cause) {
+    throw new NotDecoded('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
+  }
+}
+
+/** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
+export function readOutput(output: unknown): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
+  try {
+    return [sendable(output, 'output')]
+  } catch {
+    return readSalvaged(output)
+  }
+}
+
+function readSalvaged(output: unknown): readonly [output: unknown, failure: undefined, leftOut: LeftOut | null] {
+  const { value, leftOut } = salvage(output)
+  try {
+    return [sendable(value, 'output'), undefined, leftOut]
+  } catch (error) {
+    return [undefined, undefined, { why: toFailure(error).message, isAll: true }]
+  }
+}
+
+export function failureIn(error: unknown): Failure {
+  const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
+  return NotDecoded.is(error) ? { ...failure, code: 'BAD_PAYLOAD' } : failure
+}
