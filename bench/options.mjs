@@ -20,6 +20,7 @@ const OURS = [
   ...EVERYWHERE,
   ...STEPS,
   'enqueue-unique',
+  'thread-batch',
   'ordered',
   'schedules',
   'stream',

@@ -137,6 +137,9 @@ ${failures.join('\n')}
 | permanent, deadline | Dead-lettered immediately |
 | cancelled | Cancelled |
 
+\`BATCH_FAILED\` is retryable. It replaces a permanent error that a [batch handler](../guides/batches.md#poison-jobs) throws
+for several jobs, because the error does not say which job caused it. The original failure is stored as its \`cause\`.
+
 \`PARENT_FAILED\` and \`PARENT_LOST\` apply to jobs with [dependencies](../guides/dependencies.md) that never ran.
 \`PARENT_FAILED\` names the parent that failed, and \`PARENT_LOST\` names a parent that no longer exists.
 `

@@ -35,6 +35,7 @@ import { snapshotSuite } from '../results/snapshot.suite.ts'
 import { Child } from '../support/child.ts'
 import { withoutHints } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
+import { batchSuite } from './batch.suite.ts'
 import { cancelSuite } from './cancel.suite.ts'
 import { consumeSuite } from './consume.suite.ts'
 import { consumerProtectionSuite } from './consumer-protection.suite.ts'
@@ -125,6 +126,7 @@ const SUITES = [
   fairSuite,
   keyLimitsSuite,
   keyClientSuite,
+  batchSuite,
   unknownTypeSuite,
   topicSuite,
   streamSuite,

@@ -297,6 +297,10 @@ export const MUTANTS = [
     suite: 'test/conformance/key-limits.suite.ts',
   },
 
+  // Batches
+  { guard: 'one-aborted-job-does-not-abort-its-batch', change: 'false', test: 'test/runtime/batches.test.ts' },
+  { guard: 'batch-error-is-never-permanent', change: 'true', test: 'test/pool/batches.test.ts' },
+
   // Transactions
   { guard: 'enqueue-requires-open-transaction', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
   { guard: 'sqlite-transaction-checks-database', change: 'drop', test: 'test/transactional/synchronous.test.ts' },
