@@ -103,7 +103,7 @@ An "abort reason" is the value of \`ctx.signal.reason\` in a handler that was ab
 | Category | What to do |
 |---|---|
 | caller | Fix the calling code or its configuration. |
-| conflict | Check the state of the job. It does not allow this operation. |
+| conflict | Check the job, because its current state does not allow this operation. |
 | lost | Stop working on the job. Another worker may have claimed it. |
 | unavailable | Retry later, or check the store. |
 | handler | Check the handler. |
@@ -177,7 +177,7 @@ ACL SETUSER holdfast on >PASSWORD ${aclRules('default', always)}
 ${others.map((name) => `- Add \`+${name}\` for ${CONDITIONAL[name]}.`).join('\n')}
 
 \`INFO\` is the only listed command in Redis's \`@dangerous\` category. Holdfast uses it to identify the server. Holdfast also
-runs \`CONFIG GET appendfsync\`. If that command is denied, it assumes that \`durability\` is \`everysec\`.
+runs \`CONFIG GET appendfsync\`. If that command is denied, Holdfast assumes that \`durability\` is \`everysec\`.
 `
 }
 

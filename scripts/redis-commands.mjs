@@ -25,7 +25,7 @@ export const CONDITIONAL = {
   rename: 'a topic that was a queue before',
   select: 'a database other than 0',
   wait: '`waitReplicas`',
-  zlexcount: 'topics, and for jobs that wait for others',
+  zlexcount: 'topics, and for jobs with dependencies',
 }
 
 /** Returns the sorted command names in ACL syntax, such as `config|get`. */

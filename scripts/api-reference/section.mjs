@@ -172,6 +172,9 @@ export function sectionOf(declaration, linkTo) {
     const inherited = bases.flatMap((base) =>
       [module.find(base.expression.name) ?? [], referencesIn(module, base)].flat(),
     )
+    // An array inherits nothing from the type of its elements.
+    const isArray = bases.some(({ expression }) => expression.name === 'ReadonlyArray')
+    const inheritance = `${isArray ? 'A read-only array of' : 'Inherits members from'} ${links(inherited)}.`
     const rows = membersOf(declaration)
       .filter((each) => !isMethod(declaration, each))
       .flatMap((each) => rowsOf(each))
@@ -180,7 +183,7 @@ export function sectionOf(declaration, linkTo) {
         ? code([head, parents.join(', ')].filter(Boolean).join(' extends '))
         : '',
       module.docOf(node),
-      inherited.length === 0 ? '' : `Inherits fields and methods. See ${links(inherited)}.`.replace(/, (?=\[)/g, ',\n'),
+      inherited.length === 0 ? '' : inheritance.replace(/, (?=\[)/g, ',\n'),
       rows.length === 0 ? '' : table(rows),
       ...[...methodsOf(declaration)].flatMap(([call, all]) => [`### \`${call}()\``, ...overloads(call, all)]),
     ]
