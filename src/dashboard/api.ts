@@ -5,6 +5,7 @@
 
 import type { QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
 import type { JobState } from '../core/job.ts'
+import type { KeyInfo } from '../definitions/key-policy.ts'
 import type { GroupInfo, StreamInfo } from '../definitions/stream.ts'
 import type { PartitionInfo } from '../definitions/topic.ts'
 import type { ScheduleInfo } from '../schedules/schedule-info.ts'
@@ -161,6 +162,8 @@ export interface QueueDetail extends ApiResponse {
   readonly verdicts: readonly Finding[]
   /** Null if the store does not support limits. */
   readonly usage: QueueUsage | null
+  /** Whether `GET queues/:queue/keys` is available. False for topics, and if the store does not support limits. */
+  readonly supportsKeys: boolean
   readonly workers: readonly WorkerInfo[]
   readonly types: readonly {
     readonly type: string
@@ -177,6 +180,30 @@ export interface QueueUpdate {
   readonly paused?: boolean
   readonly reason?: string
   readonly limits?: Readonly<Record<string, unknown>>
+}
+
+export interface KeyRow extends KeyInfo {
+  /** True if `redact` changed the key. `key` then does not identify it in a filter or an update. */
+  readonly isRedacted: boolean
+}
+
+/** `GET queues/:queue/keys` */
+export interface QueueKeys extends ApiResponse {
+  /** The keys with the most waiting and running jobs, followed by other paused keys. */
+  readonly keys: readonly KeyRow[]
+  /** The number of keys that were read from the store. */
+  readonly read: number
+  /** True if the queue has more keys than were read, or the store examined only the front of the backlog. */
+  readonly isPartial: boolean
+}
+
+/** `POST queues/:queue/keys`. Without `forMs`, a pause lasts until the key is resumed. */
+export interface KeyUpdate {
+  readonly requestId: string
+  readonly key: string
+  readonly paused: boolean
+  readonly reason?: string
+  readonly forMs?: number
 }
 
 /** `GET workers` */

@@ -1,7 +1,7 @@
 /** Checks that the dashboard reports the same data on every backend. */
 import { defineJob, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { Overview, Queues } from '#dist/src/dashboard/api.js'
+import type { Overview, QueueKeys, Queues } from '#dist/src/dashboard/api.js'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventually } from '../support/event.ts'
 
@@ -9,6 +9,17 @@ const send = defineJob<{ isBad: boolean }>('send', { queue: 'mail' })
 
 export function dashboardSuite({ harness }: SuiteContext): void {
   describe('dashboard', () => {
+    it('lists the busiest concurrency keys', async () => {
+      const hf = await harness().connect()
+      for (const concurrencyKey of ['a', 'b', 'b']) await hf.enqueue(send, { isBad: false }, { concurrencyKey })
+      await hf.pause('mail', { key: 'a' })
+      const response = await hf.dashboard()(new Request('http://localhost/api/queues/mail/keys'))
+      expect(((await response.json()) as QueueKeys).keys).toMatchObject([
+        { key: 'b', waiting: 2, blockedBy: null },
+        { key: 'a', waiting: 1, blockedBy: 'paused' },
+      ])
+    })
+
     it('reports job counts, throughput and findings', async () => {
       const hf = await harness().connect()
       const handler = hf.dashboard()

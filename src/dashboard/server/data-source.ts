@@ -7,7 +7,8 @@ import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs }
 import type { AttemptRecord, JobDetail, JobId } from '../../core/job.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
-import type { QueuePolicyOptions } from '../../definitions/queue-policy.ts'
+import type { KeyListOptions, KeyPage } from '../../definitions/key-policy.ts'
+import type { PauseOptions, QueuePolicyOptions, ResumeOptions } from '../../definitions/queue-policy.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import type { StreamInfo } from '../../definitions/stream.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
@@ -37,8 +38,9 @@ export interface ClientMethods {
   retryNow(id: JobId): Promise<void>
   signal(id: JobId, name: string, value?: unknown, options?: { readonly key?: string }): Promise<string>
   steps(id: JobId): Promise<readonly StepRecord[]>
-  pause(queue: string, note?: { readonly by?: string; readonly reason?: string }): Promise<void>
-  resume(queue: string): Promise<void>
+  pause(queue: string, options?: PauseOptions): Promise<void>
+  resume(queue: string, options?: ResumeOptions): Promise<void>
+  keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
   setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
   policies(): Promise<readonly QueuePolicy[]>
   workers(): Promise<readonly WorkerInfo[]>

@@ -18,6 +18,7 @@ import { overviewRoutes } from './overview/overview.ts'
 import { fileOf, pageAt } from './page-files.ts'
 import { firstData } from './preload.ts'
 import { isUnder, publicPathOf } from './public-path.ts'
+import { keyRoutes } from './queues/key-routes.ts'
 import { queueRoutes } from './queues/queue-routes.ts'
 import { errorResponse, errorResponseFor, reply } from './reply.ts'
 import { Router } from './router.ts'
@@ -150,6 +151,7 @@ export function routesOf(source: DataSource): Routes {
     ...SESSION_ROUTES,
     ...overviewRoutes(cache),
     ...queueRoutes(cache, requests),
+    ...keyRoutes(cache, requests),
     ...scheduleRoutes(cache, requests),
     ...streamRoutes(source),
     ...JOB_ROUTES,

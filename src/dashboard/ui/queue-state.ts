@@ -17,7 +17,7 @@ export interface QueueState {
 const GROWTH_MIN = 0.05
 
 const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextStep: string]>> = {
-  paused: ['paused', 'No jobs start until the queue is resumed.'],
+  paused: ['paused', 'No jobs start while the queue is paused.'],
   no_worker: ['no live worker', 'Start a worker for this queue.'],
   no_handler: ['missing handler', 'Deploy a worker that has the handler.'],
   crowded_out: ['no free slots', 'Raise the concurrency of the workers, or give this queue its own workers.'],
@@ -52,7 +52,8 @@ function normalState(queue: QueueRow, nowMs: number): QueueState {
     const { pause } = policy
     const since = pause === undefined ? '' : ` for ${age(nowMs - pause.since)}`
     const by = pause?.by ? ` by ${pause.by}` : ''
-    return state('quiet', 'paused', `Paused${since}${by}${pause?.reason ? `: “${pause.reason}”` : ''}.`)
+    const end = pause?.until === undefined ? '' : ` Resumes in ${span(Math.max(0, pause.until - nowMs))}.`
+    return state('quiet', 'paused', `Paused${since}${by}${pause?.reason ? `: “${pause.reason}”` : ''}.${end}`)
   }
   if (ready.count > 0 && workers === 0) return state('quiet', 'no live worker', 'No live worker serves this queue.')
   if (ready.count > 0 && policy.maxInFlight !== null && counts.running.count >= policy.maxInFlight)

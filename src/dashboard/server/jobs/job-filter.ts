@@ -65,8 +65,8 @@ const hasText =
   (job) => {
     const text = expected.toLowerCase()
     return (
-      [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.lastFailure?.message].some((value) =>
-        contains(value, text),
+      [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.deduplication?.key, job.lastFailure?.message].some(
+        (value) => contains(value, text),
       ) || Object.values(job.metadata ?? {}).some((value) => contains(textOf(value), text))
     )
   }
@@ -83,7 +83,8 @@ export function matches(filter: JobFilter, shown: (job: JobRecord) => JobRecord 
     states !== undefined && ((job) => states.includes(job.state)),
     queue !== undefined && ((job) => job.queue === queue),
     type !== undefined && ((job) => job.type === type),
-    key !== undefined && ((job) => job.concurrencyKey === key || job.idempotencyKey === key),
+    key !== undefined &&
+      ((job) => job.concurrencyKey === key || job.idempotencyKey === key || job.deduplication?.key === key),
     worker !== undefined && ((job) => job.workerId === worker),
     meta !== undefined &&
       ((job) => Object.entries(meta).every(([name, value]) => textOf(job.metadata?.[name] ?? '') === value)),

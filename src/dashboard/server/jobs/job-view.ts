@@ -19,8 +19,7 @@ export function redactFailure(failure: Failure, type: string, redact: Redact): F
   return { code: failure.code, message: typeof shown === 'string' ? shown : HIDDEN }
 }
 
-const redactKey = (key: string | null, type: string, redact: Redact): string | null => {
-  if (key === null) return null
+export function redactKey(key: string, type: string, redact: Redact): string {
   const shown = redact(key, { type, part: 'key' })
   return typeof shown === 'string' ? shown : HIDDEN
 }
@@ -32,12 +31,15 @@ function redactMetadata({ metadata, type }: JobRecord, redact: Redact): JobRecor
 }
 
 export function redactRecord<Job extends JobRecord>(job: Job, redact: Redact): Job {
-  const { type, lastFailure, progress } = job
+  const { type, lastFailure, progress, idempotencyKey, concurrencyKey, deduplication } = job
   return {
     ...job,
     metadata: redactMetadata(job, redact),
-    idempotencyKey: redactKey(job.idempotencyKey, type, redact),
-    concurrencyKey: redactKey(job.concurrencyKey, type, redact),
+    idempotencyKey: idempotencyKey === null ? null : redactKey(idempotencyKey, type, redact),
+    concurrencyKey: concurrencyKey === null ? null : redactKey(concurrencyKey, type, redact),
+    ...(deduplication !== undefined && {
+      deduplication: { ...deduplication, key: redactKey(deduplication.key, type, redact) },
+    }),
     lastFailure: lastFailure === null ? null : redactFailure(lastFailure, type, redact),
     progress: progress === null ? null : jsonable(redact(progress, { type, part: 'progress' })),
   }
@@ -115,13 +117,19 @@ function pairsOf(job: JobRecord, shown: JobRecord): readonly Pair[] {
     [first(message(job)), first(message(shown))],
     [job.concurrencyKey ?? '', shown.concurrencyKey ?? ''],
     [job.idempotencyKey ?? '', shown.idempotencyKey ?? ''],
+    [job.deduplication?.key ?? '', shown.deduplication?.key ?? ''],
   ]
   return pairs.filter(([before, after]) => before !== '' && before !== after)
 }
+
+/** These fields hold no user data. A short key such as `7` would otherwise corrupt them. */
+const STRUCTURAL = new Set(['id', 'jobId', 'holders', 'kind', 'state'])
 
 function replaced(value: unknown, pairs: readonly Pair[]): unknown {
   if (typeof value === 'string') return pairs.reduce((text, [from, to]) => text.replaceAll(from, () => to), value)
   if (Array.isArray(value)) return value.map((item) => replaced(item, pairs))
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaced(item, pairs)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [key, STRUCTURAL.has(key) ? item : replaced(item, pairs)]),
+  )
 }

@@ -93,9 +93,10 @@ function paused(row: QueueRow, nowMs: number): WeightedFinding {
   const since = pause === undefined ? '' : ` for ${span(nowMs - pause.since)}`
   const by = pause?.by ? ` by ${pause.by}` : ''
   const reason = pause?.reason ? `: “${pause.reason}”` : ''
+  const end = pause?.until === undefined ? '' : `; resumes in ${span(Math.max(0, pause.until - nowMs))}`
   return {
     ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: queue, weight: ready.count },
-    text: `paused${since}${by}${reason}; ${backlog(row)}`,
+    text: `paused${since}${by}${reason}${end}; ${backlog(row)}`,
     acts: [{ kind: 'resume', queue }, viewQueue(queue)],
   }
 }

@@ -11,6 +11,7 @@ import { canView, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
 import { redactRecord, rowOf } from '../jobs/job-view.ts'
 import { findingsOf } from '../overview/findings.ts'
 import { byQueue, chartsOf, failedIn, finishedIn, rounded, stepsUntil, typesIn } from '../overview/series-sum.ts'
+import { keyRedactor } from './key-redaction.ts'
 import { queueRows, type Snapshot } from './queue-rows.ts'
 
 export const HOUR_MS = 3_600_000
@@ -84,7 +85,7 @@ async function findingsAbout(queues: readonly QueueRow[], snapshot: Snapshot, ca
   return findingsOf({ ...snapshot, queues, topics, schedules: [], leasedBy: () => 0 })
 }
 
-function queueIn({ params: { queue = '' }, access }: RouteContext): string {
+export function queueIn({ params: { queue = '' }, access }: RouteContext): string {
   if (canView(access, queue)) return queue
   throw new HoldfastError('FORBIDDEN', `you do not have permission to view queue ${queue}`, { details: { queue } })
 }
@@ -97,9 +98,12 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
   const findings = await findingsAbout(rows, snapshot, cache)
   const own = byQueue(minutes).get(queue) ?? []
   const steps = stepsUntil(nowMs, 60_000, HOUR_MS)
+  const isTopic = (await cache.topics.latest()).value.some(({ topic }) => topic === queue)
+  const fullKeys = usage?.fullKeys.length ? usage.fullKeys.map(await keyRedactor(ctx, queue, snapshot)) : []
   return {
     nowMs,
-    usage,
+    usage: usage && { ...usage, fullKeys },
+    supportsKeys: usage !== null && !isTopic,
     queue: rows.find((row) => row.queue === queue) ?? emptyRow(queue, snapshot),
     verdicts: findings.filter(({ subject }) => subject === queue),
     workers: workers.filter(({ queues }) => queues.includes(queue)),

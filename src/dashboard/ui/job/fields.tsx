@@ -18,6 +18,7 @@ const LINKS: Readonly<Partial<{ [Name in keyof Record]: (value: string) => strin
   queue: (queue) => path('queues', queue),
   type: (type) => `/jobs?type=${encodeURIComponent(type)}`,
   replayOf: jobPath,
+  followUpOf: jobPath,
   workerId: (worker) => `/jobs?worker=${encodeURIComponent(worker)}`,
   concurrencyKey: (key) => `/jobs?key=${encodeURIComponent(key)}`,
 }

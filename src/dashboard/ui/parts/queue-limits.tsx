@@ -14,14 +14,14 @@ import { showToast } from './toast.tsx'
 const THROTTLE_REASONS: Readonly<Record<ThrottleCount['reason'], string>> = {
   IN_FLIGHT_EXCEEDED: 'by the concurrency limit',
   RATE_EXCEEDED: 'by the rate limit',
-  KEY_LIMIT_EXCEEDED: 'by the per-key concurrency limit',
+  KEY_LIMIT_EXCEEDED: 'by the limit or pause of a key',
   ENQUEUE_RATE_EXCEEDED: 'by the enqueue rate limit',
 }
 
 const rateText = (rate: RateLimit | null): string =>
   rate === null ? 'no limit' : `${number(rate.limit)} every ${span(rate.perMs)}`
 
-export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail }) {
+export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail: QueueDetail }) {
   const { policy } = queue
   if (usage === null)
     return (
@@ -42,6 +42,12 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
       text: policy.maxPerKey === null ? 'no limit' : number(policy.maxPerKey),
       used: null,
     },
+    ...(supportsKeys
+      ? [
+          { name: 'Rate limit per key', text: rateText(policy.ratePerKey ?? null), used: null },
+          { name: 'Fair across keys', text: policy.fair === true ? 'on' : 'off', used: null },
+        ]
+      : []),
     { name: 'Enqueue rate limit', text: rateText(policy.enqueueRate), used: null },
   ]
   return (
@@ -56,7 +62,7 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
         {rows.map(({ name, text, used }) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd class={text === 'no limit' ? 'muted' : undefined}>
+            <dd class={text === 'no limit' || text === 'off' ? 'muted' : undefined}>
               {used !== null && <progress value={used} max={1} aria-label={name} />}
               {text}
             </dd>
@@ -66,8 +72,8 @@ export function QueueLimits({ detail: { queue, usage } }: { detail: QueueDetail 
       {usage.fullKeys.length > 0 && (
         <p>
           {plural(usage.fullKeys.length, 'key')} at the limit, and {plural(usage.parked, 'job')} blocked:{' '}
-          {usage.fullKeys.slice(0, 12).map((key) => (
-            <code key={key} class="chip">
+          {usage.fullKeys.slice(0, 12).map((key, index) => (
+            <code key={index} class="chip">
               <Text>{key}</Text>
             </code>
           ))}

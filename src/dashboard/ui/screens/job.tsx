@@ -14,6 +14,7 @@ import { Neighbours } from '../job/neighbours.tsx'
 import { Progress } from '../job/progress.tsx'
 import { Steps } from '../job/steps.tsx'
 import { Copy } from '../parts/copy.tsx'
+import { JobLink } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
@@ -55,7 +56,7 @@ function JobLoader({ id }: { id: JobId }) {
 
 function Screen({ job: detail }: { job: Job }) {
   const { job, way } = detail
-  const { id, type, state, createdAt } = job
+  const { id, type, state, createdAt, deduplication, followUpOf } = job
   return (
     <div class="job">
       <ScreenHeader
@@ -71,6 +72,19 @@ function Screen({ job: detail }: { job: Job }) {
               <Text>{id}</Text>
             </span>
             <Copy what="the job ID" text={id} /> enqueued <Time at={createdAt} />
+            {deduplication !== undefined && (
+              <>
+                , {deduplication.kind === 'debounce' ? 'debounce' : 'unique'} key{' '}
+                <span class="id">
+                  <Text>{deduplication.key}</Text>
+                </span>
+              </>
+            )}
+            {followUpOf !== undefined && (
+              <>
+                , follow-up of <JobLink id={followUpOf} />
+              </>
+            )}
           </>
         }
       >

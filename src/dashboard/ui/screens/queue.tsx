@@ -20,6 +20,7 @@ import { WorkerRows } from '../parts/worker-rows.tsx'
 import { queueState } from '../queue-state.ts'
 import { isAllowed, mutate, useResource } from '../requests.ts'
 import { go, jobPath, path, type ScreenProps, to } from '../routes.ts'
+import { Keys } from './queue-keys.tsx'
 
 const EVERY_MS = 2_000
 const JOBS_EVERY_MS = 5_000
@@ -44,6 +45,7 @@ export function QueueScreen({ params }: ScreenProps) {
             <div class="charts">
               <LazyChart title="Throughput" data={detail.chart} format={rate} unit="/s" />
             </div>
+            {detail.supportsKeys && <Keys queue={name} />}
             <div class="columns is-two">
               <QueueLimits detail={detail} />
               <section>

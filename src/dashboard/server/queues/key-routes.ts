@@ -1,0 +1,108 @@
+/** The routes that list, pause and resume the concurrency keys of a queue. */
+import { invalidArgument } from '../../../core/errors.ts'
+import { refuseUnknown } from '../../../core/options/config.ts'
+import type { KeyInfo } from '../../../definitions/key-policy.ts'
+import { parseKey } from '../../../definitions/queue-policy.ts'
+import type { KeyRow, QueueKeys } from '../../api.ts'
+import type { DashboardCache } from '../cache.ts'
+import type { RouteContext, Routes } from '../context.ts'
+import type { DataSource } from '../data-source.ts'
+import type { RequestDeduplicator } from '../idempotent-requests.ts'
+import { requireAbility } from '../jobs/job-access.ts'
+import { SharedQuery } from '../shared-query.ts'
+import { keyRedactor } from './key-redaction.ts'
+import { queueIn, snapshotOf } from './queue-routes.ts'
+
+const READ_MAX = 500
+/** A store may return short pages, so the number of pages has its own limit. */
+const PAGES_MAX = 5
+const ROWS_MAX = 20
+/** Slightly shorter than the UI's polling interval of 5 s. */
+const EVERY_MS = 4_000
+const CACHED_QUEUES_MAX = 100
+const BODY_FIELDS = new Set(['requestId', 'key', 'paused', 'reason', 'forMs'])
+
+interface Busiest {
+  readonly keys: readonly KeyInfo[]
+  readonly read: number
+  readonly isPartial: boolean
+}
+
+export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator): Routes {
+  const queries = new Map<string, SharedQuery<Busiest>>()
+  const queryOf = (source: DataSource, queue: string): SharedQuery<Busiest> => {
+    const load = (): Promise<Busiest> => readBusiest(source, queue)
+    const query = queries.get(queue) ?? new SharedQuery(load, EVERY_MS, () => source.now())
+    queries.set(queue, query)
+    for (const oldest of queries.keys()) if (queries.size > CACHED_QUEUES_MAX) queries.delete(oldest)
+    return query
+  }
+  return {
+    'GET queues/:queue/keys': async (ctx): Promise<QueueKeys> => {
+      const queue = queueIn(ctx)
+      const { keys, read, isPartial } = (await queryOf(ctx.source, queue).latest()).value
+      if (keys.length === 0) return { nowMs: cache.now(), keys: [], read, isPartial }
+      const redact = await keyRedactor(ctx, queue, await snapshotOf(cache, ctx.access))
+      return { nowMs: cache.now(), keys: keys.map((info) => rowOf(info, redact(info.key))), read, isPartial }
+    },
+    'POST queues/:queue/keys': async (ctx) => {
+      const queue = queueIn(ctx)
+      requireAbility(ctx, 'pause')
+      refuseUnknown(ctx.body, BODY_FIELDS, 'body')
+      const key = parseKey(ctx.body?.key)
+      await requests.once(ctx, ['key', queue, key], () => updateKey(ctx, queue, key))
+      queries.get(queue)?.invalidate()
+      return { nowMs: cache.now(), outcome: 'done' }
+    },
+  }
+}
+
+async function readBusiest(source: DataSource, queue: string): Promise<Busiest> {
+  const found = new Map<string, KeyInfo>()
+  let cursor: string | null = null
+  let isPartial = false
+  for (let pages = 0; pages < PAGES_MAX && found.size < READ_MAX; pages += 1) {
+    const page = await source.keys(queue, { limit: READ_MAX - found.size, cursor })
+    for (const info of page.keys) found.set(info.key, info)
+    isPartial ||= page.isPartial
+    cursor = page.cursor
+    if (cursor === null) break
+  }
+  const sorted = [...found.values()].sort(busiestFirst)
+  // A paused key is listed even if it is not busy, so that users can resume it.
+  const paused = sorted.slice(ROWS_MAX).filter(({ pause }) => pause !== null)
+  return {
+    keys: [...sorted.slice(0, ROWS_MAX), ...paused.slice(0, ROWS_MAX)],
+    read: found.size,
+    isPartial: isPartial || cursor !== null,
+  }
+}
+
+const busiestFirst = (a: KeyInfo, b: KeyInfo): number =>
+  b.waiting + b.running - (a.waiting + a.running) || (a.key < b.key ? -1 : 1)
+
+function rowOf(info: KeyInfo, shown: string): KeyRow {
+  const { key, pause } = info
+  if (shown === key) return { ...info, isRedacted: false }
+  const reason = pause?.reason?.replaceAll(key, () => shown) ?? null
+  return { ...info, key: shown, isRedacted: true, pause: pause && { ...pause, reason } }
+}
+
+async function updateKey({ source, access, audit, body }: RouteContext, queue: string, key: string): Promise<void> {
+  const { paused, reason, forMs } = body ?? {}
+  if (typeof paused !== 'boolean') throw invalidArgument('paused', 'expected true or false')
+  if (reason !== undefined && typeof reason !== 'string') throw invalidArgument('reason', 'expected a string')
+  if (forMs !== undefined && (typeof forMs !== 'number' || !Number.isInteger(forMs) || forMs < 1))
+    throw invalidArgument('forMs', 'expected a positive integer of milliseconds')
+  if (!paused && (reason !== undefined || forMs !== undefined))
+    throw invalidArgument(forMs === undefined ? 'reason' : 'forMs', 'it applies only with paused: true. Remove it')
+  if (paused)
+    await source.pause(queue, {
+      key,
+      ...(access.name !== null && { by: access.name }),
+      ...(reason !== undefined && { reason }),
+      ...(forMs !== undefined && { for: forMs }),
+    })
+  else await source.resume(queue, { key })
+  audit({ action: paused ? 'pause-key' : 'resume-key', subject: `${queue}/${key}` })
+}

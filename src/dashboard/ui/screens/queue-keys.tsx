@@ -1,0 +1,161 @@
+/** The section of the queue screen that lists the busiest concurrency keys, and pauses or resumes them. */
+import { signal } from '@preact/signals'
+import type { KeyRow, KeyUpdate, QueueKeys } from '../../api.ts'
+import { ActionButton } from '../parts/action-button.tsx'
+import { openDialog } from '../parts/dialog.tsx'
+import { count, number, plural, span } from '../parts/format.ts'
+import { Loaded } from '../parts/notice.tsx'
+import { type Column, None, RowLink, Table } from '../parts/table.tsx'
+import { Text } from '../parts/text.tsx'
+import { Time } from '../parts/time.tsx'
+import { showToast } from '../parts/toast.tsx'
+import { isAllowed, mutate, useResource } from '../requests.ts'
+import { path } from '../routes.ts'
+
+const EVERY_MS = 5_000
+const DURATIONS = [
+  ['', 'Until it is resumed'],
+  ['300000', '5 minutes'],
+  ['3600000', '1 hour'],
+  ['86400000', '24 hours'],
+] as const
+
+const apiPath = (queue: string): string => `${path('queues', queue).slice(1)}/keys`
+
+export function Keys({ queue }: { queue: string }) {
+  const resource = useResource<QueueKeys>(apiPath(queue), { everyMs: EVERY_MS })
+  // Most queues use no keys, so the section appears only if it has something to report.
+  if (resource.error === null && (resource.data?.keys.length ?? 0) === 0) return null
+  return (
+    <section class="queue-keys">
+      <h2>Busiest concurrency keys</h2>
+      <Loaded resource={resource}>
+        {({ keys, read, isPartial }) => (
+          <>
+            <Table
+              name="Concurrency keys"
+              rows={keys}
+              keyOf={(row) => (row.isRedacted ? `redacted ${keys.indexOf(row)}` : `key ${row.key}`)}
+              columns={columnsOf(queue)}
+            />
+            {(isPartial || read > keys.length) && (
+              <p class="muted">
+                Showing {number(keys.length)} of {plural(read, 'key')}.
+                {isPartial && ' This list is partial: busier keys may be missing, and waiting counts may be too low.'}
+              </p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </section>
+  )
+}
+
+function columnsOf(queue: string): readonly Column<KeyRow>[] {
+  const action: Column<KeyRow> = {
+    head: 'Actions',
+    isHeaderHidden: true,
+    isNumber: true,
+    cell: ({ key, pause, isRedacted }) =>
+      isRedacted ? null : pause === null ? (
+        <ActionButton label="Pause…" about={`key ${key}`} run={() => confirmPause(queue, key)} />
+      ) : (
+        <ActionButton label="Resume" about={`key ${key}`} run={() => resume(queue, key)} />
+      ),
+  }
+  return [
+    {
+      head: 'Key',
+      phone: 'above',
+      isWide: true,
+      cell: ({ key, isRedacted }) =>
+        isRedacted ? key : <RowLink place={`/jobs?${new URLSearchParams({ queue, key })}`}>{key}</RowLink>,
+    },
+    { head: 'Blocked by', isWide: true, cell: (row) => <Blocker row={row} /> },
+    { head: 'Waiting', isNumber: true, cell: (row) => count({ count: row.waiting, isMore: row.isWaitingCapped }) },
+    { head: 'Running', isNumber: true, cell: ({ running }) => number(running) },
+    {
+      head: 'Oldest',
+      isNumber: true,
+      cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : span(oldestReadyMs)),
+    },
+    ...(isAllowed('pause') ? [action] : []),
+  ]
+}
+
+function Blocker({ row: { blockedBy, blockedForMs, pause } }: { row: KeyRow }) {
+  if (pause !== null)
+    return (
+      <span title={pause.reason ?? undefined}>
+        <Text>{pause.by ? `Paused by ${pause.by}` : 'Paused'}</Text>
+        {pause.until !== undefined && (
+          <>
+            , resumes <Time at={pause.until} />
+          </>
+        )}
+        {pause.reason && <Text>{`: “${pause.reason}”`}</Text>}
+      </span>
+    )
+  if (blockedBy === 'rate') return <>Rate limit{blockedForMs !== null && `, next start in ${span(blockedForMs)}`}</>
+  return blockedBy === 'maxInFlight' ? 'Concurrency limit' : <None />
+}
+
+const update = (queue: string, change: Omit<KeyUpdate, 'requestId'>): Promise<unknown> => mutate(apiPath(queue), change)
+
+async function resume(queue: string, key: string): Promise<void> {
+  await update(queue, { key, paused: false })
+  showToast('Resumed the key.')
+}
+
+const reason = signal('')
+const duration = signal('')
+
+const PauseFields = () => (
+  <>
+    <label class="field">
+      <span>Duration</span>
+      <select value={duration.value} onChange={(event) => (duration.value = event.currentTarget.value)}>
+        {DURATIONS.map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+    <label class="field">
+      <span>Reason (optional, visible to other users)</span>
+      <input value={reason.value} maxLength={200} onInput={(event) => (reason.value = event.currentTarget.value)} />
+    </label>
+  </>
+)
+
+function confirmPause(queue: string, key: string): void {
+  reason.value = ''
+  duration.value = ''
+  openDialog({
+    title: `Pause a key in ${queue}?`,
+    body: (
+      <>
+        <p>
+          No new jobs with the key{' '}
+          <code class="id">
+            <Text>{key}</Text>
+          </code>{' '}
+          will start. Its running jobs finish normally, and other keys are not affected.
+        </p>
+        <PauseFields />
+      </>
+    ),
+    label: 'Pause key',
+    run: async () => {
+      const text = reason.value.trim()
+      await update(queue, {
+        key,
+        paused: true,
+        ...(text !== '' && { reason: text }),
+        ...(duration.value !== '' && { forMs: Number(duration.value) }),
+      })
+      showToast('Paused the key.', { undo: () => resume(queue, key) })
+    },
+  })
+}
