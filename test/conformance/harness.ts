@@ -26,6 +26,7 @@ import { shutdownSuite } from '../hostile/shutdown.suite.ts'
 import { slotsSuite } from '../hostile/slots.suite.ts'
 import { startsSuite } from '../hostile/starts.suite.ts'
 import { typeLeaseSuite } from '../hostile/type-lease.suite.ts'
+import { metricsSuite } from '../observe/backends.suite.ts'
 import { logSuite } from '../results/log.suite.ts'
 import { outputSuite } from '../results/output.suite.ts'
 import { payloadSuite } from '../results/payload.suite.ts'
@@ -150,6 +151,7 @@ const SUITES = [
   parentRetentionSuite,
   explainSuite,
   dashboardSuite,
+  metricsSuite,
   casesSuite,
   contextSuite,
   poisonSuite,

@@ -1,0 +1,58 @@
+/** Checks that deduplication, blocked keys and timed pauses appear in the metrics on every backend. */
+import { defineJob, handle } from 'holdfast'
+import { describe, expect, it } from 'vitest'
+import type { SuiteContext } from '../conformance/harness.ts'
+import { eventually } from '../support/event.ts'
+import { valueIn } from './exposition.ts'
+
+const sync = defineJob<string>('sync', { queue: 'api', concurrencyKey: (tenant) => tenant })
+
+export function metricsSuite({ harness }: SuiteContext): void {
+  /** A client caches store metrics for 5 s, so each reading uses a new client. */
+  async function scrape(): Promise<string> {
+    const hf = await harness().connect()
+    return eventually(async () => {
+      const text = await hf.metrics()
+      return text.includes('holdfast_workers{') && text
+    }, 'the store metrics are available')
+  }
+
+  describe('metrics', () => {
+    it('count unique and debounced duplicates as deduplicated', async () => {
+      const hf = await harness().connect()
+      await hf.metrics()
+      for (const options of [{ unique: 'secret-1' }, { debounce: { key: 'secret-2', wait: 60_000 } }])
+        for (let times = 0; times < 3; times += 1) await hf.enqueue(sync, 'a', options)
+      const text = await hf.metrics()
+      const countOf = (outcome: string) => valueIn(text, 'holdfast_jobs_enqueued_total', { type: 'sync', outcome })
+      expect([countOf('created'), countOf('deduplicated')]).toEqual([2, 4])
+      expect(text).not.toContain('secret')
+    })
+
+    it.each([false, true])('count the jobs of paused and rate-limited keys as ready (fair: %s)', async (fair) => {
+      const hf = await harness().connect()
+      await hf.setPolicy('api', { fair, ratePerKey: { limit: 1, per: '1h' } })
+      await hf.pause('api', { key: 'secret-1' })
+      await hf.enqueueMany(['secret-1', 'secret-2', 'secret-2', 'secret-2'].map((input) => ({ job: sync, input })))
+      await hf.runUntilEmpty({ handlers: [handle(sync, () => null)] })
+      const { createdAt = 0 } = (await hf.list({ queue: 'api' })).jobs[0] ?? {}
+      await eventually(async () => Date.now() > createdAt + 5, 'the jobs have a measurable age')
+      const text = await scrape()
+      expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'api', state: 'queued' })).toBe(3)
+      expect(valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue: 'api' })).toBeGreaterThan(0)
+      expect(valueIn(text, 'holdfast_queue_paused', { queue: 'api' })).toBe(0)
+      expect(text).not.toContain('secret')
+    })
+
+    it('report a timed pause until it ends, without a worker', async () => {
+      const hf = await harness().connect()
+      await hf.enqueue(sync, 'a')
+      const paused = async () => valueIn(await scrape(), 'holdfast_queue_paused', { queue: 'api' })
+      await hf.pause('api', { for: '1h' })
+      expect(await paused()).toBe(1)
+      await hf.pause('api', { for: 1 })
+      await eventually(async () => !(await hf.policy('api')).paused, 'the pause has ended')
+      expect(await paused()).toBe(0)
+    })
+  })
+}
