@@ -128,7 +128,10 @@ export interface QueueUsage {
   readonly enqueueTokens: number | null
   /** Up to `FULL_KEYS_MAX` concurrency keys that are at their limit, sorted. */
   readonly fullKeys: readonly string[]
-  /** The number of queued jobs that were deferred because their concurrency key is, or was, at its limit. */
+  /**
+   * The number of queued jobs that were deferred, because their concurrency key is or was limited or paused, or because
+   * a worker had no handler for them.
+   */
   readonly parked: number
   /** One entry for each reason that has occurred since the queue's limits were set. */
   readonly throttles: readonly ThrottleCount[]
