@@ -48,10 +48,12 @@ export type {
   JobState,
   ParentPolicy,
   RetryPolicy,
+  SnoozeScope,
 } from './core/job.ts'
 export { JOB_STATES } from './core/job.ts'
 export { jobMachine } from './core/job-machine.ts'
 export type { JobEvent, JobEventType, JobInspection, JobMachine } from './core/machine-shape.ts'
+export { RateLimited, Snooze } from './core/snooze.ts'
 export type { JobEventFields } from './core/telemetry.ts'
 export type { Duration } from './core/time/duration.ts'
 export { parseDuration } from './core/time/duration.ts'

@@ -115,7 +115,7 @@ export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = 
   retry: ['retry_wait', 'queued', 'cancelled'],
   dead: ['dlq'],
   cancel: ['cancelled'],
-  release: ['queued', 'cancelled'],
+  release: ['scheduled', 'queued', 'cancelled'],
   wait: ['scheduled', 'queued', 'cancelled'],
   requeue: ['queued'],
 }

@@ -148,7 +148,8 @@ export class PermanentError extends Error {
 /**
  * Throw this from a handler to retry after `delay` instead of the retry policy's backoff. `delay` is a duration, a
  * Date, or the raw value of a `Retry-After` header (seconds or a date). If it is null, the retry policy chooses the
- * delay. The attempt still counts towards `maxAttempts`.
+ * delay. The attempt still counts towards `maxAttempts`. To wait without using an attempt, throw `Snooze` or
+ * `RateLimited`.
  */
 export class RetryAfter extends Error {
   /** An empty string means that the retry policy chooses the delay. */

@@ -4,7 +4,7 @@
  * `toString`. (V8 itself reads an error's name and message when it formats the stack.)
  */
 import { types } from 'node:util'
-import type { Failure } from './job.ts'
+import type { Failure, SnoozeScope } from './job.ts'
 import { FAILURE_CLASSES } from './job.ts'
 import { boundedBytes, toPlain } from './values/plain-data.ts'
 
@@ -129,6 +129,15 @@ export function tagWithStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
 const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
   thrown === null ? undefined : steps.get(thrown)
 
+/**
+ * Returns the scope of a `Snooze` or `RateLimited`, or undefined for any other value. The name of the error is not
+ * enough, because applications have error classes of their own with these names.
+ */
+export function snoozeScopeOf(thrown: unknown): SnoozeScope | undefined {
+  const scope = typeof thrown === 'object' && thrown !== null ? read(thrown, 'snoozeScope') : undefined
+  return scope === 'job' || scope === 'key' || scope === 'queue' ? scope : undefined
+}
+
 /** `durationOf` parses the delay of a `RetryAfter`. It is injected so that this file does not depend on the parser. */
 export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
@@ -147,8 +156,15 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
     ...stepOf(object),
     ...(isPermanent ? { permanent: true as const } : {}),
   }
-  if (object === null || name !== 'RetryAfter') return failure
-  return durationOf === undefined ? withoutStacks(failure) : withRetryDelay(failure, read(object, 'delay'), durationOf)
+  return object === null ? failure : withRequestedDelay(failure, object, durationOf)
+}
+
+/** Adds the fields of a `RetryAfter`, `Snooze` or `RateLimited`. Other failures are returned unchanged. */
+function withRequestedDelay(failure: Failure, thrown: object, durationOf?: ReadDelay): Failure {
+  const snoozeScope = snoozeScopeOf(thrown)
+  if (snoozeScope === undefined && failure.name !== 'RetryAfter') return failure
+  const scoped = snoozeScope === undefined ? failure : { ...failure, snoozeScope }
+  return durationOf === undefined ? withoutStacks(scoped) : withRetryDelay(scoped, read(thrown, 'delay'), durationOf)
 }
 
 /** Adds the delay of a `RetryAfter` to its failure. Without a valid delay, the retry policy chooses one. */

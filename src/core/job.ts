@@ -89,6 +89,9 @@ export function failureClass(code: string): FailureClass {
   return Object.hasOwn(FAILURE_CLASSES, folded) ? FAILURE_CLASSES[folded as keyof typeof FAILURE_CLASSES] : 'retryable'
 }
 
+/** What waits after a `Snooze` or `RateLimited`: the job alone, its concurrency key or its queue. */
+export type SnoozeScope = 'job' | 'key' | 'queue'
+
 /** The error of a failed attempt, as plain data. `message` has at most 2,000 characters and `stack` at most 8,000. */
 export interface Failure {
   readonly code: string
@@ -102,6 +105,8 @@ export interface Failure {
   readonly permanent?: true
   /** The retry delay that the handler or an upstream service requested, in milliseconds. */
   readonly retryAfterMs?: number
+  /** Set if the handler threw `Snooze` or `RateLimited`. */
+  readonly snoozeScope?: SnoozeScope
   /** The name of the step that threw the error. */
   readonly step?: string
   /** Set when the retry policy itself failed and the worker's default was used. */

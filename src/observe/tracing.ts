@@ -107,7 +107,8 @@ class OpenTelemetry implements Tracing {
 
   #endAfter<T>(span: Span, work: () => T): T {
     const failed = (error: unknown): void => {
-      this.#fail(span, toFailure(error))
+      const failure = toFailure(error)
+      if (failure.snoozeScope === undefined) this.#fail(span, failure)
       span.end()
     }
     try {

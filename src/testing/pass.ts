@@ -29,6 +29,10 @@ export const mismatchError = (problem: string, step?: string): HoldfastError =>
     details: { reason: 'rehearsal', ...(step !== undefined && { step }) },
   })
 
+const isPause = (type: string, request: unknown): boolean =>
+  (type === 'queue.policy' || type === 'key.change') &&
+  (request as Request<'queue.policy' | 'key.change'>).changes.some(({ paused }) => paused === true)
+
 export class Pass implements RunWatcher {
   readonly time = new SkippingTime()
   readonly queue: string
@@ -124,6 +128,9 @@ export class Pass implements RunWatcher {
 
   /** Intercepts store requests. The ack of a killed run is replaced by a release, which does not use an attempt. */
   #intercept(type: string, request: unknown): unknown {
+    // A rehearsal skips ahead to the job's run time, which a pause does not change. Without the pause, a rate-limited
+    // job is snoozed instead.
+    if (isPause(type, request)) throw new HoldfastError('UNSUPPORTED', 'a rehearsal does not pause its queue')
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
     if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.update'>).updates.flatMap((update) => update.steps ?? [])

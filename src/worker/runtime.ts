@@ -6,11 +6,13 @@ import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
+import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
 import { QUARANTINE_MS } from '../actors/dispatch/quarantine.ts'
+import { recallJobs } from '../actors/dispatch/recall.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
@@ -143,6 +145,12 @@ export class Runtime {
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lost, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
+      pauses: new RateLimitPauses({
+        backend,
+        timers,
+        warn,
+        recall: (queue, key) => recallJobs(clock, queue, 'paused', key),
+      }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))
           this.events.emit('progress', { jobId, type, attempt, workerId, progress: decodeValue(progress) })
@@ -279,7 +287,7 @@ export class Runtime {
       this.lost(actor)
       return
     }
-    const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack.kind))
+    const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack))
     this.engine.meter.on?.ended(actor.job, ack, state)
     this.engine.ends.ended(actor.job, ack.durationMs, state)
     if (this.isObserved(ack.kind, state)) {

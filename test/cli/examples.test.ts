@@ -51,6 +51,7 @@ describe('examples', () => {
         /list .*1×\n.*bags .*1×\n.*coats .*3×\n.*hats .*1×\n.*shoes .*2×\n.*socks .*1×\n20 products/,
       ],
     ],
+    ['tenant-api-client.mjs', [/acme: 12 synced, [1-9]\d* rejected/, /globex: 4 synced, 0 rejected/, /16 of 16 jobs/]],
     ['ordered-orders.mjs', [/was killed in the middle/, /8 of 8 customers in order/]],
   ])(
     '%s',

@@ -75,6 +75,7 @@ import { retryPolicySuite } from './retry-policy.suite.ts'
 import { scheduleSuite } from './schedule.suite.ts'
 import { scheduleClientSuite } from './schedule-client.suite.ts'
 import { scheduleFireSuite } from './schedule-fire.suite.ts'
+import { snoozeSuite } from './snooze.suite.ts'
 import { stepSuite } from './step.suite.ts'
 import { stepTransactionSuite } from './step-transaction.suite.ts'
 import { stepWaitSuite } from './step-wait.suite.ts'
@@ -162,6 +163,7 @@ const SUITES = [
   debounceSuite,
   updateSuite,
   deduplicationClientSuite,
+  snoozeSuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

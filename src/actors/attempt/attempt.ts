@@ -8,7 +8,14 @@ import type { InContext } from '../../core/async-context.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
-import { type Failure, failureClass, type JobId, type Payload, type RetryPolicy } from '../../core/job.ts'
+import {
+  type Failure,
+  failureClass,
+  type JobId,
+  type Payload,
+  type RetryPolicy,
+  type SnoozeScope,
+} from '../../core/job.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
@@ -29,6 +36,7 @@ import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
 import type { Inspect } from './lifecycle.ts'
+import type { RateLimitPauses } from './rate-limit-pauses.ts'
 import type { UpdateWriter } from './update-writer.ts'
 
 export interface AttemptEnvironment {
@@ -58,6 +66,7 @@ export interface AttemptEnvironment {
   readonly logLevel: LogLevel
   /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
+  readonly pauses: RateLimitPauses
   readonly transaction: OpenTransaction | null
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
@@ -153,7 +162,7 @@ export function ackRelease(
   { retention }: Pick<AttemptEnvironment, 'retention'>,
   job: ClaimedJob,
   durationMs: number | null,
-): Ack {
+): Extract<Ack, { readonly kind: 'release' }> {
   const { id, token } = job
   // If cancellation was requested in the meantime, the store cancels the job instead of releasing it.
   const keepMs = retentionOf(retention, job).cancelledMs
@@ -187,6 +196,28 @@ export function withUpdate(ack: Ack | null, update: JobUpdate | null): Ack | nul
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
 
+/** Replaces a rate limit delay of zero, which would call the service in a tight loop that no max attempts would end. */
+const ZERO_DELAY_PAUSE_MS = 1_000
+
+/**
+ * Builds the ack for a `Snooze` or `RateLimited`. A rate-limited job keeps its position in the queue. The pause is
+ * stored before the job is released, so that no worker claims it in between.
+ */
+async function ackSnooze(
+  env: AttemptEnvironment,
+  job: ClaimedJob,
+  {
+    scope,
+    delayMs,
+    durationMs,
+  }: { readonly scope: SnoozeScope; readonly delayMs: number; readonly durationMs: number },
+): Promise<Ack> {
+  const released = ackRelease(env, job, durationMs)
+  if (scope === 'job') return { ...released, delayMs }
+  const forMs = delayMs === 0 ? ZERO_DELAY_PAUSE_MS : delayMs
+  return (await env.pauses.pause(job, scope, forMs)) ? released : { ...released, delayMs: forMs }
+}
+
 /** Builds the ack of a failed attempt. `decideFailure` chooses between retry, dead letter and cancellation. */
 export async function ackFailure(
   env: AttemptEnvironment,
@@ -195,6 +226,8 @@ export async function ackFailure(
 ): Promise<Ack> {
   const { id, token } = job
   const { durationMs } = attempt
+  const { snoozeScope: scope, retryAfterMs: delayMs } = attempt.failure
+  if (scope !== undefined && delayMs !== undefined) return await ackSnooze(env, job, { scope, delayMs, durationMs })
   const isCancelled = failureClass(attempt.failure.code) === 'cancelled'
   const resolved = isCancelled ? { policy: DEFAULT_RETRY } : await resolvePolicy(env, job, attempt.failure)
   const { policy } = resolved

@@ -29,8 +29,9 @@ const EVENT_OF = {
   requeue: 'expire',
 } as const satisfies Record<Ack['kind'], JobEventType>
 
-/** Returns the lifecycle event that corresponds to a kind of ack. */
-export const eventOf = (kind: Ack['kind']): JobEventType => EVENT_OF[kind]
+/** Returns the lifecycle event that corresponds to an ack. */
+export const eventOf = (ack: Ack): JobEventType =>
+  ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : EVENT_OF[ack.kind]
 
 function illegal(state: JobState, event: JobEventType, id: string): HoldfastError {
   return new HoldfastError('INTERNAL', `illegal transition '${event}' from state '${state}'`, { details: { id } })

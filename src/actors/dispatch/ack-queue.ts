@@ -87,7 +87,7 @@ export class AckQueue {
 
 /** Returns true if the call acknowledges a job that will run again. */
 export const requeuesJob = ({ pendingAcks }: SentCall): boolean =>
-  pendingAcks.some(({ ack: { kind } }) => kind === 'retry' || kind === 'wait')
+  pendingAcks.some(({ ack }) => ack.kind === 'retry' || ack.kind === 'wait' || (ack.kind === 'release' && ack.started))
 
 /**
  * Tracks the ack-and-claim calls that a dispatcher has in flight. There are at most two: one that claims, and one that

@@ -124,6 +124,7 @@ export class StepCall {
   #backoffAfter(failure: Failure, attempt: number): number | 'never' | null {
     const { owner, settings } = this.#parts
     if (settings.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
+    if (failure.snoozeScope !== undefined) return null
     const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
     if (isPermanent || attempt >= settings.retry.attempts) return 'never'
     const delayMs = failure.retryAfterMs ?? retryDelayMs(settings.retry, attempt, owner.env.random)

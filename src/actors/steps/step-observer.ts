@@ -4,6 +4,7 @@
  */
 import type { ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
+import { snoozeScopeOf } from '../../core/failure.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { SpanSwitch, StepTry } from '../kernel/spans.ts'
 
@@ -36,10 +37,13 @@ export class StepObserver {
     const { clock, meter, spans } = this.#options
     const entry = { of, name: step.name, startedAt: clock.monotonic() }
     const called = spans.on === null ? run() : spans.on.step(of.job, step, run)
-    const ended = (outcome: 'done' | 'failed') => (): void => {
-      this.#running.delete(entry)
-      meter.on?.stepped(of.job, outcome, clock.monotonic() - entry.startedAt)
-    }
+    const ended =
+      (outcome: 'done' | 'failed') =>
+      (result: unknown): void => {
+        this.#running.delete(entry)
+        if (outcome === 'failed' && snoozeScopeOf(result) !== undefined) return
+        meter.on?.stepped(of.job, outcome, clock.monotonic() - entry.startedAt)
+      }
     this.#running.add(entry)
     called.then(ended('done'), ended('failed'))
     return called

@@ -21,13 +21,15 @@ class ThreadError extends Error {
   readonly code: string
   readonly permanent: boolean
   readonly delay: number | undefined
+  readonly snoozeScope: Failure['snoozeScope']
 
-  constructor({ code, message, name, stack, cause, permanent, retryAfterMs }: Failure) {
+  constructor({ code, message, name, stack, cause, permanent, retryAfterMs, snoozeScope }: Failure) {
     super(message, cause === undefined ? undefined : { cause })
-    this.name = retryAfterMs === undefined ? (name ?? 'Error') : 'RetryAfter'
+    this.name = retryAfterMs === undefined || snoozeScope !== undefined ? (name ?? 'Error') : 'RetryAfter'
     this.code = code
     this.permanent = permanent === true
     this.delay = retryAfterMs
+    this.snoozeScope = snoozeScope
     if (stack !== undefined) this.stack = stack
   }
 }

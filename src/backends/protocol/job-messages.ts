@@ -112,7 +112,8 @@ export type Ack =
   | (AckBase & { readonly kind: 'cancel'; readonly failure: Failure })
   /**
    * Releases the job without using an attempt. `started` means that the handler ran, so the history records the
-   * attempt. With `delayMs`, the job is `scheduled` for that long instead of `queued`.
+   * attempt. With `delayMs`, the job is `scheduled` for that long instead of `queued`. Its crash count is then reset, and
+   * no signal wakes it.
    */
   | (AckBase & { readonly kind: 'release'; readonly started: boolean; readonly delayMs?: number })
   /**

@@ -62,9 +62,13 @@ type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 
 function release(row: JobRow, ack: Kind<'release'>, now: number): void {
   if (ack.started) record(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
-  row.move('release', now)
+  row.move(ack.delayMs === undefined ? 'release' : 'wait', now)
   // @guard memory-release-refunds-attempt
   row.run.attempts -= 1
+  if (ack.delayMs === undefined) return
+  row.runAt = now + ack.delayMs
+  row.run.crashes = 0
+  if (row.run.steps) row.run.steps.awaits = []
 }
 
 function scheduleRetry(row: JobRow, ack: Kind<'retry'>, now: number): void {

@@ -192,6 +192,6 @@ export function otherAckArguments(item: OtherAck, local: string): readonly Redis
     'crashes' in item ? item.crashes : '',
     failure,
     termsOf(item),
-    item.kind === 'retry' || item.kind === 'wait' ? item.delayMs : item.kind === 'dead' ? item.code : '',
+    'delayMs' in item ? (item.delayMs ?? '') : item.kind === 'dead' ? item.code : '',
   ]
 }

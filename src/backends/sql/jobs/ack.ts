@@ -187,10 +187,11 @@ const retryRow =
 
 const releaseRow =
   (ifExpired: boolean) =>
-  ({ id, token, started, durationMs }: Kind<'release'>): Row => ({
+  ({ id, token, started, durationMs, delayMs }: Kind<'release'>): Row => ({
     id,
     token,
     started: flag(started),
+    delay_ms: delayMs ?? null,
     duration_ms: durationMs,
     if_expired: flag(ifExpired),
   })

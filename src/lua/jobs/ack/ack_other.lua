@@ -5,10 +5,21 @@
 local APPLY = {}
 --@include steps/suspend_job
 
+local function snooze(ack, job, header)
+  -- The signals that an earlier suspension awaited must not wake the job.
+  if redis.call('HEXISTS', steps, 'h ' .. ack.id) == 1 then
+    checkpoint_store().open(ack.id).awaits = ''
+    Checkpoints.save()
+  end
+  job.crashes, job.state, job.run_at = '0', 'W', string.format('%.0f', now + ack.extra)
+  place_later(scheduled, ack.id, header, job.run_at)
+end
+
 function APPLY.release(ack, job, header)
   if ack.outcome ~= '' then add_attempt(ack.id, job, 'released', ack.duration, '') end
   -- @guard redis-release-refunds-attempt
   job.attempts = job.attempts - 1
+  if ack.extra ~= '' then return snooze(ack, job, header) end
   job.state = 'Q'
   -- The backend took this job only to find that the worker has no handler for it. If the job has no past, it counts as
   -- never claimed again, so that a debounced enqueue can still replace it.

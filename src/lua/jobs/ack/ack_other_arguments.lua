@@ -3,7 +3,7 @@
 -- - outcome: how the attempt is recorded in the history, or empty if it is not recorded.
 -- - terms: for a wait, the number of signals that the run has seen, then one line per awaited signal name. For a
 --   release, `unhandled` if the job never reached a worker.
--- - extra: the delay in milliseconds of a retry or wait, or the code of a dead letter.
+-- - extra: the delay in milliseconds of a retry, wait or snooze (a release with a delay), or the code of a dead letter.
 -- An invalid ack fails the call before any write.
 local KINDS = { retry = true, dead = true, cancel = true, release = true, requeue = true, wait = true }
 
@@ -15,6 +15,7 @@ local function read_other_acks(count)
       outcome = ARGV[at + 6], crashes = ARGV[at + 7], failure = ARGV[at + 8], terms = ARGV[at + 9], extra = ARGV[at + 10],
     }
     local is_number = ack.kind ~= 'retry' or tonumber(ack.extra)
+    if ack.kind == 'release' then is_number = ack.extra == '' or tonumber(ack.extra) end
     if ack.kind == 'wait' then is_number = tonumber(ack.extra) and string.find(ack.terms, '^%d') end
     if not (KINDS[ack.kind] and is_number and (ack.keep_ms == '' or tonumber(ack.keep_ms))) then
       error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })

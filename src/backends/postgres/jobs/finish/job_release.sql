@@ -1,12 +1,18 @@
--- Returns running jobs to the queue without using an attempt.
+-- Returns running jobs to the queue without using an attempt. A job with a delay is scheduled instead, and stops
+-- awaiting the signals of an earlier suspension.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
---! rows: id text, token text, started integer, duration_ms float, if_expired integer
+--! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 ended AS (
   UPDATE holdfast.job AS job SET
-    state = 'queued', attempts = job.attempts - 1, updated_at = clock.now, lease_expires_at = NULL,
+    state = CASE WHEN input.delay_ms IS NULL THEN 'queued' ELSE 'scheduled' END,
+    run_at = coalesce(clock.now + input.delay_ms, job.run_at),
+    crashes = CASE WHEN input.delay_ms IS NULL THEN job.crashes ELSE 0 END,
+    awaits = CASE WHEN input.delay_ms IS NULL THEN job.awaits END,
+    attempts = job.attempts - 1, updated_at = clock.now, lease_expires_at = NULL,
     recorded = job.recorded OR input.started <> 0
-  FROM clock, unnest($2::text[], $3::text[], $4::integer[], $5::float8[], $6::integer[]) WITH ORDINALITY AS input (id, token, started, duration_ms, if_expired, i)
+  FROM clock, unnest($2::text[], $3::text[], $4::integer[], $5::float8[], $6::integer[], $7::bigint[]) WITH ORDINALITY
+    AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-release-checks-token
     AND job.token = input.token
