@@ -16,7 +16,8 @@ const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'
 
 /**
  * Runs a handler to completion and skips sleeps, wait timeouts and retry delays. Rejects with JOB_DEAD if the job is
- * dead-lettered, and with BAD_STEP if a simulated crash changes its behaviour.
+ * dead-lettered. It can also simulate a crash after each checkpoint, and rejects with BAD_STEP if the handler behaves
+ * differently after such a crash.
  */
 export async function rehearse<Context = AppContext>(
   handler: InlineHandler<Context>,

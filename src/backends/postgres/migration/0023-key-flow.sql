@@ -45,6 +45,16 @@ CREATE TABLE holdfast.key_hint (
   PRIMARY KEY (ns, lane, key, seq)
 );
 
+CREATE FUNCTION holdfast.key_hint_add(in_ns integer, in_queue text, in_key text, in_seq bigint) RETURNS boolean
+LANGUAGE plpgsql AS $body$
+BEGIN
+  INSERT INTO holdfast.key_hint (ns, lane, key, seq) VALUES (in_ns, in_queue, in_key, in_seq);
+  RETURN true;
+END
+$body$;
+-- The function runs with the privileges of its caller.
+GRANT EXECUTE ON FUNCTION holdfast.key_hint_add TO PUBLIC;
+
 -- Rows of both tables are short-lived, as in `job`.
 ALTER TABLE holdfast.key_state SET (
   autovacuum_vacuum_scale_factor = 0.02, autovacuum_vacuum_threshold = 5000, autovacuum_vacuum_cost_delay = 0

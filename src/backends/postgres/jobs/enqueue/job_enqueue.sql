@@ -48,8 +48,9 @@ added AS (
   ON CONFLICT (ns, id) DO NOTHING
   RETURNING id, seq, lane, concurrency_key, parked
 ),
-hinted AS (
-  INSERT INTO holdfast.key_hint (ns, lane, key, seq)
-  SELECT $1, lane, concurrency_key, min(seq) FROM added WHERE parked GROUP BY lane, concurrency_key
+-- PostgreSQL checks privileges for every table that a statement names. Through a function, only enqueues into a fair
+-- queue need them for `key_hint`. The count below makes this query run.
+hinted AS MATERIALIZED (
+  SELECT holdfast.key_hint_add($1, lane, concurrency_key, min(seq)) FROM added WHERE parked GROUP BY lane, concurrency_key
 )
-SELECT input.i, input.now FROM input JOIN added ON added.id = input.id
+SELECT input.i, input.now FROM input JOIN added ON added.id = input.id WHERE (SELECT count(*) FROM hinted) >= 0
