@@ -26,7 +26,7 @@ async function expectKeys(raw: Backend, overrides: Partial<Claim> = {}): Promise
   }
 }
 
-function concurrencyKeyTests({ harness }: SuiteContext): void {
+function concurrencyKeyTests(harness: SuiteContext['harness']): void {
   it.each([
     ['without limits', {}],
     ['with a limit per key', { maxPerKey: 1 }],
@@ -63,7 +63,7 @@ function concurrencyKeyTests({ harness }: SuiteContext): void {
 export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
 
-  describe('the concurrency key of a claimed job', () => concurrencyKeyTests({ harness, capabilities }))
+  describe('the concurrency key of a claimed job', () => concurrencyKeyTests(harness))
 
   describe('job claim', () => {
     it('gives a job to exactly one of 50 concurrent claimers', async () => {

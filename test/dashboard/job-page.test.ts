@@ -150,7 +150,7 @@ test('preloads the first request of each screen, and the script reuses the respo
     const named = await page.locator('link[as=fetch]').getAttribute('href')
     // Ignore the follow-up requests that a screen makes after its first response.
     expect(
-      requested.splice(0).filter((url) => !/\/logs|limit=\d+$/.test(url)),
+      requested.splice(0).filter((url) => !/\/logs|\/keys$|limit=\d+$/.test(url)),
       path,
     ).toEqual([named])
   }

@@ -13,7 +13,7 @@ const sync = defineJob<string>('sync', { queue: 'api', concurrencyKey: (tenant) 
 const reindex = defineJob<string>('reindex', { queue: 'search', debounce: { key: (id) => id, wait: 0 } })
 
 let hf: Holdfast
-let end: ReturnType<typeof gate>
+let end: ReturnType<typeof gate<void>>
 beforeEach(async () => {
   hf = await connect('memory:', { logger: silent, topics: { orders: { partitions: 2 } } })
   end = gate()
