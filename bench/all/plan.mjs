@@ -7,6 +7,7 @@ const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' 
 const ONCE = '--runs 1 --cold'
 const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
+const HALF_OF_PLAIN = { least: { percentOfPlain: 50 } }
 
 const ROWS = {
   redis: [
@@ -20,6 +21,9 @@ const ROWS = {
     ['enqueue-concurrent', '--peer bullmq', '--jobs 50000', { ratio: 4 }],
     ['enqueue-bulk', '--peer bullmq', '--jobs 40000', { ratio: 5 }],
     ['enqueue-bulk/bee-queue', '--peer bee-queue', '--jobs 60000', { ratio: 2 }],
+    ['enqueue-unique', '--peer bullmq', '--jobs 30000', { ratio: 3 }],
+    ['fair', '', '--jobs 50000', HALF_OF_PLAIN],
+    ['thread-batch', '', '--jobs 12000', { least: { speedup: 5 } }],
     ['latency', '--peer bee-queue', '--jobs 250', { ratio: 0.9 }],
     ['memory', `--peer bullmq ${ONCE}`, '--jobs 50000'],
     ['idle', '', '--processes 8 --jobs 50'],
@@ -46,6 +50,8 @@ const ROWS = {
     ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
     ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],
     ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],
+    ['fair', '', '--jobs 25000', HALF_OF_PLAIN],
+    ['thread-batch', '', '--jobs 12000', { least: { speedup: 5 } }],
     ['transactional', '--peer bare', '--jobs 700'],
     ['latency', `--peer ${GRAPHILE}`, '--jobs 300 --runs 1'],
     ['notify', '', '--seconds 1'],
