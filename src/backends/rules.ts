@@ -110,15 +110,19 @@ export function leaseToken(epoch: number, workerId: string, nonce: string, ordin
 }
 
 /** The states that a job can be in after each kind of ack was applied. Stores use them to recognize a resent ack. */
-export const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
+const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
   complete: ['completed'],
   retry: ['retry_wait', 'queued', 'cancelled'],
   dead: ['dlq'],
   cancel: ['cancelled'],
-  release: ['scheduled', 'queued', 'cancelled'],
+  release: ['queued', 'cancelled'],
   wait: ['scheduled', 'queued', 'cancelled'],
   requeue: ['queued'],
 }
+
+/** Returns the states that `ack` can leave its job in. A release with a delay schedules the job, as a wait does. */
+export const statesAfter = (ack: Ack): readonly JobState[] =>
+  STATES_AFTER[ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : ack.kind]
 
 /** How long a store remembers the nonce of a publish, so that it can deduplicate a resend. */
 export const PUBLISH_DEDUP_MS = 60_000

@@ -1,7 +1,7 @@
 /** Applies acks and job updates to the rows of the memory store. Both require the complete fencing token. */
 import type { Failure, JobId } from '../../../core/job.ts'
 import type { Ack, AckResult, Checkpoint, JobUpdate, Reply, Request } from '../../protocol/index.ts'
-import { STATES_AFTER } from '../../rules.ts'
+import { statesAfter } from '../../rules.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import { type JobRow, record } from './row.ts'
 
@@ -40,7 +40,7 @@ export function updateJobs(
 
 export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
   if (!row.isLeasedWith(ack.token)) {
-    return row.run.token === ack.token && STATES_AFTER[ack.kind].includes(row.state) ? 'alreadyApplied' : 'leaseLost'
+    return row.run.token === ack.token && statesAfter(ack).includes(row.state) ? 'alreadyApplied' : 'leaseLost'
   }
   const { kind } = ack
   if (ack.update !== undefined) applyUpdate(row, ack.update, now)

@@ -4,7 +4,7 @@
  */
 
 import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
-import { STATES_AFTER } from '../../rules.ts'
+import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
 import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
@@ -135,7 +135,7 @@ function* explain(rest: readonly Ack[], { ifExpired, parents }: ExplainOptions):
   return ackResults
 }
 
-const isAfter = ({ kind, id }: Ack, { state }: FoundRow): boolean => STATES_AFTER[kind].includes(readState(state, id))
+const isAfter = (ack: Ack, { state }: FoundRow): boolean => statesAfter(ack).includes(readState(state, ack.id))
 
 /** Completes jobs. In a queue that retains nothing, the first statement deletes most of them. */
 function* complete(acks: readonly Complete[]): Plan<Applied> {

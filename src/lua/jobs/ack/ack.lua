@@ -25,7 +25,7 @@ local function unapplied_result(id, text, token, kind)
   if header then
     local member = delayed_member(id, header)
     if kind ~= 'retry' and redis.call('ZSCORE', retrying, member) then return 'l' end
-    if kind ~= 'wait' and kind ~= 'release' and redis.call('ZSCORE', scheduled, member) then return 'l' end
+    if kind ~= 'wait' and redis.call('ZSCORE', scheduled, member) then return 'l' end
   end
   return 's'
 end

@@ -62,7 +62,9 @@ end
 local function ack_other(ack, is_reaped)
   local text = redis.call('HGET', run, ack.id)
   if not text or not holds_lease(text, ack.token) then
-    local result = unapplied_result(ack.id, text, ack.token, ack.kind)
+    -- A release with a delay schedules the job, as a wait does.
+    local kind = ack.kind == 'release' and ack.extra ~= '' and 'wait' or ack.kind
+    local result = unapplied_result(ack.id, text, ack.token, kind)
     return (is_reaped and result == 's') and 'l' or result
   end
   local def = redis.call('HGET', defs, ack.id)
