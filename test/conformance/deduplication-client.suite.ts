@@ -228,48 +228,49 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       })
     })
 
-    describe.runIf(capabilities.transactionalEnqueue)('in a transaction', () => {
-      const transact: NonNullable<ReturnType<typeof harness>['store']['transact']> = async (work) =>
-        harness().store.transact?.(work)
+    if (capabilities.transactionalEnqueue)
+      describe('in a transaction', () => {
+        const transact: NonNullable<ReturnType<typeof harness>['store']['transact']> = async (work) =>
+          harness().store.transact?.(work)
 
-      it('takes keys and replaces inputs only if the transaction commits', async () => {
-        const hf = await harness().connect()
-        const first = await hf.enqueue(index, { id: 1, version: 1 })
-        const write = (version: number, isCommitted: boolean): Promise<void> =>
-          transact(async (transaction) => {
-            const created = await hf.enqueueTx(transaction, sync, { id: 1, version })
-            const duplicate = await hf.enqueueTx(transaction, sync, { id: 1 })
-            expect([created.deduplicated, duplicate.id]).toEqual([false, created.id])
-            await hf.enqueueTx(transaction, index, { id: 1, version })
-            if (!isCommitted) throw new Error('rolled back')
+        it('takes keys and replaces inputs only if the transaction commits', async () => {
+          const hf = await harness().connect()
+          const first = await hf.enqueue(index, { id: 1, version: 1 })
+          const write = (version: number, isCommitted: boolean): Promise<void> =>
+            transact(async (transaction) => {
+              const created = await hf.enqueueTx(transaction, sync, { id: 1, version })
+              const duplicate = await hf.enqueueTx(transaction, sync, { id: 1 })
+              expect([created.deduplicated, duplicate.id]).toEqual([false, created.id])
+              await hf.enqueueTx(transaction, index, { id: 1, version })
+              if (!isCommitted) throw new Error('rolled back')
+            })
+          await expect(write(2, false)).rejects.toThrow('rolled back')
+          expect([await hf.findByKey(sync, 1), (await hf.get(first.id))?.input]).toEqual([[], { id: 1, version: 1 }])
+          await write(3, true)
+          const versions: unknown[] = []
+          const record = ({ version }: Doc): undefined => void versions.push(version)
+          await hf.runUntilEmpty({ handlers: [handle(sync, record), handle(index, record)] })
+          expect(versions).toEqual([3, 3])
+        })
+
+        it('runs a follow-up that a transaction created', async () => {
+          const hf = await harness().connect()
+          const [started, committed] = [gate(), gate()]
+          const slow = handle(index, async ({ version }) => {
+            started.open()
+            await committed.passed
+            return version
           })
-        await expect(write(2, false)).rejects.toThrow('rolled back')
-        expect([await hf.findByKey(sync, 1), (await hf.get(first.id))?.input]).toEqual([[], { id: 1, version: 1 }])
-        await write(3, true)
-        const versions: unknown[] = []
-        const record = ({ version }: Doc): undefined => void versions.push(version)
-        await hf.runUntilEmpty({ handlers: [handle(sync, record), handle(index, record)] })
-        expect(versions).toEqual([3, 3])
-      })
-
-      it('runs a follow-up that a transaction created', async () => {
-        const hf = await harness().connect()
-        const [started, committed] = [gate(), gate()]
-        const slow = handle(index, async ({ version }) => {
-          started.open()
-          await committed.passed
-          return version
+          await hf.enqueue(index, { id: 1, version: 1 })
+          await harness().worker(hf, { handlers: [slow] })
+          await within(started.passed, 'the first job starts')
+          let id = ''
+          await transact(async (transaction) => {
+            id = (await hf.enqueueTx(transaction, index, { id: 1, version: 2 })).id
+          })
+          committed.open()
+          expect(await hf.result(id)).toBe(2)
         })
-        await hf.enqueue(index, { id: 1, version: 1 })
-        await harness().worker(hf, { handlers: [slow] })
-        await within(started.passed, 'the first job starts')
-        let id = ''
-        await transact(async (transaction) => {
-          id = (await hf.enqueueTx(transaction, index, { id: 1, version: 2 })).id
-        })
-        committed.open()
-        expect(await hf.result(id)).toBe(2)
       })
-    })
   })
 }

@@ -170,15 +170,16 @@ function apiTests({ harness, capabilities }: SuiteContext): void {
     expect(keys.map(({ key }) => key).sort()).toEqual(['a', 'b', 'fromThread', 'overridden', 'scheduled'])
   })
 
-  it.runIf(capabilities.transactionalEnqueue)('gives jobs from enqueueTx the turn of their key', async () => {
-    const hf = await harness().connect()
-    await hf.setPolicy(QUEUE, { fair: true })
-    await enqueue(hf, 'large', 20)
-    await harness().store.transact?.((transaction) => hf.enqueueTx(transaction, call, { tenant: 'small' }))
-    const { started, handlers } = recorder()
-    expect(await hf.runUntilEmpty({ handlers, concurrency: 1 })).toBe(21)
-    expect(started.slice(0, 3)).toContain('small')
-  })
+  if (capabilities.transactionalEnqueue)
+    it('gives jobs from enqueueTx the turn of their key', async () => {
+      const hf = await harness().connect()
+      await hf.setPolicy(QUEUE, { fair: true })
+      await enqueue(hf, 'large', 20)
+      await harness().store.transact?.((transaction) => hf.enqueueTx(transaction, call, { tenant: 'small' }))
+      const { started, handlers } = recorder()
+      expect(await hf.runUntilEmpty({ handlers, concurrency: 1 })).toBe(21)
+      expect(started.slice(0, 3)).toContain('small')
+    })
 
   it('merges and removes an override, and pages through the keys', async () => {
     const hf = await harness().connect()

@@ -141,12 +141,13 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect(await holders(raw)).toEqual([second])
     })
 
-    it.runIf(capabilities.durableJobs)('keeps its keys across a restart', async () => {
-      const before = await harness().raw()
-      const ids = [await create(before, unique()), await create(before, throttled(HOUR))]
-      await harness().restart()
-      const raw = await harness().raw()
-      expect([(await send(raw, unique())).id, (await send(raw, throttled(HOUR))).id]).toEqual(ids)
-    })
+    if (capabilities.durableJobs)
+      it('keeps its keys across a restart', async () => {
+        const before = await harness().raw()
+        const ids = [await create(before, unique()), await create(before, throttled(HOUR))]
+        await harness().restart()
+        const raw = await harness().raw()
+        expect([(await send(raw, unique())).id, (await send(raw, throttled(HOUR))).id]).toEqual(ids)
+      })
   })
 }
