@@ -32,10 +32,31 @@ const ROUNDS = [
   ['chaos/services', 'chaos/streams'],
   ['chaos/graph', 'chaos/steps'],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
-/** Slow tests of packaging, memory and process faults, in two groups of similar cost. A slice runs one group. */
+/** The slowest other test files, in two groups of similar cost. A slice runs one group. */
 const HALVES = [
-  ['package/install', 'redis/presence', 'runtime/heap'],
-  ['cli/stop', 'bundle/bundle', 'redis/fault-process', 'redis/cluster-load'],
+  [
+    'package/install',
+    'redis/presence',
+    'runtime/heap',
+    'lua/damage',
+    'cli/demo',
+    'dashboard/live-page',
+    'dashboard/incident-page',
+    'postgres/cases',
+    'transactional/sqlite',
+  ],
+  [
+    'cli/stop',
+    'bundle/bundle',
+    'redis/fault-process',
+    'redis/cluster-load',
+    'lua/refusal',
+    'lua/value',
+    'postgres/plan',
+    'dashboard/page',
+    'redis/fault-server',
+    'transactional/postgres',
+  ],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
 const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
 const waiting = [...IN_TURN.flatMap(notInTurn), ...[ROUNDS, HALVES].flatMap(notInTurn).flat()]
