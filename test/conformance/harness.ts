@@ -186,12 +186,12 @@ const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
 const PARTS = 3
 
 /**
- * A slice runs each remaining suite on memory, on one of the SQL stores and on one of the Redis stores. All five would not
- * fit in the time limit of `npm test`.
+ * A slice runs each suite on every third store, so that three slices cover all stores. The memory store is fast, so it
+ * also runs every suite that is not in `OF_WORKERS`.
  */
 function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
   const turn = STORES.indexOf(store) + SUITES.indexOf(suite)
-  return OF_WORKERS.has(suite) ? hasTurn(turn, PARTS) : store === 'memory' || hasTurn(turn, 2)
+  return hasTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
 }
 
 /** The optional monitoring data that a store can record. */
