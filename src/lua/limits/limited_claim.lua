@@ -15,7 +15,7 @@ local function limited_claims(limits_text)
 --@include limits/type_label
 --@include limits/parked_member
   if limits_text and string.sub(limits_text, -1) == 'k' then
---@include limits/keyed_claim
+--@include limits/keys/keyed_claim
   end
 
   -- Whether this claim parked the first job of some type, and whether it saw any job that is parked under a type.

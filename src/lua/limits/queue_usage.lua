@@ -5,7 +5,7 @@
 -- Reads how much of a queue's limits is in use.
 --@include lib/now
 --@include lib/batch
---@include limits/key_state
+--@include limits/keys/key_state
 local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
 local limit_, per, burst = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) ')
 -- `gate` is the enqueue rate limit, stored as `<limit> <period>`.

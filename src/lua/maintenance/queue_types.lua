@@ -11,7 +11,7 @@
 --@include jobs/ack/finish
 --@include lib/check_keys
 --@include lib/permissions
---@include limits/key_labels
+--@include limits/keys/key_labels
 local _, _, limits_text = check_keys()
 check_permissions(meta, MOVE_COMMANDS)
 local parked_types, from = {}, '-'

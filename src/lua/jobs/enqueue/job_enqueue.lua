@@ -129,7 +129,7 @@ if first_at then
   is_sooner = not first_due or first_at < tonumber(first_due)
 end
 if is_fair then
---@include limits/fair_enqueue
+--@include limits/keys/fair_enqueue
 end
 -- An existing `fifo` always has a runnable job, because it is deleted when only placeholders remain.
 if not is_sooner and #fresh + #prior > 0 and last == '' then is_sooner = redis.call('EXISTS', ready) == 0 end

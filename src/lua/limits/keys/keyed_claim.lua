@@ -2,9 +2,9 @@
 -- on the number of running jobs if keys have concurrency limits. It depends neither on the backlog nor on the number of
 -- keys: a key that is paused or rate limited is not read again until its time has come.
 local SCAN_MAX, INDEX_MAX, OUTDATED_MAX = 250, 200, 10
---@include limits/restore_labels
---@include limits/fair_pick
---@include limits/ordered_pick
+--@include limits/keys/restore_labels
+--@include limits/keys/fair_pick
+--@include limits/keys/ordered_pick
 local limits, policy = read_limits(limits_text), read_key_policy()
 
 local function pick_within(allowed, size, removed)

@@ -6,8 +6,8 @@
 --@include lib/now
 --@include lib/batch
 --@include lib/permissions
---@include limits/key_index
---@include limits/unlist_keys
+--@include limits/keys/key_index
+--@include limits/keys/unlist_keys
 local BATCH = 200
 local policy = read_key_policy()
 if not policy.is_keyed then return 0 end

@@ -1,4 +1,4 @@
---@include limits/key_state
+--@include limits/keys/key_state
 -- Removes the keys that have neither an override nor a pause from `key_settings`, which lists keys by digest.
 local function unlist_keys(list)
   local members = {}

@@ -1,5 +1,5 @@
---@include limits/key_order
---@include limits/key_state
+--@include limits/keys/key_order
+--@include limits/keys/key_state
 -- Writes the state of keys, and their members in `key_order`.
 --
 -- Times in `key_order` and `key_expiry` are offset by the epoch. After the queue's rate limit per key has changed,

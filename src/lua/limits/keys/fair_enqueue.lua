@@ -1,4 +1,4 @@
---@include limits/key_order
+--@include limits/keys/key_order
 --@include limits/parked_member
 -- Parks the new runnable jobs that have a concurrency key, so that a claim finds each key without reading the backlog.
 -- They are taken out of `fresh` and `prior`. Jobs without a key stay there, and claims index them.

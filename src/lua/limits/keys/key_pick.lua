@@ -1,4 +1,4 @@
---@include limits/key_index
+--@include limits/keys/key_index
 -- Shared code of fair_pick.lua and ordered_pick.lua. Picking only reads, so a claim can pick again with other bounds.
 --
 -- A pick has `allowed`, the chosen jobs (`entries`, `ids`, `may_have_run`), the members that leave `parked` (`gone`),

@@ -6,8 +6,8 @@
 -- Keys are ordered by their short digest, which is the first half of the digest.
 --@include lib/now
 --@include lib/batch
---@include limits/key_state
---@include limits/key_labels
+--@include limits/keys/key_state
+--@include limits/keys/key_labels
 --@include limits/parked_member
 local WINDOW, FEW, GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 1000, 16, 100, 200, 524288
 local policy, found, candidates = read_key_policy(), {}, {}

@@ -1,4 +1,4 @@
---@include limits/key_pick
+--@include limits/keys/key_pick
 -- Picks jobs in weighted round robin. A key whose turn has ended goes to the end of the rotation. If the claim is full
 -- in the middle of a turn, the key stays in front and remembers how many jobs it has started.
 

@@ -1,4 +1,4 @@
---@include limits/key_index
+--@include limits/keys/key_index
 -- A claim that handles a job type moves some of the jobs that are parked under that type back under their keys. They
 -- are then claimed like any other job.
 --

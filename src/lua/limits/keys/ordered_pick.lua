@@ -1,4 +1,4 @@
---@include limits/key_pick
+--@include limits/keys/key_pick
 -- Picks jobs in the order of the queue, and skips the keys that cannot start a job. It merges three sorted sources: the
 -- front of `fifo` and `ready`, the heads in `key_order`, and the parked jobs of the keys whose head it has passed.
 

@@ -1,5 +1,5 @@
 --@include limits/token_bucket
---@include limits/key_policy
+--@include limits/keys/key_policy
 -- The state of one concurrency key in `key_state`, with an empty field for each value that is not set:
 --   <max in flight> <rate limit> <per ms> <burst> <weight>   the override
 --   <jobs started in the current turn>

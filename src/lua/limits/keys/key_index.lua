@@ -1,5 +1,5 @@
---@include limits/key_store
---@include limits/key_labels
+--@include limits/keys/key_store
+--@include limits/keys/key_labels
 --@include limits/parked_member
 --@include jobs/claim/remove_claimed
 -- Brings `key_order` up to date in bounded batches. Each step is complete in itself, so any claim or maintenance call

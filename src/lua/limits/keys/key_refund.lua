@@ -7,8 +7,8 @@
 --@include lib/now
 --@include lib/batch
 --@include lib/permissions
---@include limits/key_store
---@include limits/unlist_keys
+--@include limits/keys/key_store
+--@include limits/keys/unlist_keys
 local policy, names, refunded = read_key_policy(), {}, {}
 for _, key in ipairs(policy.has_state and read('HMGET', concurrency, ARGV) or {}) do names[#names + 1] = key or nil end
 for _, set in ipairs({ parked, key_order, key_expiry, key_settings }) do redis.call('ZCARD', set) end

@@ -7,8 +7,8 @@
 --@include lib/now
 --@include lib/batch
 --@include lib/permissions
---@include limits/key_store
---@include limits/unlist_keys
+--@include limits/keys/key_store
+--@include limits/keys/unlist_keys
 local policy, names = read_key_policy(), {}
 for at = 1, #ARGV, 8 do names[#names + 1] = ARGV[at] end
 for _, set in ipairs({ key_order, key_expiry, key_settings }) do redis.call('ZCARD', set) end
