@@ -47,6 +47,17 @@ export function keyLimitsSuite(context: SuiteContext): void {
       listTests(context, open)
     })
   }
+  it('reports a queue as limited until the jobs that a removed key limit parked have started', async () => {
+    const raw = await context.harness().raw()
+    await setPolicy(raw, { maxPerKey: 1 })
+    await fill(raw, { a: 3 })
+    await claimUpTo(raw, 9)
+    await setPolicy(raw, { maxPerKey: null })
+    expect((await claimUpTo(raw, 1)).limited).toEqual([QUEUE])
+    expect((await claimUpTo(raw, 1)).limited).toEqual([QUEUE])
+    await fill(raw, { a: 1 })
+    expect((await claimUpTo(raw, 1)).limited).toBeUndefined()
+  })
   describe('timed pauses', () => pauseTests(context))
   describe('key settings', () => settingsTests(context))
 }

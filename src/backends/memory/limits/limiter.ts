@@ -110,9 +110,9 @@ export class Limiter {
     return this.limits.fair === true
   }
 
-  /** True if a limit may make a job wait. Fairness and pauses alone do not count. */
+  /** True if a limit may make a job wait, or if jobs that a limit parked remain. Fairness alone does not count. */
   get hasClaimLimits(): boolean {
-    return limitsClaims(this.limits) || this.keys.hasOverrides
+    return limitsClaims(this.limits) || this.keys.hasOverrides || (!this.isFair && this.index.hasJobs())
   }
 
   /** True if claims must go through the limiter. */
