@@ -3,6 +3,7 @@
  * on SQLite.
  */
 import { randomBytes } from 'node:crypto'
+import { basename } from 'node:path'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
@@ -54,6 +55,11 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
 describe('PostgreSQL statements', () => {
   it('the .sql files match the list of statement names', () => {
     expect(Object.keys(statementsIn(TEXTS)).sort()).toEqual(NAMES.toSorted())
+  })
+
+  it('no two .sql files have the same name, because statements and fragments are found by name', () => {
+    const names = Object.keys(TEXTS).map((path) => basename(path))
+    expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([])
   })
 
   it.each(NAMES)('%s does not depend on standard_conforming_strings', (name) => {

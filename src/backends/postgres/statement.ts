@@ -2,10 +2,12 @@
  * Loads the `.sql` files in the feature folders. They are parsed once, includes are expanded, and the `holdfast` schema
  * is replaced with the store's schema.
  *
- * - `$1` is the namespace.
- * - `--! args: name type, …` declares the scalar parameters that follow it.
- * - `--! rows: name type, …` declares the batch columns that come last. Each is sent as an array and unnested.
+ * - `--! args: name type, …` declares the scalar parameters.
+ * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
  * - `--! arrays` returns rows as arrays instead of objects.
+ * - `--@include name` inserts `name.sql` from one of the `include` folders.
+ * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
+ *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
  *
  * The statement of a `write` step returns the 1-based position of each written row, and the store's time.
  */
@@ -42,6 +44,19 @@ function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
   })
 }
 
+const NAMED_PARAMETER = /(?<![:\w']):([a-z_]+)/g
+/** The declared types that are not sent as a SQL type of the same name. `value` is a payload (see `valueText`). */
+const SQL_TYPES: Readonly<Record<string, string>> = { json: 'text', value: 'text', float: 'float8' }
+
+/** Replaces named parameters with positional ones, such as `:limit` with `$2::bigint`. */
+function withPositionalParameters(text: string, args: readonly Column[], rows: readonly Column[]): string {
+  const parameters: Record<string, string> = { ns: '$1' }
+  for (const [index, { name, type }] of [...args, ...rows].entries())
+    parameters[name] = `$${index + 2}::${SQL_TYPES[type] ?? type}${index < args.length ? '' : '[]'}`
+  parameters.rows = rows.map(({ name }) => parameters[name]).join(', ')
+  return text.replace(NAMED_PARAMETER, (undeclared, name: string) => parameters[name] ?? undeclared)
+}
+
 const CLAIMING: ReadonlySet<StatementName> = new Set([
   'head_claim',
   'job_claim',
@@ -54,12 +69,14 @@ const STATEMENT_TEXTS = statementsIn(TEXTS)
 const files = new Map<StatementName, Omit<Statement, 'name'>>(
   [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
     const file = textAt(STATEMENT_TEXTS, name).trim()
+    const args = columnsOf(file, 'args')
+    const rows = columnsOf(file, 'rows')
     return [
       name,
       {
-        text: `${file}\n`.replace(COMMENT, '').trim(),
-        args: columnsOf(file, 'args'),
-        rows: columnsOf(file, 'rows'),
+        text: withPositionalParameters(`${file}\n`.replace(COMMENT, '').trim(), args, rows),
+        args,
+        rows,
         mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
         isClaiming: CLAIMING.has(name),
         isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),

@@ -12,20 +12,23 @@ export function textAt(texts: Texts, path: string): string {
   return text
 }
 
-const INCLUDE = /^--@include (\w+)(,?)$/gm
+const nameOf = (path: string): string => basename(path, '.sql')
 
-/** Replaces each `--@include name` line with the contents of `include/name.sql`. A trailing comma is kept. */
-const withIncludes = (texts: Texts, text: string): string =>
-  text.replace(
-    INCLUDE,
-    (_line, name: string, comma: string) => withIncludes(texts, textAt(texts, `include/${name}.sql`).trim()) + comma,
-  )
+const INCLUDE = /^--@include (\w+)(,?)$/gm
+const FRAGMENT_PATH = /(?:^|\/)include\//
+
+/** Replaces each `--@include name` line with the fragment of that name. A trailing comma is kept. */
+const withIncludes = (fragments: Texts, text: string): string =>
+  text.replace(INCLUDE, (_line, name, comma) => withIncludes(fragments, textAt(fragments, name).trim()) + comma)
 
 /**
  * Returns all statements by file name without the extension, with their includes expanded. Each file is in the folder
- * of the feature that runs it.
+ * of the feature that runs it. A file in any folder named `include` is a fragment, which every statement can include.
  */
 export function statementsIn(texts: Texts): Texts {
-  const paths = Object.keys(texts).filter((path) => !/^(include|migration)\//.test(path))
-  return Object.fromEntries(paths.map((path) => [basename(path, '.sql'), withIncludes(texts, textAt(texts, path))]))
+  const files = Object.entries(texts).filter(([path]) => !path.startsWith('migration/'))
+  const fragmentFiles = files.filter(([path]) => FRAGMENT_PATH.test(path))
+  const statementFiles = files.filter(([path]) => !FRAGMENT_PATH.test(path))
+  const fragments = Object.fromEntries(fragmentFiles.map(([path, text]) => [nameOf(path), text]))
+  return Object.fromEntries(statementFiles.map(([path, text]) => [nameOf(path), withIncludes(fragments, text)]))
 }

@@ -1,4 +1,4 @@
 -- Registers a namespace, unless it already exists.
 --! args: name text
-INSERT INTO holdfast.namespace (name) SELECT $2::text WHERE $1::integer IS NOT NULL
+INSERT INTO holdfast.namespace (name) SELECT :name WHERE :ns::integer IS NOT NULL
 ON CONFLICT DO NOTHING

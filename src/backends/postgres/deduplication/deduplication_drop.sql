@@ -1,5 +1,5 @@
 -- Deletes locked keys.
 --! rows: name text
-DELETE FROM holdfast.deduplication AS key USING unnest($2::text[]) AS input (name)
+DELETE FROM holdfast.deduplication AS key USING unnest(:name) AS input (name)
 WHERE true
 --@include key_by_name

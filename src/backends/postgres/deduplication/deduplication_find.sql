@@ -9,8 +9,8 @@ SELECT input.name, key.owner_id, key.follow_up_id, key.debounced_id, key.expires
     SELECT CASE WHEN job.lease_epoch = 0 THEN job.created_at END FROM holdfast.job AS job
     WHERE job.ns = key.ns AND job.id = key.debounced_id
   ) AS unclaimed_since,
-  EXISTS (SELECT FROM holdfast.gate AS gate WHERE gate.ns = $1 AND gate.lane = input.lane AND gate.topic)::integer AS is_topic
-FROM clock CROSS JOIN unnest($2::text[], $3::text[]) AS input (name, lane) LEFT JOIN LATERAL (
+  EXISTS (SELECT FROM holdfast.gate AS gate WHERE gate.ns = :ns AND gate.lane = input.lane AND gate.topic)::integer AS is_topic
+FROM clock CROSS JOIN unnest(:rows) AS input (name, lane) LEFT JOIN LATERAL (
   SELECT key.* FROM holdfast.deduplication AS key WHERE true
 --@include key_by_name
   LIMIT 1

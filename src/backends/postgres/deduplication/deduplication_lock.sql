@@ -2,10 +2,10 @@
 -- `owner_id`. With `wait_ms`, returns the keys that stayed locked for longer than that.
 --! args: wait_ms integer
 --! rows: name text, owner_id text, replaces integer
-WITH busy AS MATERIALIZED (SELECT holdfast.deduplication_lock($1, $3::text[], $4::text[], $2::integer) AS names),
+WITH busy AS MATERIALIZED (SELECT holdfast.deduplication_lock(:ns, :name, :owner_id, :wait_ms) AS names),
 jobs AS MATERIALIZED (
-  SELECT busy.names, holdfast.debounced_lock($1, ARRAY(
-    SELECT input.name FROM unnest($3::text[], $5::integer[]) AS input (name, replaces)
+  SELECT busy.names, holdfast.debounced_lock(:ns, ARRAY(
+    SELECT input.name FROM unnest(:name, :replaces) AS input (name, replaces)
     WHERE input.replaces = 1 AND input.name <> ALL (busy.names)
   )) AS locked
   FROM busy

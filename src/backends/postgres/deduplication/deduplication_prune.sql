@@ -3,8 +3,8 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT key.name FROM holdfast.deduplication AS key
-  WHERE key.ns = $1 AND key.expires_at <= (SELECT now FROM clock)
-  ORDER BY key.expires_at LIMIT $2::bigint FOR UPDATE SKIP LOCKED
+  WHERE key.ns = :ns AND key.expires_at <= (SELECT now FROM clock)
+  ORDER BY key.expires_at LIMIT :limit FOR UPDATE SKIP LOCKED
 )
 DELETE FROM holdfast.deduplication AS key USING input
 WHERE true

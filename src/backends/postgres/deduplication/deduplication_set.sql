@@ -3,7 +3,6 @@
 UPDATE holdfast.deduplication AS key SET
   owner_id = input.owner_id, follow_up_id = input.follow_up_id, debounced_id = input.debounced_id,
   expires_at = input.expires_at, senders = input.senders
-FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::bigint[], $7::text[])
-  AS input (name, owner_id, follow_up_id, debounced_id, expires_at, senders)
+FROM unnest(:rows) AS input (name, owner_id, follow_up_id, debounced_id, expires_at, senders)
 WHERE true
 --@include key_by_name

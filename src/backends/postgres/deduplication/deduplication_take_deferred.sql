@@ -7,11 +7,11 @@ WITH free AS MATERIALIZED (
 --@include key_by_name
     LIMIT 1 FOR UPDATE SKIP LOCKED
   ) AS locked ON true
-  WHERE input.ns = $1 AND (locked.name IS NOT NULL OR (
+  WHERE input.ns = :ns AND (locked.name IS NOT NULL OR (
     SELECT true FROM holdfast.deduplication AS key WHERE true
 --@include key_by_name
   ) IS NULL)
-  ORDER BY input.seq LIMIT $2::bigint FOR UPDATE OF input SKIP LOCKED
+  ORDER BY input.seq LIMIT :limit FOR UPDATE OF input SKIP LOCKED
 ),
 taken AS (
   DELETE FROM holdfast.deduplication_deferred AS deferred

@@ -3,12 +3,12 @@
 --! args: seq bigint, payload value, priority integer, sets_metadata integer, metadata json, run_at bigint, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.job AS job SET
-  payload = CASE WHEN $3::text IS NULL THEN job.payload WHEN left($3::text, 2) <> E'\\x' THEN input.payload::json END,
+  payload = CASE WHEN :payload IS NULL THEN job.payload WHEN left(:payload, 2) <> E'\\x' THEN input.payload::json END,
   payload_bytes = CASE
-    WHEN $3::text IS NULL THEN job.payload_bytes WHEN left($3::text, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex')
+    WHEN :payload IS NULL THEN job.payload_bytes WHEN left(:payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex')
   END,
-  priority = coalesce($4::integer, job.priority),
-  metadata = CASE WHEN $5::integer = 1 THEN $6::text::json ELSE job.metadata END,
+  priority = coalesce(:priority, job.priority),
+  metadata = CASE WHEN :sets_metadata = 1 THEN :metadata::json ELSE job.metadata END,
   run_at = coalesce(input.run_at, job.run_at),
   state = CASE
     WHEN job.state = 'waiting' OR input.run_at IS NULL THEN job.state WHEN input.run_at > input.now THEN 'scheduled' ELSE 'queued'
@@ -16,7 +16,7 @@ UPDATE holdfast.job AS job SET
   updated_at = input.now, parked = job.line IS NOT NULL, own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
   concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
 -- OFFSET keeps the planner from evaluating both casts of the payload in advance.
-FROM (SELECT $2::bigint AS seq, $3::text AS payload, coalesce($7::bigint, now + $8::bigint) AS run_at, now FROM clock OFFSET 0) AS input
+FROM (SELECT :seq AS seq, :payload AS payload, coalesce(:run_at, now + :delay_ms) AS run_at, now FROM clock OFFSET 0) AS input
 WHERE true
 --@include by_seq
 RETURNING job.state

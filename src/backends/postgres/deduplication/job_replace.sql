@@ -9,10 +9,7 @@ UPDATE holdfast.job AS job SET
   payload = CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload::json END,
   payload_bytes = CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
   concurrency_key = input.concurrency_key, deduplication = input.deduplication, parked = false, own_key = NULL
-FROM unnest(
-  $2::text[], $3::text[], $4::bigint[], $5::integer[], $6::bigint[], $7::bigint[], $8::bigint[], $9::integer[], $10::integer[],
-  $11::integer[], $12::text[], $13::text[], $14::text[], $15::text[], $16::bigint[], $17::text[], $18::text[], $19::text[]
-) WITH ORDINALITY AS input (
+FROM unnest(:rows) WITH ORDINALITY AS input (
   id, state, updated_at, priority, run_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes, retry,
   metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, deduplication, i
 )

@@ -3,7 +3,7 @@
 --! rows: id text, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 gone AS (
-  DELETE FROM holdfast.child AS child USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+  DELETE FROM holdfast.child AS child USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE true
 --@include child_by_id
 )
@@ -14,7 +14,7 @@ UPDATE holdfast.job AS job SET
     SELECT true FROM holdfast.parent AS parent WHERE true
 --@include parent_by_id
   ) END
-FROM clock, unnest($2::text[], $3::bigint[]) WITH ORDINALITY AS input (id, delay_ms, i)
+FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, delay_ms, i)
 WHERE job.state || '' = 'waiting'
 --@include by_id
 RETURNING input.i, clock.now

@@ -2,6 +2,6 @@
 -- has been notified of, or 0 for none.
 --! rows: parent text, child text, told integer
 INSERT INTO holdfast.link (ns, parent, child, told)
-SELECT $1, input.* FROM unnest($2::text[], $3::text[], $4::integer[]) AS input
+SELECT :ns, input.* FROM unnest(:rows) AS input
 ON CONFLICT DO NOTHING
 RETURNING 1

@@ -4,4 +4,4 @@ SELECT (
   SELECT count(*) FROM holdfast.link AS link WHERE true
 --@include dependencies_of
 )::integer AS children
-FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)

@@ -2,7 +2,7 @@
 -- (`link.told`).
 --! rows: parent text, child text
 UPDATE holdfast.link AS link SET told = parent.news
-FROM unnest($2::text[], $3::text[]) AS input (id, child) JOIN holdfast.parent AS parent ON true
+FROM unnest(:rows) AS input (id, child) JOIN holdfast.parent AS parent ON true
 --@include parent_by_id
 WHERE link.child = input.child
 --@include dependencies_of

@@ -3,7 +3,7 @@
 --! rows: id text
 SELECT found.id, found.state, found.replay_of, found.made_good_by,
   (CASE WHEN found.is_live THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_noted
-FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) CROSS JOIN LATERAL (
+FROM unnest(:id) WITH ORDINALITY AS input (id, i) CROSS JOIN LATERAL (
   SELECT job.id, job.state, job.replay_of, NULL AS made_good_by, true AS is_live FROM holdfast.job AS job WHERE true
 --@include by_id
   UNION ALL

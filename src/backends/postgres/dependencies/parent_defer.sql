@@ -2,7 +2,7 @@
 --! rows: id text, in_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.parent AS parent SET look_at = clock.now + input.in_ms, looks = parent.looks + 1
-FROM clock, unnest($2::text[], $3::bigint[]) AS input (id, in_ms)
+FROM clock, unnest(:rows) AS input (id, in_ms)
 WHERE true
 --@include parent_by_id
 RETURNING 1

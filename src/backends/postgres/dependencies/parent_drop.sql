@@ -1,7 +1,7 @@
 -- Deletes the dependency rows of a parent whose job no longer exists, once all its children have been notified.
 --! rows: id text
 WITH dropped AS (
-  DELETE FROM holdfast.parent AS parent USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+  DELETE FROM holdfast.parent AS parent USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE NOT parent.telling AND (
       SELECT job.seq FROM holdfast.job AS job WHERE true
 --@include by_id

@@ -5,5 +5,5 @@ SELECT job.id, job.replay_of, job.lane, job.type, job.deduplication, EXISTS (
   SELECT FROM holdfast.parent AS parent WHERE true
 --@include parent_by_id
 )::integer AS is_parent
-FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON (job.linked OR job.replay_of IS NOT NULL)
+FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON (job.linked OR job.replay_of IS NOT NULL)
 --@include by_id

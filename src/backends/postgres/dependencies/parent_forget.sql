@@ -1,7 +1,7 @@
 -- Deletes a parent's dependency rows and restores normal retention for its archive record.
 --! rows: id text
 WITH forgotten AS (
-  DELETE FROM holdfast.parent AS parent USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+  DELETE FROM holdfast.parent AS parent USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE true
 --@include parent_by_id
   RETURNING parent.id, parent.state, parent.keep_until, parent.output_until
@@ -12,7 +12,7 @@ freed AS (
 --@include record_by_id
 ),
 unlinked AS (
-  DELETE FROM holdfast.link AS link USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+  DELETE FROM holdfast.link AS link USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE true
 --@include dependencies_of
 )

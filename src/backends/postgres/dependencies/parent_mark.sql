@@ -3,15 +3,15 @@
 --! args: waits integer
 --! rows: id text
 WITH free AS MATERIALIZED (
-  SELECT job.seq FROM unnest($3::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON $2::integer = 0
+  SELECT job.seq FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON :waits = 0
 --@include by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 marked AS (
-  UPDATE holdfast.job AS job SET linked = true FROM unnest($3::text[]) WITH ORDINALITY AS input (id, i)
-  WHERE ($2::integer = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM free)))
+  UPDATE holdfast.job AS job SET linked = true FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM free)))
 --@include by_id
   RETURNING job.id, input.i
 ),
-inserted AS (INSERT INTO holdfast.parent (ns, id) SELECT $1, id FROM marked ON CONFLICT DO NOTHING)
+inserted AS (INSERT INTO holdfast.parent (ns, id) SELECT :ns, id FROM marked ON CONFLICT DO NOTHING)
 SELECT i, 0 AS now FROM marked

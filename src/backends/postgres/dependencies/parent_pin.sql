@@ -3,7 +3,7 @@
 -- replay resolved it), and `telling` marks pending notifications.
 --! rows: id text
 WITH old AS MATERIALIZED (
-  SELECT archive.*, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.archive AS archive ON true
+  SELECT archive.*, input.i FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.archive AS archive ON true
 --@include record_by_id
 ),
 pinned AS (
@@ -14,7 +14,7 @@ pinned AS (
   RETURNING archive.id
 )
 INSERT INTO holdfast.parent (ns, id, lane, state, seq, news, telling, ended_at, keep_until, output_until, look_at)
-SELECT $1, input.id, input.lane, input.state, input.seq, 1 + (input.made_good_by IS NOT NULL)::integer, EXISTS (
+SELECT :ns, input.id, input.lane, input.state, input.seq, 1 + (input.made_good_by IS NOT NULL)::integer, EXISTS (
   SELECT FROM holdfast.link AS link WHERE link.told = 0
 --@include dependencies_of
 ), input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)

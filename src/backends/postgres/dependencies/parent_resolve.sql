@@ -3,7 +3,7 @@
 -- the planner from scanning the index of all unsuccessful jobs.
 --! rows: id text, by text
 WITH resolved AS (
-  UPDATE holdfast.archive AS archive SET made_good_by = input.by FROM unnest($2::text[], $3::text[]) AS input (id, by)
+  UPDATE holdfast.archive AS archive SET made_good_by = input.by FROM unnest(:rows) AS input (id, by)
   WHERE archive.state || '' <> 'completed'
 --@include record_by_id
 )
@@ -11,6 +11,6 @@ UPDATE holdfast.parent AS parent SET news = 2, telling = EXISTS (
   SELECT FROM holdfast.link AS link WHERE true
 --@include dependencies_of
 )
-FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) WHERE parent.state <> 'completed' AND parent.news = 1
+FROM unnest(:id) WITH ORDINALITY AS input (id, i) WHERE parent.state <> 'completed' AND parent.news = 1
 --@include parent_by_id
 RETURNING 1

@@ -3,4 +3,4 @@
 -- - The namespace expression depends on the input row, so it cannot be evaluated before the join.
 -- - `= ANY (ARRAY[…])` provides no sort order that would favour a full scan.
 -- - No other non-partial index starts with the namespace.
-AND job.ns = ANY (ARRAY[$1 + 0 * input.i::integer]) AND job.id = input.id
+AND job.ns = ANY (ARRAY[:ns + 0 * input.i::integer]) AND job.id = input.id

@@ -3,20 +3,20 @@
 --! rows: every_ms bigint, keep_ms bigint, queue text, type text, numbers text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
-  SELECT * FROM unnest($2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[]) AS row (every_ms, keep_ms, lane, type, numbers)
+  SELECT * FROM unnest(:rows) AS row (every_ms, keep_ms, lane, type, numbers)
 ),
 over AS (
   DELETE FROM holdfast.series AS series WHERE series.ctid = ANY (ARRAY(
     SELECT gone.ctid FROM input CROSS JOIN LATERAL (
       SELECT old.ctid FROM holdfast.series AS old
-      WHERE old.ns = $1 AND old.every_ms = input.every_ms AND old.at < (SELECT now FROM clock) - input.keep_ms
+      WHERE old.ns = :ns AND old.every_ms = input.every_ms AND old.at < (SELECT now FROM clock) - input.keep_ms
       ORDER BY old.at LIMIT 1000 FOR UPDATE SKIP LOCKED
     ) AS gone
     WHERE input.keep_ms IS NOT NULL
   ))
 )
 INSERT INTO holdfast.series AS series (ns, every_ms, at, lane, type, numbers)
-SELECT $1, every_ms, clock.now - clock.now % every_ms, lane, type, translate(numbers, '[]', '{}')::bigint[]
+SELECT :ns, every_ms, clock.now - clock.now % every_ms, lane, type, translate(numbers, '[]', '{}')::bigint[]
 FROM clock, input
 ORDER BY every_ms, lane, type
 ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = ARRAY(

@@ -2,11 +2,11 @@
 -- prevents deadlocks between concurrent calls.
 --! rows: id text, revision text, look_at bigint, body value
 WITH input AS MATERIALIZED (
-  SELECT * FROM unnest($2::text[], $3::text[], $4::bigint[], $5::text[]) WITH ORDINALITY AS input (id, revision, look_at, body, i)
+  SELECT * FROM unnest(:rows) WITH ORDINALITY AS input (id, revision, look_at, body, i)
 ),
 added AS (
   INSERT INTO holdfast.schedule (ns, id, revision, look_at, body)
-  SELECT $1, id, revision, look_at, body FROM input ORDER BY id
+  SELECT :ns, id, revision, look_at, body FROM input ORDER BY id
   ON CONFLICT DO NOTHING
   RETURNING id
 )

@@ -6,5 +6,5 @@ SELECT page.id, page.revision, page.look_at, page.body, clock.now,
 --@include next_schedule_check
 FROM clock LEFT JOIN LATERAL (
   SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body FROM holdfast.schedule AS schedule
-  WHERE schedule.ns = $1 AND schedule.look_at <= clock.now ORDER BY schedule.look_at LIMIT $2::bigint
+  WHERE schedule.ns = :ns AND schedule.look_at <= clock.now ORDER BY schedule.look_at LIMIT :limit
 ) AS page ON true

@@ -6,6 +6,6 @@ SELECT page.id, page.revision, page.look_at, page.body, clock.now,
 --@include next_schedule_check
 FROM clock LEFT JOIN (
   SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body
-  FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i) JOIN holdfast.schedule AS schedule ON
+  FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.schedule AS schedule ON
 --@include schedule_by_id
 ) AS page ON true

@@ -6,5 +6,5 @@ SELECT page.id, page.revision, page.look_at, page.body, clock.now,
 --@include next_schedule_check
 FROM clock LEFT JOIN LATERAL (
   SELECT schedule.id, schedule.revision, schedule.look_at, schedule.body FROM holdfast.schedule AS schedule
-  WHERE schedule.ns = $1 AND schedule.id > $2::text ORDER BY schedule.id LIMIT $3::bigint
+  WHERE schedule.ns = :ns AND schedule.id > :after ORDER BY schedule.id LIMIT :limit
 ) AS page ON true

@@ -3,8 +3,7 @@
 --! rows: seq bigint, number integer, key text, name text, value value, wakes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 sent AS MATERIALIZED (
-  SELECT * FROM unnest($2::bigint[], $3::integer[], $4::text[], $5::text[], $6::text[], $7::integer[]) WITH ORDINALITY
-    AS input (seq, number, key, name, value, wakes, i)
+  SELECT * FROM unnest(:rows) WITH ORDINALITY AS input (seq, number, key, name, value, wakes, i)
 ),
 stored AS (
   INSERT INTO holdfast.job_signal (job_seq, number, at, key, name, value)

@@ -2,7 +2,7 @@
 -- already received it. Replays are stored in `steps` under keys that start with `>`.
 --! rows: id text, key text
 SELECT entry.key
-FROM unnest($2::text[], $3::text[]) AS input (id, key) CROSS JOIN LATERAL (
+FROM unnest(:rows) AS input (id, key) CROSS JOIN LATERAL (
   SELECT archived.key FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
   WHERE (left(archived.key, 1) = '>' OR archived.key = input.key)

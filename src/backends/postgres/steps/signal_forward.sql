@@ -2,7 +2,7 @@
 --! rows: id text, key text
 UPDATE holdfast.archive AS archive
 SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
-FROM unnest($2::text[], $3::text[]) AS input (id, key)
+FROM unnest(:rows) AS input (id, key)
 WHERE true
 --@include record_by_id
 RETURNING 1

@@ -1,7 +1,7 @@
 -- Lists a job's unconsumed signals in arrival order. A finished job's signals are in the `steps` column of the archive.
 --! rows: query integer, seq bigint, id text
 SELECT input.query, sent.*
-FROM unnest($2::integer[], $3::bigint[], $4::text[]) AS input (query, seq, id) CROSS JOIN LATERAL (
+FROM unnest(:rows) AS input (query, seq, id) CROSS JOIN LATERAL (
   SELECT number, at, name, value FROM holdfast.job_signal WHERE job_seq = input.seq AND name IS NOT NULL
   UNION ALL
   SELECT archived.signal, archived.at, archived.name, archived.value FROM holdfast.archive AS archive

@@ -4,8 +4,7 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 leased AS MATERIALIZED (
   SELECT job.seq, input.number, input.head, input.value, input.takes
-  FROM unnest($2::text[], $3::text[], $4::integer[], $5::text[], $6::text[], $7::integer[]) WITH ORDINALITY
-    AS input (id, token, number, head, value, takes, i)
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, head, value, takes, i)
   JOIN holdfast.job AS job ON job.state || '' = 'running' AND job.token = input.token
 --@include by_id
 ),

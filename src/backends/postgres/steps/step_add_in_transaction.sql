@@ -4,13 +4,13 @@
 --! args: id text, token text, number integer, head text, value value
 WITH leased AS MATERIALIZED (
   SELECT job.seq, job.recorded FROM holdfast.job AS job
-  WHERE job.ns = $1 AND job.id = $2::text AND job.state || '' = 'running' AND job.token = $3::text
+  WHERE job.ns = :ns AND job.id = :id AND job.state || '' = 'running' AND job.token = :token
   FOR NO KEY UPDATE
 ),
 marked AS (
   UPDATE holdfast.job AS job SET recorded = true
-  WHERE job.ns = $1 AND job.id = $2::text AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.recorded)
+  WHERE job.ns = :ns AND job.id = :id AND EXISTS (SELECT 1 FROM leased WHERE NOT leased.recorded)
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
-SELECT leased.seq, $4::integer, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, $5::text, $6::text FROM leased
+SELECT leased.seq, :number, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, :head, :value FROM leased
 RETURNING 1 AS written

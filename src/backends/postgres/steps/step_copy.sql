@@ -3,12 +3,12 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 marked AS (
   UPDATE holdfast.job AS job SET recorded = true
-  FROM (SELECT id, min(i) AS i FROM unnest($2::text[]) WITH ORDINALITY AS each (id, i) GROUP BY id) AS input
+  FROM (SELECT id, min(i) AS i FROM unnest(:id) WITH ORDINALITY AS each (id, i) GROUP BY id) AS input
   WHERE true
 --@include by_id
   RETURNING job.seq, job.id
 )
 INSERT INTO holdfast.job_step (job_seq, number, at, head, value)
 SELECT marked.seq, input.number, clock.now, input.head, input.value
-FROM clock, marked JOIN unnest($2::text[], $3::integer[], $4::text[], $5::text[]) AS input (id, number, head, value) ON input.id = marked.id
+FROM clock, marked JOIN unnest(:rows) AS input (id, number, head, value) ON input.id = marked.id
 ON CONFLICT DO NOTHING

@@ -2,7 +2,7 @@
 --! rows: id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT input.id, found.seq, found.signals, clock.now
-FROM clock, unnest($2::text[]) WITH ORDINALITY AS input (id, i) CROSS JOIN LATERAL (
+FROM clock, unnest(:id) WITH ORDINALITY AS input (id, i) CROSS JOIN LATERAL (
   SELECT job.seq, coalesce(job.signals, 0) AS signals FROM holdfast.job AS job WHERE true
 --@include by_id
   UNION ALL

@@ -2,7 +2,7 @@
 -- checkpoints are in the `steps` column of the archive.
 --! rows: query integer, seq bigint, id text, after integer, bytes bigint, limit bigint
 SELECT input.query, page.number, page.at, page.head, page.value, page.last
-FROM unnest($2::integer[], $3::bigint[], $4::text[], $5::integer[], $6::bigint[], $7::bigint[]) AS input (query, seq, id, after, bytes, "limit")
+FROM unnest(:rows) AS input (query, seq, id, after, bytes, "limit")
 CROSS JOIN LATERAL (
   SELECT * FROM (
     SELECT step.number, step.at, step.head, step.value, max(step.number) OVER () AS last,

@@ -2,7 +2,7 @@
 --! rows: stream_id integer
 SELECT part.stream_id, part.part, part.partition, part.first, part.last,
   EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.part = part.part)::integer AS waiting
-FROM unnest($2::integer[]) AS input (stream_id)
+FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
-  SELECT own.* FROM holdfast.part AS own WHERE own.stream_id = input.stream_id AND own.ns = $1 ORDER BY own.partition
+  SELECT own.* FROM holdfast.part AS own WHERE own.stream_id = input.stream_id AND own.ns = :ns ORDER BY own.partition
 ) AS part

@@ -2,11 +2,11 @@
 --! rows: stream text, partitions integer, keep_ms bigint, keep_events bigint
 WITH added AS (
   INSERT INTO holdfast.stream (ns, stream, partitions, keep_ms, keep_events)
-  SELECT $1, input.stream, input.partitions, input.keep_ms, input.keep_events
-  FROM unnest($2::text[], $3::integer[], $4::bigint[], $5::bigint[]) AS input (stream, partitions, keep_ms, keep_events)
-  WHERE NOT EXISTS (SELECT FROM holdfast.stream AS known WHERE known.ns = $1 AND known.stream = input.stream)
+  SELECT :ns, input.stream, input.partitions, input.keep_ms, input.keep_events
+  FROM unnest(:rows) AS input (stream, partitions, keep_ms, keep_events)
+  WHERE NOT EXISTS (SELECT FROM holdfast.stream AS known WHERE known.ns = :ns AND known.stream = input.stream)
   ON CONFLICT DO NOTHING
   RETURNING stream_id, partitions
 )
 INSERT INTO holdfast.part (ns, stream_id, partition)
-SELECT $1, added.stream_id, number FROM added CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number
+SELECT :ns, added.stream_id, number FROM added CROSS JOIN LATERAL generate_series(0, added.partitions - 1) AS number

@@ -2,4 +2,4 @@
 --! rows: stream text
 SELECT stream.stream_id, stream.stream, stream.partitions, stream.keep_ms, stream.keep_events,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
-FROM unnest($2::text[]) AS input (stream) JOIN holdfast.stream AS stream ON stream.ns = $1 AND stream.stream = input.stream
+FROM unnest(:stream) AS input (stream) JOIN holdfast.stream AS stream ON stream.ns = :ns AND stream.stream = input.stream

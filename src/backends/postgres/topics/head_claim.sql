@@ -3,41 +3,38 @@
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[], bytes bigint
 --@include precise_clock,
--- Makes `queue_fence` wait for this claim (see include/fence.sql).
-fence AS MATERIALIZED (
-  SELECT 1 FROM holdfast.lane AS policy WHERE policy.ns = $1 AND policy.lane = '' FOR KEY SHARE
-),
+--@include fence,
 policy AS MATERIALIZED (
   SELECT policy.paused FROM holdfast.lane AS policy
-  WHERE policy.ns = $1 AND policy.lane = $2::text AND (policy.paused OR policy.limited) AND NOT EXISTS (SELECT FROM fence)
+  WHERE policy.ns = :ns AND policy.lane = :queue AND (policy.paused OR policy.limited) AND NOT EXISTS (SELECT FROM fence)
 ),
 topic AS MATERIALIZED (
   SELECT topic.partitions, topic.first_line, topic.partitions_before IS NOT NULL OR EXISTS (SELECT FROM policy) AS needs_lock
-  FROM holdfast.topic AS topic WHERE topic.ns = $1 AND topic.lane = $2::text
+  FROM holdfast.topic AS topic WHERE topic.ns = :ns AND topic.lane = :queue
 ),
 ready AS MATERIALIZED (
   SELECT head.seq, row_number() OVER first AS place, sum(head.bytes) OVER first - head.bytes AS bytes_before
-  FROM topic CROSS JOIN unnest($3::integer[]) AS wanted (partition) CROSS JOIN LATERAL (
+  FROM topic CROSS JOIN unnest(:partitions) AS wanted (partition) CROSS JOIN LATERAL (
     SELECT job.seq, job.type, job.state, job.run_at, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
     FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane = $2::text AND job.line = topic.first_line + wanted.partition
+    WHERE job.ns = :ns AND job.lane = :queue AND job.line = topic.first_line + wanted.partition
     ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq LIMIT 1
   ) AS head
   WHERE NOT topic.needs_lock AND wanted.partition < topic.partitions
-    AND head.state || '' = 'queued' AND ($9::text[] IS NULL OR head.type = ANY ($9::text[]))
+    AND head.state || '' = 'queued' AND (:types IS NULL OR head.type = ANY (:types))
   WINDOW first AS (ORDER BY head.run_at, head.seq)
 ),
 claimed AS (
   UPDATE holdfast.job AS job SET
-    state = 'running', attempts = job.attempts + 1, worker_id = $5, started_at = clock.now, updated_at = clock.now,
-    lease_expires_at = clock.now + $7::bigint, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || $5::text || ':' || $6::text || '.' || (input.i - 1 + $8::bigint)
+    state = 'running', attempts = job.attempts + 1, worker_id = :worker_id, started_at = clock.now, updated_at = clock.now,
+    lease_expires_at = clock.now + :lease_ms, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
+    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest(
-    ARRAY(SELECT seq FROM ready WHERE place <= $4::bigint AND ($10::bigint IS NULL OR bytes_before < $10::bigint) ORDER BY place)
+    ARRAY(SELECT seq FROM ready WHERE place <= :limit AND (:bytes IS NULL OR bytes_before < :bytes) ORDER BY place)
   ) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
 --@include by_seq
-  RETURNING job.*, input.i - 1 + $8::bigint AS ordinal
+  RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs
 UNION ALL

@@ -5,21 +5,17 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now, topic.first_line, topic.partitions
-  FROM clock, unnest(
-    $2::text[], $3::text[], $4::text[], $5::text[], $6::integer[], $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[],
-    $11::integer[], $12::integer[], $13::integer[], $14::text[], $15::text[], $16::text[], $17::text[], $18::bigint[],
-    $19::text[], $20::text[], $21::integer[], $22::bigint[], $23::text[], $24::text[]
-  ) WITH ORDINALITY AS input (
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
     retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash, source, deduplication, i
   )
-  JOIN holdfast.topic AS topic ON topic.ns = $1 AND topic.lane = input.lane
+  JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
   -- A topic with an enqueue rate limit accepts only admitted jobs.
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
 taken AS (
   INSERT INTO holdfast.key (ns, lane, key, id)
-  SELECT $1, lane, key, id FROM input
+  SELECT :ns, lane, key, id FROM input
   WHERE key IS NOT NULL AND NOT EXISTS (
     SELECT 1 FROM holdfast.job AS job WHERE job.state <> ''
 --@include by_id
@@ -35,7 +31,7 @@ added AS (
     deduplication, linked, own_key, parked, key_hash, place, line
   )
   SELECT
-    $1, input.id, input.lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
+    :ns, input.id, input.lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
     eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes, retry::json, metadata::json,
     trace_id, replay_of, keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
@@ -43,13 +39,13 @@ added AS (
     CASE WHEN input.source IS NOT NULL THEN coalesce(source.place, source.seq, 0) END,
     CASE
       WHEN source.line < first_line AND EXISTS (
-        SELECT FROM holdfast.job AS other WHERE other.ns = $1 AND other.lane = input.lane AND other.line = source.line
+        SELECT FROM holdfast.job AS other WHERE other.ns = :ns AND other.lane = input.lane AND other.line = source.line
       ) THEN source.line
       ELSE first_line + (key_hash % partitions)::integer
     END
   FROM input LEFT JOIN LATERAL (
     SELECT archive.seq, archive.place, archive.line FROM holdfast.archive AS archive
-    WHERE archive.ns + 0 = $1 AND archive.id = input.source LIMIT 1
+    WHERE archive.ns + 0 = :ns AND archive.id = input.source LIMIT 1
   ) AS source ON true
   WHERE key IS NULL OR input.id IN (SELECT id FROM taken) ORDER BY i
   ON CONFLICT (ns, id) DO NOTHING

@@ -2,6 +2,5 @@
 --! rows: queue text, rate_limit bigint, rate_per_ms bigint, rate_debt bigint, rate_at bigint
 UPDATE holdfast.topic AS topic SET
   rate_limit = input.rate_limit, rate_per_ms = input.rate_per_ms, rate_debt = input.rate_debt, rate_at = input.rate_at
-FROM unnest($2::text[], $3::bigint[], $4::bigint[], $5::bigint[], $6::bigint[])
-  AS input (lane, rate_limit, rate_per_ms, rate_debt, rate_at)
-WHERE topic.ns = $1 AND topic.lane = input.lane
+FROM unnest(:rows) AS input (lane, rate_limit, rate_per_ms, rate_debt, rate_at)
+WHERE topic.ns = :ns AND topic.lane = input.lane

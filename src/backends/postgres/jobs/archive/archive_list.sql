@@ -2,10 +2,10 @@
 -- in the index and merges the newest records of each, which avoids sorting the whole archive.
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 WITH RECURSIVE lanes AS (
-  (SELECT lane FROM holdfast.archive WHERE ns = $1 ORDER BY lane LIMIT 1)
+  (SELECT lane FROM holdfast.archive WHERE ns = :ns ORDER BY lane LIMIT 1)
   UNION ALL
   SELECT (
-    SELECT archive.lane FROM holdfast.archive AS archive WHERE archive.ns = $1 AND archive.lane > lanes.lane
+    SELECT archive.lane FROM holdfast.archive AS archive WHERE archive.ns = :ns AND archive.lane > lanes.lane
     ORDER BY archive.lane LIMIT 1
   )
   FROM lanes WHERE lanes.lane IS NOT NULL
@@ -14,9 +14,9 @@ SELECT page.* FROM lanes CROSS JOIN LATERAL (
 --@include select_archived,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.archive AS archive
-WHERE archive.ns = $1 AND archive.lane = lanes.lane AND archive.seq < $2::bigint AND archive.seq >= $6::bigint
-  AND ($3::text IS NULL OR archive.type = $3::text) AND ($5::text IS NULL OR archive.state = $5::text)
-ORDER BY archive.seq DESC LIMIT $4::bigint
+WHERE archive.ns = :ns AND archive.lane = lanes.lane AND archive.seq < :before AND archive.seq >= :floor
+  AND (:type IS NULL OR archive.type = :type) AND (:state IS NULL OR archive.state = :state)
+ORDER BY archive.seq DESC LIMIT :limit
 ) AS page
 WHERE lanes.lane IS NOT NULL
-ORDER BY page.seq DESC LIMIT $4::bigint
+ORDER BY page.seq DESC LIMIT :limit

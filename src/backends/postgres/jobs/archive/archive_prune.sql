@@ -6,16 +6,16 @@ undated AS (
   DELETE FROM holdfast.archive AS archive
   WHERE to_regclass('holdfast.archive_undated') IS NOT NULL AND archive.expiry_day = -1 AND archive.ctid = ANY (ARRAY(
     SELECT old.ctid FROM holdfast.archive AS old
-    WHERE to_regclass('holdfast.archive_undated') IS NOT NULL AND old.expiry_day = -1 AND old.ns = $1 AND old.keep_until <= (SELECT now FROM clock)
-    ORDER BY old.keep_until LIMIT $2::bigint FOR UPDATE SKIP LOCKED
+    WHERE to_regclass('holdfast.archive_undated') IS NOT NULL AND old.expiry_day = -1 AND old.ns = :ns AND old.keep_until <= (SELECT now FROM clock)
+    ORDER BY old.keep_until LIMIT :limit FOR UPDATE SKIP LOCKED
   ))
   RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
 rest AS (
   DELETE FROM holdfast.archive_rest AS archive
   WHERE archive.ctid = ANY (ARRAY(
-    SELECT old.ctid FROM holdfast.archive_rest AS old WHERE old.ns = $1 AND old.keep_until <= (SELECT now FROM clock)
-    ORDER BY old.keep_until LIMIT $2::bigint - (SELECT count(*) FROM undated) FOR UPDATE SKIP LOCKED
+    SELECT old.ctid FROM holdfast.archive_rest AS old WHERE old.ns = :ns AND old.keep_until <= (SELECT now FROM clock)
+    ORDER BY old.keep_until LIMIT :limit - (SELECT count(*) FROM undated) FOR UPDATE SKIP LOCKED
   ))
   RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),

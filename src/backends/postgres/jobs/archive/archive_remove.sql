@@ -1,7 +1,7 @@
 -- Deletes archived jobs, decrements the counters and frees the jobs' idempotency keys.
 --! rows: id text
 WITH gone AS (
-  DELETE FROM holdfast.archive AS archive USING unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+  DELETE FROM holdfast.archive AS archive USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE archive.state <> ''
 --@include record_by_id
   RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i

@@ -5,13 +5,13 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 scanned AS (
   (
     SELECT seq, id, lane, state, token, finished_at, created_at FROM holdfast.archive
-    WHERE $3::text = 'completed' AND ns = $1 AND lane = $2::text AND seq > $4::bigint ORDER BY seq LIMIT $5::bigint
+    WHERE :state = 'completed' AND ns = :ns AND lane = :queue AND seq > :after ORDER BY seq LIMIT :limit
   )
   UNION ALL
   (
     SELECT seq, id, lane, state, token, finished_at, created_at FROM holdfast.archive
-    WHERE $3::text <> 'completed' AND ns = $1 AND state = $3::text AND state <> 'completed' AND seq > $4::bigint
-    ORDER BY seq LIMIT $5::bigint
+    WHERE :state <> 'completed' AND ns = :ns AND state = :state AND state <> 'completed' AND seq > :after
+    ORDER BY seq LIMIT :limit
   )
 )
 SELECT seq, id, lane, state, token, clock.now - finished_at AS age_ms, clock.now - created_at AS enqueued_ms

@@ -6,21 +6,21 @@ WITH parent AS (
   UPDATE holdfast.parent AS parent SET keep_until = clock.now, look_at = clock.now
   FROM (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS clock CROSS JOIN LATERAL (
     SELECT other.id FROM holdfast.parent AS other
-    WHERE other.ns = $1 AND other.lane = $2::text AND other.state = $3::text AND other.seq <= $4::bigint
+    WHERE other.ns = :ns AND other.lane = :queue AND other.state = :state AND other.seq <= :last
       AND (other.keep_until IS NULL OR other.keep_until > clock.now)
-    ORDER BY other.seq LIMIT $5::bigint
+    ORDER BY other.seq LIMIT :limit
   ) AS input
   WHERE true
 --@include parent_by_id
 ),
 picked AS MATERIALIZED (
   SELECT old.ns, old.lane, old.seq FROM holdfast.archive AS old
-  WHERE old.ns = $1 AND old.lane = $2::text AND old.state = $3::text AND old.seq > $6::bigint AND old.seq <= $4::bigint
+  WHERE old.ns = :ns AND old.lane = :queue AND old.state = :state AND old.seq > :after AND old.seq <= :last
     AND (
       SELECT parent.seq FROM holdfast.parent AS parent
-      WHERE parent.ns = $1 AND parent.lane = $2::text AND parent.state = $3::text AND parent.seq = old.seq LIMIT 1
+      WHERE parent.ns = :ns AND parent.lane = :queue AND parent.state = :state AND parent.seq = old.seq LIMIT 1
     ) IS NULL
-  ORDER BY old.seq LIMIT $5::bigint FOR UPDATE SKIP LOCKED
+  ORDER BY old.seq LIMIT :limit FOR UPDATE SKIP LOCKED
 ),
 gone AS (
   DELETE FROM holdfast.archive AS archive USING picked

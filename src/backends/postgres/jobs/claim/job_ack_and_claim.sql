@@ -10,8 +10,7 @@
 --@include feed,
 ended AS (
   DELETE FROM holdfast.job AS job
-  USING clock, unnest($11::text[], $12::text[], $13::bigint[], $14::float8[], $15::text[], $16::bigint[]) WITH ORDINALITY
-    AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
+  USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-ack-checks-token
     AND job.token = input.token

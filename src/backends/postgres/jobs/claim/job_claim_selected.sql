@@ -7,13 +7,13 @@ claimed AS (
   UPDATE holdfast.job AS job SET
     state = 'running', parked = job.line IS NOT NULL, own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
     concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
-    attempts = job.attempts + 1, worker_id = $4, started_at = clock.now,
-    updated_at = clock.now, lease_expires_at = clock.now + $6::bigint,
+    attempts = job.attempts + 1, worker_id = :worker_id, started_at = clock.now,
+    updated_at = clock.now, lease_expires_at = clock.now + :lease_ms,
     lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || $4::text || ':' || $5::text || '.' || (input.i - 1 + $3::bigint)
-  FROM clock, unnest($2::bigint[]) WITH ORDINALITY AS input (seq, i)
+    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+  FROM clock, unnest(:seqs) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
 --@include by_seq
-  RETURNING job.*, input.i - 1 + $3::bigint AS ordinal
+  RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs

@@ -4,6 +4,6 @@
 SELECT seq, id, type, CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key, priority, run_at,
   coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
 FROM holdfast.job AS job
-WHERE ns = $1 AND lane = $2::text AND state = 'queued' AND NOT parked
+WHERE ns = :ns AND lane = :queue AND state = 'queued' AND NOT parked
 --@include skip_replaced
-ORDER BY priority DESC, run_at, seq LIMIT $3::bigint OFFSET $4::bigint
+ORDER BY priority DESC, run_at, seq LIMIT :limit OFFSET :offset

@@ -10,12 +10,12 @@ added AS (
     max_crashes, keep_result_ms, payload, payload_bytes
   )
   SELECT
-    $1, id, $2::text, CASE WHEN coalesce($5::bigint, now + $6::bigint) > now THEN 'scheduled' ELSE 'queued' END, $3::text,
-    $4::integer, now, now, coalesce($5::bigint, now + $6::bigint), $7::bigint, $8::bigint, $9::integer, $10::integer <> 0,
-    $11::integer, $12::bigint, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
+    :ns, id, :queue, CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END, :type,
+    :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed <> 0,
+    :max_crashes, :keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END
-  FROM clock, unnest($13::text[], $14::text[]) WITH ORDINALITY AS input (id, payload, i)
-  WHERE NOT EXISTS (SELECT 1 FROM holdfast.gate AS gate WHERE gate.ns = $1 AND gate.lane = $2::text)
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, payload, i)
+  WHERE NOT EXISTS (SELECT 1 FROM holdfast.gate AS gate WHERE gate.ns = :ns AND gate.lane = :queue)
   ORDER BY i
   RETURNING 1
 )

@@ -4,24 +4,20 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now,
-    input.lane = ANY (ARRAY(SELECT gate.lane FROM holdfast.gate AS gate WHERE gate.ns = $1 AND gate.fair)) AS is_fair
-  FROM clock, unnest(
-    $2::text[], $3::text[], $4::text[], $5::text[], $6::integer[], $7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[],
-    $11::integer[], $12::integer[], $13::integer[], $14::text[], $15::text[], $16::text[], $17::text[], $18::bigint[],
-    $19::text[], $20::text[], $21::integer[], $22::text[]
-  ) WITH ORDINALITY AS input (
+    input.lane = ANY (ARRAY(SELECT gate.lane FROM holdfast.gate AS gate WHERE gate.ns = :ns AND gate.fair)) AS is_fair
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
     retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, deduplication, i
   )
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
     SELECT 1 FROM holdfast.gate AS gate
-    WHERE gate.ns = $1 AND gate.lane = input.lane AND (input.admitted = 0 AND gate.rate_limit > 0 OR gate.topic)
+    WHERE gate.ns = :ns AND gate.lane = input.lane AND (input.admitted = 0 AND gate.rate_limit > 0 OR gate.topic)
   )
 ),
 taken AS (
   INSERT INTO holdfast.key (ns, lane, key, id)
-  SELECT $1, lane, key, id FROM input
+  SELECT :ns, lane, key, id FROM input
   WHERE key IS NOT NULL AND NOT EXISTS (
     SELECT 1 FROM holdfast.job AS job WHERE job.state <> ''
 --@include by_id
@@ -37,7 +33,7 @@ added AS (
     deduplication, linked, concurrency_key, parked
   )
   SELECT
-    $1, id, lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
+    :ns, id, lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
     eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes, retry::json, metadata::json,
     trace_id, replay_of, keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
@@ -51,6 +47,6 @@ added AS (
 -- PostgreSQL checks privileges for every table that a statement names. Through a function, only enqueues into a fair
 -- queue need them for `key_hint`. The count below makes this query run.
 hinted AS MATERIALIZED (
-  SELECT holdfast.key_hint_add($1, lane, concurrency_key, min(seq)) FROM added WHERE parked GROUP BY lane, concurrency_key
+  SELECT holdfast.key_hint_add(:ns, lane, concurrency_key, min(seq)) FROM added WHERE parked GROUP BY lane, concurrency_key
 )
 SELECT input.i, input.now FROM input JOIN added ON added.id = input.id WHERE (SELECT count(*) FROM hinted) >= 0

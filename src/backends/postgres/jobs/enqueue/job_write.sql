@@ -7,12 +7,12 @@ INSERT INTO holdfast.job (
   max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes, concurrency_key, deduplication, linked
 )
 SELECT
-  ns, $2::text, $3::text, CASE WHEN coalesce($6::bigint, now + $7::bigint) > now THEN 'scheduled' ELSE 'queued' END, $4::text,
-  $5::integer, now, now, coalesce($6::bigint, now + $7::bigint), $8::bigint, $9::bigint, $10::integer, $11::integer <> 0, $12::integer,
-  $13::text::json, $14::text::json, $15::text, $16::text, $17::bigint, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
-  CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, $19::text, $20::text,
-  CASE WHEN $20::text IS NOT NULL THEN true END
-FROM (SELECT $1::integer AS ns, $18::text AS payload, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS input
-WHERE $2::text IS NOT NULL AND (SELECT gate.topic OR gate.fair FROM holdfast.gate AS gate WHERE gate.ns = input.ns AND gate.lane = $3::text) IS NOT TRUE
+  ns, :id, :queue, CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END, :type,
+  :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed <> 0, :max_crashes,
+  :retry::json, :metadata::json, :trace_id, :replay_of, :keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
+  CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, :concurrency_key, :deduplication,
+  CASE WHEN :deduplication IS NOT NULL THEN true END
+FROM (SELECT :ns::integer AS ns, :payload AS payload, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS input
+WHERE :id IS NOT NULL AND (SELECT gate.topic OR gate.fair FROM holdfast.gate AS gate WHERE gate.ns = input.ns AND gate.lane = :queue) IS NOT TRUE
 ON CONFLICT DO NOTHING
 RETURNING 1 AS i, created_at AS now

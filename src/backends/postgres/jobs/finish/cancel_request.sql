@@ -2,7 +2,7 @@
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
 UPDATE holdfast.job AS job SET cancel_requested = true
-FROM unnest($2::text[]) WITH ORDINALITY AS input (id, i)
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE job.state || '' = 'running'
 --@include by_id
 RETURNING input.i, 0 AS now

@@ -5,7 +5,7 @@ WITH
 --@include fence,
 --@include feed
 DELETE FROM holdfast.job AS job
-USING unnest($2::text[], $3::text[], $4::text[]) WITH ORDINALITY AS input (id, "from", token, i)
+USING unnest(:rows) WITH ORDINALITY AS input (id, "from", token, i)
 WHERE job.state = input."from"
   -- @guard postgres-delete-checks-token
   AND job.token IS NOT DISTINCT FROM input.token

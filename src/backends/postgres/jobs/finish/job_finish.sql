@@ -6,10 +6,7 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 --@include feed,
 ended AS (
   DELETE FROM holdfast.job AS job
-  USING clock, unnest(
-    $2::text[], $3::text[], $4::text[], $5::text[], $6::bigint[], $7::text[], $8::text[], $9::float8[], $10::text[],
-    $11::text[], $12::integer[], $13::text[], $14::text[], $15::bigint[], $16::integer[], $17::integer[], $18::integer[]
-  ) WITH ORDINALITY AS input (
+  USING clock, unnest(:rows) WITH ORDINALITY AS input (
     id, "from", token, "to", keep_ms, outcome, attempt_failure, duration_ms, failure, failure_if_none, crashes, dlq_code,
     output, keep_output_ms, keeps_token, if_expired, linked, i
   )

@@ -11,8 +11,7 @@ ended AS (
     awaits = CASE WHEN input.delay_ms IS NULL THEN job.awaits END,
     attempts = job.attempts - 1, updated_at = clock.now, lease_expires_at = NULL,
     recorded = job.recorded OR input.started <> 0
-  FROM clock, unnest($2::text[], $3::text[], $4::integer[], $5::float8[], $6::integer[], $7::bigint[]) WITH ORDINALITY
-    AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, started, duration_ms, if_expired, delay_ms, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-release-checks-token
     AND job.token = input.token

@@ -6,7 +6,7 @@ ended AS (
   UPDATE holdfast.job AS job SET
     state = 'queued', updated_at = clock.now, last_failure = input.failure::json, crashes = input.crashes,
     lease_expires_at = NULL, recorded = true
-  FROM clock, unnest($2::text[], $3::text[], $4::text[], $5::integer[], $6::integer[]) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, failure, crashes, if_expired, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-requeue-checks-token
     AND job.token = input.token

@@ -7,10 +7,7 @@ ended AS (
     state = 'retry_wait', run_at = clock.now + input.delay_ms, updated_at = clock.now, last_failure = input.failure::json,
     crashes = input.crashes, retry = input.retry::json, max_attempts = input.max_attempts, lease_expires_at = NULL,
     recorded = true
-  FROM clock, unnest(
-    $2::text[], $3::text[], $4::text[], $5::bigint[], $6::float8[], $7::text[], $8::integer[], $9::text[], $10::integer[],
-    $11::integer[]
-  ) WITH ORDINALITY AS input (id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i)
+  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-retry-checks-token
     AND job.token = input.token

@@ -7,8 +7,7 @@ UPDATE holdfast.job AS job SET
   state = CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen THEN 'queued' ELSE 'scheduled' END,
   run_at = clock.now + CASE WHEN input.is_awaiting = 1 AND coalesce(job.signals, 0) > input.seen THEN 0 ELSE input.delay_ms END,
   awaits = input.awaits, attempts = 0, crashes = 0, updated_at = clock.now, lease_expires_at = NULL, recorded = true
-FROM clock, unnest($2::text[], $3::text[], $4::bigint[], $5::text[], $6::integer[], $7::integer[]) WITH ORDINALITY
-  AS input (id, token, delay_ms, awaits, is_awaiting, seen, i)
+FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, delay_ms, awaits, is_awaiting, seen, i)
 WHERE job.state || '' = 'running' AND job.token = input.token AND NOT job.cancel_requested
 --@include by_id
 RETURNING input.i, clock.now

@@ -7,4 +7,4 @@ FROM
 --@include jobs_by_id
 UNION ALL
 SELECT id, state, attempts, worker_id, lease_epoch, started_at, updated_at, finished_at, duration_ms, left_out
-FROM holdfast.archive WHERE ns + 0 = $1 AND id = ANY ($2::text[])
+FROM holdfast.archive WHERE ns + 0 = :ns AND id = ANY (:id)

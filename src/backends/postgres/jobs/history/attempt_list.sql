@@ -16,5 +16,5 @@ FROM holdfast.archive AS archive CROSS JOIN LATERAL json_to_recordset(
   attempt integer, outcome text, worker_id text, lease_epoch bigint, started_at bigint, finished_at bigint,
   duration_ms float8, failure json
 )
-WHERE archive.ns + 0 = $1 AND archive.id = ANY ($2::text[])
+WHERE archive.ns + 0 = :ns AND archive.id = ANY (:id)
 ORDER BY 1, 5

@@ -6,10 +6,10 @@
 WITH locked AS MATERIALIZED (
   SELECT job.seq,
     (SELECT past.lease_epoch FROM holdfast.attempt AS past WHERE past.job_seq = ANY (ARRAY[job.seq])
-      ORDER BY past.lease_epoch LIMIT 1 OFFSET $2::bigint - 1) AS first_epoch,
+      ORDER BY past.lease_epoch LIMIT 1 OFFSET :first - 1) AS first_epoch,
     (SELECT past.lease_epoch FROM holdfast.attempt AS past WHERE past.job_seq = ANY (ARRAY[job.seq])
-      ORDER BY past.lease_epoch DESC LIMIT 1 OFFSET $3::bigint - 1) AS newest_epoch
-  FROM holdfast.job AS job, unnest($4::text[]) WITH ORDINALITY AS input (id, i)
+      ORDER BY past.lease_epoch DESC LIMIT 1 OFFSET :newest - 1) AS newest_epoch
+  FROM holdfast.job AS job, unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE job.recorded
 --@include by_id
   FOR UPDATE OF job SKIP LOCKED

@@ -11,8 +11,7 @@ WITH updated AS (
       WHEN left(input.progress, 2) = E'\\x' THEN decode(substr(input.progress, 3), 'hex')
     END,
     recorded = job.recorded OR input.has_lines <> 0
-  FROM unnest($2::text[], $3::text[], $4::text[], $5::integer[], $6::integer[], $7::integer[]) WITH ORDINALITY
-    AS input (id, token, progress, has_lines, first_number, room, i)
+  FROM unnest(:rows) WITH ORDINALITY AS input (id, token, progress, has_lines, first_number, room, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token

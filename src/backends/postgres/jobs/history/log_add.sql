@@ -3,7 +3,7 @@
 --! rows: id text, token text, number integer, line text
 INSERT INTO holdfast.job_log (job_seq, lease_epoch, number, line)
 SELECT job.seq, job.lease_epoch, input.number, input.line
-FROM unnest($2::text[], $3::text[], $4::integer[], $5::text[]) WITH ORDINALITY AS input (id, token, number, line, i)
+FROM unnest(:rows) WITH ORDINALITY AS input (id, token, number, line, i)
 JOIN holdfast.job AS job ON job.state || '' = 'running' AND job.token = input.token
 --@include by_id
 WHERE NOT EXISTS (

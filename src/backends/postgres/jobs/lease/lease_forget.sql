@@ -1,7 +1,7 @@
 -- Clears the token of a reaped lease, so that a late ack is not mistaken for one that was already applied.
 --! rows: id text, token text
 UPDATE holdfast.job AS job SET token = NULL
-FROM unnest($2::text[], $3::text[]) WITH ORDINALITY AS input (id, token, i)
+FROM unnest(:rows) WITH ORDINALITY AS input (id, token, i)
 WHERE job.state <> 'running'
   -- @guard postgres-token-reset-checks-token
   AND job.token = input.token

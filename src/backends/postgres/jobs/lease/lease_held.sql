@@ -9,4 +9,4 @@ SELECT seq, id, type, lane,
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at, metadata::text, trace_id,
   keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at, recorded::integer,
   CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key, clock.now
-FROM clock, holdfast.job WHERE ns = $1 AND state = 'running' AND worker_id = $2
+FROM clock, holdfast.job WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id

@@ -3,7 +3,7 @@
 --! rows: id text, token text, lease_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.job AS job SET lease_expires_at = clock.now + input.lease_ms
-FROM clock, unnest($2::text[], $3::text[], $4::bigint[]) WITH ORDINALITY AS input (id, token, lease_ms, i)
+FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, lease_ms, i)
 WHERE job.state || '' = 'running'
   -- @guard postgres-renew-checks-token
   AND job.token = input.token

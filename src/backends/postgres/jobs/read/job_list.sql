@@ -3,6 +3,6 @@
 --@include select_unfinished,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job
-WHERE seq < $2::bigint AND seq >= $7::bigint AND ns = $1 AND ($3::text IS NULL OR type = $3::text) AND ($4::text IS NULL OR lane = $4::text)
-  AND ($5::text IS NULL OR state IN (SELECT json_array_elements_text($5::text::json)))
-ORDER BY seq DESC LIMIT $6::bigint
+WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:type IS NULL OR type = :type) AND (:queue IS NULL OR lane = :queue)
+  AND (:states IS NULL OR state IN (SELECT json_array_elements_text(:states::json)))
+ORDER BY seq DESC LIMIT :limit

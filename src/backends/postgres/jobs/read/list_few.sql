@@ -5,29 +5,29 @@
 WITH found AS MATERIALIZED (
   (
     SELECT seq FROM holdfast.job
-    WHERE $2::text::jsonb @> '"queued"' AND ns = $1 AND lane BETWEEN $3::text AND $4::text AND state = 'queued' AND NOT parked
-    ORDER BY lane, priority DESC LIMIT $5::bigint
+    WHERE :states::jsonb @> '"queued"' AND ns = :ns AND lane BETWEEN :first AND :last AND state = 'queued' AND NOT parked
+    ORDER BY lane, priority DESC LIMIT :limit
   )
   UNION ALL (
     SELECT seq FROM holdfast.job
-    WHERE $2::text::jsonb @> '"queued"' AND ns = $1 AND lane BETWEEN $3::text AND $4::text AND state = 'queued' AND parked
-    ORDER BY lane, concurrency_key LIMIT $5::bigint
+    WHERE :states::jsonb @> '"queued"' AND ns = :ns AND lane BETWEEN :first AND :last AND state = 'queued' AND parked
+    ORDER BY lane, concurrency_key LIMIT :limit
   )
   UNION ALL
-  SELECT timed.seq FROM json_array_elements_text($2::text::json) AS kind (state) CROSS JOIN LATERAL (
+  SELECT timed.seq FROM json_array_elements_text(:states::json) AS kind (state) CROSS JOIN LATERAL (
     SELECT job.seq FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.state = kind.state AND job.lane BETWEEN $3::text AND $4::text AND job.state IN ('scheduled', 'retry_wait')
-    ORDER BY job.lane LIMIT $5::bigint
+    WHERE job.ns = :ns AND job.state = kind.state AND job.lane BETWEEN :first AND :last AND job.state IN ('scheduled', 'retry_wait')
+    ORDER BY job.lane LIMIT :limit
   ) AS timed WHERE kind.state IN ('scheduled', 'retry_wait')
   UNION ALL (
-    SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.ns = $1 AND job.id = child.id) FROM holdfast.child AS child
-    WHERE $2::text::jsonb @> '"waiting"' AND child.ns = $1 AND child.lane BETWEEN $3::text AND $4::text
-    ORDER BY child.lane LIMIT $5::bigint
+    SELECT (SELECT job.seq FROM holdfast.job AS job WHERE job.ns = :ns AND job.id = child.id) FROM holdfast.child AS child
+    WHERE :states::jsonb @> '"waiting"' AND child.ns = :ns AND child.lane BETWEEN :first AND :last
+    ORDER BY child.lane LIMIT :limit
   )
-  LIMIT $5::bigint
+  LIMIT :limit
 )
-SELECT CASE WHEN (SELECT count(*) FROM found) < $5::bigint THEN array_to_json(ARRAY(
+SELECT CASE WHEN (SELECT count(*) FROM found) < :limit THEN array_to_json(ARRAY(
   SELECT seq FROM found WHERE seq IS NOT NULL
   UNION ALL
-  SELECT seq FROM holdfast.job WHERE $2::text::jsonb @> '"running"' AND ns = $1 AND state = 'running'
+  SELECT seq FROM holdfast.job WHERE :states::jsonb @> '"running"' AND ns = :ns AND state = 'running'
 ))::text END AS seqs

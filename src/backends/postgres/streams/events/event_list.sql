@@ -5,8 +5,7 @@
 WITH part AS MATERIALIZED (
   SELECT input.i, input.most, input.bytes, part.part, part.first, part.last, greatest(input.after, part.first - 1) AS after,
     CASE WHEN EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.part = part.part) THEN part.part ELSE 0 END AS waiting
-  FROM unnest($2::integer[], $3::text[], $4::integer[], $5::bigint[], $6::bigint[], $7::bigint[])
-    AS input (i, stream, partition, after, most, bytes)
+  FROM unnest(:rows) AS input (i, stream, partition, after, most, bytes)
 --@include stream_by_name
 --@include part_of_stream
 )

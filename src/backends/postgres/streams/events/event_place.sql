@@ -2,9 +2,9 @@
 -- Concurrent calls wait for the partition lock, and then see only the remaining events and the updated counter.
 --! rows: part integer
 WITH locked AS MATERIALIZED (
-  SELECT part.part, part.last FROM (SELECT * FROM unnest($2::integer[]) AS input (part) ORDER BY part) AS input
+  SELECT part.part, part.last FROM (SELECT * FROM unnest(:part) AS input (part) ORDER BY part) AS input
   CROSS JOIN LATERAL (
-    SELECT own.part, own.last FROM holdfast.part AS own WHERE own.part = input.part AND own.ns = $1 FOR NO KEY UPDATE
+    SELECT own.part, own.last FROM holdfast.part AS own WHERE own.part = input.part AND own.ns = :ns FOR NO KEY UPDATE
   ) AS part
 ),
 waiting AS MATERIALIZED (

@@ -4,18 +4,17 @@
 --! args: stream text, nonce text, force integer
 --! rows: partition integer, nth integer, type text, key text, payload value, trace text
 WITH input AS MATERIALIZED (
-  SELECT * FROM unnest($5::integer[], $6::integer[], $7::text[], $8::text[], $9::text[], $10::text[])
-    AS input (partition, nth, type, key, payload, trace)
+  SELECT * FROM unnest(:rows) AS input (partition, nth, type, key, payload, trace)
 ),
 wanted AS MATERIALIZED (
   SELECT part.part, part.partition, part.stream_id, counts.events,
-    $4::integer = 0 AND EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.part = part.part) AS is_waiting
+    :force = 0 AND EXISTS (SELECT FROM holdfast.event_waiting AS waiting WHERE waiting.part = part.part) AS is_waiting
   FROM holdfast.stream AS stream
   CROSS JOIN (SELECT partition, max(nth) AS events FROM input GROUP BY partition ORDER BY partition) AS counts
   CROSS JOIN LATERAL (
     SELECT own.* FROM holdfast.part AS own WHERE own.stream_id = stream.stream_id AND own.partition = counts.partition LIMIT 1
   ) AS part
-  WHERE stream.ns = $1 AND stream.stream = $2::text AND stream.partitions > (SELECT max(partition) FROM input)
+  WHERE stream.ns = :ns AND stream.stream = :stream AND stream.partitions > (SELECT max(partition) FROM input)
 ),
 locked AS MATERIALIZED (
   SELECT part.part, wanted.events FROM (SELECT * FROM wanted ORDER BY part) AS wanted
@@ -36,6 +35,6 @@ added AS (
 ),
 inserted AS (
   INSERT INTO holdfast.sent (at, ns, stream_id, nonce, firsts)
-  SELECT max(at), $1, stream_id, $3::text, json_agg(json_build_array(partition, before + 1))::text FROM taken GROUP BY stream_id
+  SELECT max(at), :ns, stream_id, :nonce, json_agg(json_build_array(partition, before + 1))::text FROM taken GROUP BY stream_id
 )
 SELECT wanted.part, wanted.partition, wanted.is_waiting, taken.before FROM wanted LEFT JOIN taken ON taken.part = wanted.part

@@ -4,7 +4,7 @@
 --! rows: part integer, first bigint, limit bigint, older_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT part.part, young.place
-FROM clock CROSS JOIN unnest($2::integer[], $3::bigint[], $4::bigint[], $5::bigint[]) AS input (part, first, most, older_ms)
+FROM clock CROSS JOIN unnest(:rows) AS input (part, first, most, older_ms)
 --@include part_by_id
 CROSS JOIN LATERAL (
   SELECT old.place FROM (

@@ -3,7 +3,7 @@
 --! rows: stream text, name text
 SELECT place.stream_id, place.name, place.partition, place.place, place.epoch, place.holder, place.held_until, place.crash_record,
   floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now
-FROM unnest($2::text[], $3::text[]) AS input (stream, name)
+FROM unnest(:rows) AS input (stream, name)
 --@include stream_by_name
 CROSS JOIN LATERAL (
   SELECT own.* FROM holdfast.stream_group AS own WHERE own.stream_id = stream.stream_id AND own.name = input.name ORDER BY own.partition

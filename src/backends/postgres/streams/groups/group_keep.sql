@@ -4,8 +4,7 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 wanted AS MATERIALIZED (
   SELECT input.i, input.name, input.partition, input.epoch, input.place, input.holder, input.lease_ms, part.stream_id
-  FROM unnest($2::text[], $3::text[], $4::integer[], $5::bigint[], $6::bigint[], $7::text[], $8::bigint[])
-    WITH ORDINALITY AS input (stream, name, partition, epoch, place, holder, lease_ms, i)
+  FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, place, holder, lease_ms, i)
 --@include stream_by_name
 --@include part_of_stream
   WHERE coalesce(input.place, 0) <= part.last

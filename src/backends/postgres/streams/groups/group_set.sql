@@ -2,8 +2,7 @@
 -- the partition (`holder`) and the expiry of that lease (`held_until`).
 --! rows: stream_id integer, name text, partition integer, place bigint, epoch bigint, holder text, held_until bigint, crash_record text
 INSERT INTO holdfast.stream_group (ns, stream_id, name, partition, place, epoch, holder, held_until, crash_record)
-SELECT $1, stream_id, name, partition, place, epoch, holder, held_until, crash_record
-FROM unnest($2::integer[], $3::text[], $4::integer[], $5::bigint[], $6::bigint[], $7::text[], $8::bigint[], $9::text[])
-  AS input (stream_id, name, partition, place, epoch, holder, held_until, crash_record)
+SELECT :ns, stream_id, name, partition, place, epoch, holder, held_until, crash_record
+FROM unnest(:rows) AS input (stream_id, name, partition, place, epoch, holder, held_until, crash_record)
 ON CONFLICT (stream_id, name, partition) DO UPDATE SET
   place = excluded.place, epoch = excluded.epoch, holder = excluded.holder, held_until = excluded.held_until, crash_record = excluded.crash_record

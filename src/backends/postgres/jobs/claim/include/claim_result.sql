@@ -8,10 +8,10 @@ UNION ALL
 SELECT 2, NULL, NULL,
   array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.has_limits AND NOT policy.paused), '/'),
   array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_separate), '/'),
-  (SELECT picked.lane FROM picked WHERE picked.type <> ALL ($9::text[]) LIMIT 1), NULL, state.is_blocked::integer, (
-    EXISTS (SELECT FROM picked WHERE picked.bytes_before >= $10::bigint) OR (SELECT count(*) FROM claimed) >= $3::bigint AND EXISTS (
+  (SELECT picked.lane FROM picked WHERE picked.type <> ALL (:types) LIMIT 1), NULL, state.is_blocked::integer, (
+    EXISTS (SELECT FROM picked WHERE picked.bytes_before >= :bytes) OR (SELECT count(*) FROM claimed) >= :limit AND EXISTS (
       SELECT 1 FROM lane CROSS JOIN LATERAL (
-        SELECT job.seq FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = lane.lane AND job.state = 'queued'
+        SELECT job.seq FROM holdfast.job AS job WHERE job.ns = :ns AND job.lane = lane.lane AND job.state = 'queued'
           AND NOT job.parked
 -- Scan from the end of the queue, where the first row is likely to be unclaimed.
         ORDER BY job.priority, job.run_at DESC, job.seq DESC LIMIT (SELECT count(*) + 1 FROM claimed)

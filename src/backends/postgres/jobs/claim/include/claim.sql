@@ -5,21 +5,21 @@ policy AS MATERIALIZED (
   SELECT policy.lane, policy.paused, policy.pause_until, limits.exist AS has_limits, NOT policy.paused AND (
     NOT limits.exist OR (
       SELECT job.seq FROM holdfast.job AS job
-      WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND NOT job.parked
+      WHERE job.ns = :ns AND job.lane = policy.lane AND job.state = 'queued' AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq LIMIT 1
     ) IS NOT NULL OR (
       SELECT job.concurrency_key FROM holdfast.job AS job
-      WHERE job.ns = $1 AND job.lane = policy.lane AND job.state = 'queued' AND job.parked
+      WHERE job.ns = :ns AND job.lane = policy.lane AND job.state = 'queued' AND job.parked
       ORDER BY job.concurrency_key LIMIT 1
     ) IS NOT NULL
   ) AS is_separate
   FROM holdfast.lane AS policy,
     LATERAL (SELECT num_nonnulls(policy.max_in_flight, policy.rate_limit, policy.max_per_key) > 0 AS exist) AS limits
-  WHERE policy.ns = $1 AND policy.lane = ANY ($2::text[]) AND (policy.paused OR policy.limited)
+  WHERE policy.ns = :ns AND policy.lane = ANY (:queues) AND (policy.paused OR policy.limited)
     AND NOT EXISTS (SELECT FROM fence)
 ),
 open AS MATERIALIZED (
-  SELECT input.lane, input.i FROM unnest($2::text[]) WITH ORDINALITY AS input (lane, i)
+  SELECT input.lane, input.i FROM unnest(:queues) WITH ORDINALITY AS input (lane, i)
   WHERE input.lane NOT IN (SELECT policy.lane FROM policy WHERE policy.paused)
 ),
 -- A queue with parked jobs, or with ready jobs under a limit, needs a separate claim (`claimLimited`). To preserve the
@@ -36,21 +36,21 @@ overdue AS MATERIALIZED (
     least((SELECT min(policy.pause_until) FROM policy WHERE policy.paused), (
       SELECT min(next.run_at) FROM open CROSS JOIN LATERAL (
         SELECT job.run_at FROM holdfast.job AS job
-        WHERE job.ns = $1 AND job.lane = open.lane AND job.state IN ('scheduled', 'retry_wait')
+        WHERE job.ns = :ns AND job.lane = open.lane AND job.state IN ('scheduled', 'retry_wait')
         ORDER BY job.run_at LIMIT 1
       ) AS next
     )) AS due_at,
     (
       SELECT min(next.deadline_at) FROM open CROSS JOIN LATERAL (
         SELECT job.deadline_at FROM holdfast.job AS job
-        WHERE job.ns = $1 AND job.lane = open.lane AND job.deadline_at IS NOT NULL AND job.state <> 'running'
+        WHERE job.ns = :ns AND job.lane = open.lane AND job.deadline_at IS NOT NULL AND job.state <> 'running'
         ORDER BY job.deadline_at LIMIT 1
       ) AS next
     ) AS late_at
 ),
 state AS MATERIALIZED (
   SELECT clock.now, overdue.due_at,
-    $7::integer = 0 AND (least(overdue.due_at, overdue.late_at) <= clock.now) IS TRUE AS is_blocked
+    :force = 0 AND (least(overdue.due_at, overdue.late_at) <= clock.now) IS TRUE AS is_blocked
   FROM clock, overdue
 ),
 picked AS MATERIALIZED (
@@ -58,27 +58,27 @@ picked AS MATERIALIZED (
   FROM lane CROSS JOIN LATERAL (
     SELECT job.seq, job.type, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
     FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane = lane.lane AND job.state = 'queued' AND NOT job.parked
+    WHERE job.ns = :ns AND job.lane = lane.lane AND job.state = 'queued' AND NOT job.parked
     ORDER BY job.priority DESC, job.run_at, job.seq
-    LIMIT $3::bigint FOR UPDATE SKIP LOCKED
+    LIMIT :limit FOR UPDATE SKIP LOCKED
   ) AS ready
   WHERE NOT (SELECT is_blocked FROM state)
-  LIMIT $3::bigint
+  LIMIT :limit
 ),
 claimed AS (
   UPDATE holdfast.job AS job SET
-    state = 'running', attempts = job.attempts + 1, worker_id = $4, started_at = clock.now, updated_at = clock.now,
-    lease_expires_at = clock.now + $6::bigint, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || $4::text || ':' || $5::text || '.' || (input.i - 1 + $8::bigint)
+    state = 'running', attempts = job.attempts + 1, worker_id = :worker_id, started_at = clock.now, updated_at = clock.now,
+    lease_expires_at = clock.now + :lease_ms, lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
+    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest(
     ARRAY(
       SELECT seq FROM picked
-      WHERE ($9::text[] IS NULL OR type = ANY ($9::text[])) AND ($10::bigint IS NULL OR bytes_before < $10::bigint)
+      WHERE (:types IS NULL OR type = ANY (:types)) AND (:bytes IS NULL OR bytes_before < :bytes)
     )
   ) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
 --@include by_seq
   RETURNING job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
     deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, concurrency_key, own_key,
-    input.i - 1 + $8::bigint AS ordinal
+    input.i - 1 + :ordinal AS ordinal
 )

@@ -6,34 +6,34 @@
 ready (lane) AS (
   (
     SELECT lane FROM given
-    UNION ALL (SELECT lane FROM holdfast.job WHERE $2::text IS NULL AND ns = $1 AND state = 'queued' AND NOT parked ORDER BY lane LIMIT 1)
+    UNION ALL (SELECT lane FROM holdfast.job WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND NOT parked ORDER BY lane LIMIT 1)
   )
   UNION ALL
   SELECT (
     SELECT job.lane FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane > ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.lane LIMIT 1
-  ) FROM ready WHERE $2::text IS NULL AND ready.lane IS NOT NULL
+    WHERE job.ns = :ns AND job.lane > ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.lane LIMIT 1
+  ) FROM ready WHERE :wanted IS NULL AND ready.lane IS NOT NULL
 ),
 parked_queue (lane) AS (
   (
     SELECT lane FROM given
-    UNION ALL (SELECT lane FROM holdfast.job WHERE $2::text IS NULL AND ns = $1 AND state = 'queued' AND parked ORDER BY lane LIMIT 1)
+    UNION ALL (SELECT lane FROM holdfast.job WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND parked ORDER BY lane LIMIT 1)
   )
   UNION ALL
   SELECT (
     SELECT job.lane FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane > parked_queue.lane AND job.state = 'queued' AND job.parked ORDER BY job.lane LIMIT 1
-  ) FROM parked_queue WHERE $2::text IS NULL AND parked_queue.lane IS NOT NULL
+    WHERE job.ns = :ns AND job.lane > parked_queue.lane AND job.state = 'queued' AND job.parked ORDER BY job.lane LIMIT 1
+  ) FROM parked_queue WHERE :wanted IS NULL AND parked_queue.lane IS NOT NULL
 ),
 level (lane, priority, number) AS (
   SELECT ready.lane, first.priority, 1 FROM ready CROSS JOIN LATERAL (
     SELECT job.priority FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.priority DESC LIMIT 1
+    WHERE job.ns = :ns AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.priority DESC LIMIT 1
   ) AS first
   UNION ALL
   SELECT level.lane, next.priority, level.number + 1 FROM level CROSS JOIN LATERAL (
     SELECT job.priority FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority < level.priority
+    WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority < level.priority
     ORDER BY job.priority DESC LIMIT 1
   ) AS next
   WHERE level.number <= 100
@@ -41,19 +41,19 @@ level (lane, priority, number) AS (
 -- Counting per queue reads an unvacuumed page once for each queue with a job on it. If the combined limits reach ten
 -- jobs per page, all queues are counted in one unordered pass (`|| ''`) instead.
 way AS MATERIALIZED (
-  SELECT $2::text IS NULL AND count(lane) * $3::bigint::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
+  SELECT :wanted IS NULL AND count(lane) * :limit::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
   FROM ready
 ),
 -- A separate CTE, so that the server starts no parallel workers for it when it is unused.
 one_pass AS MATERIALIZED (
   SELECT job.lane || '' AS lane, count(*) AS jobs FROM holdfast.job AS job
-  WHERE $2::text IS NULL AND job.ns = $1 AND job.state = 'queued' AND NOT job.parked GROUP BY 1
+  WHERE :wanted IS NULL AND job.ns = :ns AND job.state = 'queued' AND NOT job.parked GROUP BY 1
 ),
 queued AS (
   SELECT ready.lane, found.jobs, NULL::bigint AS oldest_ms FROM ready CROSS JOIN LATERAL (
     SELECT count(*) AS jobs FROM (
-      SELECT FROM holdfast.job AS job WHERE job.ns = $1 AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked
-      ORDER BY job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
+      SELECT FROM holdfast.job AS job WHERE job.ns = :ns AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked
+      ORDER BY job.priority DESC, job.run_at, job.seq LIMIT :limit
     ) AS part
   ) AS found WHERE ready.lane IS NOT NULL AND NOT (SELECT is_one_pass FROM way)
   UNION ALL
@@ -62,14 +62,14 @@ queued AS (
   SELECT level.lane, 0, clock.now - CASE
     WHEN level.number <= 100 THEN (
       SELECT job.run_at FROM holdfast.job AS job
-      WHERE job.ns = $1 AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority = level.priority
+      WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority = level.priority
       ORDER BY job.run_at LIMIT 1
     )
     ELSE (
       SELECT min(part.run_at) FROM (
         SELECT job.run_at FROM holdfast.job AS job
-        WHERE job.ns = $1 AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority <= level.priority
-        ORDER BY job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
+        WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority <= level.priority
+        ORDER BY job.priority DESC, job.run_at, job.seq LIMIT :limit
       ) AS part
     )
   END FROM clock, level
@@ -77,8 +77,8 @@ queued AS (
   SELECT parked_queue.lane, found.jobs, clock.now - found.run_at FROM clock, parked_queue CROSS JOIN LATERAL (
     SELECT count(*) AS jobs, min(part.run_at) FILTER (WHERE part.concurrency_key IS NOT NULL) AS run_at FROM (
       SELECT job.run_at, job.concurrency_key FROM holdfast.job AS job
-      WHERE job.ns = $1 AND job.lane = parked_queue.lane AND job.state = 'queued' AND job.parked
-      ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq LIMIT $3::bigint
+      WHERE job.ns = :ns AND job.lane = parked_queue.lane AND job.state = 'queued' AND job.parked
+      ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq LIMIT :limit
     ) AS part
   ) AS found WHERE parked_queue.lane IS NOT NULL
 )
