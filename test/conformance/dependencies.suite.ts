@@ -401,6 +401,24 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
 
+    const replayOptions: Readonly<Record<string, Partial<JobDefinition>>> = {
+      'resumed its source': { steps: [] },
+      'was unique': { deduplication: { kind: 'unique', key: 'account' } },
+      'had metadata that resembles its options': { metadata: { text: '\\"}{{\\', nested: { replayOf: 'default/x' } } },
+    }
+    for (const [name, options] of Object.entries(replayOptions))
+      it(`resolves a failed parent through a failed replay that ${name}`, async () => {
+        const raw = await harness().raw()
+        const source = await put(raw)
+        const child = await putAfter(raw, [source], { onFailure: 'wait' })
+        await endNext(raw, dead)
+        const failedReplay = await put(raw, { ...options, replayOf: source.id })
+        await endNext(raw, dead)
+        await put(raw, { ...options, replayOf: failedReplay.id })
+        const { finishedParents } = await endNext(raw, complete)
+        expect(finishedParents).toMatchObject([{ parent: source.id, isResolvedByReplay: true, children: [child.id] }])
+      })
+
     it('reports an earlier resolution by replay when a child is registered', async () => {
       const raw = await harness().raw()
       const source = await put(raw)
