@@ -7,7 +7,8 @@ import type { KeyUsage, Pause, QueuePolicy } from '../backends/protocol/index.ts
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
-import type { StepStanding } from './step-status.ts'
+import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { formatDuration, listNames, pluralize } from './wording.ts'
 
 /** The limits of a queue and their current usage. An absent or null field means no limit, or unknown. */
 export interface QueueLimits {
@@ -93,7 +94,8 @@ export type Blocker = Described &
       }
     /** Never returned, because a worker only claims types it can handle. It remains so that existing code compiles. */
     | { readonly kind: 'mixed_handlers'; readonly type: string; readonly withHandler: number; readonly without: number }
-    | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number }
+    /** `signals` is set if the job is suspended in `ctx.waitFor`. Any of these signals resumes it before `at`. */
+    | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number; readonly signals?: readonly string[] }
     /** `parents` lists the unfinished parents. It is empty if they are unknown. */
     | { readonly kind: 'waiting_for_parent'; readonly parents: readonly JobRelative[] }
     /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
@@ -119,7 +121,6 @@ export type Blocker = Described &
     | { readonly kind: 'lease_expired'; readonly workerId: string; readonly expiredForMs: number }
   )
 
-const NAMES_MAX = 10
 /** How long a lease must have been expired before it is reported. Live workers recover expired leases themselves. */
 const UNREAPED_MS = 1_000
 
@@ -156,11 +157,20 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
   }
 }
 
-function notDue({ state, runAt }: JobRecord, { nowMs }: ExplainContext): Blocker {
+function notDue({ state, runAt }: JobRecord, { nowMs, steps }: ExplainContext): Blocker {
   const inMs = Math.max(0, runAt - nowMs)
-  const what = state === 'retry_wait' ? 'its next attempt is due' : 'it is due'
-  const when = inMs === 0 ? `${what} and becomes ready at the next worker poll` : `${what} in ${span(inMs)}`
-  return { kind: 'not_due', at: runAt, inMs, text: when }
+  const signals = state === 'scheduled' && steps !== undefined ? awaitedSignals(steps) : []
+  if (signals.length > 0) {
+    const when = inMs === 0 ? 'at the next worker poll' : `in ${formatDuration(inMs)}`
+    const text = `it is waiting for the signal ${listNames(
+      signals.map((name) => `'${name}'`),
+      ' or ',
+    )}, and resumes without a signal ${when}`
+    return { kind: 'not_due', at: runAt, inMs, signals, text }
+  }
+  const subject = state === 'retry_wait' ? 'its next attempt is due' : 'it is due'
+  const when = inMs === 0 ? 'and becomes ready at the next worker poll' : `in ${formatDuration(inMs)}`
+  return { kind: 'not_due', at: runAt, inMs, text: `${subject} ${when}` }
 }
 
 function deadlinePassed({ deadlineAt }: JobRecord, { nowMs }: ExplainContext): readonly Blocker[] {
@@ -192,14 +202,14 @@ function keyPauseBlockers(queue: string, { key, nowMs }: ExplainContext): readon
 function describePause({ by, reason, since, until }: Pause, nowMs: number): string {
   const byText = by === null ? '' : ` by ${by}`
   const why = reason === null ? '' : `: ${reason}`
-  const end = until === undefined ? '' : `; the pause ends in ${span(Math.max(0, until - nowMs))}`
-  return `has been paused for ${span(Math.max(0, nowMs - since))}${byText}${why}${end}`
+  const end = until === undefined ? '' : `; the pause ends in ${formatDuration(Math.max(0, until - nowMs))}`
+  return `has been paused for ${formatDuration(Math.max(0, nowMs - since))}${byText}${why}${end}`
 }
 
 function keyRateBlockers({ queue }: JobRecord, { key }: ExplainContext): readonly Blocker[] {
   if (key?.blockedBy !== 'rate' || key.blockedForMs === null) return []
-  const limit = key.rate === null ? '' : ` to ${key.rate.limit} per ${span(key.rate.perMs)}`
-  const text = `key ${key.key} in queue ${queue} is rate limited${limit}; its next job can start in ${span(key.blockedForMs)}`
+  const limit = key.rate === null ? '' : ` to ${key.rate.limit} per ${formatDuration(key.rate.perMs)}`
+  const text = `key ${key.key} in queue ${queue} is rate limited${limit}; its next job can start in ${formatDuration(key.blockedForMs)}`
   return [{ kind: 'key_rate', concurrencyKey: key.key, throttledInMs: key.blockedForMs, text }]
 }
 
@@ -218,9 +228,9 @@ function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): 
   const lastSeen =
     last === undefined
       ? ''
-      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${span(last.lastBeatMs)} ago`}`
+      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${formatDuration(last.lastBeatMs)} ago`}`
   const elsewhere =
-    capable === undefined ? '' : `; ${capable.id} has a handler for ${type}, but serves ${names(capable.queues)}`
+    capable === undefined ? '' : `; ${capable.id} has a handler for ${type}, but serves ${listNames(capable.queues)}`
   const text = `no live worker serves queue ${queue}${lastSeen}${elsewhere}`
   return { kind: 'no_worker', queue, lane: queue, lastWorkerId: last?.id ?? null, text }
 }
@@ -229,7 +239,7 @@ function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): 
 function handlerBlockers(type: string, serving: readonly WorkerInfo[]): readonly Blocker[] {
   if (serving.some(mayHandle(type))) return []
   const types = [...new Set(serving.flatMap((worker) => worker.types))].sort()
-  const text = `no live worker has a handler for ${type}; the queue's ${count(serving.length, 'worker')} can handle ${names(types)}`
+  const text = `no live worker has a handler for ${type}; the queue's ${pluralize(serving.length, 'worker')} can handle ${listNames(types)}`
   return [{ kind: 'no_handler', type, workers: serving.length, types, text }]
 }
 
@@ -242,13 +252,13 @@ function limitBlockers({ queue }: JobRecord, limits: QueueLimits | null): readon
     found.push({ kind: 'limit', maxInFlight, inFlight, text })
   }
   if (isSet(throttledInMs) && throttledInMs > 0) {
-    const limit = isSet(rate) ? ` to ${rate.limit} per ${span(rate.perMs)}` : ''
-    const text = `queue ${queue} is rate limited${limit}; the next job can start in ${span(throttledInMs)}`
+    const limit = isSet(rate) ? ` to ${rate.limit} per ${formatDuration(rate.perMs)}` : ''
+    const text = `queue ${queue} is rate limited${limit}; the next job can start in ${formatDuration(throttledInMs)}`
     found.push({ kind: 'rate', throttledInMs, text })
   }
   if (isSet(maxPerKey) && isSet(concurrencyKey) && isSet(keyInFlight) && keyInFlight >= maxPerKey) {
     const running = holders ?? []
-    const by = running.length === 0 ? '' : `: ${names(running)}`
+    const by = running.length === 0 ? '' : `: ${listNames(running)}`
     const text = `key ${concurrencyKey} in queue ${queue} is at its concurrency limit of ${maxPerKey} (${keyInFlight} running${by})`
     found.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: running, text })
   }
@@ -261,12 +271,12 @@ function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: Explain
   const isBusy = capable.length > 0 && capable.every(({ running, concurrency }) => running >= concurrency)
   const found: Blocker[] = []
   if (isBusy) {
-    const text = `all worker slots are in use (${count(slots, 'slot')} on ${count(capable.length, 'live worker')})`
+    const text = `all worker slots are in use (${pluralize(slots, 'slot')} on ${pluralize(capable.length, 'live worker')})`
     found.push({ kind: 'busy', workers: capable.length, slots, text })
   }
   if (ahead !== null && ahead.count > 0) {
     const isMore = ahead.count >= ahead.max
-    const many = isMore ? `${ahead.max} or more jobs` : count(ahead.count, 'job')
+    const many = isMore ? `${ahead.max} or more jobs` : pluralize(ahead.count, 'job')
     found.push({
       kind: 'behind',
       ahead: ahead.count,
@@ -286,12 +296,12 @@ function ownerBlockers(job: JobRecord, { nowMs, workers }: ExplainContext): read
     const then =
       expiredForMs > 0
         ? 'the lease has expired'
-        : `the lease expires in ${span(-expiredForMs)}, then ${job.cancelRequested ? 'the job is cancelled' : 'the job runs again'}`
-    const text = `${workerId} sent its last heartbeat ${span(owner.lastBeatMs)} ago; ${then}`
+        : `the lease expires in ${formatDuration(-expiredForMs)}, then ${job.cancelRequested ? 'the job is cancelled' : 'the job runs again'}`
+    const text = `${workerId} sent its last heartbeat ${formatDuration(owner.lastBeatMs)} ago; ${then}`
     found.push({ kind: 'owner_silent', workerId, lastBeatMs: owner.lastBeatMs, text })
   }
   if (expiredForMs > UNREAPED_MS) {
-    const text = `its lease expired ${span(expiredForMs)} ago and has not been recovered by a worker or by holdfast maintain`
+    const text = `its lease expired ${formatDuration(expiredForMs)} ago and has not been recovered by a worker or by holdfast maintain`
     found.push({ kind: 'lease_expired', workerId, expiredForMs, text })
   }
   return found
@@ -304,7 +314,7 @@ function headBlockers({ head, nowMs }: ExplainContext): readonly Blocker[] {
 }
 
 function describeHead({ state, runAt, workerId }: Head, nowMs: number): string {
-  const inTime = span(Math.max(0, runAt - nowMs))
+  const inTime = formatDuration(Math.max(0, runAt - nowMs))
   if (state === 'running') return `is running on ${workerId ?? 'a worker'}`
   if (state === 'scheduled') return `is due in ${inTime}`
   if (state === 'retry_wait') return `retries in ${inTime}`
@@ -321,23 +331,8 @@ function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, contex
 
 function parentBlocker(parents: readonly JobRelative[]): Blocker {
   const known = parents.map(({ id, state }) => `${id} (${state ?? 'not found'})`)
-  const text = known.length === 0 ? 'it is waiting for its parent to complete' : `it is waiting for ${names(known)}`
+  const text = known.length === 0 ? 'it is waiting for its parent to complete' : `it is waiting for ${listNames(known)}`
   return { kind: 'waiting_for_parent', parents, text }
 }
 
 const isSet = <T>(value: T | null | undefined): value is T => value !== null && value !== undefined
-
-const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
-
-/** Joins the first few names and counts the rest. */
-function names(all: readonly string[]): string {
-  const listed = all.slice(0, NAMES_MAX).join(', ')
-  return all.length > NAMES_MAX ? `${listed} and ${all.length - NAMES_MAX} more` : listed
-}
-
-/** Formats a duration for people. All texts in an explanation use this format. */
-export function span(ms: number): string {
-  if (ms < 99_950) return `${Math.round(ms / 100) / 10} s`
-  if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`
-  return ms < 172_800_000 ? `${Math.round(ms / 3_600_000)} h` : `${Math.round(ms / 86_400_000)} d`
-}

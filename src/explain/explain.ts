@@ -14,10 +14,11 @@ import {
   type JobState,
 } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
-import { type Blocker, blockersOf, type ExplainContext, span } from './blockers.ts'
+import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
 import { wasRetried } from './retried.ts'
-import { awaitedOf, fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
-import type { StepStanding } from './step-status.ts'
+import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
+import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { formatDuration, pluralize } from './wording.ts'
 
 /** What will happen, or can be done, next. */
 export type NextAction =
@@ -238,7 +239,7 @@ function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextA
 
 function whenDue(at: number, steps: StepStanding | undefined): NextAction {
   if (steps?.waits[0] === undefined) return { kind: 'run_at', at }
-  const signals = awaitedOf(steps)
+  const signals = awaitedSignals(steps)
   return signals.length === 0
     ? { kind: 'asleep', name: steps.waits[0].name, at }
     : { kind: 'wait_for_signal', signals, at }
@@ -302,8 +303,9 @@ function eventsOf(
 function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
   const tries = `attempt ${job.attempts} of ${job.maxAttempts}`
   const where = job.lastFailure?.step === undefined ? '' : ` in step '${job.lastFailure.step}'`
-  const error = job.lastFailure === null ? '' : `${job.lastFailure.code}${where}: ${firstLine(job.lastFailure.message)}`
-  const inTime = span(Math.max(0, job.runAt - nowMs))
+  const errorDetail = job.lastFailure === null ? '' : `${where}: ${firstLine(job.lastFailure.message)}`
+  const error = `${job.lastFailure?.code ?? ''}${errorDetail}`
+  const inTime = formatDuration(Math.max(0, job.runAt - nowMs))
   const first = blockers.find(({ kind }) => kind !== 'not_due')
   const reason = first === undefined ? '' : `; ${first.text}`
   switch (job.state) {
@@ -326,14 +328,12 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
       if (steps?.suspended.isLast === true) return 'cancelled while suspended'
-      return job.attempts === 0
-        ? 'cancelled before it ran'
-        : `cancelled after ${job.attempts} attempt${job.attempts === 1 ? '' : 's'}`
-    case 'dlq':
-      return (
-        fatalText(job, steps) ??
-        `dead-lettered with ${job.dlqCode ?? 'no code'} after ${tries}${error === '' ? '' : `; ${error}`}`
-      )
+      return job.attempts === 0 ? 'cancelled before it ran' : `cancelled after ${pluralize(job.attempts, 'attempt')}`
+    case 'dlq': {
+      // The last failure often has the code of the dead letter, which is then not repeated.
+      const cause = job.lastFailure?.code === job.dlqCode ? errorDetail : error && `; ${error}`
+      return fatalText(job, steps) ?? `dead-lettered with ${job.dlqCode ?? 'no code'} after ${tries}${cause}`
+    }
     default:
       return job.state satisfies never
   }
@@ -352,7 +352,7 @@ function readySummary({ queue }: JobRecord, error: string, reason: string): stri
 
 function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): string {
   if (children === 0 || state === 'completed') return ''
-  const many = `${children} job${children === 1 ? '' : 's'}`
+  const many = pluralize(children, 'job')
   if (!isTerminal(state)) return `; ${many} ${children === 1 ? 'is' : 'are'} waiting for it`
   return `; ${many} depended on it. Children that were cancelled for this reason can be replayed with it`
 }

@@ -3,30 +3,23 @@ import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { shellWord } from '../core/options/shell-word.ts'
 import { failedForGood } from '../steps/checkpoint.ts'
-import { span } from './blockers.ts'
-import type { StepStanding } from './step-status.ts'
+import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { formatDuration, listNames, pluralize } from './wording.ts'
 
+/** The summary is one line, so it lists few names. */
 const NAMES_MAX = 3
-
-const many = (count: number, what: string): string =>
-  `${count.toLocaleString('en-US')} ${what}${count === 1 ? '' : 's'}`
-
-const listed = (texts: readonly string[], between: string): string =>
-  texts.slice(0, NAMES_MAX).join(between) + (texts.length > NAMES_MAX ? ` and ${texts.length - NAMES_MAX} more` : '')
-
-export const awaitedOf = ({ waits }: StepStanding): readonly string[] => [
-  ...new Set(waits.flatMap(({ signal }) => signal ?? [])),
-]
 
 /** Describes what a suspended job is waiting for. Returns null if the job is not suspended. */
 export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
   const first = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
   if (steps === undefined || first === undefined) return null
-  const signals = awaitedOf(steps).map((name) => `'${name}'`)
+  const signals = awaitedSignals(steps).map((name) => `'${name}'`)
   const what =
-    signals.length === 0 ? `sleeping in '${first.name}'` : `waiting for the signal ${listed(signals, ' or ')}`
+    signals.length === 0
+      ? `sleeping in '${first.name}'`
+      : `waiting for the signal ${listNames(signals, ' or ', NAMES_MAX)}`
   const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
-  return `${what} for ${span(Math.max(0, nowMs - first.since))}, until ${until} at the latest`
+  return `${what} (${formatDuration(Math.max(0, nowMs - first.since))} so far), until ${until} at the latest`
 }
 
 /** The first line of the error from the step that dead-lettered the job. */
@@ -43,12 +36,12 @@ export function fatalText(job: JobRecord, steps: StepStanding | undefined): stri
 /** The text about steps that is appended to the summary in every state. */
 export function stepsText(steps: StepStanding | undefined, nowMs: number): string {
   if (steps === undefined) return ''
-  const running = steps.running.map(({ name, since }) => `'${name}' for ${span(Math.max(0, nowMs - since))}`)
-  const unawaited = steps.unawaited.map(({ name, count }) => `${many(count, 'signal')} '${name}'`)
+  const running = steps.running.map(({ name, since }) => `'${name}' for ${formatDuration(Math.max(0, nowMs - since))}`)
+  const unawaited = steps.unawaited.map(({ name, count }) => `${pluralize(count, 'signal')} '${name}'`)
   return [
-    running.length > 0 ? `; running ${listed(running, ', ')}` : '',
-    steps.done > 0 ? `; ${many(steps.done, 'step')} done` : '',
-    unawaited.length > 0 ? `; ${listed(unawaited, ', ')} received but not awaited` : '',
+    running.length > 0 ? `; running ${listNames(running, ', ', NAMES_MAX)}` : '',
+    steps.done > 0 ? `; ${pluralize(steps.done, 'step')} done` : '',
+    unawaited.length > 0 ? `; ${listNames(unawaited, ', ', NAMES_MAX)} received but not awaited` : '',
   ].join('')
 }
 
@@ -63,7 +56,7 @@ export function stepAdvice(
     return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
   if (state === 'dlq' && steps.done > 0)
     return `${usual ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
-  const awaited = awaitedOf(steps)
+  const awaited = awaitedSignals(steps)
   if (state !== 'scheduled' || awaited[0] === undefined) return usual
   const near = awaited.slice(0, NAMES_MAX)
   const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, near) !== null)

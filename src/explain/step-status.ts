@@ -72,6 +72,11 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
   }
 }
 
+/** The distinct names of the signals that the job's open waits accept. */
+export const awaitedSignals = ({ waits }: StepStanding): readonly string[] => [
+  ...new Set(waits.flatMap(({ signal }) => signal ?? [])),
+]
+
 const isWaiting = (head: StepHead | undefined): boolean => head?.outcome === 'open' && head.lost !== true
 
 function suspendedOf(

@@ -32,7 +32,8 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
         { name: 'before' },
         { name: 'nap', kind: 'sleep', outcome: 'open' },
       ])
-      expect((await hf.explain(job.id))?.summary).toMatch(/^sleeping in 'nap' for .* at the latest/)
+      expect((await hf.explain(job.id))?.summary).toMatch(/^sleeping in 'nap' \(.+ so far\), until .* at the latest/)
+      expect((await hf.explain(job.id))?.blockers[0]).not.toHaveProperty('signals')
       expect((await hf.explain(job.id))?.steps).toMatchObject({ done: 1, suspended: { count: 1, isLast: true } })
       await harness().advance(DAY / 48)
       await runAll(hf, nap)
@@ -159,7 +160,14 @@ export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
       }
       await runAll(hf, handler)
       expect((await hf.get(job.id))?.state).toBe('scheduled')
-      expect((await hf.explain(job.id))?.summary).toMatch(/^waiting for the signal 'late' for .* at the latest/)
+      expect((await hf.explain(job.id))?.summary).toMatch(
+        /^waiting for the signal 'late' \(.+ so far\), until .* at the latest/,
+      )
+      expect((await hf.explain(job.id))?.blockers[0]).toMatchObject({
+        kind: 'not_due',
+        signals: ['late'],
+        text: "it is waiting for the signal 'late', and resumes without a signal in 24 h",
+      })
       expect(await hf.signal(job.id, 'late')).toBe('delivered')
       await runAll(hf, handler)
       expect(await job.result()).toEqual([{ by: 'ada' }, 2, null])

@@ -3,8 +3,9 @@ import fc from 'fast-check'
 import type { JobRecord, JobState } from 'holdfast'
 import { JOB_STATES } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { type Blocker, blockersOf, type ExplainContext, type QueueLimits, span } from '#dist/src/explain/blockers.js'
+import { type Blocker, blockersOf, type ExplainContext, type QueueLimits } from '#dist/src/explain/blockers.js'
 import { explainJob } from '#dist/src/explain/explain.js'
+import { formatDuration } from '#dist/src/explain/wording.js'
 import type { WorkerInfo } from '#dist/src/worker/worker-list.js'
 
 const NOW = 1_700_000_000_000
@@ -71,6 +72,14 @@ const nothing: ExplainContext = { nowMs: NOW, workers: null, isPaused: null, ahe
 const withLimits = (limits: QueueLimits): readonly Blocker[] =>
   blockersOf(jobOf(), { ...nothing, workers: [workerOf()], limits })
 const textsOf = (blockers: readonly Blocker[]): readonly string[] => blockers.map(({ text }) => text)
+
+test.each([
+  ['PERMANENT_ERROR', 'PERMANENT_ERROR', 'dead-lettered with PERMANENT_ERROR after attempt 1 of 7: no such user'],
+  ['CRASH_LOOP', 'PANIC', 'dead-lettered with CRASH_LOOP after attempt 1 of 7; PANIC: no such user'],
+])('the summary of a %s dead letter names each code once', (dlqCode, code, summary) => {
+  const job = jobOf({ state: 'dlq', attempts: 1, dlqCode, lastFailure: { code, message: 'no such user' } })
+  expect(explainJob(job, [], nothing).summary).toBe(summary)
+})
 
 describe('queue limits', () => {
   test('reports the concurrency limit once it is reached', () => {
@@ -197,7 +206,7 @@ test('every explanation is one well-formed line, whichever data is known', () =>
 })
 
 test('formats durations in a readable unit', () => {
-  expect([0, 1_449, 60_000, 120_000, 7_200_000, 259_200_000].map(span)).toEqual([
+  expect([0, 1_449, 60_000, 120_000, 7_200_000, 259_200_000].map(formatDuration)).toEqual([
     '0 s',
     '1.4 s',
     '60 s',

@@ -5,7 +5,7 @@
 
 import type { SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn } from '../../../core/series.ts'
-import { span } from '../../../explain/blockers.ts'
+import { formatDuration } from '../../../explain/wording.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import type { Finding, QueueRow } from '../../api.ts'
 import { grouped as number } from '../../format-number.ts'
@@ -60,7 +60,7 @@ export function findingsOf(facts: Facts): readonly Finding[] {
 const jobCount = ({ count, isMore }: Count): string =>
   `${number(count)}${isMore ? '+' : ''} ${count === 1 ? 'job' : 'jobs'}`
 const backlog = ({ ready, oldestReadyMs }: QueueRow): string =>
-  `${jobCount(ready)} ready, oldest ${span(oldestReadyMs ?? 0)}`
+  `${jobCount(ready)} ready, oldest ${formatDuration(oldestReadyMs ?? 0)}`
 const open = (label: string, to: string) => ({ kind: 'open', label, to }) as const
 const viewQueue = (queue: string) => open('View queue', `/queues/${encodeURIComponent(queue)}`)
 const errorActions = (queue: string) => [
@@ -90,10 +90,10 @@ function paused(row: QueueRow, nowMs: number): WeightedFinding {
   const { queue, policy, ready, oldestReadyMs } = row
   const { pause } = policy
   const oldest = oldestReadyMs ?? 0
-  const since = pause === undefined ? '' : ` for ${span(nowMs - pause.since)}`
+  const since = pause === undefined ? '' : ` for ${formatDuration(nowMs - pause.since)}`
   const by = pause?.by ? ` by ${pause.by}` : ''
   const reason = pause?.reason ? `: “${pause.reason}”` : ''
-  const end = pause?.until === undefined ? '' : `; resumes in ${span(Math.max(0, pause.until - nowMs))}`
+  const end = pause?.until === undefined ? '' : `; resumes in ${formatDuration(Math.max(0, pause.until - nowMs))}`
   return {
     ...{ level: oldest >= PAUSED_LONG_MS ? 'bad' : 'warn', kind: 'paused', subject: queue, weight: ready.count },
     text: `paused${since}${by}${reason}${end}; ${backlog(row)}`,
@@ -127,7 +127,7 @@ function noWorker(
   const lastWorker =
     last === undefined
       ? ''
-      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${span(last.lastBeatMs)} ago`}`
+      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${formatDuration(last.lastBeatMs)} ago`}`
   return {
     ...{ level: 'bad', kind: 'no_worker', subject: queue, weight: ready.count },
     text: `no live worker${lastWorker}; ${pending}`,
@@ -175,7 +175,7 @@ const isFailing = ({ all, failed }: Attempts): boolean => failed >= FAILING.atte
 
 const failures = (subject: string, { all, failed }: Attempts, acts: Finding['acts']): WeightedFinding => ({
   ...{ level: 'bad', kind: 'failing', subject, weight: failed, acts },
-  text: `${number(failed)} of ${number(all)} attempts failed in the last ${span(FAILING.withinMs)}`,
+  text: `${number(failed)} of ${number(all)} attempts failed in the last ${formatDuration(FAILING.withinMs)}`,
 })
 
 function failing({ queue }: QueueRow, { minutes, nowMs }: Facts): readonly WeightedFinding[] {
@@ -197,7 +197,7 @@ function deadLettering(
   const sum = recentIn(minutes, nowMs)
   const [dead, all] = [outcomeIn(sum, 'dlq'), finishedIn(sum)]
   if (dead <= FAILING.share * all) return []
-  const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} dead-lettered in the last ${span(FAILING.withinMs)}`
+  const text = `${dead} of ${all} ${all === 1 ? 'job' : 'jobs'} dead-lettered in the last ${formatDuration(FAILING.withinMs)}`
   return [{ level: 'warn', kind: 'failing', subject: queue, weight: dead, text, acts: errorActions(queue) }]
 }
 
@@ -219,7 +219,7 @@ function workerFindings(worker: WorkerInfo, { workers, leasedBy }: Facts): reado
   return [
     {
       ...{ level: 'warn', kind: 'worker_silent', subject: id, weight: running },
-      text: `no heartbeat for ${span(lastBeatMs)}; ${running} running ${running === 1 ? 'job' : 'jobs'} will be recovered ${when}`,
+      text: `no heartbeat for ${formatDuration(lastBeatMs)}; ${running} running ${running === 1 ? 'job' : 'jobs'} will be recovered ${when}`,
       acts: [open('View workers', '/workers')],
     },
   ]
@@ -232,7 +232,7 @@ function topicFindings({ topic, partitions }: Topics[number]): readonly Weighted
     return [
       {
         ...{ level: 'bad', kind: 'head_stuck', subject: topic, weight: depth },
-        text: `partition ${partition} is blocked by a job that keeps failing (enqueued ${span(head.ageMs)} ago); ${jobCount({ count: depth - 1, isMore: false })} behind it`,
+        text: `partition ${partition} is blocked by a job that keeps failing (enqueued ${formatDuration(head.ageMs)} ago); ${jobCount({ count: depth - 1, isMore: false })} behind it`,
         acts: [
           open('View job', `/jobs/${head.id.split('/').map(encodeURIComponent).join('/')}`),
           open('View topics', '/topics'),
@@ -251,7 +251,7 @@ function overdueSchedule(schedule: Schedules[number], { nowMs, workers }: Facts)
   return [
     {
       ...{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1 },
-      text: `overdue by ${span(nowMs - nextAt)}; ${reason}`,
+      text: `overdue by ${formatDuration(nowMs - nextAt)}; ${reason}`,
       acts: [open('View schedules', '/schedules')],
     },
   ]
@@ -265,7 +265,7 @@ function skippedTicks(schedule: Schedules[number], nowMs: number): readonly Weig
   return [
     {
       ...{ level: 'warn', kind: 'schedule_skipping', subject: id, weight: 1 },
-      text: `skipped a run ${span(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${number(skipped)} skipped in total`,
+      text: `skipped a run ${formatDuration(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${number(skipped)} skipped in total`,
       acts: [open('View schedules', '/schedules')],
     },
   ]

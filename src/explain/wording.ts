@@ -1,0 +1,22 @@
+/** Formats the durations, counts and lists of names in the texts of an explanation. */
+
+const NAMES_MAX = 10
+const MINUTE_MS = 60_000
+const HOUR_MS = 60 * MINUTE_MS
+const DAY_MS = 24 * HOUR_MS
+
+/** Uses seconds up to 99.9 s, minutes up to 99 min, hours up to 48 h, and then days. */
+export function formatDuration(ms: number): string {
+  if (ms < 99_950) return `${Math.round(ms / 100) / 10} s`
+  if (ms < 99.5 * MINUTE_MS) return `${Math.round(ms / MINUTE_MS)} min`
+  return ms < 2 * DAY_MS ? `${Math.round(ms / HOUR_MS)} h` : `${Math.round(ms / DAY_MS)} d`
+}
+
+export const pluralize = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+
+/** Joins the first `maxNames` names and counts the others. */
+export function listNames(names: readonly string[], separator = ', ', maxNames = NAMES_MAX): string {
+  const listed = names.slice(0, maxNames).join(separator)
+  return names.length > maxNames ? `${listed} and ${names.length - maxNames} more` : listed
+}
