@@ -1,4 +1,5 @@
 /** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
+import { LIMITS } from '../core/options/config.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/registry.ts'
@@ -44,6 +45,7 @@ export function metricsOf({
     ...{ namespace, clock, timers, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
     queues: polledCounts(backend, clock),
+    keyBlockedJobs: (queues: readonly string[]) => countKeyBlockedJobs(queues, backend),
     workers: () => listWorkers(backend),
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
@@ -51,6 +53,27 @@ export function metricsOf({
     slots: () => [...runtimes].map(({ present, lostSlots }) => ({ ...present, lostSlots })),
   }
   return new Metrics(source, meter, registry)
+}
+
+/** Counts the ready jobs of the paused and limited keys on the first page of each queue's keys. */
+async function countKeyBlockedJobs(
+  queues: readonly string[],
+  backend: Engine['backend'],
+): Promise<Map<string, number>> {
+  const blockedJobs = new Map<string, number>()
+  if (queues.length === 0 || !backend.backend.capabilities.rateLimits) return blockedJobs
+  const { policies, usage } = await backend.ask('queue.policy', { changes: [], usage: queues })
+  for (const { queue, parked } of usage) {
+    // Listing keys scans the backlog, so skip queues in which no claim has parked (deferred) a job. Fair queues do not
+    // report that number.
+    if (parked === 0 && !policies.some((policy) => policy.queue === queue && policy.fair === true)) continue
+    const { keys } = await backend.ask('key.list', { queue, keys: null, limit: LIMITS.listLimit, cursor: null })
+    blockedJobs.set(
+      queue,
+      keys.reduce((sum, key) => sum + (key.blockedBy === null ? 0 : key.waiting), 0),
+    )
+  }
+  return blockedJobs
 }
 
 /** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */

@@ -46,6 +46,15 @@ export const METRICS = {
   holdfast_step_duration_seconds: histogram(['queue', 'type'], 'Step run time, for all outcomes'),
   holdfast_dead_letters_total: counter(['queue', 'code'], 'Dead-lettered jobs by error code'),
   holdfast_claims_total: counter(['outcome'], 'Claim requests by outcome: granted or empty'),
+  holdfast_claims_throttled_total: counter(
+    ['queue', 'limit'],
+    'Claim requests that a limit held back, by limit: concurrency or rate (of the queue), or key (the limit or pause of a concurrency key)',
+  ),
+  holdfast_snoozes_total: counter(['queue', 'type'], 'Attempts that ended with Snooze'),
+  holdfast_rate_limit_pauses_total: counter(
+    ['queue', 'scope'],
+    'Pauses that handlers requested with RateLimited, by scope: key or queue',
+  ),
   holdfast_leases_expired_total: counter(['queue'], 'Expired leases that were recovered from crashed or hung workers'),
   holdfast_schedules_fired_total: counter(['queue', 'type'], 'Jobs created by schedules'),
   holdfast_schedules_skipped_total: counter(
@@ -69,6 +78,10 @@ export const METRICS = {
     'Wait time of the oldest ready job, or 0 if there is none',
   ),
   holdfast_queue_paused: storeGauge(['queue'], '1 if the queue is paused, otherwise 0'),
+  holdfast_queue_key_blocked_jobs: storeGauge(
+    ['queue'],
+    'Ready jobs whose concurrency key is paused or at a limit. A lower bound if there are many queues, keys or jobs',
+  ),
   holdfast_lane_jobs: storeGauge(['queue', 'state'], 'Deprecated alias of holdfast_queue_jobs'),
   holdfast_lane_oldest_ready_seconds: storeGauge(['queue'], 'Deprecated alias of holdfast_queue_oldest_ready_seconds'),
   holdfast_lane_paused: storeGauge(['queue'], 'Deprecated alias of holdfast_queue_paused'),

@@ -3,7 +3,16 @@
  * query the store.
  */
 import type { Meter } from '../actors/kernel/meter.ts'
-import type { Ack, ClaimedJob, MessageType, Reply, Request, SeriesPoint } from '../backends/protocol/index.ts'
+import type {
+  Ack,
+  ClaimedJob,
+  MessageType,
+  PauseChange,
+  Reply,
+  Request,
+  SeriesPoint,
+  ThrottleReason,
+} from '../backends/protocol/index.ts'
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
 import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
@@ -35,10 +44,19 @@ const ATTEMPT_OUTCOMES = [...SERIES_OUTCOMES, 'released', 'lost']
 const DEAD_LETTER_CODES = Object.entries(FAILURE_CLASSES)
   .flatMap(([code, kind]) => (kind === 'permanent' || kind === 'deadline' || kind === 'panic' ? [code] : []))
   .concat(OTHER)
+/** The `limit` label of a throttled claim. The enqueue rate limit never affects a claim. */
+const LIMIT_LABELS: Readonly<Partial<Record<ThrottleReason, string>>> = {
+  IN_FLIGHT_EXCEEDED: 'concurrency',
+  RATE_EXCEEDED: 'rate',
+  KEY_LIMIT_EXCEEDED: 'key',
+}
 const OUTAGE_CODES = ['STORE_UNAVAILABLE', 'STORE_TIMEOUT', 'STORE_BUSY', 'STORE_FULL'] satisfies ErrorCode[]
 
 /** Custom error codes from handlers are grouped under `other` to bound cardinality. */
 const codeLabel = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? code : OTHER)
+
+/** Only the pause for a `RateLimited` sets `onlyIfLonger`. `hf.pause()` always replaces the current pause. */
+const isRateLimitPause = ({ pause }: PauseChange): boolean => pause?.onlyIfLonger === true
 
 /** Derives counts from the requests and replies of store calls. */
 const READERS: {
@@ -58,10 +76,20 @@ const READERS: {
       if (ack.kind === 'dead' && ackResults[index] === 'applied') countDeadLetter(metrics, ack.id, ack.code)
     })
     claims.forEach((_, index) => {
-      const { jobs = [], deadlined = [] } = claimResults[index] ?? {}
+      const { jobs = [], deadlined = [], throttled = [] } = claimResults[index] ?? {}
       metrics.holdfast_claims_total.at(jobs.length > 0 ? 'granted' : 'empty').value += 1
       for (const id of deadlined) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
+      for (const { queue, reason } of throttled)
+        metrics.holdfast_claims_throttled_total.at(queue, LIMIT_LABELS[reason] ?? OTHER).value += 1
     })
+  },
+  'queue.policy': (metrics, { changes }) => {
+    for (const { queue } of changes.filter(isRateLimitPause))
+      metrics.holdfast_rate_limit_pauses_total.at(queue, 'queue').value += 1
+  },
+  'key.change': (metrics, { queue, changes }) => {
+    for (const change of changes)
+      if (isRateLimitPause(change)) metrics.holdfast_rate_limit_pauses_total.at(queue, 'key').value += 1
   },
   'lease.reap': (metrics, { decisions }, { ackResults }) => {
     decisions.forEach((decision, index) => {
@@ -128,11 +156,14 @@ export class Tally implements Meter {
       for (const outcome of ['done', 'failed']) metrics.holdfast_steps_total.declare(queue, type, outcome)
       metrics.holdfast_attempt_duration_seconds.declare(queue, type)
       metrics.holdfast_step_duration_seconds.declare(queue, type)
+      metrics.holdfast_snoozes_total.declare(queue, type)
       metrics.holdfast_schedules_fired_total.declare(queue, type)
       metrics.holdfast_schedules_skipped_total.declare(queue, type)
     }
     for (const queue of new Set(jobs.map((job) => job.queue))) {
       for (const code of DEAD_LETTER_CODES) metrics.holdfast_dead_letters_total.declare(queue, code)
+      for (const limit of Object.values(LIMIT_LABELS)) metrics.holdfast_claims_throttled_total.declare(queue, limit)
+      for (const scope of ['key', 'queue']) metrics.holdfast_rate_limit_pauses_total.declare(queue, scope)
       metrics.holdfast_job_wait_duration_seconds.declare(queue)
       metrics.holdfast_leases_expired_total.declare(queue)
     }
@@ -164,6 +195,7 @@ export class Tally implements Meter {
     const metrics = this.#metrics
     metrics.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
     metrics.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
+    if (ack.kind === 'release' && ack.delayMs !== undefined) metrics.holdfast_snoozes_total.at(queue, type).value += 1
     if (waitedMs !== undefined) metrics.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
   }
 

@@ -11,6 +11,8 @@ import { Counts } from './series.ts'
 
 /** A store that has to count jobs one by one stops at this number. */
 const COUNT_MAX = 100_000
+/** Listing keys costs a store call per queue, so only this many of the longest queues are checked for blocked keys. */
+const KEY_QUEUES_MAX = 20
 const COUNT_EVERY_MS = 5_000
 /** Counts that arrive too late for one scrape can be used by later scrapes for this long. */
 const COUNT_MAX_AGE_MS = 60_000
@@ -38,6 +40,8 @@ export interface Measured {
   /** Rejects when the store does not answer. */
   ping(): Promise<unknown>
   queues(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
+  /** Returns the number of ready jobs with a blocked concurrency key, by queue. A queue without any may be absent. */
+  keyBlockedJobs(queues: readonly string[]): Promise<ReadonlyMap<string, number>>
   workers(): Promise<readonly WorkerInfo[]>
   topics(): Promise<readonly MeasuredTopic[]>
   streams(): Promise<readonly MeasuredStream[]>
@@ -100,7 +104,14 @@ async function samplesOf(source: Measured): Promise<Samples> {
     // The store user may have every permission except those for streams.
     source.streams().catch(() => []),
   ])
-  return new Map([...ofQueues(queues), ...ofWorkers(workers), ...ofTopics(topics), ...ofStreams(streams)])
+  const blockedKeys = await blockedKeySamples(source, queues, topics).catch(() => [])
+  return new Map([
+    ...ofQueues(queues),
+    ...blockedKeys,
+    ...ofWorkers(workers),
+    ...ofTopics(topics),
+    ...ofStreams(streams),
+  ])
 }
 
 type Named = readonly (readonly [MetricName, readonly Sample[]])[]
@@ -128,6 +139,22 @@ function ofQueues(queues: readonly QueueStats[]): Named {
     ['holdfast_lane_oldest_ready_seconds', oldest.all()],
     ['holdfast_lane_paused', paused.all()],
   ]
+}
+
+async function blockedKeySamples(
+  source: Measured,
+  queues: readonly QueueStats[],
+  topics: readonly MeasuredTopic[],
+): Promise<Named> {
+  // Topics do not support listing keys.
+  const longestQueues = queues
+    .filter(({ queue, counts }) => counts.queued > 0 && !topics.some(({ topic }) => topic === queue))
+    .sort((a, b) => b.counts.queued - a.counts.queued)
+    .slice(0, KEY_QUEUES_MAX)
+  const blockedByQueue = await source.keyBlockedJobs(longestQueues.map(({ queue }) => queue))
+  const blockedJobs = new Counts(['queue'])
+  for (const { queue } of queues) blockedJobs.at(queue).value += blockedByQueue.get(queue) ?? 0
+  return [['holdfast_queue_key_blocked_jobs', blockedJobs.all()]]
 }
 
 function ofWorkers(workers: readonly WorkerInfo[]): Named {

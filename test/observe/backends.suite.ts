@@ -1,5 +1,5 @@
-/** Checks that deduplication, blocked keys and timed pauses appear in the metrics on every backend. */
-import { defineJob, handle } from 'holdfast'
+/** Checks that deduplication, snoozes, blocked keys and timed pauses appear in the metrics on every backend. */
+import { defineJob, handle, RateLimited, Snooze } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventually } from '../support/event.ts'
@@ -42,6 +42,49 @@ export function metricsSuite({ harness }: SuiteContext): void {
       expect(valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue: 'api' })).toBeGreaterThan(0)
       expect(valueIn(text, 'holdfast_queue_paused', { queue: 'api' })).toBe(0)
       expect(text).not.toContain('secret')
+    })
+
+    it.each([false, true])('separate the jobs of blocked keys from ordinary backlog (fair: %s)', async (fair) => {
+      const hf = await harness().connect()
+      await hf.metrics()
+      await hf.setPolicy('api', { fair, ratePerKey: { limit: 1, per: '1h' } })
+      await hf.pause('api', { key: 'secret-1' })
+      await hf.enqueueMany(['secret-1', 'secret-2', 'secret-2', 'secret-2'].map((input) => ({ job: sync, input })))
+      await hf.runUntilEmpty({ handlers: [handle(sync, () => null)] })
+      await hf.enqueue(sync, 'secret-3')
+      await hf.enqueue(sync, 'secret-1', { queue: 'plain' })
+      const text = await scrape()
+      expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'api', state: 'queued' })).toBe(4)
+      expect(valueIn(text, 'holdfast_queue_key_blocked_jobs', { queue: 'api' })).toBe(3)
+      expect(valueIn(text, 'holdfast_queue_key_blocked_jobs', { queue: 'plain' })).toBe(0)
+      const counters = await hf.metrics()
+      expect(valueIn(counters, 'holdfast_claims_throttled_total', { queue: 'api', limit: 'key' })).toBeGreaterThan(0)
+      expect(text + counters).not.toContain('secret')
+    })
+
+    it('count snoozes and the pauses of RateLimited, but not manual pauses', async () => {
+      const hf = await harness().connect()
+      await hf.metrics()
+      await hf.pause('api', { key: 'secret-manual', for: '1h' })
+      await hf.pause('reports', { for: '1h' })
+      const errors = [
+        new Snooze('1h'),
+        new Snooze('1h'),
+        new RateLimited('1h'),
+        new RateLimited('1h', { scope: 'queue' }),
+      ]
+      for (const [index, error] of errors.entries()) {
+        await hf.enqueue(sync, `secret-${index}`)
+        await hf.runUntilEmpty({ handlers: [handle(sync, () => Promise.reject(error))] })
+      }
+      const text = await hf.metrics()
+      const pauses = (queue: string, scope: string) =>
+        valueIn(text, 'holdfast_rate_limit_pauses_total', { queue, scope })
+      expect(valueIn(text, 'holdfast_snoozes_total', { queue: 'api', type: 'sync' })).toBe(2)
+      expect([pauses('api', 'key'), pauses('api', 'queue'), pauses('reports', 'queue')]).toEqual([1, 1, null])
+      expect(text).not.toContain('secret')
+      // The key of the first RateLimited is blocked although the queue has no limits.
+      expect(valueIn(await scrape(), 'holdfast_queue_key_blocked_jobs', { queue: 'api' })).toBe(1)
     })
 
     it('report a timed pause until it ends, without a worker', async () => {
