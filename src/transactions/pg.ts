@@ -10,18 +10,42 @@ export function adaptPg(value: unknown): CallerTransaction | null {
   const query = methodOf(value, 'query')
   if (query === null || !hasMethods(value, 'escapeIdentifier', 'escapeLiteral')) return null
   const run = async (config: object): Promise<unknown> => query(config)
+  const askServer = (): Promise<void> => probe((text) => run({ text }))
+  // The status is not reliable while a query is pending, which may begin or end a transaction. Older pg has no status.
+  const isKnownOpen = (): boolean => isDrained(value) && statusOf(value) === 'T'
+  const execute = async (text: string, values: TransactionValue[]): Promise<TransactionRows> => {
+    // The caller may have sent ROLLBACK since the probe. A statement sent after that would commit on its own.
+    if (memberOf(value, 'readyForQuery') === false || statusOf(value) === 'I') await askServer()
+    return rowsOf(await run({ text, values, rowMode: 'array' }))
+  }
+  const probeIfNeeded = async (): Promise<void> => (isKnownOpen() ? undefined : askServer())
   return {
     dialect: 'postgres',
     isSynchronous: false,
     requireOpen: () => {
       if (statusOf(value) === 'E') throw refuse(HAS_FAILED)
     },
-    // Probe unless the status is reliable: a pending query may begin or end a transaction, and older pg has no status.
-    probe: () => (isDrained(value) && statusOf(value) === 'T' ? null : probe((text) => run({ text }))),
-    execute: async (text: string, values: TransactionValue[]): Promise<TransactionRows> =>
-      rowsOf(await run({ text, values, rowMode: 'array' })),
+    probe: () => (isKnownOpen() ? null : oneAtATime(value as object, probeIfNeeded)),
+    execute: (text, values) => oneAtATime(value as object, () => execute(text, values)),
     onEnd: (listener) => onEnd(value as object, listener),
   }
+}
+
+/** The end of Holdfast's last query on each client, while that query is pending. */
+const pendingQueries = new WeakMap<object, Promise<void>>()
+
+/**
+ * Calls `send` after Holdfast's earlier queries on the client have finished, or at once if there are none. pg has
+ * deprecated its own query queue, which concurrent `enqueueTx` calls would otherwise use.
+ */
+function oneAtATime<T>(client: object, send: () => Promise<T>): Promise<T> {
+  const reply = pendingQueries.get(client)?.then(send) ?? send()
+  const forget = (): void => {
+    if (pendingQueries.get(client) === finished) pendingQueries.delete(client)
+  }
+  const finished = reply.then(forget, forget)
+  pendingQueries.set(client, finished)
+  return reply
 }
 
 /** The callbacks waiting for each client's transaction to end. They share one event listener, which is then removed. */

@@ -1,7 +1,7 @@
 /** Tests how commits, rollbacks, locks and failures of a PostgreSQL transaction affect the job enqueued in it. */
 import { defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { Client } from 'pg'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventually, rejection } from '../support/event.ts'
 import { TransactionPooler } from '../support/pooler.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
@@ -146,6 +146,26 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await client.query('COMMIT')
     expect(await total()).toBe(3)
     await client.query('DELETE FROM orders')
+  })
+
+  it('sends the statements of concurrent calls one at a time', async () => {
+    await client.query('BEGIN')
+    const query = vi.spyOn(client, 'query')
+    const enqueues = [1, 2, 3, 4].map((n) => hf.enqueueTx(client, task, n, { idempotencyKey: `concurrent-${n}` }))
+    const sentAtOnce = query.mock.calls.length
+    query.mockRestore()
+    await Promise.all(enqueues)
+    await client.query('COMMIT')
+    expect([sentAtOnce, await total()]).toEqual([1, 4])
+  })
+
+  it('writes nothing after the ROLLBACK that follows one failure among concurrent calls', async () => {
+    await client.query('BEGIN')
+    const enqueues = [1, () => {}, 3, 4].map((input) => hf.enqueueTx(client, 'task', input))
+    await rejection(Promise.all(enqueues))
+    await client.query('ROLLBACK')
+    await Promise.allSettled(enqueues)
+    expect(await total()).toBe(0)
   })
 
   it('does not block enqueues without a key while others wait for a locked key', async () => {
