@@ -50,33 +50,33 @@ async function enqueue(count, spec) {
   return ids
 }
 
-/** Ids with their tokens. */
+/** Claims jobs, and returns pairs of an id and its token. */
 async function claim(count, leaseMs = HOUR) {
-  const held = []
-  while (held.length < count) {
-    const reply = await run('job_ack_and_claim', [count - held.length, WORKER, 'nonce', leaseMs, 0, 0, 0, 0, 0])
+  const leased = []
+  while (leased.length < count) {
+    const reply = await run('job_ack_and_claim', [count - leased.length, WORKER, 'nonce', leaseMs, 0, 0, 0, 0, 0])
     const runs = await redis.hmget(keys.key('run'), ...reply[4])
-    held.push(...reply[4].map((id, index) => [id, runs[index].slice(1).split('|')[0]]))
+    leased.push(...reply[4].map((id, index) => [id, runs[index].slice(1).split('|')[0]]))
   }
-  return held
+  return leased
 }
 
-async function take(count, leaseMs) {
+async function enqueueAndClaim(count, leaseMs) {
   await enqueue(count, '9    ')
   return claim(count, leaseMs)
 }
 
-const turn = (limit, [forgotten, kept, others], args) => [
+const ackAndClaim = (limit, [unretained, retainedGroups, others], args) => [
   'job_ack_and_claim',
-  [limit, WORKER, 'n2', HOUR, 0, 0, forgotten, kept, others, ...args],
+  [limit, WORKER, 'n2', HOUR, 0, 0, unretained, retainedGroups, others, ...args],
 ]
-const keptArgs = (held, keepMs) => [
+const retainedAckArguments = (leased, keepMs) => [
   keepMs,
   keepMs,
-  held.length,
-  ...held.flatMap(([id, token]) => [id, token, 5, `=j"${'x'.repeat(bytes)}"`]),
+  leased.length,
+  ...leased.flatMap(([id, token]) => [id, token, 5, `=j"${'x'.repeat(bytes)}"`]),
 ]
-const otherArgs = (kind, [id, token], extra = '') => [
+const otherAckArguments = (kind, [id, token], extra = '') => [
   kind,
   id,
   token,
@@ -98,73 +98,73 @@ const CASES = {
       index % 2 === 0 ? `5   ${Date.now() + HOUR} key-${id}` : `0 ${Date.now() + HOUR}   key-${id}`
     return ['job_enqueue', ids.flatMap((id, index) => [id, spec(id, index), body()])]
   },
-  'job_ack_and_claim: claims': async (n) => turn(n, [0, 0, 0], []),
-  'job_ack_and_claim: claims from priorities': async (n) => {
+  'job_ack_and_claim: claims': async (n) => ackAndClaim(n, [0, 0, 0], []),
+  'job_ack_and_claim: claims with priorities': async (n) => {
     await enqueue(n, '9    ')
-    return turn(n, [0, 0, 0], [])
+    return ackAndClaim(n, [0, 0, 0], [])
   },
-  'job_ack_and_claim: completions not kept, claims': async (n) => {
-    const held = await take(n)
-    return turn(n, [n, 0, 0], held.flat())
+  'job_ack_and_claim: unretained completions, claims': async (n) => {
+    const leased = await enqueueAndClaim(n)
+    return ackAndClaim(n, [n, 0, 0], leased.flat())
   },
-  'job_ack_and_claim: completions kept, claims': async (n) => {
-    const held = await take(n)
-    return turn(n, [0, 1, 0], keptArgs(held, HOUR))
+  'job_ack_and_claim: retained completions, claims': async (n) => {
+    const leased = await enqueueAndClaim(n)
+    return ackAndClaim(n, [0, 1, 0], retainedAckArguments(leased, HOUR))
   },
   'job_ack_and_claim: retries': async (n) => {
-    const held = await take(n)
-    return turn(
+    const leased = await enqueueAndClaim(n)
+    return ackAndClaim(
       -1,
       [0, 0, n],
-      held.flatMap((each) => otherArgs('retry', each, HOUR)),
+      leased.flatMap((each) => otherAckArguments('retry', each, HOUR)),
     )
   },
-  'job_ack_and_claim: dead': async (n) => {
-    const held = await take(n)
-    return turn(
+  'job_ack_and_claim: dead letters': async (n) => {
+    const leased = await enqueueAndClaim(n)
+    return ackAndClaim(
       -1,
       [0, 0, n],
-      held.flatMap((each) => otherArgs('dead', each, 'X')),
+      leased.flatMap((each) => otherAckArguments('dead', each, 'X')),
     )
   },
-  lease_renew: async (n) => ['lease_renew', [HOUR, ...(await take(n)).flat()]],
+  lease_renew: async (n) => ['lease_renew', [HOUR, ...(await enqueueAndClaim(n)).flat()]],
   job_update: async (n) => [
     'job_update',
-    [n, ...(await take(n)).flatMap(([id, token]) => [id, token, `j"${'x'.repeat(bytes)}"`, 0, 0])],
+    [n, ...(await enqueueAndClaim(n)).flatMap(([id, token]) => [id, token, `j"${'x'.repeat(bytes)}"`, 0, 0])],
   ],
-  'job_update: a line to each log of 100': async (n) => {
-    const held = await take(n)
+  'job_update: append to 100-line logs': async (n) => {
+    const leased = await enqueueAndClaim(n)
     const epochOf = (token) => token.slice(0, token.indexOf(':'))
     const lines = (token) => Array.from({ length: 100 }, (_, at) => `${epochOf(token)} ${at + 1} ${'x'.repeat(150)}`)
-    for (const [id, token] of held) await run('job_update', [1, id, token, '', 100, 100, ...lines(token)])
-    const more = held.flatMap(([id, token]) => [id, token, '', 100, 1, `${epochOf(token)} 101 ${'x'.repeat(150)}`])
+    for (const [id, token] of leased) await run('job_update', [1, id, token, '', 100, 100, ...lines(token)])
+    const more = leased.flatMap(([id, token]) => [id, token, '', 100, 1, `${epochOf(token)} 101 ${'x'.repeat(150)}`])
     return ['job_update', [n, ...more]]
   },
   job_states: async (n) => ['job_states', await enqueue(n)],
   'lease_reap: decisions': async (n) => {
-    const held = await take(n, -1)
-    return ['lease_reap', [0, n, ...held.flatMap((each) => otherArgs('requeue', each))]]
+    const leased = await enqueueAndClaim(n, -1)
+    return ['lease_reap', [0, n, ...leased.flatMap((each) => otherAckArguments('requeue', each))]]
   },
-  'lease_reap: names': async (n) => {
-    await take(n, -1)
+  'lease_reap: list expired leases': async (n) => {
+    await enqueueAndClaim(n, -1)
     return ['lease_reap', [n, 0]]
   },
   lease_find: async (n) => {
-    await take(n)
+    await enqueueAndClaim(n)
     return ['lease_find', [':somebody:else.', 0, n]]
   },
   'job_cancel: waiting': async (n) => ['job_cancel', [0, HOUR, '{}', ...(await enqueue(n))]],
-  'job_cancel: by force': async (n) => ['job_cancel', [1, HOUR, '{}', ...(await take(n)).map(([id]) => id)]],
+  'job_cancel: forced': async (n) => ['job_cancel', [1, HOUR, '{}', ...(await enqueueAndClaim(n)).map(([id]) => id)]],
   job_promote: async (n) => ['job_promote', await enqueue(n, `0 ${Date.now() + HOUR}   `)],
   'job_read: values': async (n) => ['job_read', [1, ...(await enqueue(n))]],
   'job_read: no values': async (n) => ['job_read', [0, ...(await enqueue(n))]],
   job_list: async (n) => {
     await enqueue(n)
-    return ['job_list', [Number.MAX_SAFE_INTEGER, n, 'falckd']]
+    return ['job_list', [Number.MAX_SAFE_INTEGER, 0, n, n, 'falckd', '', '']]
   },
   'queue_maintain: retention': async (n) => {
-    const held = await take(n)
-    await run(...turn(-1, [0, 1, 0], keptArgs(held, -1)))
+    const leased = await enqueueAndClaim(n)
+    await run(...ackAndClaim(-1, [0, 1, 0], retainedAckArguments(leased, -1)))
     return ['queue_maintain', [n]]
   },
   'queue_maintain: due jobs': async (n) => {
@@ -182,36 +182,36 @@ const CASES = {
   },
 }
 
-/** How many the store sends at most in one call. */
-const LARGEST = {
-  'job_enqueue: plain': () => fitting(BATCH.enqueueJobs),
-  'job_enqueue: priority, delay, deadline, key': () => fitting(BATCH.enqueueJobs),
+/** The largest batch that the store sends in one call, for each case. */
+const LARGEST_BATCH = {
+  'job_enqueue: plain': () => limitByBytes(BATCH.enqueueJobs),
+  'job_enqueue: priority, delay, deadline, key': () => limitByBytes(BATCH.enqueueJobs),
   'job_ack_and_claim: claims': () => BATCH.claimJobs,
-  'job_ack_and_claim: claims from priorities': () => BATCH.claimJobs,
-  'job_ack_and_claim: completions not kept, claims': () => BATCH.acks,
-  'job_ack_and_claim: completions kept, claims': () => fitting(BATCH.acks),
+  'job_ack_and_claim: claims with priorities': () => BATCH.claimJobs,
+  'job_ack_and_claim: unretained completions, claims': () => BATCH.acks,
+  'job_ack_and_claim: retained completions, claims': () => limitByBytes(BATCH.acks),
   'job_ack_and_claim: retries': () => BATCH.otherAcks,
-  'job_ack_and_claim: dead': () => BATCH.otherAcks,
+  'job_ack_and_claim: dead letters': () => BATCH.otherAcks,
   lease_renew: () => BATCH.leases,
-  job_update: () => fitting(BATCH.notes),
+  job_update: () => limitByBytes(BATCH.updates),
   // The size that the backend assumes for a full log.
-  'job_update: a line to each log of 100': () => Math.floor(BATCH.bytes / (100 * (150 + 40))),
+  'job_update: append to 100-line logs': () => Math.floor(BATCH.bytes / (100 * (150 + 40))),
   job_states: () => BATCH.leases,
   'lease_reap: decisions': () => BATCH.otherAcks,
-  'lease_reap: names': () => BATCH.reads,
+  'lease_reap: list expired leases': () => BATCH.reads,
   lease_find: () => BATCH.leases,
   'job_cancel: waiting': () => BATCH.moves,
-  'job_cancel: by force': () => BATCH.moves,
+  'job_cancel: forced': () => BATCH.moves,
   job_promote: () => BATCH.moves,
   'job_read: values': () => BATCH.values,
   'job_read: no values': () => BATCH.reads,
   job_list: () => BATCH.reads,
   'queue_maintain: retention': () => BATCH.acks,
   'queue_maintain: due jobs': () => 500,
-  queue_expire_deadlines: () => BATCH.buried,
+  queue_expire_deadlines: () => BATCH.deadLetters,
 }
 
-const fitting = (count) => Math.min(count, Math.floor(BATCH.bytes / bytes))
+const limitByBytes = (count) => Math.min(count, Math.floor(BATCH.bytes / bytes))
 
 async function reset() {
   await redis.flushall()
@@ -219,7 +219,7 @@ async function reset() {
   await enqueue(10_000)
 }
 
-async function timeOf(name, count) {
+async function lowerQuartileMs(name, count) {
   const times = []
   for (let round = 0; round < ROUNDS; round += 1) {
     if (round % 5 === 0) await reset()
@@ -236,9 +236,9 @@ async function measure() {
     bytes = size
     for (const name of Object.keys(CASES).filter((each) => PATTERN.test(each))) {
       const cells = []
-      for (const count of SIZES) cells.push(await timeOf(name, count))
-      const largest = LARGEST[name]()
-      cells.push(`**${await timeOf(name, largest)}** (${largest})`)
+      for (const count of SIZES) cells.push(await lowerQuartileMs(name, count))
+      const largest = LARGEST_BATCH[name]()
+      cells.push(`**${await lowerQuartileMs(name, largest)}** (${largest})`)
       console.log(`| ${name} | ${cells.join(' | ')} |`)
     }
   }

@@ -205,7 +205,7 @@ describe('commands', () => {
         ) && /^KEYS\[at( \+ (?:\d+|place))?\]$/.test(key)
       const isList =
         (name === 'check_keys' && key === 'unpack(keys)') ||
-        (name === 'check_claim_keys' && key === 'unpack(LATER_SETS)') ||
+        (name === 'check_claim_keys' && key === 'unpack(SECONDARY_SETS)') ||
         key === 'SETS[letter]'
       if (!isProbe && !isList && !HANDED_ON.has(key)) expect([...ROLES], whole).toContain(key)
     }

@@ -16,7 +16,7 @@ local function release_follow_up(id)
   local job = first_run(header)
   local at = tonumber(job.run_at)
   redis.call('HSET', run, id, format_run(job))
-  if at > now then place_later(scheduled, id, header, at) else place_ready(id, header, at) end
+  if at > now then place_delayed(scheduled, id, header, at) else place_ready(id, header, at) end
   return true
 end
 

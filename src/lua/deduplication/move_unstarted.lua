@@ -16,6 +16,6 @@ end
 local function place_in_state(id, header, state, before)
   local hook, at = move_feed, tonumber(header.run_at)
   if state == (before or state) then move_feed = nil end
-  if state == 'Q' then place_ready(id, header, at) else place_later(scheduled, id, header, state == 'H' and tonumber(NEVER) or at) end
+  if state == 'Q' then place_ready(id, header, at) else place_delayed(scheduled, id, header, state == 'H' and tonumber(NEVER) or at) end
   move_feed = hook
 end

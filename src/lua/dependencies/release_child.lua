@@ -18,7 +18,7 @@ local function release(id, header, delay, run_at)
   redis.call('ZREM', scheduled, delayed_member(id, header))
   header.run_at = string.format('%.0f', at)
   redis.call('HSET', run, id, format_run(first_run(header)))
-  if at > now then place_later(scheduled, id, header, at) else place_ready(id, header, at) end
+  if at > now then place_delayed(scheduled, id, header, at) else place_ready(id, header, at) end
 end
 
 -- Records which parents are pinned: their retention has expired, and they are deleted when their children finish.

@@ -69,5 +69,5 @@ local function release_same_batch(found, finished, is_retained)
   write('HSET', released, records)
   write('HDEL', waits, free)
   write('ZREM', questions, done)
-  has_later, has_ready = true, true
+  has_secondary_sets, has_ready = true, true
 end

@@ -40,7 +40,7 @@ local function release_same_queue(finished)
   end
   write('HDEL', waits, free)
   write('ZREM', questions, free)
-  if #free > 0 then has_later, has_ready = true, true end
+  if #free > 0 then has_secondary_sets, has_ready = true, true end
 end
 
 -- Handles completed parents whose children are not all inline. `texts` holds their entries in `parents`, by id.

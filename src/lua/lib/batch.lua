@@ -1,25 +1,28 @@
 -- Helpers for commands with many members. Lists are sent in chunks, because `unpack` cannot take a long list.
 local CHUNK = 1000
 
+-- Appends a pair, such as a field and its value, or a score and its member.
 local function add(list, first, second)
   local length = #list
   list[length + 1] = first
   list[length + 2] = second
 end
 
+-- Sends `command key list...`, and nothing for an empty list.
 local function write(command, key, list)
-  for from = 1, #list, CHUNK do
-    redis.call(command, key, unpack(list, from, math.min(from + CHUNK - 1, #list)))
+  for chunk_start = 1, #list, CHUNK do
+    redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + CHUNK - 1, #list)))
   end
 end
 
+-- Like `write`, but returns one value per member of the list.
 local function read(command, key, list)
   if #list == 0 then return {} end
   if #list <= CHUNK then return redis.call(command, key, unpack(list)) end
-  local all = {}
-  for from = 1, #list, CHUNK do
-    local part = redis.call(command, key, unpack(list, from, math.min(from + CHUNK - 1, #list)))
-    for index = 1, #part do all[#all + 1] = part[index] end
+  local values = {}
+  for chunk_start = 1, #list, CHUNK do
+    local chunk = redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + CHUNK - 1, #list)))
+    for index = 1, #chunk do values[#values + 1] = chunk[index] end
   end
-  return all
+  return values
 end

@@ -1,8 +1,8 @@
 --@include lib/check_claim_keys
 --@include lib/permissions
 --@include deduplication/free_keys
--- Checks the type of every key of a queue before any write. Most of these keys usually do not exist, and one EXISTS
--- covers them all.
+-- Checks the type of every key of a queue before any write, because Redis does not roll back a script that fails. Most
+-- of these keys usually do not exist, and one EXISTS covers them all.
 local OPTIONAL_HASHES = { idempotency, keyed, dedupe, failures, terms, history, outputs, progress, logs, concurrency, steps }
 local OPTIONAL_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
 
@@ -13,13 +13,14 @@ local function check_each(command, keys)
   end
 end
 
+-- Returns the first four results of `check_claim_keys`.
 local function check_keys()
   redis.call('HLEN', defs)
   redis.call('LLEN', fifo)
   check_each('HLEN', OPTIONAL_HASHES)
   check_each('ZCARD', OPTIONAL_SETS)
-  local paused, removed, limits, waited, has_dependencies = check_claim_keys()
-  -- Finishing a job can release its follow-up.
+  local paused, placeholder_count, limits_text, waited_until, has_dependencies = check_claim_keys()
+  -- Finishing a job can release its follow-up, the job that waits to take over its deduplication key.
   if dedupe_state.exists then check_permissions(meta, MOVE_COMMANDS) end
 --@if dependencies
   -- Finishing a parent can move its children, so this variant may send any command that moves a job.
@@ -28,5 +29,5 @@ local function check_keys()
   -- This variant would finish parents without notifying their children. The client retries with the other variant.
   if has_dependencies then error({ err = 'HOLDFAST_LINKED the queue has jobs with dependencies' }) end
 --@end
-  return paused, removed, limits, waited
+  return paused, placeholder_count, limits_text, waited_until
 end

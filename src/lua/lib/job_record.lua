@@ -19,11 +19,11 @@ local function parse_header(def)
   return { created = created, sequence = sequence, priority = priority, deadline = deadline, run_at = run_at }
 end
 
-local function parse_run(text)
-  local state, token, attempts, crashes, sequence, started, updated, run_at, ending =
-    string.match(text, '^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$')
+local function parse_run(run_text)
+  local state, token, attempts, crashes, sequence, started, updated, run_at, finish_fields =
+    string.match(run_text, '^([RXQWCKD])([^|]*)|(%d+)|(%d+)|(%d+)|(%d*),(%d+),(%-?%d+)(.*)$')
   if not state or #sequence ~= 14 or #attempts > 9 or #crashes > 9 or #run_at > 16 then return nil end
-  if ending ~= '' and string.byte(ending) ~= 124 then return nil end
+  if finish_fields ~= '' and string.byte(finish_fields) ~= 124 then return nil end -- Byte 124 is `|`.
   return {
     state = state, token = token, attempts = tonumber(attempts), crashes = crashes, sequence = sequence,
     started = started, updated = updated, run_at = run_at, cancel_mark = state == 'X' and 'x' or '',

@@ -3,12 +3,12 @@
 -- that follow their first write.
 local MOVE_COMMANDS = { 'HSET', 'HSETNX', 'HDEL', 'HINCRBY', 'ZADD', 'ZREM', 'ZREMRANGEBYRANK', 'LTRIM', 'LSET', 'DEL' }
 local PLAIN_MOVE_COMMANDS = { 'ZADD', 'LTRIM', 'HSET', 'ZREM' }
-local has_checked = false
+local are_permissions_checked = false
 
 -- Checks the first `count` commands (default: all) against any key of the script. Only the first call has an effect.
 local function check_permissions(key, commands, count)
-  if has_checked then return end
-  has_checked = true
+  if are_permissions_checked then return end
+  are_permissions_checked = true
   for index = 1, count or #commands do
     local command = commands[index]
     -- Redis 8.6 and later check the argument count, so every command passed here must accept three arguments.

@@ -11,19 +11,19 @@
 --@include lib/permissions
 check_keys()
 check_permissions(meta, MOVE_COMMANDS)
-local dead = {}
+local dead_lettered_ids = {}
 local ids = redis.call('ZRANGEBYSCORE', deadlines, '-inf', now, 'LIMIT', 0, limit)
 for _, id in ipairs(ids) do
-  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
   local header = def and parse_header(def)
-  local job = header and (text and parse_run(text) or first_run(header))
+  local job = header and (run_text and parse_run(run_text) or first_run(header))
   if job then
-    unplace(id, header, text and job)
+    unplace(id, header, run_text and job)
     if keep_ms ~= '0' then redis.call('HSETNX', failures, id, failure) end
     finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = 'DEADLINE_EXCEEDED' })
-    dead[#dead + 1] = id
+    dead_lettered_ids[#dead_lettered_ids + 1] = id
   else
     redis.call('ZREM', deadlines, id)
   end
 end
-return dead
+return dead_lettered_ids

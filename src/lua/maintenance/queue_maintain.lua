@@ -15,18 +15,19 @@
 --@if dependencies
 
 -- Returns the jobs that have no children. A parent leaves the retention set `set` and is pinned until its children
--- have finished. `letter` is the parent mark that records what has expired.
-local function without_parents(ids, set, letter)
-  local free = {}
-  for index, text in ipairs(read('HMGET', parents, ids)) do
-    if text and has_mark(parse_parent(text), 'n') then
+-- have finished. `expiry_mark` is the parent mark that records what has expired.
+local function without_parents(ids, set, expiry_mark)
+  local childless_ids = {}
+  for index, parent_text in ipairs(read('HMGET', parents, ids)) do
+    -- The mark n means that the job has children.
+    if parent_text and has_mark(parse_parent(parent_text), 'n') then
       redis.call('ZREM', set, ids[index])
-      pin_parent(ids[index], letter)
+      pin_parent(ids[index], expiry_mark)
     else
-      free[#free + 1] = ids[index]
+      childless_ids[#childless_ids + 1] = ids[index]
     end
   end
-  return free
+  return childless_ids
 end
 
 --@end
@@ -34,25 +35,29 @@ local paused, _, limits_text = check_keys()
 if dedupe_state.exists then redis.call('ZCARD', throttles) end
 check_permissions(meta, MOVE_COMMANDS)
 if not paused and pause_end_of(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
-local promoted = promote_due(scheduled, 500) + promote_due(retrying, 500)
-local gone = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
+local promoted_count = promote_due(scheduled, 500) + promote_due(retrying, 500)
+local expired_jobs = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
 --@if dependencies
-if #gone > 0 then remove_finished(without_parents(gone, keep, 't')) end
+if #expired_jobs > 0 then remove_finished(without_parents(expired_jobs, keep, 't')) end
 --@else
-if #gone > 0 then remove_finished(gone) end
+if #expired_jobs > 0 then remove_finished(expired_jobs) end
 --@end
-local left = limit - #gone
-local stale = left > 0 and redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, left) or {}
-local dropped = stale
+local remaining_limit = limit - #expired_jobs
+local expired_outputs = remaining_limit > 0 and redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, remaining_limit) or {}
+local outputs_to_delete = expired_outputs
 --@if dependencies
-dropped = without_parents(stale, keep_outputs, 'o')
+outputs_to_delete = without_parents(expired_outputs, keep_outputs, 'o')
 --@end
-write('HDEL', outputs, dropped)
-write('ZREM', keep_outputs, dropped)
-local is_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or left <= #stale
+write('HDEL', outputs, outputs_to_delete)
+write('ZREM', keep_outputs, outputs_to_delete)
+local has_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or remaining_limit <= #expired_outputs
 if dedupe_state.exists then
-  is_more = expire_throttles(500) or is_more
+  has_more = expire_throttles(500) or has_more
   release_stranded()
 end
 local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
-return { #gone, #stale, promoted, is_more and 1 or 0, (deadline and tonumber(deadline) <= now) and 1 or 0, redis.call('EXISTS', parked), string.sub(limits_text or '', -1) == 'k' and 1 or 0, dedupe_state.has_released and 1 or nil }
+local has_passed_deadline, is_keyed = deadline and tonumber(deadline) <= now, string.sub(limits_text or '', -1) == 'k'
+return {
+  #expired_jobs, #expired_outputs, promoted_count, has_more and 1 or 0, has_passed_deadline and 1 or 0, redis.call('EXISTS', parked),
+  is_keyed and 1 or 0, dedupe_state.has_released and 1 or nil,
+}

@@ -1,10 +1,10 @@
 --! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
---! args: source after limit older_ms set_back_ms states
+--! args: source after limit min_age_ms clock_skew_ms states
 --! flags: allow-oom
 --! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), and 1 if a follow-up was released
 -- Removes old jobs from one source, in arrival order. Age counts from the finish time for finished jobs, and from the
 -- enqueue time for waiting jobs. `source` is a letter as in job_list. `states` filters `aside`: q queued, s scheduled,
--- h waiting, w retry_wait.
+-- h waiting, w retry_wait. The scan continues `clock_skew_ms` past the cutoff, in case the server's clock was set back.
 --@include lib/now
 --@include lib/batch
 --@include jobs/control/remove_job
@@ -13,23 +13,24 @@
 --@include lib/permissions
 --@include lib/never
 local BYTES_MAX = 524288
-local _, removed_places = check_keys()
+local _, placeholder_count = check_keys()
 check_permissions(meta, MOVE_COMMANDS)
-local oldest_kept = now - older_ms
+local cutoff = now - min_age_ms
 
--- Purges the front of `fifo`. Placeholders are dropped too, but are not counted.
+-- Purges the front of `fifo`. An entry is `<run_at 13><sequence 14><id>`. The placeholders of removed jobs have no id.
+-- They are dropped too, but are not counted.
 local function purge_fifo()
-  local entries, gone, count, is_over = redis.call('LRANGE', fifo, 0, limit - 1), {}, 0, false
+  local entries, purged_ids, count, is_exhausted = redis.call('LRANGE', fifo, 0, limit - 1), {}, 0, false
   for _, entry in ipairs(entries) do
-    is_over = tonumber(string.sub(entry, 1, 13)) > oldest_kept
-    if is_over then break end
+    is_exhausted = tonumber(string.sub(entry, 1, 13)) > cutoff
+    if is_exhausted then break end
     count = count + 1
-    if #entry > 27 then gone[#gone + 1] = string.sub(entry, 28) end
+    if #entry > 27 then purged_ids[#purged_ids + 1] = string.sub(entry, 28) end
   end
-  remove_claimed({ 0, count }, count - #gone, removed_places)
-  delete_jobs(gone)
-  write('ZREM', deadlines, gone)
-  return { #gone, (is_over or #entries < tonumber(limit)) and '' or after }
+  remove_claimed({ 0, count }, count - #purged_ids, placeholder_count)
+  delete_jobs(purged_ids)
+  write('ZREM', deadlines, purged_ids)
+  return { #purged_ids, (is_exhausted or #entries < tonumber(limit)) and '' or after }
 end
 
 local function enqueued_at(id)
@@ -38,43 +39,43 @@ local function enqueued_at(id)
 end
 
 local function purge_finished(set)
-  local found, ids, gone = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), {}, {}
-  for index = 1, #found, 2 do ids[#ids + 1] = found[index] end
+  local scored_ids, ids, purged_ids = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), {}, {}
+  for index = 1, #scored_ids, 2 do ids[#ids + 1] = scored_ids[index] end
   if #ids == 0 then return { 0, '' } end
-  local is_over = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > oldest_kept + set_back_ms
-  for index, text in ipairs(read('HMGET', run, ids)) do
-    local job = text and parse_run(text)
-    if not job or tonumber(job.updated) <= oldest_kept then gone[#gone + 1] = ids[index] end
+  local is_exhausted = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > cutoff + clock_skew_ms
+  for index, run_text in ipairs(read('HMGET', run, ids)) do
+    local job = run_text and parse_run(run_text)
+    if not job or tonumber(job.updated) <= cutoff then purged_ids[#purged_ids + 1] = ids[index] end
   end
-  remove_finished(gone)
-  return { #gone, is_over and '' or found[#found] }
+  remove_finished(purged_ids)
+  return { #purged_ids, is_exhausted and '' or scored_ids[#scored_ids] }
 end
 
-local function state_of(id, header)
+local function waiting_state(id, header)
   local member = delayed_member(id, header)
-  local due = redis.call('ZSCORE', scheduled, member)
-  return due and (due == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
+  local due_at = redis.call('ZSCORE', scheduled, member)
+  return due_at and (due_at == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
 end
 
 -- Definitions include their payloads, so they are read one by one, up to a byte limit.
-local function purge_indexes()
-  local found, count, bytes = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), 0, 0
-  for index = 1, #found, 2 do
-    local id = found[index]
+local function purge_waiting()
+  local scored_ids, count, bytes = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), 0, 0
+  for index = 1, #scored_ids, 2 do
+    local id = scored_ids[index]
     local def = redis.call('HGET', defs, id)
     local header = def and parse_header(def)
-    if header and tonumber(header.created) > oldest_kept + set_back_ms then return { count, '' } end
-    if not header or (tonumber(header.created) <= oldest_kept and string.find(states, state_of(id, header), 1, true)) then
+    if header and tonumber(header.created) > cutoff + clock_skew_ms then return { count, '' } end
+    if not header or (tonumber(header.created) <= cutoff and string.find(states, waiting_state(id, header), 1, true)) then
       remove_job(id, def, redis.call('HGET', run, id))
       count = count + 1
     end
     bytes = bytes + #(def or '')
-    if bytes > BYTES_MAX then return { count, found[index + 1] } end
+    if bytes > BYTES_MAX then return { count, scored_ids[index + 1] } end
   end
-  return { count, #found < limit * 2 and '' or found[#found] }
+  return { count, #scored_ids < limit * 2 and '' or scored_ids[#scored_ids] }
 end
 
-local reply = source == 'f' and purge_fifo() or source == 'a' and purge_indexes()
+local reply = source == 'f' and purge_fifo() or source == 'a' and purge_waiting()
   or purge_finished(({ c = completed, k = cancelled, d = dlq })[source])
 if dedupe_state.has_released then reply[3] = 1 end
 return reply

@@ -6,9 +6,9 @@
 -- K`, where K stands for the key.
 local missing = {}
 redis.call('EXISTS', meta)
-for at = 1, #ARGV do
+for _, command_line in ipairs(ARGV) do
   local command = {}
-  for word in string.gmatch(ARGV[at], '%S+') do command[#command + 1] = word == 'K' and meta or word end
+  for word in string.gmatch(command_line, '%S+') do command[#command + 1] = word == 'K' and meta or word end
   if not redis.acl_check_cmd(unpack(command)) then missing[#missing + 1] = command[1] end
 end
 return missing

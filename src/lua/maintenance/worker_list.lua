@@ -1,15 +1,15 @@
 --! keys: workers beats
---! args: forget_ms limit
+--! args: max_age_ms limit
 --! flags: no-writes
---! returns: now, then the id, last heartbeat and record of each worker seen within `forget_ms`, most recent first
+--! returns: now, then the id, last heartbeat and record of each worker seen within `max_age_ms`, most recent first
 -- Lists the workers of the namespace.
 --@include lib/now
-local from = string.format('%.0f', now - forget_ms)
-local seen = redis.call('ZREVRANGEBYSCORE', beats, '+inf', from, 'WITHSCORES', 'LIMIT', 0, limit)
-local found = { string.format('%.0f', now) }
-for at = 1, #seen, 2 do
-  found[#found + 1] = seen[at]
-  found[#found + 1] = seen[at + 1]
-  found[#found + 1] = redis.call('HGET', workers, seen[at]) or ''
+local cutoff = string.format('%.0f', now - max_age_ms)
+local heartbeats = redis.call('ZREVRANGEBYSCORE', beats, '+inf', cutoff, 'WITHSCORES', 'LIMIT', 0, limit)
+local reply = { string.format('%.0f', now) }
+for index = 1, #heartbeats, 2 do
+  reply[#reply + 1] = heartbeats[index]
+  reply[#reply + 1] = heartbeats[index + 1]
+  reply[#reply + 1] = redis.call('HGET', workers, heartbeats[index]) or ''
 end
-return found
+return reply

@@ -1,34 +1,35 @@
 -- Deletes checkpoints and signals. `stepped` holds the id of every job that has some, scored by the time at which
 -- maintenance checks that the job still exists. Orphans are possible: a release without steps deletes only the job, and
 -- a process can die between storing a replay's checkpoints and enqueuing the replay.
-local next_check = string.format('%.0f', now + 86400000)
+local next_check = string.format('%.0f', now + 24 * 3600 * 1000)
 -- The approximate number of fields that one script deletes. 200 jobs can have two million fields, and Redis is blocked
 -- meanwhile. Maintenance deletes the rest.
-local room = 20000
+local deletions_left = 20000
 
-local function clear(stored)
-  local tail, fields, numbered = ' ' .. stored.id, { 'h ' .. stored.id }, {}
-  for number = 1, stored.last do fields[number + 1] = 'r' .. number .. tail end
-  for number in string.gmatch(stored.unconsumed, '%d+') do fields[#fields + 1] = 's' .. number .. tail end
-  for number = 1, stored.signalled do numbered[number] = 'n' .. number .. tail end
-  for number, digest in ipairs(read('HMGET', steps, numbered)) do
-    if digest then add(fields, numbered[number], 'k' .. digest .. tail) end
+local function clear(header)
+  local id_suffix, fields, digest_fields = ' ' .. header.id, { 'h ' .. header.id }, {}
+  for number = 1, header.last do fields[number + 1] = 'r' .. number .. id_suffix end
+  for number in string.gmatch(header.unconsumed, '%d+') do fields[#fields + 1] = 's' .. number .. id_suffix end
+  for number = 1, header.signalled do digest_fields[number] = 'n' .. number .. id_suffix end
+  for number, digest in ipairs(read('HMGET', steps, digest_fields)) do
+    if digest then add(fields, digest_fields[number], 'k' .. digest .. id_suffix) end
   end
   write('HDEL', steps, fields)
-  redis.call('ZREM', stepped, stored.id)
-  room = room - #fields
+  redis.call('ZREM', stepped, header.id)
+  deletions_left = deletions_left - #fields
 end
 
+-- Deletes the checkpoints of these jobs. Once `deletions_left` is used up, it only marks them as deleted, for `sweep`.
 function Checkpoints.drop(ids)
   local fields = {}
   for index, id in ipairs(ids) do fields[index] = 'h ' .. id end
-  for index, text in ipairs(read('HMGET', steps, fields)) do
-    local stored = text and parse_checkpoint_header(ids[index], text)
-    if stored and room > 0 then
-      clear(stored)
-    elseif stored and not stored.is_gone then
-      redis.call('HSET', steps, fields[index], '-' .. text)
-      redis.call('ZADD', stepped, 0, stored.id)
+  for index, header_text in ipairs(read('HMGET', steps, fields)) do
+    local header = header_text and parse_checkpoint_header(ids[index], header_text)
+    if header and deletions_left > 0 then
+      clear(header)
+    elseif header and not header.is_deleted then
+      redis.call('HSET', steps, fields[index], '-' .. header_text)
+      redis.call('ZADD', stepped, 0, header.id)
     end
   end
 end
@@ -36,12 +37,12 @@ end
 -- Deletes the checkpoints of jobs that no longer exist. Returns whether there may be more.
 function Checkpoints.sweep()
   local SCAN_MAX = 500
-  local due, kept = redis.call('ZRANGEBYSCORE', stepped, '-inf', now, 'LIMIT', 0, SCAN_MAX), {}
-  for _, id in ipairs(due) do
-    if room <= 0 then break end
-    local stored = parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id))
-    if stored.is_gone or redis.call('HEXISTS', defs, id) == 0 then clear(stored) else add(kept, next_check, id) end
+  local due_ids, next_checks = redis.call('ZRANGEBYSCORE', stepped, '-inf', now, 'LIMIT', 0, SCAN_MAX), {}
+  for _, id in ipairs(due_ids) do
+    if deletions_left <= 0 then break end
+    local header = parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id))
+    if header.is_deleted or redis.call('HEXISTS', defs, id) == 0 then clear(header) else add(next_checks, next_check, id) end
   end
-  write('ZADD', stepped, kept)
-  return room <= 0 or #due == SCAN_MAX
+  write('ZADD', stepped, next_checks)
+  return deletions_left <= 0 or #due_ids == SCAN_MAX
 end

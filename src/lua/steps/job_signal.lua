@@ -14,37 +14,38 @@ check_permissions(defs, MOVE_COMMANDS)
 -- A first claim reads only the definition, so the definition must say that there are signals to load.
 local function mark_resumed(id, def)
   -- A definition has a header line, a type line and an options line, followed by the payload.
-  local front, options, payload_at = string.match(def, '^([^\n]*\n[^\n]*\n)([^\n]*)()')
-  if not front then return end
-  local rest = #options > 2 and ',' .. string.sub(options, 2) or '}'
-  redis.call('HSET', defs, id, front .. '{"resumed":true' .. rest .. string.sub(def, payload_at))
+  local first_lines, options, options_end = string.match(def, '^([^\n]*\n[^\n]*\n)([^\n]*)()')
+  if not first_lines then return end
+  local other_options = #options > 2 and ',' .. string.sub(options, 2) or '}'
+  redis.call('HSET', defs, id, first_lines .. '{"resumed":true' .. other_options .. string.sub(def, options_end))
 end
 
-local accepted = {}
-local function send(id, signal_key, name, value)
-  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+local is_in_batch = {}
+local function send_signal(id, signal_key, name, value)
+  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
   if not def then return 'n' end
-  local header, job = parse_header(def), text and parse_run(text)
-  if not header or (text and not job) then return 'x' end
+  local header, job = parse_header(def), run_text and parse_run(run_text)
+  if not header or (run_text and not job) then return 'x' end
   -- A completed (C), cancelled (K) or dead-lettered (D) job has finished and takes no more signals.
   if job and string.find(job.state, '[CKD]') then return 't' end
-  local stored, digest = checkpoint_store().open(id), redis.sha1hex(signal_key)
-  if stored.is_corrupt then return 'x' end
-  local field = 'k' .. digest .. ' ' .. id
-  if accepted[field] or redis.call('HEXISTS', steps, field) == 1 then return 's' end
-  local _, commas = string.gsub(stored.unconsumed, ',', ',')
+  local checkpoints, digest = checkpoint_store().open(id), redis.sha1hex(signal_key)
+  if checkpoints.is_corrupt then return 'x' end
+  local signal_key_field = 'k' .. digest .. ' ' .. id
+  if is_in_batch[signal_key_field] or redis.call('HEXISTS', steps, signal_key_field) == 1 then return 's' end
+  -- The list has one more comma than signals.
+  local _, commas = string.gsub(checkpoints.unconsumed, ',', ',')
   if commas > tonumber(unconsumed_max) then return 'f' end
-  if stored.is_new and stored.signalled == 0 and (not job or job.token == '') then mark_resumed(id, def) end
-  accepted[field] = true
-  Checkpoints.signal(stored, name .. '\n' .. value, digest)
-  local is_awaited = job and string.find(stored.awaits .. '\n', '\n' .. name .. '\n', 1, true)
+  if checkpoints.is_new and checkpoints.signalled == 0 and (not job or job.token == '') then mark_resumed(id, def) end
+  is_in_batch[signal_key_field] = true
+  Checkpoints.signal(checkpoints, name .. '\n' .. value, digest)
+  local is_awaited = job and string.find(checkpoints.awaits .. '\n', '\n' .. name .. '\n', 1, true)
   if not is_awaited or redis.call('ZREM', scheduled, delayed_member(id, header)) == 0 then return 's' end
   make_due(id, header, job)
   return 'd'
 end
 
 local letters = {}
-for at = args_read + 1, #ARGV, 4 do letters[#letters + 1] = send(unpack(ARGV, at, at + 3)) end
+for arg_index = args_read + 1, #ARGV, 4 do letters[#letters + 1] = send_signal(unpack(ARGV, arg_index, arg_index + 3)) end
 checkpoint_store().save()
 feed_writer.write()
 return table.concat(letters)

@@ -11,9 +11,9 @@ end
 
 -- Records completed jobs (state C), or jobs that are being deleted (state K). Deleting an unfinished job cancels it.
 local function record_all_finished(ids, state)
-  for index, text in ipairs(feed_writer.is_on and read('HMGET', run, ids) or {}) do
+  for index, run_text in ipairs(feed_writer.is_on and read('HMGET', run, ids) or {}) do
     -- Captures the state letter and attempt count of a `run` record. C, K and D are the finished states.
-    local before, attempts = string.match(text or '', '^(%u)[^|]*|(%d+)')
-    if state == 'C' or not string.find(before or '', '[CKD]') then record_finished(ids[index], state, attempts or 0, '') end
+    local previous_state, attempts = string.match(run_text or '', '^(%u)[^|]*|(%d+)')
+    if state == 'C' or not string.find(previous_state or '', '[CKD]') then record_finished(ids[index], state, attempts or 0, '') end
   end
 end

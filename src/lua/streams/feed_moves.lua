@@ -12,10 +12,11 @@ end
 -- Turns the buffered moves into events. Call it before any of these jobs changes again.
 function feed_writer.flush_moves()
   if #feed_writer.moves == 0 then return end
-  for at = 1, #feed_writer.moves, 2 do
-    local id = feed_writer.moves[at]
+  for index = 1, #feed_writer.moves, 2 do
+    local id, state = feed_writer.moves[index], feed_writer.moves[index + 1]
     -- The attempt count is the second field of a `run` record.
-    feed_writer.add_event(id, feed_writer.moves[at + 1], string.match(redis.call('HGET', run, id) or '', '^[^|]*|(%d+)') or 0, '')
+    local attempts = string.match(redis.call('HGET', run, id) or '', '^[^|]*|(%d+)') or 0
+    feed_writer.add_event(id, state, attempts, '')
   end
   feed_writer.moves = {}
 end

@@ -7,16 +7,17 @@
 -- twice, even if several processes relay it.
 --@include lib/now
 --@include lib/permissions
-local state = redis.call('HMGET', meta, 'end', 'waited', 'from ' .. queue)
-local first, last = tonumber(state[1] or 0), state[3] or ''
-local offset = first
+local end_offset, waited_until, last_relayed = unpack(redis.call('HMGET', meta, 'end', 'waited', 'from ' .. queue))
+local initial_offset = tonumber(end_offset or 0)
+local offset = initial_offset
 check_permissions(meta, { 'HSET' })
-for at = args_read + 1, #ARGV, 3 do
+for arg_index = args_read + 1, #ARGV, 3 do
+  local position, header, payload = unpack(ARGV, arg_index, arg_index + 2)
   -- @guard redis-feed-relays-once
-  if ARGV[at] > last then
+  if position > (last_relayed or '') then
     offset = offset + 1
-    redis.call('XADD', events, string.format('%d-0', offset), now_text .. ' ' .. ARGV[at + 1], ARGV[at + 2])
+    redis.call('XADD', events, string.format('%d-0', offset), now_text .. ' ' .. header, payload)
   end
 end
-if offset > first then redis.call('HSET', meta, 'end', offset, 'from ' .. queue, ARGV[#ARGV - 2]) end
-return { offset - first, tonumber(state[2] or 0) > now and 1 or 0 }
+if offset > initial_offset then redis.call('HSET', meta, 'end', offset, 'from ' .. queue, ARGV[#ARGV - 2]) end
+return { offset - initial_offset, tonumber(waited_until or 0) > now and 1 or 0 }

@@ -6,8 +6,8 @@
 -- parents). Everything is in one table, because a Lua function has at most 60 upvalues.
 local feed_writer = { buffer = {} }
 do
-  local state = redis.call('HMGET', meta, 'feed', 'sequence')
-  feed_writer.is_on, feed_writer.has_moves = state[1], state[1] and (tonumber(state[2]) or 0) >= FEED_MOVES_FLAG
+  local is_on, sequence = unpack(redis.call('HMGET', meta, 'feed', 'sequence'))
+  feed_writer.is_on, feed_writer.has_moves = is_on, is_on and (tonumber(sequence) or 0) >= FEED_MOVES_FLAG
 end
 if feed_writer.is_on then
   redis.call('XLEN', feed)
@@ -18,11 +18,12 @@ end
 -- Buffers an event. This reads the job's type, so call it before the job is deleted.
 function feed_writer.add_event(id, state, attempts, code)
   -- The job type is the second line of the definition.
-  local type_ = string.match(redis.call('HGET', defs, id) or '', '^[^\n]*\n([^\n]*)')
-  if type_ then add(feed_writer.buffer, id, state .. attempts .. '\n' .. code .. '\n' .. type_) end
+  local job_type = string.match(redis.call('HGET', defs, id) or '', '^[^\n]*\n([^\n]*)')
+  if job_type then add(feed_writer.buffer, id, state .. attempts .. '\n' .. code .. '\n' .. job_type) end
 end
 
 function feed_writer.write()
   if feed_writer.moves then feed_writer.flush_moves() end
-  for from = 1, #feed_writer.buffer, CHUNK do redis.call('XADD', feed, '*', unpack(feed_writer.buffer, from, math.min(from + CHUNK - 1, #feed_writer.buffer))) end
+  local buffer = feed_writer.buffer
+  for first = 1, #buffer, CHUNK do redis.call('XADD', feed, '*', unpack(buffer, first, math.min(first + CHUNK - 1, #buffer))) end
 end

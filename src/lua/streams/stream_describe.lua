@@ -5,5 +5,5 @@
 -- Describes a stream partition.
 --@include lib/now
 --@include lib/batch
-local last = tonumber(redis.call('HGET', meta, 'end') or 0)
-return { now_text, last, last + 1 - redis.call('XLEN', events), read('HMGET', positions, ARGV) }
+local last_offset = tonumber(redis.call('HGET', meta, 'end') or 0)
+return { now_text, last_offset, last_offset + 1 - redis.call('XLEN', events), read('HMGET', positions, ARGV) }

@@ -4,18 +4,20 @@
 --! returns: the stream's record, or nil if the stream does not exist
 -- Adds a group to a stream, starting at `from`, or removes the group if `from` is empty. The caller updates the group's
 -- position in each partition afterwards.
+-- stream_make.lua describes the record.
 local record = redis.call('HGET', streams, stream)
 if not record then return false end
-local exists = false
-local changed = string.gsub(record, '%d+ [se] ([^\n]+)\n', function(name)
+local is_member = false
+local new_record = string.gsub(record, '%d+ [se] ([^\n]+)\n', function(name)
   if name ~= group then return nil end
-  exists = true
+  is_member = true
   return from == '' and '' or nil
 end)
-if exists == (from ~= '') then return record end
+-- There is nothing to do if a joining group is already a member, or a leaving group is not.
+if is_member == (from ~= '') then return record end
 if from ~= '' then
-  local joins = string.match(record, ' (%d+)\n') + 1
-  changed = string.gsub(changed, ' %d+\n', ' ' .. joins .. '\n', 1) .. joins .. ' ' .. from .. ' ' .. group .. '\n'
+  local join_number = string.match(record, ' (%d+)\n') + 1
+  new_record = string.gsub(new_record, ' %d+\n', ' ' .. join_number .. '\n', 1) .. join_number .. ' ' .. from .. ' ' .. group .. '\n'
 end
-redis.call('HSET', streams, stream, changed)
-return changed
+redis.call('HSET', streams, stream, new_record)
+return new_record

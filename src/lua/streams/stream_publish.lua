@@ -10,34 +10,35 @@
 --@include lib/permissions
 local minute = math.floor(now / 60000)
 local hash = minute % 2 == 0 and sent_even or sent_odd
-local state = redis.call('HMGET', meta, 'end', 'minute', 'waited')
+local end_offset, stored_minute, waited_until = unpack(redis.call('HMGET', meta, 'end', 'minute', 'waited'))
 if resend == '1' then
-  local before = redis.call('HGET', sent_even, nonce) or redis.call('HGET', sent_odd, nonce)
+  local original_offset = redis.call('HGET', sent_even, nonce) or redis.call('HGET', sent_odd, nonce)
   -- @guard redis-publish-deduplicates-resend
-  if before then return { before, 0 } end
+  if original_offset then return { original_offset, 0 } end
 end
-local is_first = state[2] ~= tostring(minute)
-local first = (state[1] or 0) + 1
-local is_waited = tonumber(state[3] or 0) > now
-check_permissions(meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_first and 3 or 1)
-if not is_first then redis.call('HLEN', hash) end
+local is_new_minute = stored_minute ~= tostring(minute)
+local first_offset = (end_offset or 0) + 1
+local has_waiting_consumer = tonumber(waited_until or 0) > now
+check_permissions(meta, { 'HSET', 'PEXPIRE', 'UNLINK' }, is_new_minute and 3 or 1)
+if not is_new_minute then redis.call('HLEN', hash) end
 
-local offset, trace = first - 1, ''
-for at = args_read + 1, #ARGV, 2 do
-  if ARGV[at] == '' then
-    trace = ARGV[at + 1]
+local offset, trace = first_offset - 1, ''
+for arg_index = args_read + 1, #ARGV, 2 do
+  local header, payload = ARGV[arg_index], ARGV[arg_index + 1]
+  if header == '' then
+    trace = payload
   else
     offset = offset + 1
-    local id, about = offset .. '-0', now_text .. ' ' .. ARGV[at]
+    local id, event_field = offset .. '-0', now_text .. ' ' .. header
     if trace == '' then
-      redis.call('XADD', events, id, about, ARGV[at + 1])
+      redis.call('XADD', events, id, event_field, payload)
     else
-      redis.call('XADD', events, id, about, ARGV[at + 1], 'trace', trace)
+      redis.call('XADD', events, id, event_field, payload, 'trace', trace)
     end
   end
 end
 redis.call('HSET', meta, 'end', offset, 'minute', minute)
-if is_first then redis.call('UNLINK', hash) end
-redis.call('HSET', hash, nonce, first)
-if is_first then redis.call('PEXPIRE', hash, 180000) end
-return { first, is_waited and 1 or 0 }
+if is_new_minute then redis.call('UNLINK', hash) end
+redis.call('HSET', hash, nonce, first_offset)
+if is_new_minute then redis.call('PEXPIRE', hash, 180000) end
+return { first_offset, has_waiting_consumer and 1 or 0 }

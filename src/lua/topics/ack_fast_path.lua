@@ -3,6 +3,7 @@
 --@include jobs/lease/lease_token
 -- The fast path of ack-and-claim on a topic: heads have completed, and the next job of each partition starts. It needs
 -- a third of the commands of the general script. In every other case it changes nothing and falls through.
+-- topics/partition_queue.lua describes heads, and the layouts of `line` and `places`.
 
 -- Returns whether the hash has a field for any of these ids.
 local function is_any_in(column, ids)
@@ -14,49 +15,51 @@ end
 
 -- Returns these jobs' members of `line`, and the ids of the jobs that follow them. Returns nil unless every job is a
 -- head, is leased under its token, and is in a partition that the claim names.
-local function heads_of(ids, tokens, named, tail)
-  local texts, positions = redis.call('HMGET', run, unpack(ids)), redis.call('HMGET', places, unpack(ids))
-  local members, followers = {}, {}
+local function find_next_jobs(ids, tokens, claimed_partitions, tail_pattern)
+  local run_texts, placements = redis.call('HMGET', run, unpack(ids)), redis.call('HMGET', places, unpack(ids))
+  local members, next_ids = {}, {}
   for index, id in ipairs(ids) do
-    local text, place = texts[index], positions[index]
+    local run_text, placement = run_texts[index], placements[index]
     -- @guard redis-next-in-partition-checks-lease
-    if not place or not text or not holds_lease(text, tokens[index]) or tail and not string.find(text, tail, -57) then return end
-    local partition = string.sub(place, 1, 3)
-    if not string.find(named, string.sub(partition, 2) .. ',', 1, true) then return end
-    local first = redis.call('ZRANGEBYLEX', line, '[' .. partition, '(' .. partition .. '~', 'LIMIT', '0', '2')
-    members[index] = string.sub(place, 1, 31) .. id
-    if first[1] ~= members[index] then return end
-    if first[2] then followers[#followers + 1] = string.sub(first[2], 32) end
+    if not placement or not run_text or not holds_lease(run_text, tokens[index]) or tail_pattern and not string.find(run_text, tail_pattern, -57) then return end
+    local partition = string.sub(placement, 1, 3)
+    if not string.find(claimed_partitions, string.sub(partition, 2) .. ',', 1, true) then return end
+    local first_two = redis.call('ZRANGEBYLEX', line, '[' .. partition, '(' .. partition .. '~', 'LIMIT', '0', '2')
+    members[index] = string.sub(placement, 1, 31) .. id
+    if first_two[1] ~= members[index] then return end
+    if first_two[2] then next_ids[#next_ids + 1] = string.sub(first_two[2], 32) end
   end
-  return members, followers
+  return members, next_ids
 end
 
 -- Builds the first runs and the leases of the next jobs. Returns nil unless every job has a type that the claim covers,
 -- and no priority, deadline or run time.
-local function leases_of(ids, definitions, types)
-  local records, expiries, expires = {}, {}, string.format('%.0f', now + lease_ms)
-  local holder, times = 'R' .. string.format('%.0f', now_us) .. ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
+local function build_leases(ids, definitions, type_names)
+  local run_fields, lease_members, expires_at = {}, {}, string.format('%.0f', now + lease_ms)
+  local record_prefix, times_text = 'R' .. string.format('%.0f', now_us) .. ':' .. worker .. ':' .. nonce .. '.', '|' .. now_text .. ',' .. now_text .. ','
   for index, id in ipairs(ids) do
     -- Matches only a definition with priority 0, no deadline and no run time (see lib/job_record.lua).
-    local created, sequence, type_ = string.match(definitions[index] or '', '^(%d+) (%d+) 0  \n([^\n]*\n)')
-    if not created or types ~= '\n' and not string.find(types, '\n' .. type_, 1, true) then return end
-    local pair = index * 2
-    records[pair - 1], records[pair] = id, holder .. (ordinal + index - 1) .. '|1|0|' .. sequence .. times .. created
-    expiries[pair - 1], expiries[pair] = expires, id
+    local created, sequence, type_line = string.match(definitions[index] or '', '^(%d+) (%d+) 0  \n([^\n]*\n)')
+    if not created or type_names ~= '\n' and not string.find(type_names, '\n' .. type_line, 1, true) then return end
+    local pair_end = index * 2
+    run_fields[pair_end - 1], run_fields[pair_end] = id, record_prefix .. (ordinal + index - 1) .. '|1|0|' .. sequence .. times_text .. created
+    lease_members[pair_end - 1], lease_members[pair_end] = expires_at, id
   end
-  return records, expiries
+  return run_fields, lease_members
 end
 
 -- Returns the ids and tokens of the completed jobs. Returns nil unless all acks are completions with the same
 -- retention.
-local function completed_heads()
-  local ids, tokens, first, step, count = {}, {}, args_read + 1, 2, tonumber(unretained_count)
+local function read_completions()
+  local ids, tokens, first_arg, args_per_ack, count = {}, {}, args_read + 1, 2, tonumber(unretained_count)
   if update_count .. other_count ~= '00' then return end
-  if retained_groups == '1' and count == 0 then first, step, count = args_read + 4, 4, tonumber(ARGV[args_read + 3]) end
-  if not count or count == 0 or count > 999 or #ARGV ~= first + count * step - 1 or retained_groups ~= '0' and step == 2 then return end
+  -- A retained group has three arguments, the last of which is its size, and then four per job.
+  if retained_groups == '1' and count == 0 then first_arg, args_per_ack, count = args_read + 4, 4, tonumber(ARGV[args_read + 3]) end
+  if not count or count == 0 or count > 999 or #ARGV ~= first_arg + count * args_per_ack - 1 then return end
+  if retained_groups ~= '0' and args_per_ack == 2 then return end
   for index = 1, count do
-    local at = first + index * step - step
-    ids[index], tokens[index] = ARGV[at], ARGV[at + 1]
+    local arg_index = first_arg + index * args_per_ack - args_per_ack
+    ids[index], tokens[index] = ARGV[arg_index], ARGV[arg_index + 1]
   end
   return ids, tokens
 end
@@ -78,18 +81,22 @@ local function retain_heads()
   ack_retained()
 end
 
+-- Returns the reply, or nil if the general script must run. topics/claim_heads.lua describes the format of `limit`.
 local function next_heads()
-  local ids, tokens = completed_heads()
-  local most, named, types = string.match(limit, '^(%d+)([,%x]*)(.*)$')
-  if not ids or not most or redis.call('EXISTS', dedupe, heads, scheduled, retrying, deadlines, parked) > 0 then return end
-  local state, is_retained = redis.call('HMGET', meta, 'paused', 'limits', 'before', 'waited', 'linked'), retained_groups == '1'
-  if state[1] or state[2] or state[3] or state[5] then return end
-  local members, followers = heads_of(ids, tokens, named .. ',', is_retained and TAIL)
-  if not members or #followers > tonumber(most) or #followers > 0 and is_any_in(run, followers) then return end
+  local ids, tokens = read_completions()
+  local max_jobs, claimed_partitions, type_names = string.match(limit, '^(%d+)([,%x]*)(.*)$')
+  if not ids or not max_jobs or redis.call('EXISTS', dedupe, heads, scheduled, retrying, deadlines, parked) > 0 then return end
+  local pause, limits_text, previous_generation, waited_until, has_dependencies =
+    unpack(redis.call('HMGET', meta, 'paused', 'limits', 'before', 'waited', 'linked'))
+  if pause or limits_text or previous_generation or has_dependencies then return end
+  local is_retained = retained_groups == '1'
+  local members, next_ids = find_next_jobs(ids, tokens, claimed_partitions .. ',', is_retained and RUNNING_RECORD_TAIL)
+  if not members or #next_ids > tonumber(max_jobs) or #next_ids > 0 and is_any_in(run, next_ids) then return end
   if not is_retained and has_extra_data(ids) then return end
-  local definitions = read_definitions(followers)
-  local records, expiries = leases_of(followers, definitions, types .. '\n')
-  if not records then return end
+  local definitions = read_definitions(next_ids)
+  local run_fields, lease_members = build_leases(next_ids, definitions, type_names .. '\n')
+  if not run_fields then return end
+  -- Check the key types before the first write.
   for _, set in ipairs(is_retained and { aside, completed, keep, keep_outputs } or { aside }) do redis.call('ZCARD', set) end
   if is_retained then redis.call('HLEN', outputs) end
   -- Redis stores a small sorted set as a list that each command scans, so remove the old leases first. For a large set
@@ -101,14 +108,14 @@ local function next_heads()
   else for _, column in ipairs({ defs, run, places }) do redis.call('HDEL', column, unpack(ids)) end end
   redis.call('ZREM', line, unpack(members))
   if is_small then redis.call('ZREM', leases, unpack(ids)) end
-  if #followers > 0 then
-    redis.call('HSET', run, unpack(records))
-    redis.call('ZREM', aside, unpack(followers))
-    redis.call('ZADD', leases, unpack(expiries))
+  if #next_ids > 0 then
+    redis.call('HSET', run, unpack(run_fields))
+    redis.call('ZREM', aside, unpack(next_ids))
+    redis.call('ZADD', leases, unpack(lease_members))
   end
   if not is_small then redis.call('ZREM', leases, unpack(ids)) end
-  local flags = (tonumber(state[4] or 0) or 0) > now and 'w' or ''
-  return { string.rep('a', #ids), string.format('%.0f', now_us), flags, '', followers, definitions, {}, {} }
+  local flags = (tonumber(waited_until or 0) or 0) > now and 'w' or ''
+  return { string.rep('a', #ids), string.format('%.0f', now_us), flags, '', next_ids, definitions, {}, {} }
 end
 
 local reply = next_heads()

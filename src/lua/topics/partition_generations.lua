@@ -1,6 +1,8 @@
 -- Decides which partitions may start jobs after the partition count changed. In `meta`, `partitions` is the current
 -- generation and count, and `before` is the previous one. A new partition waits for every old partition that can hold
 -- the same keys, which are those with the same number modulo the greatest common divisor of the two counts.
+--
+-- A generation is stored as its letter and partition count, such as `a16`. The letter alternates between a and b.
 local function parse_generation(text)
   local letter, count = string.match(text or '', '^([ab])(%d+)$')
   return letter, tonumber(count)
@@ -13,17 +15,17 @@ end
 
 -- Returns a function that says whether a partition may start jobs.
 local function partition_barrier()
-  local state = redis.call('HMGET', meta, 'partitions', 'before')
-  local letter, count = parse_generation(state[1])
-  local old, before = parse_generation(state[2])
-  if not old or not letter or not first_in_partition(old) then return function() return true end end
-  local step, is_taken = greatest_common_divisor(before, count), {}
+  local generations = redis.call('HMGET', meta, 'partitions', 'before')
+  local generation, count = parse_generation(generations[1])
+  local old_generation, old_count = parse_generation(generations[2])
+  if not old_generation or not generation or not first_in_partition(old_generation) then return function() return true end end
+  local step, has_old_jobs = greatest_common_divisor(old_count, count), {}
   return function(partition)
-    if string.sub(partition, 1, 1) == old then return true end
-    for number = tonumber(string.sub(partition, 2), 16) % step, before - 1, step do
-      if is_taken[number] == nil then is_taken[number] = first_in_partition(old .. string.format('%02x', number)) ~= nil end
+    if string.sub(partition, 1, 1) == old_generation then return true end
+    for old_number = tonumber(string.sub(partition, 2), 16) % step, old_count - 1, step do
+      if has_old_jobs[old_number] == nil then has_old_jobs[old_number] = first_in_partition(old_generation .. string.format('%02x', old_number)) ~= nil end
       -- @guard redis-new-partition-waits-for-old-jobs
-      if is_taken[number] then return false end
+      if has_old_jobs[old_number] then return false end
     end
     return true
   end

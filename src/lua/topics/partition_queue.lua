@@ -3,32 +3,36 @@
 -- The partition queues of a topic. A partition is its generation letter and its number as two hexadecimal digits.
 -- - `line` holds `<partition 3><position 14><sequence 14><id>` for each unfinished job, all with score 0, so one lookup
 --   finds the first job of a partition.
--- - `places` maps an id to the same string without the id, followed by the job's 13-digit run time.
+-- - `places` maps an id to its placement: `<partition 3><position 14><sequence 14><run_at 13>`. The fields start at
+--   characters 1, 4, 18 and 32.
 -- - `heads` holds `<sequence><partition><id>` for the first job of each partition, scored by run time, unless that job
 --   is running or delayed.
+
+-- Replaces position and sequence to put a job first in its partition, because spaces sort before digits.
 local FRONT_POSITION = string.rep(' ', 28)
+-- Check the key types before any write.
 redis.call('ZCARD', line)
 redis.call('ZCARD', heads)
 redis.call('HLEN', places)
 -- The partitions that may need a new head, and the partitions that got one in this call.
-local vacated, filled = {}, {}
+local partitions_needing_head, partitions_with_new_head = {}, {}
 
 -- If a replay was inserted before a started job, that job's original position and sequence follow the run time.
-local function sequence_of(place)
-  return #place > 44 and string.sub(place, 59, 72) or string.sub(place, 18, 31)
+local function sequence_of(placement)
+  return #placement > 44 and string.sub(placement, 59, 72) or string.sub(placement, 18, 31)
 end
 
-local function head_member(place, id)
-  return sequence_of(place) .. string.sub(place, 1, 3) .. id
+local function head_member(placement, id)
+  return sequence_of(placement) .. string.sub(placement, 1, 3) .. id
 end
 
 -- Removes jobs from their partition queues, at any position.
 local function leave_partitions(ids)
   local members = {}
-  for index, place in ipairs(read('HMGET', places, ids)) do
-    if place then
-      members[#members + 1] = string.sub(place, 1, 31) .. ids[index]
-      vacated[string.sub(place, 1, 3)] = true
+  for index, placement in ipairs(read('HMGET', places, ids)) do
+    if placement then
+      members[#members + 1] = string.sub(placement, 1, 31) .. ids[index]
+      partitions_needing_head[string.sub(placement, 1, 3)] = true
     end
   end
   write('ZREM', line, members)
@@ -41,28 +45,28 @@ local function is_any_delayed()
   return has_delayed
 end
 
-local function is_delayed(place, id)
-  local member = sequence_of(place) .. '0:' .. id
+local function is_delayed(placement, id)
+  local member = sequence_of(placement) .. '0:' .. id
   return redis.call('ZSCORE', scheduled, member) or redis.call('ZSCORE', retrying, member)
 end
 
 -- Adds the first job of each vacated partition to `heads`, if that job is runnable.
 local function fill_heads()
-  local ids, fresh = {}, {}
-  for partition in pairs(vacated) do
-    local first = first_in_partition(partition)
-    if first then ids[#ids + 1] = string.sub(first, 32) end
+  local ids, new_heads = {}, {}
+  for partition in pairs(partitions_needing_head) do
+    local first_member = first_in_partition(partition)
+    if first_member then ids[#ids + 1] = string.sub(first_member, 32) end
   end
-  vacated = {}
+  partitions_needing_head = {}
   if #ids == 0 then return end
-  local runs, may_wait = read('HMGET', run, ids), is_any_delayed()
-  for index, place in ipairs(read('HMGET', places, ids)) do
+  local runs, may_be_delayed = read('HMGET', run, ids), is_any_delayed()
+  for index, placement in ipairs(read('HMGET', places, ids)) do
     -- A `run` record starts with its state: R is running, and X is running with a cancellation request.
     local is_running = runs[index] and string.find(runs[index], '^[RX]')
-    if place and not is_running and not (may_wait and is_delayed(place, ids[index])) then
-      add(fresh, string.sub(place, 32, 44), head_member(place, ids[index]))
-      filled[string.sub(place, 1, 3)] = true
+    if placement and not is_running and not (may_be_delayed and is_delayed(placement, ids[index])) then
+      add(new_heads, string.sub(placement, 32, 44), head_member(placement, ids[index]))
+      partitions_with_new_head[string.sub(placement, 1, 3)] = true
     end
   end
-  write('ZADD', heads, fresh)
+  write('ZADD', heads, new_heads)
 end

@@ -5,11 +5,11 @@
 -- partitions, and new jobs go to a new generation.
 --@include topics/first_in_partition
 --@include topics/partition_generations
-local state = redis.call('HMGET', meta, 'partitions', 'before')
-local letter, partitions = parse_generation(state[1])
-local old = parse_generation(state[2])
-if not letter then return 0 end
-if partitions == tonumber(count) then return 1 end
-if old and first_in_partition(old) then return 0 end
-redis.call('HSET', meta, 'before', state[1], 'partitions', (letter == 'a' and 'b' or 'a') .. count)
+local generations = redis.call('HMGET', meta, 'partitions', 'before')
+local generation, current_count = parse_generation(generations[1])
+local old_generation = parse_generation(generations[2])
+if not generation then return 0 end
+if current_count == tonumber(count) then return 1 end
+if old_generation and first_in_partition(old_generation) then return 0 end
+redis.call('HSET', meta, 'before', generations[1], 'partitions', (generation == 'a' and 'b' or 'a') .. count)
 return 1

@@ -15,37 +15,36 @@
 --@end
 
 -- A new job goes to the end of its partition. A replay takes the position of its source, or goes before all waiting
--- jobs if the source is no longer retained.
-local function partition_for(hash, generation, count)
-  return generation .. string.format('%02x', hash % count)
-end
+-- jobs if the source is no longer retained. topics/partition_queue.lua describes the layouts of `line` and `places`.
 
 -- Returns the partition and position of a replay's source. An old partition is used for as long as it has jobs.
-local function source_place(source, partition)
-  local text = redis.call('HGET', places, source)
-  if not text then return partition, string.rep('0', 14) end
-  local source_partition = string.sub(text, 1, 3)
+local function position_of_source(source_id, partition)
+  local placement = redis.call('HGET', places, source_id)
+  if not placement then return partition, string.rep('0', 14) end
+  local source_partition = string.sub(placement, 1, 3)
   local is_old = string.sub(source_partition, 1, 1) ~= string.sub(partition, 1, 1) and first_in_partition(source_partition)
-  return is_old and source_partition or partition, #text > 44 and string.sub(text, 45, 58) or string.sub(text, 4, 17)
+  -- The original position of a job that was moved to the front follows its run time.
+  local original_position = #placement > 44 and string.sub(placement, 45, 58) or string.sub(placement, 4, 17)
+  return is_old and source_partition or partition, original_position
 end
 
 -- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
 -- recomputes the head afterwards.
 local function keep_started_first(partition, member)
-  local first = first_in_partition(partition)
-  if not first or first < member then return end
-  local id = string.sub(first, 32)
-  local text, place = redis.call('HGET', run, id), redis.call('HGET', places, id)
-  if not place then return end
-  redis.call('ZREM', heads, head_member(place, id))
+  local first_member = first_in_partition(partition)
+  if not first_member or first_member < member then return end
+  local id = string.sub(first_member, 32)
+  local run_text, placement = redis.call('HGET', run, id), redis.call('HGET', places, id)
+  if not placement then return end
+  redis.call('ZREM', heads, head_member(placement, id))
   -- A `run` record with no token after its state letter belongs to a job that was never claimed.
-  if not text or string.find(text, '^.|') then return end
-  redis.call('ZREM', line, first)
+  if not run_text or string.find(run_text, '^.|') then return end
+  redis.call('ZREM', line, first_member)
   redis.call('ZADD', line, 0, partition .. FRONT_POSITION .. id)
-  redis.call('HSET', places, id, partition .. FRONT_POSITION .. string.sub(place, 32, 44) .. string.sub(place, 4, 31))
+  redis.call('HSET', places, id, partition .. FRONT_POSITION .. string.sub(placement, 32, 44) .. string.sub(placement, 4, 31))
 end
 
-local count, ids, seen = #ARGV / 5, {}, {}
+local count, ids, is_in_batch = #ARGV / 5, {}, {}
 for index = 1, count do ids[index] = ARGV[index * 3 - 2] end
 local generation, partitions = parse_generation(redis.call('HGET', meta, 'partitions'))
 if not generation then return { string.rep('m', count), {}, '' } end
@@ -62,11 +61,13 @@ check_permissions(meta, MOVE_COMMANDS)
 Keys.load(specs, count)
 --@end
 --@include jobs/enqueue/allocate_sequences
-local letters, deduplicated, has_head = {}, {}, false
-local stored, positions, later, index_members, limits, keys, names, shares, members = {}, {}, {}, {}, {}, {}, {}, {}, {}, {}
+local letters, deduplicated = {}, {}
+-- The pending writes, by key.
+local hash_fields = { [defs] = {}, [places] = {}, [idempotency] = {}, [keyed] = {}, [concurrency] = {} }
+local set_members = { [line] = {}, [scheduled] = {}, [aside] = {}, [deadlines] = {} }
 for index, id in ipairs(ids) do
-  local spec, number = specs[index], string.format('%014.0f', sequence + index)
-  if existing[index] or seen[id] then
+  local spec, sequence_text = specs[index], string.format('%014.0f', sequence + index)
+  if existing[index] or is_in_batch[id] then
     letters[index] = 'e'
   elseif owners[spec.name] then
     letters[index] = 'd'
@@ -78,39 +79,40 @@ for index, id in ipairs(ids) do
   elseif not is_admitted(gate) then
     letters[index] = 'r'
   else
-    local at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
-    local at_text, source = string.format('%.0f', at), ARGV[count * 3 + index * 2]
-    letters[index], seen[id] = at > now and 's' or 'q', true
-    add(stored, id, now_text .. ' ' .. number .. ' 0 ' .. spec.deadline .. ' ' .. (at == now and '' or at_text) .. '\n' .. ARGV[index * 3])
-    local partition, place = partition_for(ARGV[count * 3 + index * 2 - 1], generation, partitions), number
-    if source ~= '' then
-      partition, place = source_place(source, partition)
-      keep_started_first(partition, partition .. place .. number)
+    local run_at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
+    local run_at_text = string.format('%.0f', run_at)
+    local key_hash, source_id = ARGV[count * 3 + index * 2 - 1], ARGV[count * 3 + index * 2]
+    letters[index], is_in_batch[id] = run_at > now and 's' or 'q', true
+    add(hash_fields[defs], id, now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. (run_at == now and '' or run_at_text) .. '\n' .. ARGV[index * 3])
+    local partition, position = generation .. string.format('%02x', key_hash % partitions), sequence_text
+    if source_id ~= '' then
+      partition, position = position_of_source(source_id, partition)
+      keep_started_first(partition, partition .. position .. sequence_text)
     end
     -- Earlier jobs of this call are not in `line` yet.
-    if source ~= '' or not first_in_partition(partition) then vacated[partition] = true end
-    add(members, 0, partition .. place .. number .. id)
-    add(positions, id, partition .. place .. number .. string.format('%013.0f', at))
-    add(index_members, number, id)
-    if at > now then add(later, at_text, number .. '0:' .. id) end
-    if spec.deadline ~= '' then add(limits, spec.deadline, id) end
+    if source_id ~= '' or not first_in_partition(partition) then partitions_needing_head[partition] = true end
+    add(set_members[line], 0, partition .. position .. sequence_text .. id)
+    add(hash_fields[places], id, partition .. position .. sequence_text .. string.format('%013.0f', run_at))
+    add(set_members[aside], sequence_text, id)
+    if run_at > now then add(set_members[scheduled], run_at_text, sequence_text .. '0:' .. id) end
+    if spec.deadline ~= '' then add(set_members[deadlines], spec.deadline, id) end
     if spec.name ~= '' then
       owners[spec.name] = id
-      add(keys, spec.name, id)
-      add(names, id, spec.name)
+      add(hash_fields[idempotency], spec.name, id)
+      add(hash_fields[keyed], id, spec.name)
     end
-    if spec.shared ~= '' then add(shares, id, spec.shared) end
+    if spec.shared ~= '' then add(hash_fields[concurrency], id, spec.shared) end
 --@if deduplication
     if spec.rule then Keys.take(id, spec.rule) end
 --@end
   end
 end
-for key, list in pairs({ [defs] = stored, [places] = positions, [idempotency] = keys, [keyed] = names, [concurrency] = shares }) do write('HSET', key, list) end
-for key, list in pairs({ [line] = members, [scheduled] = later, [aside] = index_members, [deadlines] = limits }) do write('ZADD', key, list) end
+for key, fields in pairs(hash_fields) do write('HSET', key, fields) end
+for key, members in pairs(set_members) do write('ZADD', key, members) end
 --@if deduplication
 Keys.save()
 --@end
-has_head = next(vacated) ~= nil
+local has_head = next(partitions_needing_head) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(letters) end
 return { table.concat(letters), deduplicated, has_head and 'w' or '', gate and close_rate_limiter(gate) }

@@ -8,8 +8,9 @@
 if redis.call('HEXISTS', meta, 'topic') == 1 then return 0 end
 if redis.call('EXISTS', fifo, ready, scheduled, retrying, leases, parked) > 0 then return 0 end
 redis.call('HLEN', topic_meta)
-for at = 9, #KEYS, 2 do
-  if redis.call('EXISTS', KEYS[at]) == 1 then redis.call('RENAME', KEYS[at], KEYS[at + 1]) end
+for key_index = 9, #KEYS, 2 do
+  local key, topic_key = KEYS[key_index], KEYS[key_index + 1]
+  if redis.call('EXISTS', key) == 1 then redis.call('RENAME', key, topic_key) end
 end
 redis.call('HSET', topic_meta, 'partitions', 'a' .. partitions)
 redis.call('HSET', meta, 'topic', 1, 'paused', 1, 'sequence', string.format('%.0f', RATE_LIMITER_FLAG))

@@ -10,7 +10,8 @@ local completed_leases = {}
 -- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
 local STATES_AFTER = { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', release = 'QWK', requeue = 'QW', wait = 'WQK' }
 
-local function unapplied_result(id, text, token, kind)
+-- Returns the result of an ack whose token does not hold the lease: g, l, or s if the ack is a resend.
+local function unapplied_result(id, run_text, token, kind)
   local def = redis.call('HGET', defs, id)
   if not def then
     -- The job was deleted by hand while it ran. Free its slot in the queue's limits, and its key.
@@ -18,9 +19,10 @@ local function unapplied_result(id, text, token, kind)
     free_keys({ id })
     return 'g'
   end
-  if not text or not has_token(text, token) then return 'l' end
-  local state = string.sub(text, 1, 1)
+  if not run_text or not has_token(run_text, token) then return 'l' end
+  local state = string.sub(run_text, 1, 1)
   if not string.find(STATES_AFTER[kind], state, 1, true) then return 'l' end
+  -- Retries and suspensions both leave the state W, so the set that holds the job shows which one was applied.
   local header = state == 'W' and parse_header(def)
   if header then
     local member = delayed_member(id, header)
@@ -32,21 +34,21 @@ end
 
 -- Completes jobs that are not retained. The arguments are pairs of id and token.
 local function ack_unretained(count)
-  local ids, done, finished, before, args = {}, {}, 0, #ack_results, ARGV
+  local ids, completed_ids, completed_count, result_offset, args = {}, {}, 0, #ack_results, ARGV
   for index = 1, count do ids[index] = args[args_read + index * 2 - 1] end
-  local texts = read('HMGET', run, ids)
+  local run_texts = read('HMGET', run, ids)
   for index = 1, count do
-    local id, text, token = ids[index], texts[index], args[args_read + index * 2]
-    if text and holds_lease(text, token) then
-      finished = finished + 1
-      ack_results[before + index], done[finished] = 'a', id
+    local id, run_text, token = ids[index], run_texts[index], args[args_read + index * 2]
+    if run_text and holds_lease(run_text, token) then
+      completed_count = completed_count + 1
+      ack_results[result_offset + index], completed_ids[completed_count] = 'a', id
     else
-      ack_results[before + index] = unapplied_result(id, text, token, 'complete')
+      ack_results[result_offset + index] = unapplied_result(id, run_text, token, 'complete')
     end
   end
   args_read = args_read + count * 2
-  if #done == 0 then return end
+  if #completed_ids == 0 then return end
   -- These acks are applied first, so the list is still empty.
-  completed_leases = done
-  delete_jobs(done)
+  completed_leases = completed_ids
+  delete_jobs(completed_ids)
 end

@@ -1,10 +1,12 @@
 --@include jobs/ack/ack
 --@include jobs/waiting/place_job
 --@include jobs/ack/ack_other_arguments
--- Applies acks other than completions, one at a time. APPLY has one function per kind.
+-- Applies acks other than completions, one at a time. APPLY has one function per kind of ack. Each takes the ack (see
+-- ack_other_arguments.lua), the job's parsed `run` record, which it updates, and the header of the job's definition.
 local APPLY = {}
 --@include steps/suspend_job
 
+-- Schedules a job that was released with a delay.
 local function snooze(ack, job, header)
   -- The signals that an earlier suspension awaited must not wake the job.
   if redis.call('HEXISTS', steps, 'h ' .. ack.id) == 1 then
@@ -12,7 +14,7 @@ local function snooze(ack, job, header)
     Checkpoints.save()
   end
   job.crashes, job.state, job.run_at = '0', 'W', string.format('%.0f', now + ack.extra)
-  place_later(scheduled, ack.id, header, job.run_at)
+  place_delayed(scheduled, ack.id, header, job.run_at)
 end
 
 function APPLY.release(ack, job, header)
@@ -21,8 +23,8 @@ function APPLY.release(ack, job, header)
   job.attempts = job.attempts - 1
   if ack.extra ~= '' then return snooze(ack, job, header) end
   job.state = 'Q'
-  -- The backend took this job only to find that the worker has no handler for it. If the job has no past, it counts as
-  -- never claimed again, so that a debounced enqueue can still replace it.
+  -- The backend claimed this job, but the worker has no handler for it. A job without attempts or checkpoints is reset
+  -- to never claimed, so that a debounced enqueue can still replace it.
   if ack.terms == 'unhandled' and redis.call('HEXISTS', history, ack.id) + redis.call('HEXISTS', steps, 'h ' .. ack.id) == 0 then
     job.token, job.started = '', ''
   end
@@ -41,7 +43,7 @@ function APPLY.retry(ack, job, header)
   redis.call('HSET', failures, ack.id, ack.failure)
   redis.call('HSET', terms, ack.id, ack.terms)
   job.crashes, job.state, job.run_at = ack.crashes, 'W', string.format('%.0f', now + ack.extra)
-  place_later(retrying, ack.id, header, job.run_at)
+  place_delayed(retrying, ack.id, header, job.run_at)
 end
 
 -- `crashes` is empty for a job that is dead-lettered because its definition is corrupt.
@@ -60,21 +62,22 @@ end
 
 -- Returns the ack result. With `is_reaped`, the ack applies only if the lease has expired, and it revokes the token.
 local function ack_other(ack, is_reaped)
-  local text = redis.call('HGET', run, ack.id)
-  if not text or not holds_lease(text, ack.token) then
+  local run_text = redis.call('HGET', run, ack.id)
+  if not run_text or not holds_lease(run_text, ack.token) then
     -- A release with a delay schedules the job, as a wait does.
     local kind = ack.kind == 'release' and ack.extra ~= '' and 'wait' or ack.kind
-    local result = unapplied_result(ack.id, text, ack.token, kind)
+    local result = unapplied_result(ack.id, run_text, ack.token, kind)
     return (is_reaped and result == 's') and 'l' or result
   end
   local def = redis.call('HGET', defs, ack.id)
   if not def then return 'g' end
   -- @guard redis-reap-checks-expiry
   if is_reaped and tonumber(redis.call('ZSCORE', leases, ack.id) or 0) > now then return 'l' end
-  local job, header, kind, result = parse_run(text), parse_header(def), ack.kind, 'a'
+  local job, header, kind, result = parse_run(run_text), parse_header(def), ack.kind, 'a'
   if not job then return 'l' end
+  local would_run_again = kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait'
   -- @guard redis-ack-honours-cancellation
-  if job.state == 'X' and (kind == 'retry' or kind == 'release' or kind == 'requeue' or kind == 'wait') then kind, result = 'cancel', 'c' end
+  if job.state == 'X' and would_run_again then kind, result = 'cancel', 'c' end
   -- A job with a corrupt definition cannot be queued again.
   if not header and kind ~= 'cancel' then kind, ack.extra = 'dead', 'STORE_CORRUPT' end
   -- @guard redis-failure-removes-lease

@@ -9,15 +9,15 @@ local KINDS = { retry = true, dead = true, cancel = true, release = true, requeu
 
 local function read_other_acks(count)
   local acks = {}
-  for at = args_read, args_read + 10 * (count - 1), 10 do
+  for offset = args_read, args_read + 10 * (count - 1), 10 do
     local ack = {
-      kind = ARGV[at + 1], id = ARGV[at + 2], token = ARGV[at + 3], keep_ms = ARGV[at + 4], duration = ARGV[at + 5],
-      outcome = ARGV[at + 6], crashes = ARGV[at + 7], failure = ARGV[at + 8], terms = ARGV[at + 9], extra = ARGV[at + 10],
+      kind = ARGV[offset + 1], id = ARGV[offset + 2], token = ARGV[offset + 3], keep_ms = ARGV[offset + 4], duration = ARGV[offset + 5],
+      outcome = ARGV[offset + 6], crashes = ARGV[offset + 7], failure = ARGV[offset + 8], terms = ARGV[offset + 9], extra = ARGV[offset + 10],
     }
-    local is_number = ack.kind ~= 'retry' or tonumber(ack.extra)
-    if ack.kind == 'release' then is_number = ack.extra == '' or tonumber(ack.extra) end
-    if ack.kind == 'wait' then is_number = tonumber(ack.extra) and string.find(ack.terms, '^%d') end
-    if not (KINDS[ack.kind] and is_number and (ack.keep_ms == '' or tonumber(ack.keep_ms))) then
+    local is_extra_valid = ack.kind ~= 'retry' or tonumber(ack.extra)
+    if ack.kind == 'release' then is_extra_valid = ack.extra == '' or tonumber(ack.extra) end
+    if ack.kind == 'wait' then is_extra_valid = tonumber(ack.extra) and string.find(ack.terms, '^%d') end
+    if not (KINDS[ack.kind] and is_extra_valid and (ack.keep_ms == '' or tonumber(ack.keep_ms))) then
       error({ err = 'HOLDFAST_ARGUMENTS invalid ack' })
     end
     acks[#acks + 1] = ack

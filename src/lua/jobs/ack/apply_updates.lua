@@ -13,73 +13,75 @@
 
 -- Validates the updates at `args_read`. Returns how many arguments they take, and whether any has checkpoints.
 local function count_update_arguments(count)
-  local at, has_checkpoints = args_read, false
+  local offset, has_checkpoints = args_read, false
   for _ = 1, count do
-    local lines, records = string.match(ARGV[at + 5] or '', '^(%d+)%+?(%d*)$')
-    if not lines or not tonumber(ARGV[at + 4]) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
-    at = at + 5 + lines
-    if records ~= '' then
-      check_checkpoints(at + 1, records)
-      at, has_checkpoints = at + records * 3, true
+    local line_count, checkpoint_count = string.match(ARGV[offset + 5] or '', '^(%d+)%+?(%d*)$')
+    if not line_count or not tonumber(ARGV[offset + 4]) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
+    offset = offset + 5 + line_count
+    if checkpoint_count ~= '' then
+      check_checkpoints(offset + 1, checkpoint_count)
+      offset, has_checkpoints = offset + checkpoint_count * 3, true
     end
   end
-  return at - args_read, has_checkpoints
+  return offset - args_read, has_checkpoints
 end
 
 -- Returns the lines that are not stored yet. A resent line is recognised by its epoch and number.
-local function fresh_lines(from, count, epoch, last)
-  local fresh, tail = {}, nil
-  for index = from, from + count - 1 do
+local function unstored_lines(first_arg, count, stored_epoch, stored_number)
+  local new_lines, last_line_id = {}, nil
+  for index = first_arg, first_arg + count - 1 do
     local line_epoch, number = string.match(ARGV[index], '^(%d+) (%d+) ')
-    if line_epoch and not (line_epoch == epoch and tonumber(number) <= last) then
-      fresh[#fresh + 1] = ARGV[index]
-      tail = line_epoch .. ' ' .. number
+    if line_epoch and not (line_epoch == stored_epoch and tonumber(number) <= stored_number) then
+      new_lines[#new_lines + 1] = ARGV[index]
+      last_line_id = line_epoch .. ' ' .. number
     end
   end
-  return fresh, tail
+  return new_lines, last_line_id
 end
 
--- Returns the log with the lines at `from` appended, trimmed to the newest `kept`. Returns nil if no line is new.
-local function with_lines(stored, from, count, kept)
-  local epoch, last, stored_count, body = '', 0, 0, ''
-  if stored then
-    local first, number, lines, stop = string.match(stored, '^(%d+) (%d+) (%d+)\n()')
-    if first then epoch, last, stored_count, body = first, tonumber(number), tonumber(lines), string.sub(stored, stop) end
+-- Returns the log with the lines at `first_arg` appended, trimmed to the newest `max_lines`. Returns nil if no line is
+-- new.
+local function append_log_lines(stored_log, first_arg, count, max_lines)
+  local stored_epoch, stored_number, stored_count, body = '', 0, 0, ''
+  if stored_log then
+    local epoch, number, line_count, body_start = string.match(stored_log, '^(%d+) (%d+) (%d+)\n()')
+    if epoch then stored_epoch, stored_number, stored_count, body = epoch, tonumber(number), tonumber(line_count), string.sub(stored_log, body_start) end
   end
-  local fresh, tail = fresh_lines(from, count, epoch, last)
-  if not tail then return nil end
-  local surplus, start = stored_count + #fresh - kept, 1
+  local new_lines, last_line_id = unstored_lines(first_arg, count, stored_epoch, stored_number)
+  if not last_line_id then return nil end
+  local surplus, retained_start = stored_count + #new_lines - max_lines, 1
   if surplus >= stored_count then
     body = ''
-    for _ = 1, surplus - stored_count do table.remove(fresh, 1) end
+    for _ = 1, surplus - stored_count do table.remove(new_lines, 1) end
     stored_count = 0
   else
-    for _ = 1, surplus do start = string.find(body, '\n', start, true) + 1 end
+    for _ = 1, surplus do retained_start = string.find(body, '\n', retained_start, true) + 1 end
     stored_count = stored_count - math.max(0, surplus)
   end
-  fresh[#fresh + 1] = ''
-  return tail .. ' ' .. (stored_count + #fresh - 1) .. '\n' .. string.sub(body, start) .. table.concat(fresh, '\n')
+  -- The empty element makes the last line end with a line feed.
+  new_lines[#new_lines + 1] = ''
+  return last_line_id .. ' ' .. (stored_count + #new_lines - 1) .. '\n' .. string.sub(body, retained_start) .. table.concat(new_lines, '\n')
 end
 
 -- Applies each update whose token holds the lease. Returns a letter per update: a applied, l lease lost, g gone.
 local function apply_updates(count)
-  local letters, progressed = {}, {}
+  local letters, progress_fields = {}, {}
   for index = 1, count do
-    local id, token, value, kept, counts = unpack(ARGV, args_read + 1, args_read + 5)
-    local first, lines, records = args_read + 6, string.match(counts, '^(%d+)%+?(%d*)$')
-    args_read = first + lines + (tonumber(records) or 0) * 3 - 1
-    local text = redis.call('HGET', run, id)
-    if text and holds_lease(text, token) then
+    local id, token, progress_value, max_lines, counts = unpack(ARGV, args_read + 1, args_read + 5)
+    local first_line_arg, line_count, checkpoint_count = args_read + 6, string.match(counts, '^(%d+)%+?(%d*)$')
+    args_read = first_line_arg + line_count + (tonumber(checkpoint_count) or 0) * 3 - 1
+    local run_text = redis.call('HGET', run, id)
+    if run_text and holds_lease(run_text, token) then
       letters[index] = 'a'
-      if records ~= '' then checkpoint_store().record(id, ARGV, first + lines, records) end
-      if value ~= '' then add(progressed, id, value) end
-      local log = lines ~= '0' and with_lines(redis.call('HGET', logs, id), first, tonumber(lines), tonumber(kept))
+      if checkpoint_count ~= '' then checkpoint_store().record(id, ARGV, first_line_arg + line_count, checkpoint_count) end
+      if progress_value ~= '' then add(progress_fields, id, progress_value) end
+      local log = line_count ~= '0' and append_log_lines(redis.call('HGET', logs, id), first_line_arg, tonumber(line_count), tonumber(max_lines))
       if log then redis.call('HSET', logs, id, log) end
     else
-      letters[index] = (text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
+      letters[index] = (run_text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
     end
   end
   if Checkpoints then Checkpoints.save() end
-  write('HSET', progress, progressed)
+  write('HSET', progress, progress_fields)
   return table.concat(letters)
 end

@@ -5,40 +5,40 @@ local FIRST_ATTEMPTS, NEWEST_ATTEMPTS = 10, 50
 
 -- An older release stored all attempts in the one string. This moves the surplus into the ring, once.
 local function split_attempts(id, text)
-  local first, count, newest = {}, 0, {}
+  local first_lines, ring_count, ring_fields = {}, 0, {}
   for line in string.gmatch(text, '[^\n]*\n') do
-    if #first < FIRST_ATTEMPTS then
-      first[#first + 1] = line
+    if #first_lines < FIRST_ATTEMPTS then
+      first_lines[#first_lines + 1] = line
     else
-      newest[id .. '#' .. count % NEWEST_ATTEMPTS] = line
-      count = count + 1
+      ring_fields[id .. '#' .. ring_count % NEWEST_ATTEMPTS] = line
+      ring_count = ring_count + 1
     end
   end
   local fields = {}
-  if count > 0 then add(fields, id, table.concat(first)) end
-  for field, line in pairs(newest) do add(fields, field, line) end
+  if ring_count > 0 then add(fields, id, table.concat(first_lines)) end
+  for field, line in pairs(ring_fields) do add(fields, field, line) end
   write('HSET', history, fields)
-  return count
+  return ring_count
 end
 
 local function store_attempt(id, line)
-  local count = redis.call('HGET', history, id .. '#')
-  if not count then
+  local ring_count = redis.call('HGET', history, id .. '#')
+  if not ring_count then
     local text = redis.call('HGET', history, id) or ''
-    local _, lines = string.gsub(text, '\n', '')
-    if lines < FIRST_ATTEMPTS then return redis.call('HSET', history, id, text .. line) end
-    count = split_attempts(id, text)
+    local _, line_count = string.gsub(text, '\n', '')
+    if line_count < FIRST_ATTEMPTS then return redis.call('HSET', history, id, text .. line) end
+    ring_count = split_attempts(id, text)
   end
-  redis.call('HSET', history, id .. '#', count + 1, id .. '#' .. count % NEWEST_ATTEMPTS, line)
+  redis.call('HSET', history, id .. '#', ring_count + 1, id .. '#' .. ring_count % NEWEST_ATTEMPTS, line)
 end
 
 -- Deletes the counters and ring fields. The caller deletes the strings under the ids.
 local function delete_attempts(ids)
   local counters, fields = {}, {}
   for index, id in ipairs(ids) do counters[index] = id .. '#' end
-  for index, count in ipairs(read('HMGET', history, counters)) do
-    if count then fields[#fields + 1] = counters[index] end
-    for place = 1, math.min(count or 0, NEWEST_ATTEMPTS) do fields[#fields + 1] = counters[index] .. (place - 1) end
+  for index, ring_count in ipairs(read('HMGET', history, counters)) do
+    if ring_count then fields[#fields + 1] = counters[index] end
+    for slot = 1, math.min(ring_count or 0, NEWEST_ATTEMPTS) do fields[#fields + 1] = counters[index] .. (slot - 1) end
   end
   write('HDEL', history, fields)
 end

@@ -5,7 +5,7 @@
 --@include deduplication/free_keys
 -- Finishes and deletes jobs. A finished job is in `completed`, `cancelled` or `dlq`, scored by sequence, and its `run`
 -- record says how it finished. It is also in `keep` if retention will remove it.
-local function delete_columns(ids)
+local function delete_hash_fields(ids)
   write('HDEL', defs, ids)
   write('HDEL', run, ids)
   if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then return end
@@ -15,35 +15,36 @@ local function delete_columns(ids)
     if redis.call('EXISTS', column) == 1 then write('HDEL', column, ids) end
   end
   if redis.call('EXISTS', keyed) == 0 then return end
-  local named, owners, own = {}, {}, {}
-  for index, name in ipairs(read('HMGET', keyed, ids)) do
-    if name then
-      named[#named + 1] = name
-      owners[#owners + 1] = ids[index]
+  -- `keyed` maps an id to its idempotency key, and `idempotency` maps the key back to the id.
+  local idempotency_keys, keyed_ids, owned_keys = {}, {}, {}
+  for index, idempotency_key in ipairs(read('HMGET', keyed, ids)) do
+    if idempotency_key then
+      idempotency_keys[#idempotency_keys + 1] = idempotency_key
+      keyed_ids[#keyed_ids + 1] = ids[index]
     end
   end
   -- A job that was deleted by hand leaves its entry in `keyed`, and another job may own the idempotency key by now.
-  for index, owner in ipairs(read('HMGET', idempotency, named)) do
-    if owner == owners[index] then own[#own + 1] = named[index] end
+  for index, owner in ipairs(read('HMGET', idempotency, idempotency_keys)) do
+    if owner == keyed_ids[index] then owned_keys[#owned_keys + 1] = idempotency_keys[index] end
   end
-  write('HDEL', idempotency, own)
-  write('HDEL', keyed, owners)
+  write('HDEL', idempotency, owned_keys)
+  write('HDEL', keyed, keyed_ids)
 end
 
 --@if topic
 -- The ids of deleted jobs, which have already left their partition queues.
-local has_left = {}
+local has_left_partition = {}
 
 --@end
 -- Deletes everything that is stored under these ids, without running the dependency hooks.
 local function delete_records(ids)
 --@if topic
   leave_partitions(ids)
-  for _, id in ipairs(ids) do has_left[id] = true end
+  for _, id in ipairs(ids) do has_left_partition[id] = true end
   write('HDEL', places, ids)
 --@end
   free_keys(ids)
-  delete_columns(ids)
+  delete_hash_fields(ids)
 end
 
 local function unindex_finished(ids)
@@ -68,6 +69,7 @@ local function remove_finished(ids)
   delete_jobs(ids)
 end
 
+-- Appends the job's current attempt to its history.
 local function add_attempt(id, job, outcome, duration, failure)
   local line = job.attempts .. '|' .. job.token .. '|' .. job.started .. '|' .. now_text .. '|'
     .. outcome .. '|' .. duration .. '|' .. failure .. '\n'

@@ -19,26 +19,33 @@
 --@else
 --@include jobs/claim/claim_and_reply
 --@end
+
+-- Validate all arguments before any write. An unretained completion has 2 arguments, a retained group has 3 and then 4
+-- per job, and any other ack has 10. `args_read` is the number of arguments that the decoders have consumed.
 local update_arguments = update_count ~= '0' and count_update_arguments(tonumber(update_count)) or 0
-local expected = args_read + update_arguments + unretained_count * 2
-for _ = 1, tonumber(retained_groups) do expected = expected + 3 + 4 * ARGV[expected + 3] end
-if #ARGV ~= expected + other_count * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim') end
-local first_argument = args_read
-args_read = expected
+local other_acks_offset = args_read + update_arguments + unretained_count * 2
+for _ = 1, tonumber(retained_groups) do other_acks_offset = other_acks_offset + 3 + 4 * ARGV[other_acks_offset + 3] end
+if #ARGV ~= other_acks_offset + other_count * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim') end
+local updates_offset = args_read
+args_read = other_acks_offset
 local other_acks = read_other_acks(tonumber(other_count))
-args_read = first_argument
-local paused, removed, limits, waited = check_keys()
-if limits then limited_claims(limits) end
-if #other_acks > 0 or has_later or has_ready or removed > 0 or limits then check_permissions(meta, MOVE_COMMANDS) else check_permissions(meta, PLAIN_MOVE_COMMANDS) end
+args_read = updates_offset
+local paused, placeholder_count, limits_text, waited_until = check_keys()
+-- Parse the limits now, so that corrupt limits fail the call before any write.
+if limits_text then limited_claims(limits_text) end
+local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
+check_permissions(meta, is_plain_fifo and PLAIN_MOVE_COMMANDS or MOVE_COMMANDS)
+
 if update_arguments > 0 then apply_updates(tonumber(update_count)) end
 ack_unretained(tonumber(unretained_count))
 for _ = 1, tonumber(retained_groups) do ack_retained() end
-for _, each in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(each, false) end
+for _, ack in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(ack, false) end
 
 -- These acks may have put jobs back into any of the waiting keys.
-if #other_acks > 0 or dedupe_state.has_released then has_later, has_ready = true, true end
-local reply = claim_and_reply(table.concat(ack_results), paused, removed, limits)
+if #other_acks > 0 or dedupe_state.has_released then has_secondary_sets, has_ready = true, true end
+local reply = claim_and_reply(table.concat(ack_results), paused, placeholder_count, limits_text)
 write('ZREM', leases, completed_leases)
-if waited > now then reply[3] = reply[3] .. 'w' end
+-- The third element of the reply holds the flags.
+if waited_until > now then reply[3] = reply[3] .. 'w' end
 if dedupe_state.has_released then reply[3] = reply[3] .. 'o' end
 return reply

@@ -10,23 +10,24 @@
 --@include lib/now
 --@include lib/never
 --@include limits/pause_end
-local function first(key)
-  local at = redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]
-  return at ~= NEVER and tonumber(at)
+local function earliest_time(key)
+  local score = redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]
+  return score ~= NEVER and tonumber(score)
 end
-local found = {}
-for at = 2, #KEYS, 8 do
-  local pause = redis.call('HGET', KEYS[at], 'paused')
+local reply = {}
+for first_key = 2, #KEYS, 8 do
+  local meta, fifo, ready, scheduled, retrying, leases, deadlines, parked = unpack(KEYS, first_key, first_key + 7)
+  local pause = redis.call('HGET', meta, 'paused')
   local is_paused = is_pause_active(pause)
-  local due, retry, lease, deadline = first(KEYS[at + 3]), first(KEYS[at + 4]), first(KEYS[at + 5]), first(KEYS[at + 6])
-  local next_due = due and retry and math.min(due, retry) or due or retry
+  local scheduled_at, retry_at, lease_expiry, deadline = earliest_time(scheduled), earliest_time(retrying), earliest_time(leases), earliest_time(deadlines)
+  local next_due = scheduled_at and retry_at and math.min(scheduled_at, retry_at) or scheduled_at or retry_at
   if is_paused then next_due = pause_end_of(pause) end
   local has_due = next_due and next_due <= now or deadline and deadline <= now
-  local is_ready = not is_paused and (redis.call('EXISTS', KEYS[at + 1], KEYS[at + 2], KEYS[at + 7]) > 0 or has_due)
-  found[#found + 1] = is_ready and 1 or 0
-  found[#found + 1] = next_due and string.format('%.0f', next_due - now) or ''
-  found[#found + 1] = lease and string.format('%.0f', lease - now) or ''
+  local is_ready = not is_paused and (redis.call('EXISTS', fifo, ready, parked) > 0 or has_due)
+  reply[#reply + 1] = is_ready and 1 or 0
+  reply[#reply + 1] = next_due and string.format('%.0f', next_due - now) or ''
+  reply[#reply + 1] = lease_expiry and string.format('%.0f', lease_expiry - now) or ''
 end
-local latest = redis.call('ZREVRANGEBYSCORE', lanes, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]
-found[#found + 1] = redis.call('ZCARD', lanes) .. ' ' .. (latest or '')
-return found
+local latest_registration = redis.call('ZREVRANGEBYSCORE', lanes, '+inf', '-inf', 'WITHSCORES', 'LIMIT', 0, 1)[2]
+reply[#reply + 1] = redis.call('ZCARD', lanes) .. ' ' .. (latest_registration or '')
+return reply

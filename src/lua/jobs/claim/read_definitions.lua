@@ -2,16 +2,16 @@
 local BYTES_MAX = 524288
 
 local function read_definitions(ids)
-  local all, bytes, chunk = {}, 0, 4
-  while #all < #ids and bytes < BYTES_MAX do
-    local part = redis.call('HMGET', defs, unpack(ids, #all + 1, math.min(#all + chunk, #ids)))
-    local before = #all
-    for index = 1, #part do
-      local def = part[index]
-      all[before + index] = def
+  local definitions, bytes, chunk_size = {}, 0, 4
+  while #definitions < #ids and bytes < BYTES_MAX do
+    local chunk = redis.call('HMGET', defs, unpack(ids, #definitions + 1, math.min(#definitions + chunk_size, #ids)))
+    local previous_count = #definitions
+    for index = 1, #chunk do
+      local def = chunk[index]
+      definitions[previous_count + index] = def
       if def then bytes = bytes + #def end
     end
-    chunk = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / (bytes / #all + 1))))
+    chunk_size = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / (bytes / #definitions + 1))))
   end
-  return all
+  return definitions
 end

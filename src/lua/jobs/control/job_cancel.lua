@@ -12,34 +12,36 @@
 --@include lib/permissions
 check_keys()
 check_permissions(meta, MOVE_COMMANDS)
-local letters, code = {}, string.match(force, '^1=(.+)$')
-for at = args_read + 1, #ARGV do
-  local id = ARGV[at]
-  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  local state = text and string.sub(text, 1, 1) or 'Q'
+local letters, dead_letter_code = {}, string.match(force, '^1=(.+)$')
+for arg_index = args_read + 1, #ARGV do
+  local id = ARGV[arg_index]
+  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+  -- The state letters are listed in lib/job_record.lua.
+  local state = run_text and string.sub(run_text, 1, 1) or 'Q'
+  local is_running = state == 'R' or state == 'X'
   if not def then
     letters[#letters + 1] = 'n'
-  elseif not parse_header(def) or (text and not parse_run(text)) then
+  elseif not parse_header(def) or (run_text and not parse_run(run_text)) then
     letters[#letters + 1] = 'x'
   elseif state == 'C' or state == 'K' or state == 'D' then
     letters[#letters + 1] = 't'
-  elseif (state == 'R' or state == 'X') and force ~= '1' and not code then
-    redis.call('HSET', run, id, 'X' .. string.sub(text, 2))
+  elseif is_running and force ~= '1' and not dead_letter_code then
+    redis.call('HSET', run, id, 'X' .. string.sub(run_text, 2))
     letters[#letters + 1] = 'r'
   else
     local header = parse_header(def)
-    local job = text and parse_run(text) or first_run(header)
-    if state == 'R' or state == 'X' then
+    local job = run_text and parse_run(run_text) or first_run(header)
+    if is_running then
       redis.call('ZREM', leases, id)
-      add_attempt(id, job, code and 'failed' or 'cancelled', '', failure)
+      add_attempt(id, job, dead_letter_code and 'failed' or 'cancelled', '', failure)
     else
-      unplace(id, header, text and job)
+      unplace(id, header, run_text and job)
     end
     -- @guard redis-force-cancel-clears-token
     job.token = revoked_token(job.token)
-    if code then
+    if dead_letter_code then
       if keep_ms ~= '0' then redis.call('HSET', failures, id, failure) end
-      finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = code })
+      finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = dead_letter_code })
     else
       finish(id, job, { set = cancelled, state = 'K', keep_ms = keep_ms, code = '' })
     end

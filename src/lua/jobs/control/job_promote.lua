@@ -6,6 +6,7 @@
 --@include lib/now
 --@include streams/feed_moves
 --@include jobs/waiting/make_due
+--@include jobs/waiting/first_run
 --@include steps/checkpoint_store
 --@include lib/permissions
 --@include lib/never
@@ -13,25 +14,24 @@ for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) 
 redis.call('HLEN', steps)
 check_permissions(defs, MOVE_COMMANDS)
 local letters = {}
-for at = 1, #ARGV do
-  local id = ARGV[at]
-  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+for index, id in ipairs(ARGV) do
+  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
   if not def then
-    letters[at] = 'n'
-  elseif not parse_header(def) or (text and not parse_run(text)) then
-    letters[at] = 'x'
+    letters[index] = 'n'
+  elseif not parse_header(def) or (run_text and not parse_run(run_text)) then
+    letters[index] = 'x'
   else
     local header = parse_header(def)
     local member = delayed_member(id, header)
-    local due = redis.call('ZSCORE', scheduled, member)
-    if due == NEVER or redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
-      letters[at] = 'i'
+    local scheduled_at = redis.call('ZSCORE', scheduled, member)
+    if scheduled_at == NEVER or redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
+      letters[index] = 'i'
     else
-      local job = text and parse_run(text) or
-        { token = '', attempts = 0, crashes = '0', sequence = header.sequence, started = '' }
-      if due and job.state == 'W' then checkpoint_store().signal(Checkpoints.open(id), '""\nu') end
+      local job = run_text and parse_run(run_text) or first_run(header)
+      -- A job in `scheduled` with the state W is suspended. The signal has the name "" and the value undefined (u).
+      if scheduled_at and job.state == 'W' then checkpoint_store().signal(Checkpoints.open(id), '""\nu') end
       make_due(id, header, job)
-      letters[at] = 'p'
+      letters[index] = 'p'
     end
   end
 end

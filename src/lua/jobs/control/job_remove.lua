@@ -12,11 +12,10 @@
 check_keys()
 check_permissions(meta, MOVE_COMMANDS)
 local letters = {}
-for at = 1, #ARGV do
-  local id = ARGV[at]
-  local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  local stays = def and is_running(text)
-  letters[at] = stays and 'r' or def and 'm' or 'n'
-  if not stays then remove_job(id, def, text) end
+for index, id in ipairs(ARGV) do
+  local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+  local is_job_running = def and is_running(run_text)
+  letters[index] = is_job_running and 'r' or def and 'm' or 'n'
+  if not is_job_running then remove_job(id, def, run_text) end
 end
 return table.concat(letters) .. released_mark()

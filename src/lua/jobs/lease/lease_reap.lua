@@ -14,34 +14,37 @@
 --@include jobs/ack/ack_other
 --@include lib/check_keys
 --@include lib/permissions
+-- Each decision is an ack of ten arguments (see jobs/ack/ack_other_arguments.lua).
 if #ARGV ~= args_read + other_count * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS lease_reap') end
 local other_acks = read_other_acks(tonumber(other_count))
 check_keys()
 check_permissions(meta, MOVE_COMMANDS)
-for _, each in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(each, true) end
-local found = limit == '0' and {} or redis.call('ZRANGEBYSCORE', leases, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
-local scanned, ids, expiries, definitions, runs, postponed, stray, gone = {}, {}, {}, {}, {}, {}, {}, {}
-for index = 1, #found, 2 do scanned[#scanned + 1] = found[index] end
-local all_definitions, all_runs = read('HMGET', defs, scanned), read('HMGET', run, scanned)
-for index, id in ipairs(scanned) do
-  local def, text, n = all_definitions[index], all_runs[index], #ids + 1
-  local job = def and text and parse_header(def) and parse_run(text)
+for _, ack in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(ack, true) end
+local expired_leases = limit == '0' and {} or redis.call('ZRANGEBYSCORE', leases, '-inf', now, 'WITHSCORES', 'LIMIT', 0, limit)
+local expired_ids, ids, expiries, definitions, runs = {}, {}, {}, {}, {}
+local extended_leases, not_running_ids, deleted_ids = {}, {}, {}
+for index = 1, #expired_leases, 2 do expired_ids[#expired_ids + 1] = expired_leases[index] end
+local all_definitions, all_runs = read('HMGET', defs, expired_ids), read('HMGET', run, expired_ids)
+for index, id in ipairs(expired_ids) do
+  local def, run_text, position = all_definitions[index], all_runs[index], #ids + 1
+  local job = def and run_text and parse_header(def) and parse_run(run_text)
   if job and job.state ~= 'R' and job.state ~= 'X' then
-    add(stray, id)
+    add(not_running_ids, id)
   elseif not def then
-    gone[#gone + 1] = id
-  elseif not text and parse_header(def) then
+    deleted_ids[#deleted_ids + 1] = id
+  elseif not run_text and parse_header(def) then
     place_ready(id, parse_header(def), now)
-    add(stray, id)
+    add(not_running_ids, id)
   elseif job then
-    -- The reaper does not need the payload.
-    ids[n], expiries[n], definitions[n], runs[n] = id, found[index * 2], string.match(def, '^[^\n]*\n[^\n]*\n[^\n]*\n'), text
+    ids[position], expiries[position], runs[position] = id, expired_leases[index * 2], run_text
+    -- The reaper does not need the payload, which follows the first three lines.
+    definitions[position] = string.match(def, '^[^\n]*\n[^\n]*\n[^\n]*\n')
   else
-    add(postponed, string.format('%.0f', now + 3600000), id)
+    add(extended_leases, string.format('%.0f', now + 3600000), id)
   end
 end
-write('ZADD', leases, postponed)
-write('ZREM', leases, stray)
-write('ZREM', leases, gone)
-delete_jobs(gone)
+write('ZADD', leases, extended_leases)
+write('ZREM', leases, not_running_ids)
+write('ZREM', leases, deleted_ids)
+delete_jobs(deleted_ids)
 return { table.concat(ack_results) .. released_mark(), string.format('%.0f', now), ids, expiries, definitions, runs, read('HMGET', terms, ids) }

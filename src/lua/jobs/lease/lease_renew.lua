@@ -7,17 +7,18 @@
 --@include lib/batch
 --@include jobs/lease/lease_token
 local ids, renewed, letters = {}, {}, {}
-local expires = string.format('%.0f', now + lease_ms)
-for at = args_read + 1, #ARGV, 2 do ids[#ids + 1] = ARGV[at] end
-local texts = read('HMGET', run, ids)
+local expires_at = string.format('%.0f', now + lease_ms)
+for arg_index = args_read + 1, #ARGV, 2 do ids[#ids + 1] = ARGV[arg_index] end
+local run_texts = read('HMGET', run, ids)
 for index, id in ipairs(ids) do
-  local text, token = texts[index], ARGV[args_read + index * 2]
+  local run_text, token = run_texts[index], ARGV[args_read + index * 2]
   -- @guard redis-renew-checks-token
-  if text and holds_lease(text, token) then
-    letters[index] = string.byte(text, 1) == 88 and 'c' or 'r'
-    add(renewed, expires, id)
+  if run_text and holds_lease(run_text, token) then
+    -- Byte 88 is the state X: running, with a cancellation request.
+    letters[index] = string.byte(run_text, 1) == 88 and 'c' or 'r'
+    add(renewed, expires_at, id)
   else
-    letters[index] = (text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
+    letters[index] = (run_text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
   end
 end
 write('ZADD', leases, renewed)

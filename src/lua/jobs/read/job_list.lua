@@ -10,57 +10,60 @@
 --@include jobs/read/newest_first
 --@include jobs/read/list_rare_states
 -- Bounds the bytes that one call reads, because definitions include their payloads.
-local BYTES = 1048576
+local BYTES_MAX = 1048576
 local SETS = { a = aside, c = completed, k = cancelled, d = dlq }
 before, since, limit, scan_max = tonumber(before), tonumber(since), tonumber(limit), tonumber(scan_max)
 
-local function is_wanted(job, def)
+local function matches_filter(job, def)
   -- The job type is the second line of the definition.
   if type ~= '' and string.match(def, '^[^\n]*\n([^\n]*)') ~= type then return false end
   if states == '' or not job.is_aside then return true end
   local member = string.format('%014.0f', job.sequence) .. (string.match(def, '^%d+ %d+ (%-?%d+) ') or '') .. ':' .. job.id
-  local due = redis.call('ZSCORE', scheduled, member)
-  local letter = due and (due == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
+  local due_at = redis.call('ZSCORE', scheduled, member)
+  local letter = due_at and (due_at == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
   return string.find(states, letter, 1, true) ~= nil
 end
 
+-- Read each source as a flat list of ids and sequences, then merge the lists by sequence.
 local lists = {}
 for letter in string.gmatch(sources, '.') do
-  if letter == 'l' then lists[#lists + 1] = { found = running_before(leases, run, before) }
-  elseif letter == 'f' then lists[#lists + 1] = { found = fresh_before(fifo, before, scan_max) }
+  if letter == 'l' then lists[#lists + 1] = { rows = running_before(leases, run, before) }
+  elseif letter == 'f' then lists[#lists + 1] = { rows = fifo_before(fifo, before, scan_max) }
   else
-    local few = letter == 'a' and states ~= '' and list_rare_states(states, before)
-    lists[#lists + 1] = { found = few or indexed_before(SETS[letter], before, scan_max), is_aside = not few and letter == 'a' }
+    local rare_rows = letter == 'a' and states ~= '' and list_rare_states(states, before)
+    lists[#lists + 1] = { rows = rare_rows or indexed_before(SETS[letter], before, scan_max), is_aside = not rare_rows and letter == 'a' }
   end
 end
 local jobs = {}
 while #jobs < scan_max do
-  local newest, most = nil, 0
+  local newest_list, newest_sequence = nil, 0
   for _, list in ipairs(lists) do
-    local sequence = list.found[(list.taken or 0) + 2]
-    if sequence and sequence > most then newest, most = list, sequence end
+    local sequence = list.rows[(list.consumed or 0) + 2]
+    if sequence and sequence > newest_sequence then newest_list, newest_sequence = list, sequence end
   end
-  if not newest then break end
-  newest.taken = (newest.taken or 0) + 2
-  jobs[#jobs + 1] = { id = newest.found[newest.taken - 1], sequence = most, is_aside = newest.is_aside }
+  if not newest_list then break end
+  newest_list.consumed = (newest_list.consumed or 0) + 2
+  jobs[#jobs + 1] = { id = newest_list.rows[newest_list.consumed - 1], sequence = newest_sequence, is_aside = newest_list.is_aside }
 end
 
-local ids, sequences, times, sizes, scanned, bytes, created = {}, {}, {}, {}, 0, 0, 0
-local function reply(next) return { ids, sequences, times, sizes, next, created, scanned } end
-while scanned < #jobs and bytes < BYTES do
+-- Read the definitions in batches, and apply the filters. A definition starts with its 13-digit creation time.
+local ids, sequences, creation_times, sizes, scanned, bytes, last_created_at = {}, {}, {}, {}, 0, 0, 0
+local function reply(continue_before) return { ids, sequences, creation_times, sizes, continue_before, last_created_at, scanned } end
+while scanned < #jobs and bytes < BYTES_MAX do
   -- The first few definitions give an estimate of the size of the others.
-  local names, count = {}, scanned == 0 and 20 or math.ceil(math.min(500, BYTES / 4 * scanned / (bytes + 1)))
-  for index = scanned + 1, math.min(scanned + count, #jobs) do names[#names + 1] = jobs[index].id end
-  for _, def in ipairs(redis.call('HMGET', defs, unpack(names))) do
+  local batch_ids, batch_size = {}, scanned == 0 and 20 or math.ceil(math.min(500, BYTES_MAX / 4 * scanned / (bytes + 1)))
+  for index = scanned + 1, math.min(scanned + batch_size, #jobs) do batch_ids[#batch_ids + 1] = jobs[index].id end
+  for _, def in ipairs(redis.call('HMGET', defs, unpack(batch_ids))) do
     local job = jobs[scanned + 1]
-    local time = def and tonumber(string.sub(def, 1, 13))
-    created = time or created
-    if time and time < since then return reply(job.sequence + 1) end
+    local created_at = def and tonumber(string.sub(def, 1, 13))
+    last_created_at = created_at or last_created_at
+    if created_at and created_at < since then return reply(job.sequence + 1) end
     scanned, bytes = scanned + 1, bytes + #(def or '')
-    if def and is_wanted(job, def) then
-      ids[#ids + 1], sequences[#ids + 1], times[#ids + 1], sizes[#ids + 1] = job.id, job.sequence, created, #def
+    if def and matches_filter(job, def) then
+      ids[#ids + 1], sequences[#ids + 1], creation_times[#ids + 1], sizes[#ids + 1] = job.id, job.sequence, last_created_at, #def
       if #ids == limit then return reply(job.sequence) end
     end
   end
 end
-return reply(#jobs < scan_max and scanned == #jobs and 0 or jobs[scanned].sequence)
+local is_exhausted = #jobs < scan_max and scanned == #jobs
+return reply(is_exhausted and 0 or jobs[scanned].sequence)

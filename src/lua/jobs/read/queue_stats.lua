@@ -9,21 +9,22 @@
 --@include limits/pause_end
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
-local function oldest_fresh(key)
+-- An entry is `<run_at 13><sequence 14><id>`. A removed job leaves a placeholder, which has no id.
+local function oldest_in_fifo(key)
   -- The first entry is almost always a job, and not the placeholder of a cancelled one.
-  for _, last in ipairs({ 0, 999 }) do
-    for _, entry in ipairs(redis.call('LRANGE', key, 0, last)) do
+  for _, last_index in ipairs({ 0, 999 }) do
+    for _, entry in ipairs(redis.call('LRANGE', key, 0, last_index)) do
       if #entry > 27 then return string.sub(entry, 1, 13) end
     end
   end
 end
 
-local function earlier(oldest, at)
-  return (not oldest or at < oldest) and at or oldest
+local function earlier(oldest, run_at)
+  return (not oldest or run_at < oldest) and run_at or oldest
 end
 
 -- Within each priority, the first entry is the oldest.
-local function oldest_of(set, oldest)
+local function oldest_in_ready(set, oldest)
   local first = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')
   for _ = 1, PRIORITIES_MAX do
     if not first[1] then break end
@@ -34,7 +35,8 @@ local function oldest_of(set, oldest)
 end
 
 -- The same holds for each key and priority in `parked`. With more groups than are read, the result is a sample.
-local function oldest_parked(set, oldest)
+-- A member is a prefix of 50 characters that identifies the group, followed by an entry.
+local function oldest_in_parked(set, oldest)
   local from = '-'
   for _ = 1, PARKED_GROUPS_MAX do
     local member = redis.call('ZRANGEBYLEX', set, from, '+', 'LIMIT', 0, 1)[1]
@@ -44,30 +46,29 @@ local function oldest_parked(set, oldest)
   return oldest
 end
 
-local time = string.format('%.0f', now)
 local counts = {}
-for at = 1, #KEYS, 11 do
-  local state = redis.call('HMGET', KEYS[at], 'paused', 'removed', 'orphans', 'follow_ups')
-  local deferred_count = redis.call('ZCARD', KEYS[at + 9])
-  local oldest = oldest_of(KEYS[at + 2], oldest_fresh(KEYS[at + 1]))
-  if deferred_count > 0 then oldest = oldest_parked(KEYS[at + 9], oldest) end
-  local due = { 0, 0 }
-  for index = 1, 2 do
-    local set = KEYS[at + 2 + index]
-    local first = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
-    if first and first <= now then
-      due[index] = count_due(set, now)
-      oldest = earlier(oldest, string.format('%013.0f', first))
+for first_key = 1, #KEYS, 11 do
+  local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits = unpack(KEYS, first_key, first_key + 10)
+  local pause, placeholders, orphans, follow_ups = unpack(redis.call('HMGET', meta, 'paused', 'removed', 'orphans', 'follow_ups'))
+  local parked_count = redis.call('ZCARD', parked)
+  local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
+  if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
+  local due_counts = {}
+  for _, set in ipairs({ scheduled, retrying }) do
+    local first_due_at = tonumber(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2])
+    if first_due_at and first_due_at <= now then
+      due_counts[set] = count_due(set, now)
+      oldest = earlier(oldest, string.format('%013.0f', first_due_at))
     end
   end
-  counts[#counts + 1] = is_pause_active(state[1]) and 1 or 0
-  counts[#counts + 1] = tonumber(state[3] or 0) or 0
-  counts[#counts + 1] = redis.call('LLEN', KEYS[at + 1]) + redis.call('ZCARD', KEYS[at + 2]) + deferred_count - (tonumber(state[2] or 0) or 0)
-  for place = 3, 8 do counts[#counts + 1] = redis.call('ZCARD', KEYS[at + place]) end
+  counts[#counts + 1] = is_pause_active(pause) and 1 or 0
+  counts[#counts + 1] = tonumber(orphans or 0) or 0
+  counts[#counts + 1] = redis.call('LLEN', fifo) + redis.call('ZCARD', ready) + parked_count - (tonumber(placeholders or 0) or 0)
+  for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do counts[#counts + 1] = redis.call('ZCARD', set) end
   counts[#counts + 1] = oldest or ''
-  counts[#counts + 1] = time
-  counts[#counts + 1] = redis.call('HLEN', KEYS[at + 10]) + (tonumber(state[4] or 0) or 0)
-  counts[#counts + 1] = due[1]
-  counts[#counts + 1] = due[2]
+  counts[#counts + 1] = now_text
+  counts[#counts + 1] = redis.call('HLEN', waits) + (tonumber(follow_ups or 0) or 0)
+  counts[#counts + 1] = due_counts[scheduled] or 0
+  counts[#counts + 1] = due_counts[retrying] or 0
 end
 return counts

@@ -1,4 +1,4 @@
--- Builds the run of a job that finishes or moves before its first claim.
+-- Builds the parsed `run` record (see lib/job_record.lua) of a job that has none, because it was never claimed.
 local function first_run(header)
   return {
     state = 'Q', token = '', attempts = 0, crashes = '0', sequence = header.sequence, started = '', updated = now_text,

@@ -12,10 +12,11 @@ local function index_waiting(id, header, run_at)
   redis.call('ZADD', aside, header.sequence, id)
   if header.deadline ~= '' then redis.call('ZADD', deadlines, header.deadline, id) end
 --@if topic
-  local place = redis.call('HGET', places, id)
-  if not place then return end
-  redis.call('HSET', places, id, string.sub(place, 1, 31) .. string.format('%013.0f', run_at) .. string.sub(place, 45))
-  vacated[string.sub(place, 1, 3)] = true
+  local placement = redis.call('HGET', places, id)
+  if not placement then return end
+  -- A placement is `<partition 3><position 14><sequence 14><run_at 13>…` (see topics/partition_queue.lua).
+  redis.call('HSET', places, id, string.sub(placement, 1, 31) .. string.format('%013.0f', run_at) .. string.sub(placement, 45))
+  partitions_needing_head[string.sub(placement, 1, 3)] = true
 --@end
 end
 
@@ -27,7 +28,7 @@ local function place_ready(id, header, run_at)
   if move_feed then move_feed.add_move(id, 'Q') end
 end
 
-local function place_later(set, id, header, run_at)
+local function place_delayed(set, id, header, run_at)
   redis.call('ZADD', set, string.format('%.0f', run_at), delayed_member(id, header))
 --@if topic
   has_delayed = true
