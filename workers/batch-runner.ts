@@ -30,5 +30,9 @@ export async function runBatch(
 
 const NOT_CALLED: BatchOutcome = { marks: [], thrown: null }
 
-const sendableMark = (mark: Mark | null): Mark | null =>
-  mark === null || mark[1] !== undefined ? mark : readOutput(mark[0])
+/** Prepares the output of a job for sending. A mark is the outcome of one job in the batch. */
+function sendableMark(mark: Mark | null): Mark | null {
+  if (mark === null) return null
+  const [output, failure] = mark
+  return failure === undefined ? readOutput(output) : mark
+}

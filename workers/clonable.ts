@@ -36,7 +36,7 @@ class CloneFailure {
     return this.#place
   }
 
-  /** Prepends one level to the path of the flaw. */
+  /** Prepends one level to the path of the failure. */
   static in(place: string, thrown: unknown): CloneFailure {
     const failure = CloneFailure.is(thrown)
       ? thrown
@@ -70,6 +70,12 @@ function copyMemory(value: object): object | null {
   return new (viewClass(value))(new Uint8Array(new Uint8Array(buffer, byteOffset, byteLength)).buffer)
 }
 
+/** Returns the number of entries of a Map or Set, or the number of bytes of a view. */
+function partCount(value: object): number {
+  if (types.isMap(value) || types.isSet(value)) return value.size
+  return ArrayBuffer.isView(value) ? value.byteLength : 0
+}
+
 class Copier {
   hasPlaceholders = false
   private parts = 0
@@ -93,9 +99,7 @@ class Copier {
   }
 
   private copyOther(value: object, depth: number): object {
-    const size =
-      types.isMap(value) || types.isSet(value) ? value.size : ArrayBuffer.isView(value) ? value.byteLength : 0
-    const known = this.known(value, size)
+    const known = this.known(value, partCount(value))
     if (known !== undefined) return known
     const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value)
     if (copy === null) {
@@ -167,6 +171,7 @@ class Copier {
     return copy
   }
 
+  /** Counts the parts of `value`, and returns its earlier copy if one was memoized. */
   private known(value: object, parts: number): object | undefined {
     this.parts += 1 + parts
     return this.parts <= MEMOIZE_FROM ? undefined : this.copies?.get(value)

@@ -14,6 +14,9 @@ import { ModuleRunner } from './module-runner.ts'
 import { beginOutput, capOutput } from './output-cap.ts'
 import { endGroup } from './process-group.ts'
 
+/** How long a crashing process tries to report its error before it exits. */
+const CRASH_REPORT_MS = 1_000
+
 type Sent = (error?: Error | null) => void
 
 // Captured before any handler module loads, so that changes to `process` cannot break the channel.
@@ -49,7 +52,8 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
     post({ type: 'reply', task, reply: outcome })
   } catch (error) {
     const reason = `output: cannot be sent to the main process: ${toFailure(error).message}`
-    post({ type: 'reply', task, reply: [outcome[0], undefined, undefined, { why: reason, isAll: true }] })
+    const [sentCount] = outcome
+    post({ type: 'reply', task, reply: [sentCount, undefined, undefined, { why: reason, isAll: true }] })
   }
 }
 
@@ -108,7 +112,7 @@ process.channel?.ref()
 process.on('uncaughtException', (error) => {
   post({ type: 'dying', failure: toFailure(error) }, () => exit(1))
   // A fallback in case the channel is closed or full.
-  setTimeout(() => exit(1), 1_000)
+  setTimeout(() => exit(1), CRASH_REPORT_MS)
 })
 // If this process exits by itself, its parent kills the group. Without a parent it has to do that itself.
 process.on('exit', () => {

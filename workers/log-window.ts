@@ -78,7 +78,8 @@ export class LogWindow {
 
   /** Drops the oldest lines until the buffer is within its limits. */
   #trim(): void {
-    let [from, bytes] = [this.#buffered.length, 0]
+    let from = this.#buffered.length
+    let bytes = 0
     while (from > 0 && this.#buffered.length - from < BUFFER_MAX) {
       const size = this.#buffered[from - 1]?.size ?? 0
       if (bytes + size > BUFFER_BYTES_MAX) break
@@ -99,6 +100,7 @@ export class LogWindow {
   /** Sends as many buffered lines as the window allows, oldest first. */
   #release(): void {
     const capacity = this.#capacity
+    // The warning about dropped lines may need one place in the window.
     if (capacity <= 1) return
     this.#trim()
     const isDue = this.#leftOut > 0 && performance.now() - this.#warnedAt >= WARN_EVERY_MS

@@ -123,8 +123,11 @@ export class MainChannel {
     this.#current = null
     // Steps and waits that outlive their attempt may never be answered, and would count against CALLS_MAX forever.
     // They are dropped one attempt later, because a step that still runs must first receive its abort.
-    for (const [id, { task, onOrder }] of this.#calls)
-      if (task === scope.task ? scope.isSuspended : onOrder !== undefined) this.#calls.delete(id)
+    for (const [id, { task, onOrder }] of this.#calls) {
+      const isStepCall = onOrder !== undefined
+      const isAbandoned = task === scope.task ? scope.isSuspended : isStepCall
+      if (isAbandoned) this.#calls.delete(id)
+    }
   }
 
   /** Sends a request and resolves with its reply. `onOrder` receives the instructions that arrive before the reply. */

@@ -22,8 +22,10 @@ export function beginOutput(): void {
   messages = 0
 }
 
-const sizeOf = (chunk: unknown): number =>
-  typeof chunk === 'string' ? Buffer.byteLength(chunk) : ArrayBuffer.isView(chunk) ? chunk.byteLength : 0
+function sizeOf(chunk: unknown): number {
+  if (typeof chunk === 'string') return Buffer.byteLength(chunk)
+  return ArrayBuffer.isView(chunk) ? chunk.byteLength : 0
+}
 
 function cap(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean

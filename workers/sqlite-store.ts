@@ -19,6 +19,7 @@ const GROUP_MAX = 256
 /** How often the file is polled for commits of other connections while there are listeners. */
 const WATCH_MS = 25
 
+/** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
 const environment = {
   clock: systemClock,

@@ -101,7 +101,8 @@ class ThreadTransport implements ContextTransport {
 function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
-  const plain = withDeduplicationKey(job, input, withConcurrencyKey(job, input, withKey(job, input, enqueueOptions)))
+  const keyed = withConcurrencyKey(job, input, withKey(job, input, enqueueOptions))
+  const plain = withDeduplicationKey(job, input, keyed)
   const options: ThreadEnqueue = {
     contract,
     options: (sendable(withPlainTimes(plain), 'options') as EnqueueOptions | undefined) ?? null,
@@ -186,6 +187,7 @@ function createLogger(scope: TaskScope, channel: MainChannel, from: number): Job
       }
     }
   }
+  // The numbers are the indexes in `LOG_LEVELS`. Importing that list would load the logger in every thread.
   return {
     trace: at('trace', 0),
     debug: at('debug', 1),

@@ -164,7 +164,9 @@ export class ConsumerRuntime {
 
   /** The partitions that this consumer has leased. */
   get partitions(): readonly number[] {
-    return [...this.runs.values()].flatMap(({ lease, partition }) => (lease === null ? [] : [partition])).sort(compare)
+    return [...this.runs.values()]
+      .flatMap(({ lease, partition }) => (lease === null ? [] : [partition]))
+      .sort((a, b) => a - b)
   }
 
   /** Resolves when the group exists. Processing starts in a later tick, so that the caller can add listeners first. */
@@ -282,5 +284,3 @@ export class ConsumerRuntime {
     await delay(0, timers)
   }
 }
-
-const compare = (a: number, b: number): number => a - b

@@ -39,11 +39,12 @@ export function parseQueues(
     refuseUnknown(options, QUEUE_OPTIONS, `queues.${queue}`)
     if (options.retry !== undefined) queueRetry.set(queue, toRetry(options.retry, `queues.${queue}.retry`))
   }
-  const names =
+  // The record form of `queues` only sets retry policies. It selects no queues.
+  const selected =
     isList(queues) && queues.length > 0
       ? entries.map(([name]) => name)
-      : (lanes?.map((name, index) => parseName(name, `lanes[${index}]`)) ??
-        [...handlers.values()].map(({ contract }) => contract.queue))
+      : lanes?.map((name, index) => parseName(name, `lanes[${index}]`))
+  const names = selected ?? [...handlers.values()].map(({ contract }) => contract.queue)
   return { queues: [...new Set(names)], queueRetry }
 }
 

@@ -339,7 +339,7 @@ export class Runtime {
     return this.slotsLost.count
   }
 
-  /** At most one abandoned thread or process per slot is replaced, and at least two. More could exhaust memory. */
+  /** The pool replaces up to `max(2, concurrency)` abandoned threads or processes. More could exhaust memory. */
   private get isExhausted(): boolean {
     return this.slotsLost.heavyCount >= Math.max(2, this.dispatcher.concurrency)
   }
@@ -365,23 +365,15 @@ export class Runtime {
   }
 
   private escalated(cause: unknown): void {
-    this.fatalError = new HoldfastError(
-      'INTERNAL',
-      'the worker stopped because an internal component failed repeatedly',
-      { cause },
-    )
-    this.engine.logger.warn(
-      { code: this.fatalError.code, err: this.fatalError.message },
-      'the worker stopped after a fatal error',
-    )
+    const message = 'the worker stopped because an internal component failed repeatedly'
+    this.fatalError = new HoldfastError('INTERNAL', message, { cause })
+    this.engine.logger.warn({ code: this.fatalError.code, err: message }, 'the worker stopped after a fatal error')
     this.events.emit('error', this.fatalError)
     void this.stop(0)
   }
 }
 
-// Creates the pool of threads and processes for a worker's `inThread` handlers.
-
-/** Returns null if all handlers run inline. */
+/** Creates the pool of threads and processes for the `inThread` handlers. Returns null if all handlers run inline. */
 function newPool(
   { timers, logger }: Pick<Engine, 'timers' | 'logger'>,
   { handlers, concurrency: threads }: WorkerSettings,
@@ -393,8 +385,6 @@ function newPool(
   return new PoolActor({ threads, timers, modules, onIdleCrash, ...hooks })
 }
 
-// Decides when `runUntilEmpty()` is done.
-
 interface UntilEmptyOptions {
   readonly dispatcher: Dispatcher
   /** Releases the children of finished jobs and fires due schedules. Returns true if that made any job ready. */
@@ -403,7 +393,7 @@ interface UntilEmptyOptions {
   readonly isOver: () => boolean
 }
 
-/** The dispatcher claims nothing afterwards. */
+/** Resolves when `runUntilEmpty()` is done. The dispatcher claims nothing afterwards. */
 async function untilEmpty({ dispatcher, release, isOver }: UntilEmptyOptions): Promise<void> {
   await dispatcher.until(({ isIdle }) => isIdle || isOver())
   while (!isOver()) {

@@ -3,7 +3,9 @@ import type { ClaimHealthReading } from '../actors/dispatch/claim-health.ts'
 
 /** The health of one worker in this process, as reported by `health()`. */
 export interface WorkerHealth {
+  /** The id of the worker. */
   readonly workerId: string
+  /** True if `problems` is empty. */
   readonly ok: boolean
   /** One sentence per problem. */
   readonly problems: readonly string[]
@@ -12,14 +14,19 @@ export interface WorkerHealth {
    * claim.
    */
   readonly lastClaimMs: number | null
+  /** Number of claim calls that have failed since the last successful one. */
   readonly failuresInARow: number
+  /** The error message of the last claim call, or null if that call succeeded. */
   readonly lastError: string | null
+  /** Maximum number of handlers that run concurrently. */
   readonly slots: number
+  /** Number of handlers that are running now. */
   readonly running: number
   /** Number of handlers that could not be stopped and are still running. */
   readonly lostSlots: number
   /** The longest event loop block in the last minute, in milliseconds. 0 if no block lasted a second or more. */
   readonly blockedMs: number
+  /** True once the worker has been asked to stop. */
   readonly isStopping: boolean
 }
 

@@ -5,17 +5,21 @@ import { DEFAULTS } from '../core/options/config.ts'
 
 /** A worker that sent a heartbeat within the last 5 minutes. */
 export interface WorkerInfo {
+  /** The id of the worker. */
   readonly id: string
+  /** The queues that the worker claims jobs from. */
   readonly queues: readonly string[]
   /** The job types that the worker has handlers for. */
   readonly types: readonly string[]
   /** Number of job types beyond those listed in `types`. A worker lists at most 200 types and 200 queues. */
   readonly moreTypes: number
+  /** Number of queues beyond those listed in `queues`. */
   readonly moreQueues: number
   /** @deprecated Use `queues`. */
   readonly lanes: readonly string[]
   /** @deprecated Use `moreQueues`. */
   readonly moreLanes: number
+  /** Maximum number of handlers that the worker runs concurrently. */
   readonly concurrency: number
   /** Number of running handlers at the last heartbeat. */
   readonly running: number
@@ -30,8 +34,11 @@ export interface WorkerInfo {
   readonly lastBeatMs: number
   /** When the worker started, in epoch milliseconds on the store's clock. */
   readonly startedAt: number
+  /** The host name of the worker's machine. */
   readonly host: string
+  /** The id of the worker's process. */
   readonly pid: number
+  /** The Node.js version. */
   readonly nodeVersion: string
   /** The Holdfast version. */
   readonly version: string

@@ -154,9 +154,9 @@ export function toSettings(
     const isInTopic = contract.topic !== undefined || named.has(contract.queue)
     if (batch !== undefined && isInTopic) throw batchInTopic(contract.type, contract.queue)
   }
-  const [ownLeaseMs, ownReapMs] =
-    topics.length > 0 ? [DEFAULTS.topicLeaseMs, DEFAULTS.topicReapMs] : [DEFAULTS.leaseMs, DEFAULTS.reapMs]
-  const leaseMs = options.lease === undefined ? ownLeaseMs : parseLease(options.lease, 'lease')
+  const defaultLeaseMs = topics.length > 0 ? DEFAULTS.topicLeaseMs : DEFAULTS.leaseMs
+  const defaultReapMs = topics.length > 0 ? DEFAULTS.topicReapMs : DEFAULTS.reapMs
+  const leaseMs = options.lease === undefined ? defaultLeaseMs : parseLease(options.lease, 'lease')
   const typeLeases = toTypeLeases(handlers, leaseMs)
   return {
     id: options.id === undefined ? defaultId(random) : parseName(options.id, 'id'),
@@ -176,7 +176,7 @@ export function toSettings(
     // A short lease is only useful if its expiry is detected quickly.
     reapMs:
       options.reap === undefined
-        ? Math.min(ownReapMs, ...[...typeLeases.values()].map((own) => own / 2))
+        ? Math.min(defaultReapMs, ...[...typeLeases.values()].map((own) => own / 2))
         : Math.max(LIMITS.pauseMs, parseDuration(options.reap, 'reap')),
     prefetch:
       options.prefetch === undefined

@@ -12,7 +12,8 @@ export const timedOut = ({ id, timeoutMs }: ClaimedJob): HoldfastError =>
 
 /**
  * Returns the abort reason and the remaining time of the timeout or the deadline, whichever comes first. Returns null
- * if the attempt has neither. A timeout of 0 means no timeout.
+ * if the attempt has neither. A timeout of 0 means no timeout. `startMs` is added to the timeout, to give a thread
+ * time to start.
  */
 export function limitOf(
   job: ClaimedJob,

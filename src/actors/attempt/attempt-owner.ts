@@ -16,6 +16,7 @@ export interface AttemptOwner {
   abort(reason: HoldfastError, suspension?: Suspension): void
 }
 
+/** A lease token starts with `<epoch>:`. The epoch grows with every claim of the job. */
 export function leaseEpochOf(job: ClaimedJob): number {
   return Number(job.token.slice(0, job.token.indexOf(':')))
 }

@@ -71,6 +71,7 @@ const RESOLVED = Promise.resolve()
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
 const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], waiting: null }
 
+/** The `UpdateWriter`, as a buffer sees it. */
 export interface UpdateOwner {
   readonly keepLines: number
   /** Called when the buffer has something to write. */
@@ -91,6 +92,7 @@ export class AttemptUpdates {
   private readonly onLost: (error: HoldfastError) => void
   private progress: Payload | null = null
   private lines: UpdateLine[] = []
+  /** The number of the last log line. The store uses these numbers to ignore resent lines. */
   private lastNumber = 0
   private waiting: Deferred | null = null
   private checkpoints: PendingCheckpoint[] = []
@@ -182,6 +184,7 @@ export class AttemptUpdates {
     return this.checkpoints.splice(0, end < 0 ? this.checkpoints.length : end)
   }
 
+  /** The store has applied the write in flight. */
   stored(): void {
     const { steps, waiting } = this.inFlight
     this.inFlight = EMPTY_BATCH

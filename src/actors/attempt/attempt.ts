@@ -8,14 +8,7 @@ import type { InContext } from '../../core/async-context.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
-import {
-  type Failure,
-  failureClass,
-  type JobId,
-  type Payload,
-  type RetryPolicy,
-  type SnoozeScope,
-} from '../../core/job.ts'
+import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
@@ -35,6 +28,7 @@ import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
+import type { Enqueued } from './attempt-updates.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
 import type { UpdateWriter } from './update-writer.ts'
@@ -70,11 +64,7 @@ export interface AttemptEnvironment {
   readonly transaction: OpenTransaction | null
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
-  readonly enqueue: (
-    job: JobContract | string,
-    input: unknown,
-    options: EnqueueOptions,
-  ) => Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
+  readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
   readonly publish: PublishEvent
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
@@ -120,14 +110,10 @@ export async function resolvePolicy(
   if (inherited === null) return { policy: DEFAULT_RETRY }
   if (typeof inherited !== 'function') return { policy: inherited }
   try {
-    const chosen = await withDeadline(
-      callPolicy(inherited, env, { job, failure }),
-      POLICY_DEADLINE_MS,
-      env.timers,
-      () => {
-        return new HoldfastError('INVALID_ARGUMENT', `the retry policy did not return within ${POLICY_DEADLINE_MS} ms`)
-      },
-    )
+    const timedOut = (): HoldfastError =>
+      new HoldfastError('INVALID_ARGUMENT', `the retry policy did not return within ${POLICY_DEADLINE_MS} ms`)
+    const pendingPolicy = callPolicy(inherited, env, { job, failure })
+    const chosen = await withDeadline(pendingPolicy, POLICY_DEADLINE_MS, env.timers, timedOut)
     return { policy: parseRetryPolicy(chosen, 'retry') }
   } catch (error) {
     const fallback =
@@ -196,8 +182,14 @@ export function withUpdate(ack: Ack | null, update: JobUpdate | null): Ack | nul
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
 
-/** Replaces a rate limit delay of zero, which would call the service in a tight loop that no max attempts would end. */
+/** Replaces a rate limit delay of zero. A snooze uses no attempt, so the job would otherwise retry in an endless tight loop. */
 const ZERO_DELAY_PAUSE_MS = 1_000
+
+interface Snoozed {
+  readonly scope: SnoozeScope
+  readonly delayMs: number
+  readonly durationMs: number
+}
 
 /**
  * Builds the ack for a `Snooze` or `RateLimited`. A rate-limited job keeps its position in the queue. The pause is
@@ -206,11 +198,7 @@ const ZERO_DELAY_PAUSE_MS = 1_000
 async function ackSnooze(
   env: AttemptEnvironment,
   job: ClaimedJob,
-  {
-    scope,
-    delayMs,
-    durationMs,
-  }: { readonly scope: SnoozeScope; readonly delayMs: number; readonly durationMs: number },
+  { scope, delayMs, durationMs }: Snoozed,
 ): Promise<Ack> {
   const released = ackRelease(env, job, durationMs)
   if (scope === 'job') return { ...released, delayMs }

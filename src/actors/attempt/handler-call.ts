@@ -62,13 +62,14 @@ export class HandlerCall {
     }
     const schema = this.handler.contract.input
     if (schema === null) this.run(input)
-    else
-      this.validate(schema, input, 'input', (valid) => {
-        // The event loop may have been blocked during validation.
-        const renewal = owner.renewIfStalled()
-        if (renewal === null) this.run(valid)
-        else void renewal.then(() => this.run(valid))
-      })
+    else this.validate(schema, input, 'input', (validInput) => this.runWithFreshLease(validInput))
+  }
+
+  /** Renews the lease first if the event loop was blocked during validation. */
+  private runWithFreshLease(input: unknown): void {
+    const renewal = this.owner.renewIfStalled()
+    if (renewal === null) this.run(input)
+    else void renewal.then(() => this.run(input))
   }
 
   /** Forwards an abort to a handler in the pool. An inline handler sees the signal of its owner. */
@@ -96,16 +97,13 @@ export class HandlerCall {
 
   private validate(schema: Schema, value: unknown, what: 'input' | 'output', onValid: (valid: unknown) => void): void {
     const { owner } = this
+    const { type } = owner.job
     const code = what === 'input' ? 'BAD_PAYLOAD' : 'BAD_OUTPUT'
     check(schema, value).then(
       (checked) => {
         if (owner.isOver) return
         if ('value' in checked) onValid(checked.value)
-        else
-          owner.fail({
-            code,
-            message: `the ${what} does not satisfy the schema of '${owner.job.type}': ${checked.problem}`,
-          })
+        else owner.fail({ code, message: `the ${what} does not satisfy the schema of '${type}': ${checked.problem}` })
       },
       (error: unknown) => owner.fail({ ...failureOf(error, owner.env.clock), code }),
     )
@@ -172,7 +170,8 @@ export class HandlerCall {
     const { owner } = this
     if (owner.isOver) return
     const code = owner.abortedBy?.code
-    if (code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST') owner.endWithError(owner.abortedBy)
+    const isTooLate = code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST'
+    if (isTooLate) owner.endWithError(owner.abortedBy)
     else this.accept(output, leftOut)
   }
 

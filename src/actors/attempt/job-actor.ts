@@ -52,7 +52,7 @@ export interface JobHooks {
   readonly startDelay: (job: ClaimedJob) => Promise<number> | null
   /**
    * The lease keeper. `limit` sets the monotonic time at which renewals stop, which is the end of the attempt's grace
-   * period. `afterGap` renews the leases if the event loop has stalled.
+   * period. `afterGap` renews the leases if the event loop has stalled, and returns null otherwise.
    */
   readonly keeper: {
     limit(actor: JobActor, untilMs: number): void
@@ -82,6 +82,7 @@ export class JobActor implements CallOwner, Member {
   private abortReason: HoldfastError | null = null
   private controller: AbortController | null = null
   private timer: TimerHandle = null
+  /** The timeout or the deadline, whichever comes first. `at` is monotonic. */
   private limit: { readonly reason: HoldfastError; readonly at: number } | null = null
   private call: HandlerCall | null = null
   private ranMs: number | null = null
@@ -189,7 +190,9 @@ export class JobActor implements CallOwner, Member {
    */
   abort(reason: HoldfastError, suspension?: Suspension): void {
     const isFirst = this.abortReason === null
-    if (this.isOver || (!isFirst && reason.code !== 'LEASE_LOST' && suspension === undefined)) return
+    // Only a lost lease or a suspension replaces an earlier abort reason.
+    const takesEffect = isFirst || reason.code === 'LEASE_LOST' || suspension !== undefined
+    if (this.isOver || !takesEffect) return
     this.abortReason = reason
     if (suspension !== undefined) {
       this.end(ackSuspension(this.env, this.job, suspension, this.elapsed()))
@@ -260,10 +263,10 @@ export class JobActor implements CallOwner, Member {
     const isCutOff = reason?.code === 'TIMEOUT' || reason?.code === 'SHUTTING_DOWN'
     const thrown = isCutOff ? (this.openUpdates?.steps?.failure ?? null) : null
     // A shutdown, or a handler module that did not load, is not the job's fault. Both release the job.
+    const shouldRelease = reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN'
     if (reason?.code === 'LEASE_LOST') this.end(null)
     else if (thrown !== null) this.fail(thrown)
-    else if (reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN')
-      this.end(ackRelease(this.env, this.job, this.elapsed()))
+    else if (shouldRelease) this.end(ackRelease(this.env, this.job, this.elapsed()))
     else if (reason === null) this.fail(failure)
     else this.fail({ code: reason.code === 'JOB_CANCELLED' ? 'CANCELLED' : reason.code, message: reason.message })
   }

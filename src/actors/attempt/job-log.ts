@@ -11,20 +11,23 @@ import type { JobLogger } from '../../definitions/job-definition.ts'
 /** Called for each line to be stored, with the arguments that the handler passed. */
 export type OnLine = (level: LogLevel, fields: unknown, message: unknown) => void
 
+/** Null ranks above every level, so that no line reaches it. */
+const levelIndex = (level: LogLevel | null): number => (level === null ? LOG_LEVELS.length : LOG_LEVELS.indexOf(level))
+
 /** `level` is the lowest level to store, or null to store nothing. */
 export function createJobLog(child: Logger, level: LogLevel | null, onLine: OnLine): JobLogger {
-  const from = level === null ? LOG_LEVELS.length : LOG_LEVELS.indexOf(level)
-  return storing(child, { from, onLine, bindings: {} })
+  return storing(child, { from: levelIndex(level), onLine, bindings: {} })
 }
 
 /** Returns the index in `LOG_LEVELS` of the lowest level that is either logged or stored. */
 export function lowestWanted(logger: Logger, stored: LogLevel | null): number {
-  const end = stored === null ? LOG_LEVELS.length : LOG_LEVELS.indexOf(stored)
-  const lowest = LOG_LEVELS.findIndex((level, index) => index >= end || logger.isLevelEnabled(level))
-  return lowest < 0 ? end : lowest
+  const storedFrom = levelIndex(stored)
+  const lowest = LOG_LEVELS.findIndex((level, index) => index >= storedFrom || logger.isLevelEnabled(level))
+  return lowest < 0 ? storedFrom : lowest
 }
 
 interface Storing {
+  /** The index in `LOG_LEVELS` of the lowest level to store. */
   readonly from: number
   readonly onLine: OnLine
   /** The bindings of child loggers that the handler has created, as plain data. */
@@ -74,6 +77,7 @@ function write(child: Logger, level: LogLevel, [first, second, ...rest]: readonl
   else log(fields, message, ...rest.map(loggedValue))
 }
 
+/** Wraps `onLine` so that every line includes the bindings. */
 const boundTo =
   (bindings: Storing['bindings'], onLine: OnLine): OnLine =>
   (level, first, second) => {

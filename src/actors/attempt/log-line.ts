@@ -4,7 +4,7 @@
  */
 import { toFailure } from '../../core/failure.ts'
 import type { LogLevel } from '../../core/telemetry.ts'
-import { asRecord, isError as isErrorValue } from '../../core/values/log-fields.ts'
+import { asRecord, isError } from '../../core/values/log-fields.ts'
 import { boundedBytes, toPlain } from '../../core/values/plain-data.ts'
 
 const LINE_BYTES_MAX = 2_048
@@ -24,16 +24,22 @@ export interface LineSource {
 /** Returns the JSON text to store. */
 export function lineText({ at, level, attempt, fields, message }: LineSource): string {
   const head = { at, level, attempt }
-  const isError = isErrorValue(fields)
-  const own = isError ? { err: fields } : typeof fields === 'object' ? fields : {}
-  const logged = message ?? (isError ? toFailure(fields).message : typeof fields === 'object' ? '' : fields)
+  const { rawFields, defaultMessage } = splitFirstArgument(fields)
+  const logged = message ?? defaultMessage()
   const whole = typeof logged === 'string' ? logged : shownValue(logged)
   const msg = boundedBytes(whole, MESSAGE_BYTES_MAX)
-  const kept = asRecord(toPlain(own, FIELDS, shownError))
+  const kept = asRecord(toPlain(rawFields, FIELDS, shownError))
   const text = JSON.stringify({ ...head, msg, fields: kept })
   // The length is checked first, so that a long message is never scanned.
   const isCut = whole.length > MESSAGE_BYTES_MAX || msg !== whole.toWellFormed()
   return fits(text) && !isCut ? text : shortened({ ...head, msg }, Object.entries(kept))
+}
+
+/** The first argument of a log call is an error, an object of fields, or the message. */
+function splitFirstArgument(first: unknown): { rawFields: unknown; defaultMessage: () => unknown } {
+  if (isError(first)) return { rawFields: { err: first }, defaultMessage: () => toFailure(first).message }
+  if (typeof first === 'object') return { rawFields: first, defaultMessage: () => '' }
+  return { rawFields: {}, defaultMessage: () => first }
 }
 
 /** Formats a message that is not a string. */
@@ -42,6 +48,7 @@ function shownValue(value: unknown): string {
   return typeof plain === 'object' ? JSON.stringify(plain) : String(plain ?? '')
 }
 
+/** A UTF-16 code unit takes at most three bytes in UTF-8, so short lines need no exact count. */
 const fits = (text: string): boolean => text.length * 3 <= LINE_BYTES_MAX || Buffer.byteLength(text) <= LINE_BYTES_MAX
 
 /** Keeps as many fields as fit, in their original order. */

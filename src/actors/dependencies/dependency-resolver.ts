@@ -1,6 +1,6 @@
 /**
  * The dependency resolver notifies child jobs when their parents finish. It also checks the parents of children that
- * are due for a poll, and unpins finished parents that no child needs any more.
+ * are due for a poll, and lets retention delete the finished parents that no child needs any more.
  *
  * A store reports a finished parent in the reply to the call that finished it. If that notification is lost, the reaper
  * finds it again through `dependency.due`. If no job has dependencies, the resolver makes no calls.
@@ -55,10 +55,14 @@ const BATCH_SIZE = 500
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
+  /** Dependencies of newly stored children, whose parents may have finished already. */
   #toCheck: Dependency[] = []
   #unregistered: Dependency[] = []
+  /** Finished parents whose children still have to be notified. */
   #finishedParents: FinishedParent[] = []
+  /** Notifications that were sent, and that the next `dependency.due` call confirms to the store. */
   #notified: Notified[] = []
+  /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
   #forget: readonly UnusedParent[] = []
   #isDue = false
   #round: Promise<void> | null = null
@@ -122,6 +126,7 @@ export class DependencyResolver {
 
   /** Clears `#round` in the same tick as the last check for work, so that later work always starts a new round. */
   async #run(): Promise<void> {
+    // Yield first, so that `#round` is assigned before it is cleared.
     await null
     while (this.#hasMore) await this.#tryStep()
     this.#round = null
@@ -145,21 +150,23 @@ export class DependencyResolver {
   }
 
   async #step(): Promise<void> {
+    const unconfirmedCount = this.#notified.reduce((sum, { children }) => sum + children.length, 0)
     if (this.#toCheck.length + this.#unregistered.length > 0) {
       await this.#check(this.#toCheck.splice(0))
       await this.#registerAndNotify(this.#unregistered.splice(0))
-      return
-    }
-    if (
-      this.#finishedParents.length > 0 &&
-      this.#notified.reduce((sum, { children }) => sum + children.length, 0) < BATCH_SIZE
-    ) {
-      const [some = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
-      const ended = this.#finishedParents.splice(0, some.length)
-      await this.#send(ended.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))))
-      this.#notified.push(...ended)
-      return
-    }
+    } else if (this.#finishedParents.length > 0 && unconfirmedCount < BATCH_SIZE) await this.#notifyNextBatch()
+    else await this.#confirmAndFetchDue()
+  }
+
+  async #notifyNextBatch(): Promise<void> {
+    const [batch = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
+    const parents = this.#finishedParents.splice(0, batch.length)
+    await this.#send(parents.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))))
+    this.#notified.push(...parents)
+  }
+
+  /** Confirms the sent notifications and the unused parents to the store, and fetches the work that is due. */
+  async #confirmAndFetchDue(): Promise<void> {
     // Other processes may be about to send their own notifications, so ask for more only when necessary.
     const isMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
     const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
@@ -206,10 +213,8 @@ export class DependencyResolver {
 
   /** Reads only the parents' states first, because nearly all parents are still unfinished. */
   async #check(dependencies: readonly Dependency[]): Promise<void> {
-    const states = await readStates(
-      dependencies.map(({ parent }) => parent),
-      this.#options.backend,
-    )
+    const parentIds = dependencies.map(({ parent }) => parent)
+    const states = await readStates(parentIds, this.#options.backend)
     const isFinished = ({ parent }: Dependency): boolean => {
       const state = states.get(parent) ?? null
       return state === null || isTerminal(state)
@@ -233,10 +238,8 @@ export class DependencyResolver {
 
   /** Returns the parents whose children have all finished. */
   async #findUnused(expiring: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
-    const states = await readStates(
-      expiring.flatMap(({ children }) => children),
-      this.#options.backend,
-    )
+    const childIds = expiring.flatMap(({ children }) => children)
+    const states = await readStates(childIds, this.#options.backend)
     const free: UnusedParent[] = []
     for (const each of expiring) {
       const childCount = await this.#countIfFinished(each, states)

@@ -58,6 +58,7 @@ export class AckQueue {
       this.suspects -= 1
       return this.pendingAcks.splice(0, 1)
     }
+    // Handing over the whole array avoids a copy.
     if (this.pendingAcks.length <= limit) {
       const all = this.pendingAcks
       this.pendingAcks = []

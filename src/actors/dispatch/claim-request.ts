@@ -20,14 +20,16 @@ type TopicFields = Pick<Claim, 'partitions' | 'sharedTopics'>
 export class ClaimRequests {
   private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions' | 'queues'>
   readonly load: ClaimLoad
+  /** A claim can dead-letter jobs whose deadline has passed, so it carries their retention. */
   private readonly keepDead: DeadRetention
   private readonly types: readonly string[]
   readonly queues: QueueOrder
   private readonly stealing: WorkStealing
+  /** The time until the queues that the last claim omitted need a claim, or null if they need none. */
   private othersInMs: number | null = null
   /** The number of upcoming claims that must not prefetch. */
   private claimsWithoutPrefetch = 0
-  /** The last claim, if it was a fill claim (see `Batcher`). */
+  /** The last claim, if it was a fill claim: one that names a single queue to complete a partial batch. */
   private fillClaim: Claim | null = null
   /** True if the next claim should ask for more jobs than there are free slots. */
   shouldPrefetch = false

@@ -6,7 +6,9 @@
  * call once no job is running. If the backend supports overlapping calls and handlers are fast, the next claim is sent
  * before the jobs of the previous claim start.
  *
- * Jobs of batch handlers wait in the `Batcher` until their batch is ready. A batch then uses one slot.
+ * Prefetched jobs are claimed beyond the free slots and wait in `Prefetch`. A suspected poison job, which may have
+ * crashed a worker before, waits in `Quarantine`. Jobs of batch handlers wait in the `Batcher` until their batch is ready.
+ * A batch then uses one slot.
  *
  * States:
  * - `active`: claims and starts jobs.
@@ -39,10 +41,12 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   readonly claims: ClaimRequests
   private readonly inFlight = new CallsInFlight()
   private isScheduled = false
+  /** True if the store may have jobs that no claim has asked for yet. */
   private isClaimDue = true
   private isDraining = false
   private readonly prefetch: Prefetch
   private readonly batcher: Batcher | null
+  /** True if the backend can process a call with only acks while a claim is in flight. */
   private readonly overlaps: boolean
   private readonly wait: IdleWait
   private readonly watch = new Watch<Dispatcher>(this)
@@ -199,9 +203,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
    */
   private get maySend(): boolean {
     if (this.inFlight.isEmpty) return !this.prefetch.isResting
-    return (
-      this.overlaps && this.inFlight.isOnlyClaim && this.running + this.prefetch.size === 0 && this.ackQueue.size > 0
-    )
+    const hasNoJobs = this.running + this.prefetch.size === 0
+    return this.overlaps && this.inFlight.isOnlyClaim && hasNoJobs && this.ackQueue.size > 0
   }
 
   private sendCall(): void {
@@ -222,6 +225,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const call = { pendingAcks, claim, sentAt }
     if (!this.inFlight.isClaiming) this.isClaimDue = false
     this.inFlight.sent(call)
+    // Threads finish their jobs one at a time, so a short pause lets the next call carry several acks.
     if (pendingAcks[0]?.actor.isInThread) this.prefetch.rest(env.timers, this.concurrency, () => this.schedule())
     if (claim !== null) this.claimHealth.sent()
     backend
@@ -317,7 +321,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'attemptFinished', actor, ack })
     const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
-    const [hooks, now] = [{ claimedAt, onOver, keeper, startDelay }, env.clock.monotonic()]
+    const hooks = { claimedAt, onOver, keeper, startDelay }
+    const now = env.clock.monotonic()
     const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     for (const job of jobs) {
       const actor = new JobActor(job, env, this.batcher?.handles(job) === true ? batchHooks : hooks)
@@ -447,8 +452,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private onCallFailed(call: SentCall, error: HoldfastError): void {
     if (call.claim !== null) this.claimHealth.ended(error)
-    const [only, another] = call.pendingAcks
-    if (!error.retryable && only !== undefined && another === undefined) {
+    const only = call.pendingAcks.length === 1 ? call.pendingAcks[0] : undefined
+    // An ack that the store rejects permanently, even when it is sent alone, can never be delivered.
+    if (!error.retryable && only !== undefined) {
       this.options.keeper.drop(only.actor)
       this.options.onLost(only.actor)
     } else this.ackQueue.putBack(call.pendingAcks, !error.retryable)

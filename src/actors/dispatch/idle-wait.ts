@@ -1,7 +1,7 @@
 /**
- * The dispatcher's wait between calls. The wait ends on a hint, at the next due time or at the next poll, whichever
- * comes first. Only an idle dispatcher asks the store for wake-ups. While wake-ups are reliable, it polls half as
- * often.
+ * The dispatcher's wait between calls. The wait ends on a wake-up (a hint from the store that a job may be ready),
+ * at the next due time or at the next poll, whichever comes first. Only an idle dispatcher asks the store for wake-ups.
+ * While wake-ups are reliable, it polls half as often.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'

@@ -19,6 +19,8 @@ const SLOW_MS = 5
 const REST_MS = DRAIN_MS / 2
 /** The weight of the latest attempt in the moving average. */
 const WEIGHT = 0.1
+/** Avoids a division by zero for handlers that are too fast to measure. */
+const DURATION_MIN_MS = 0.01
 
 interface BufferedJob {
   readonly actor: JobActor
@@ -61,7 +63,7 @@ export class Prefetch {
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
   extra(slots: number): number {
     if (this.averageMs === null || this.averageMs > SLOW_MS) return 0
-    const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, 0.01))
+    const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, DURATION_MIN_MS))
     return Math.min(this.limit, requested)
   }
 

@@ -3,8 +3,9 @@
  *
  * With few queues, every claim lists all of them and the first position rotates. With many queues, a claim lists only
  * the candidates that may have work. A queue that returned jobs moves to the back, and an empty queue is omitted until
- * a hint names it. Stores send no hints to a busy worker, so a claim that omitted queues is soon followed by one that
- * lists all of them. Every poll also lists all queues.
+ * a hint (a notification of new jobs) names it.
+ * Stores send no hints to a busy worker, so a claim that omitted queues is soon followed by one that lists all of
+ * them. Every poll also lists all queues.
  */
 
 import type { ClaimResult } from '../../backends/protocol/index.ts'
@@ -18,6 +19,7 @@ const FEW_QUEUES = 32
 const PAUSE_MS_PER_QUEUE = 0.1
 const PAUSE_MIN_MS = 50
 const NEVER = Number.POSITIVE_INFINITY
+const IMMEDIATELY = Number.NEGATIVE_INFINITY
 
 type QueueOrderOptions = Pick<DispatcherOptions, 'queues' | 'pollMs' | 'namesAllQueues'>
 
@@ -37,7 +39,7 @@ export class QueueOrder {
   private readonly limited = new Set<string>()
   private skipped: readonly string[] = []
   /** The time from which the next claim lists all queues. */
-  private fullScanAt = -NEVER
+  private fullScanAt = IMMEDIATELY
 
   constructor(
     { queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions,
@@ -55,8 +57,8 @@ export class QueueOrder {
 
   /** Records that `queue` may have work. Null means that any queue may have work. */
   hint(queue: string | null): void {
-    if (queue === null) this.fullScanAt = -NEVER
-    else if (!this.isFew) this.rejoinAt.set(queue, -NEVER)
+    if (queue === null) this.fullScanAt = IMMEDIATELY
+    else if (!this.isFew) this.rejoinAt.set(queue, IMMEDIATELY)
   }
 
   /** True if a queue with limits is among the candidates. */

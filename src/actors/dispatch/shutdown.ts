@@ -37,6 +37,7 @@ export class Shutdown {
     const deadlinePassed = new Promise<void>((resolve) => {
       this.onDeadline = this.draining === null ? resolve : this.onDeadline
     })
+    // `run` removes all timers when the wait for handlers is over. A later deadline has no effect.
     if (this.draining === null || this.deadlineTimers.length > 0) {
       this.deadlineTimers.push(timers.set(() => this.onDeadline(), deadlineMs))
     }
@@ -55,10 +56,8 @@ export class Shutdown {
       // @guard shutdown-aborts-running-jobs
       actor.abort(abortReason('SHUTTING_DOWN', 'the worker is stopping', actor.job.id))
     }
-    await this.waitAtMost(
-      dispatcher.until(({ active }) => active === 0),
-      killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs,
-    )
+    const handlersFinished = dispatcher.until(({ active }) => active === 0)
+    await this.waitAtMost(handlersFinished, killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs)
     await this.flushAcks()
   }
 
@@ -67,10 +66,8 @@ export class Shutdown {
     const { dispatcher } = this.options
     for (let before = -1; !dispatcher.isQuiet && dispatcher.counts.answered > before; ) {
       before = dispatcher.counts.answered
-      await this.waitAtMost(
-        dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > before),
-        DEFAULTS.stopSilenceMs,
-      )
+      const nextReply = dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > before)
+      await this.waitAtMost(nextReply, DEFAULTS.stopSilenceMs)
     }
   }
 

@@ -17,31 +17,11 @@ export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
 /** Called for every exception that escapes an actor's `receive`. */
 export type FailureListener = (actor: Actor<never>, error: unknown) => void
 
+/** A full mailbox rejects new messages instead of growing or dropping them silently. */
 const MAILBOX_CAPACITY = 100_000
 
-/** A bounded queue of messages. A full mailbox rejects new messages instead of growing or dropping them silently. */
-class Mailbox<M> {
-  private items: M[] = []
-
-  constructor(private readonly capacity: number) {}
-
-  /** Adds a message. Returns false if the mailbox is full. */
-  put(message: M): boolean {
-    if (this.items.length >= this.capacity) return false
-    this.items.push(message)
-    return true
-  }
-
-  /** Removes and returns all messages, in order. */
-  takeAll(): readonly M[] {
-    const taken = this.items
-    this.items = []
-    return taken
-  }
-}
-
 export abstract class Actor<M extends { readonly type: string }> {
-  readonly #mailbox = new Mailbox<M>(MAILBOX_CAPACITY)
+  #mailbox: M[] = []
   #isScheduled = false
   #current: ActorState = 'idle'
   #onFailure: FailureListener | null = null
@@ -84,7 +64,8 @@ export abstract class Actor<M extends { readonly type: string }> {
   /** Sends a message without waiting for a reply. The result says whether the mailbox accepted it. */
   tell(message: M): TellOutcome {
     if (this.#current === 'stopped') return 'stopped'
-    if (!this.#mailbox.put(message)) return 'full'
+    if (this.#mailbox.length >= MAILBOX_CAPACITY) return 'full'
+    this.#mailbox.push(message)
     if (!this.#isScheduled) {
       this.#isScheduled = true
       queueMicrotask(() => this.#deliver())
@@ -109,7 +90,9 @@ export abstract class Actor<M extends { readonly type: string }> {
 
   #deliver(): void {
     this.#isScheduled = false
-    for (const message of this.#mailbox.takeAll()) {
+    const messages = this.#mailbox
+    this.#mailbox = []
+    for (const message of messages) {
       try {
         this.receive(message)
       } catch (error) {

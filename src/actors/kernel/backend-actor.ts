@@ -132,7 +132,7 @@ export class BackendActor {
           'job.enqueue',
           flags ? { ...request, ...flags } : request,
           this.remainingMs(until),
-          (same, mayBeDone) => (mayBeDone ? { ...same, resend: true } : same),
+          markResend,
         ),
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('job.enqueue'),
@@ -161,10 +161,7 @@ export class BackendActor {
       size: ({ events }) => weigh(events),
       join: (requests) => ({ ...(requests[0] as Publish), events: requests.flatMap(({ events }) => events) }),
       split: splitPublished,
-      call: (request, until) =>
-        this.caller.call('stream.publish', request, this.remainingMs(until), (same, mayBeDone) =>
-          mayBeDone ? { ...same, resend: true } : same,
-        ),
+      call: (request, until) => this.caller.call('stream.publish', request, this.remainingMs(until), markResend),
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('stream.publish'),
     })
@@ -184,10 +181,7 @@ export class BackendActor {
         resend: requests.some(({ resend }) => resend),
       }),
       split: splitAckAndClaim,
-      call: (request) =>
-        this.caller.call('job.ackAndClaim', request, this.deadlineMs, (same, mayBeDone) =>
-          this.revised(same, mayBeDone),
-        ),
+      call: (request) => this.caller.call('job.ackAndClaim', request, this.deadlineMs, this.revised.bind(this)),
     })
   }
 
@@ -203,7 +197,7 @@ export class BackendActor {
   private revised(request: AckAndClaim, mayBeDone: boolean): AckAndClaim {
     const isWithdrawn = (claim: Claim): boolean => this.withdrawn.has(claim)
     // @guard dispatcher-marks-resent-claim
-    if (!request.claims.some(isWithdrawn)) return mayBeDone ? { ...request, resend: true } : request
+    if (!request.claims.some(isWithdrawn)) return markResend(request, mayBeDone)
     const claims = request.claims.map((claim) => (isWithdrawn(claim) ? { ...claim, limit: 0 } : claim))
     return { ...request, claims, resend: true }
   }
@@ -222,9 +216,7 @@ export class BackendActor {
       const call = request as AckAndClaim
       return (call.claims.length === 0 ? this.acks : this.claims).send(call)
     }
-    if (type === 'job.enqueue') {
-      return this.enqueue(request as Enqueue)
-    }
+    if (type === 'job.enqueue') return this.enqueue(request as Enqueue)
     if (type === 'stream.publish') {
       const publish = request as Publish
       return this.publishesTo(publish.stream).send(publish)
@@ -280,18 +272,22 @@ export class BackendActor {
     this.isClosed = true
     this.caller.close()
     const { closeDeadlineMs } = DEFAULTS
+    const timedOut = (): HoldfastError =>
+      new HoldfastError(
+        'STORE_TIMEOUT',
+        `${this.backend.name}: closing the store timed out after ${closeDeadlineMs} ms`,
+      )
     try {
-      await withDeadline(this.backend.close(), closeDeadlineMs, this.timers, () => {
-        return new HoldfastError(
-          'STORE_TIMEOUT',
-          `${this.backend.name}: closing the store timed out after ${closeDeadlineMs} ms`,
-        )
-      })
+      await withDeadline(this.backend.close(), closeDeadlineMs, this.timers, timedOut)
     } finally {
       this.caller.abandon()
     }
   }
 }
+
+/** Tells the store to check for duplicates if an earlier try may have been applied. */
+const markResend = <Q extends object>(request: Q, mayBeDone: boolean): Q =>
+  mayBeDone ? { ...request, resend: true } : request
 
 const isKeyed = (job: JobDefinition): boolean => job.idempotencyKey !== null || job.deduplication !== undefined
 const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'

@@ -36,6 +36,7 @@ export interface RequestTimeout {
   readonly toError: (isSent: boolean) => Error
 }
 
+/** `Q` is the type of a request, and `R` the type of its reply. */
 export interface MergerOptions<Q, R> {
   readonly inFlightMax: number
   /** The maximum size of one call, in the unit of `size`. A single larger request is sent by itself. */
@@ -187,6 +188,7 @@ export class Merger<Q, R> {
   private takeBatch(): readonly Waiting<Q, R>[] {
     this.isRefusing = false
     const { inFlightMax, sizeMax } = this.options
+    // Spread the work evenly over the concurrent calls.
     const share = Math.ceil((this.waitingSize + this.inFlightSize) / inFlightMax)
     let count = 0
     let total = 0
@@ -208,7 +210,7 @@ export class Merger<Q, R> {
     const size = batch.reduce((sum, each) => sum + each.size, 0)
     this.inFlight += 1
     this.inFlightSize += size
-    const until = batch.reduce((first, { round }) => Math.min(first, round?.deadline.at ?? first), Infinity)
+    const until = batch.reduce((earliest, { round }) => Math.min(earliest, round?.deadline.at ?? Infinity), Infinity)
     call(requests.length === 1 ? first : join(requests), until === Infinity ? null : until).then(
       (reply) => {
         this.callFinished(size, batch.length)

@@ -111,7 +111,7 @@ export class StoreCaller {
         if (error.code === 'STORE_BUSY')
           this.locked.set(type, { at: sentAt, tookMs: clock.monotonic() - sentAt, error })
         this.recordContact(type, request, { ...this.contact(type), failuresInARow: failures + 1, lastError: error })
-        const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** Math.min(failures, 10))
+        const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** failures)
         const isOutOfTime = clock.monotonic() - startedAt + waitMs >= timeLimitMs
         mayBeDone ||= callOutcome(error) === 'unknown'
         // @guard store-call-reports-unknown-outcome

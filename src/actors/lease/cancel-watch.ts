@@ -1,9 +1,9 @@
 /**
  * Lets a worker notice cancellations before its next regular lease renewal.
  *
- * The reply to a renewal reports that a job was cancelled or taken over. The watch therefore renews early when a hint
- * suggests a cancellation, and once per second if the store sends no such hints. Very short jobs never trigger a
- * renewal.
+ * The reply to a renewal reports that a job was cancelled or taken over. The watch therefore renews early when the
+ * store sends a hint that some job was cancelled, and once per second if the store sends no such hints. Very short jobs
+ * never trigger a renewal.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
@@ -67,9 +67,8 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
         if (!this.options.hasReliableHints()) this.renew()
         this.onStart()
         return
-      default: {
+      default:
         message satisfies never
-      }
     }
   }
 

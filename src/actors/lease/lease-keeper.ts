@@ -55,7 +55,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   blocks = 0
   longestBlockMs = 0
   private readonly leased = new InFlightSet<JobActor>()
-  /** Adopted leases that have not been renewed yet, and so still have the duration that the claim asked for. */
+  /** Leases passed to `adopt` that were not renewed yet. They still have the duration that the claim asked for. */
   private readonly adopted = new Set<JobActor>()
   private registration: LeaseTracking | null = null
   private table: LeaseTable | null = null
@@ -205,6 +205,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     }
   }
 
+  /** Runs on a local timer. It detects a blocked event loop, and renews the leases when they are due. */
   private heartbeat(): void {
     const { clock, terms, onBlocked } = this.options
     const now = clock.monotonic()

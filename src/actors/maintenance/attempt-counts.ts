@@ -20,6 +20,7 @@ function outcomeOf(state: JobState): SeriesOutcome | null {
   return state === 'retry_wait' ? 'failed' : null
 }
 
+/** Counters by queue and job type. `core/series.ts` defines the layout of each array. */
 type Queues = Map<string, Map<string, number[]>>
 
 export class AttemptCounts {
@@ -40,10 +41,8 @@ export class AttemptCounts {
   others(outcome: SeriesOutcome, count = 1): void {
     if (count === 0) return
     this.isEmpty = false
-    addNumbers(
-      this.numbersOf(UNLABELLED),
-      SERIES_OUTCOMES.map((each) => (each === outcome ? count : 0)),
-    )
+    const increments = SERIES_OUTCOMES.map((each) => (each === outcome ? count : 0))
+    addNumbers(this.numbersOf(UNLABELLED), increments)
   }
 
   private numbersOf({ queue, type }: OutcomeCounts, queues = this.queues): number[] {
@@ -70,6 +69,7 @@ export class AttemptCounts {
     const points: { readonly point: SeriesPoint; readonly attempts: number }[] = []
     for (const [queue, types] of this.queues) {
       for (const [type, counted] of types) {
+        // Trailing zeros are not sent.
         const length = counted.findLastIndex((number) => number !== 0) + 1
         if (length === 0) continue
         const numbers = counted.slice(0, length)

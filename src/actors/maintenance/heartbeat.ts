@@ -68,15 +68,11 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
 
   /** Waits for a heartbeat in flight before deregistering, because it would register the worker again. */
   protected override async onStop(): Promise<void> {
-    const { timers } = this.options
+    const { timers, identity } = this.options
     timers.clear(this.timer)
-    const deregistered = (this.inFlight ?? Promise.resolve()).then(() => this.deregister())
+    const deregistered = (this.inFlight ?? Promise.resolve()).then(() => this.send([], [identity.id]))
     if (this.isStoreUnresponsive) deregistered.catch(() => {})
     else await withDeadline(deregistered, DEFAULTS.stopSilenceMs, timers, deregisterTimeout).catch(() => {})
-  }
-
-  private async deregister(): Promise<void> {
-    await this.send([], [this.options.identity.id])
   }
 
   private send(workers: readonly Heartbeat[], stoppedIds: readonly string[]): Promise<Reply<'worker.heartbeat'>> {

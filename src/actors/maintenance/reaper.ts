@@ -35,7 +35,7 @@ export interface ReaperOptions extends ActorServices {
   readonly leaseMs: number
   readonly reapMs?: number
   readonly maintainMs?: number
-  /** Renews this process's leases after a gap, so that the reaper does not recover them. Returns null without a gap. */
+  /** Renews this process's leases after a stall, so that the reaper does not recover them. Returns null otherwise. */
   readonly afterGap: () => Promise<void> | null
   /** Called for each expired lease that this reaper recovered. */
   readonly onReaped: (reaped: Reaped) => void
@@ -49,7 +49,8 @@ export interface ReaperOptions extends ActorServices {
 
 type ReaperMessage = { readonly type: 'reap' } | { readonly type: 'maintain' }
 
-const BATCH = 100
+const REAP_BATCH_SIZE = 100
+const MAINTAIN_BATCH_SIZE = 500
 const JITTER = 0.25
 
 export class Reaper extends Actor<ReaperMessage> {
@@ -119,9 +120,10 @@ export async function reapExpired(
   let decided: readonly Reaped[] = []
   let count = 0
   for (;;) {
+    // Each call applies the decisions about the previous batch, and returns the next batch.
     const { ackResults, expired, dependenciesDue } = await backend.ask('lease.reap', {
       decisions: decided.map(({ ack }) => ack),
-      limit: BATCH,
+      limit: REAP_BATCH_SIZE,
     })
     const applied = decided.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
     for (const reaped of applied) onReaped(reaped)
@@ -172,6 +174,7 @@ function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention
 export interface MaintainResult {
   /** Finished jobs that were deleted. */
   readonly pruned: number
+  /** Finished jobs whose output was deleted because its retention ended. */
   readonly outputsDropped: number
   /** Delayed and retrying jobs that became ready. */
   readonly promoted: number
@@ -188,7 +191,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
   const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
   const keepCounts = retentionCountsOf(retention)
-  const request = { limit: 500, ...deadRetentionOf(retention), ...(keepCounts === undefined ? {} : { keepCounts }) }
+  const request = { limit: MAINTAIN_BATCH_SIZE, ...deadRetentionOf(retention), ...(keepCounts && { keepCounts }) }
   let types: TypeReport | undefined
   for (let isContinuation = false; ; isContinuation = true) {
     const reply = await backend.ask('store.maintain', {
@@ -208,6 +211,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
     if (overdue.length > 0) onOverdue(overdue)
     if (reply.more) continue
     if (types !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
+    // Some jobs were skipped for lack of a handler. The next call tells the store which of their types are unknown.
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
     types = classifyTypes(deferred, workers, unknownTypeMs)

@@ -63,6 +63,7 @@ export class HandlerProcess {
    * True once the process has loaded a module or taken a job. From then on it should respond to messages immediately.
    */
   #isUp = false
+  /** True once the process has confirmed that it received the current run. */
   #hasTaken = false
   #takeTimer: unknown
   #isStopping = false
@@ -206,15 +207,16 @@ export class HandlerProcess {
     }
     if (typeof message !== 'object' || message === null || !('type' in message)) return
     const fields = message as Readonly<Record<string, unknown>>
+    const isCurrentRun = run !== null && run.parts.number === fields.task
     if (fields.type === 'loaded') {
       this.#isUp = true
       this.#onLoaded(typeof fields.problem === 'string' ? fields.problem : null)
-    } else if (fields.type === 'taken' && run !== null && run.parts.number === fields.task) {
+    } else if (fields.type === 'taken' && isCurrentRun) {
       this.#isUp = true
       this.#hasTaken = true
       this.#options.timers.clear(this.#takeTimer)
     } else if (fields.type === 'dying') this.#exitFailure ??= asFailure(fields.failure)
-    else if (fields.type === 'reply' && run !== null && run.parts.number === fields.task && isReply(fields.reply)) {
+    else if (fields.type === 'reply' && isCurrentRun && isReply(fields.reply)) {
       this.#run = null
       this.#child.channel?.unref()
       this.#listener.onReply(this, run, fields.reply)
@@ -254,8 +256,9 @@ function asFailure(value: unknown): Failure {
 }
 
 function isReply(value: unknown): value is RunReply {
-  if (!Array.isArray(value) || typeof value[0] !== 'number') return false
-  const failure: unknown = value[2]
+  if (!Array.isArray(value)) return false
+  const [sentCount, _output, failure]: unknown[] = value
+  if (typeof sentCount !== 'number') return false
   if (failure === undefined) return true
   if (typeof failure !== 'object' || failure === null) return false
   const { code, message } = failure as Readonly<Record<string, unknown>>

@@ -16,31 +16,40 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   if (typeof value !== 'object' || value === null || !('type' in value)) return false
   const fields = value as Readonly<Record<string, unknown>>
   if (typeof fields.task !== 'number') return false
-  if (fields.type === 'started' || fields.type === 'skipped' || fields.type === 'ticked') return true
-  if (fields.type === 'log') {
-    const isText = fields.message === undefined || typeof fields.message === 'string'
-    return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
+  const hasValidOuterStep = fields.outer === null || typeof fields.outer === 'string'
+  const expectsReply = typeof fields.call === 'number'
+  switch (fields.type) {
+    case 'started':
+    case 'skipped':
+    case 'ticked':
+      return true
+    case 'log': {
+      const isText = fields.message === undefined || typeof fields.message === 'string'
+      return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
+    }
+    case 'unawaited':
+      return typeof fields.name === 'string'
+    case 'stepped':
+      return typeof fields.step === 'number'
+    case 'interest':
+      return typeof fields.wait === 'number' && INTERESTS.some((interest) => interest === fields.interest)
+    case 'wait':
+      return typeof fields.wait === 'number' && hasValidOuterStep
+    default:
+      return expectsReply && isCall(fields, hasValidOuterStep)
   }
-  const isNamed = fields.outer === null || typeof fields.outer === 'string'
-  if (fields.type === 'unawaited') return typeof fields.name === 'string'
-  if (fields.type === 'stepped') return typeof fields.step === 'number'
-  if (fields.type === 'interest')
-    return typeof fields.wait === 'number' && INTERESTS.some((each) => each === fields.interest)
-  if (fields.type === 'wait') return typeof fields.wait === 'number' && isNamed
-  return typeof fields.call === 'number' && isCall(fields, isNamed)
 }
 
-function isCall(fields: Readonly<Record<string, unknown>>, isNamed: boolean): boolean {
-  return (
-    fields.type === 'progress' ||
-    fields.type === 'parents' ||
-    (fields.type === 'drainSteps' && Array.isArray(fields.lost) && typeof Object(fields.failure).code === 'string') ||
-    ((fields.type === 'step' || fields.type === 'transaction') && isNamed) ||
-    (fields.type === 'number' && typeof fields.step === 'number') ||
-    (fields.type === 'awaited' && typeof fields.wait === 'number') ||
-    (fields.type === 'publish' && typeof fields.stream === 'string' && typeof fields.event === 'string') ||
-    (fields.type === 'enqueue' && typeof fields.jobType === 'string')
-  )
+/** Checks the shape of a message that expects a reply. */
+function isCall(fields: Readonly<Record<string, unknown>>, hasValidOuterStep: boolean): boolean {
+  const { type } = fields
+  if (type === 'step' || type === 'transaction') return hasValidOuterStep
+  if (type === 'drainSteps') return Array.isArray(fields.lost) && typeof Object(fields.failure).code === 'string'
+  if (type === 'number') return typeof fields.step === 'number'
+  if (type === 'awaited') return typeof fields.wait === 'number'
+  if (type === 'publish') return typeof fields.stream === 'string' && typeof fields.event === 'string'
+  if (type === 'enqueue') return typeof fields.jobType === 'string'
+  return type === 'progress' || type === 'parents'
 }
 
 function toErrorMessage(error: unknown): ErrorMessage {
@@ -63,14 +72,15 @@ type Post = (message: MainMessage) => void
 
 /** Serves one message of a run in flight. The reply is sent with `post`, whose recipient may be gone by then. */
 export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): void {
-  if (message.type === 'started') run.parts.task.onStart?.()
-  else if (message.type === 'skipped') run.parts.task.onSkipped?.()
+  const { task, services } = run.parts
+  if (message.type === 'started') task.onStart?.()
+  else if (message.type === 'skipped') task.onSkipped?.()
   else if (message.type === 'log') log(run, message)
-  else if (message.type === 'stepped') run.parts.services.steps.stepped(message.step, message.value, message.failure)
-  else if (message.type === 'wait') run.parts.services.steps.wait(message.wait, message, message.isSleep, post)
-  else if (message.type === 'interest') run.parts.services.steps.interest(message.wait, message.interest, message.isNew)
-  else if (message.type === 'unawaited') run.parts.services.steps.unawaited(message.name)
-  else if (message.type === 'ticked') run.parts.services.steps.ticked()
+  else if (message.type === 'stepped') services.steps.stepped(message.step, message.value, message.failure)
+  else if (message.type === 'wait') services.steps.wait(message.wait, message, message.isSleep, post)
+  else if (message.type === 'interest') services.steps.interest(message.wait, message.interest, message.isNew)
+  else if (message.type === 'unawaited') services.steps.unawaited(message.name)
+  else if (message.type === 'ticked') services.steps.ticked()
   else reply(message.call, serve(run, message, post), post)
 }
 
@@ -83,20 +93,17 @@ function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
 }
 
 async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: number }>, post: Post): Promise<unknown> {
-  if (message.type === 'step') return run.parts.services.steps.step(message.call, message, post)
-  if (message.type === 'transaction') return run.parts.services.steps.transaction(message.call, message, post)
-  if (message.type === 'number') return run.parts.services.steps.number(message.step)
-  if (message.type === 'drainSteps') return run.parts.services.steps.drainSteps(message.lost, message.failure)
-  if (message.type === 'awaited') return run.parts.services.steps.awaited(message.wait)
-  if (message.type === 'progress') return run.parts.services.progress(fromCloneable(message.value))
-  if (message.type === 'parents') return run.parts.services.parents()
+  const { services } = run.parts
+  if (message.type === 'step') return services.steps.step(message.call, message, post)
+  if (message.type === 'transaction') return services.steps.transaction(message.call, message, post)
+  if (message.type === 'number') return services.steps.number(message.step)
+  if (message.type === 'drainSteps') return services.steps.drainSteps(message.lost, message.failure)
+  if (message.type === 'awaited') return services.steps.awaited(message.wait)
+  if (message.type === 'progress') return services.progress(fromCloneable(message.value))
+  if (message.type === 'parents') return services.parents()
   if (message.type === 'publish')
-    return run.parts.services.publish(message.stream, message.event, fromCloneable(message.value), message.options)
-  const { id, deduplicated } = await run.parts.services.enqueue(
-    message.jobType,
-    fromCloneable(message.input),
-    message.options,
-  )
+    return services.publish(message.stream, message.event, fromCloneable(message.value), message.options)
+  const { id, deduplicated } = await services.enqueue(message.jobType, fromCloneable(message.input), message.options)
   return { id, deduplicated }
 }
 

@@ -36,7 +36,7 @@ export class ModuleFailures {
       backoff.timer = null
       this.onRetry()
     }
-    backoff.timer = this.timers.set(over, Math.min(LONGEST_MS, FIRST_MS * 2 ** Math.min(failures - 1, 10)), true)
+    backoff.timer = this.timers.set(over, Math.min(LONGEST_MS, FIRST_MS * 2 ** (failures - 1)), true)
     this.byType.set(type, backoff)
   }
 

@@ -98,16 +98,9 @@ export class PoolActor {
       kinds.set(isolation.key, kind)
     }
     const { threads: slots, timers, lost = new LostSlots(), onIdleCrash = () => undefined } = this.#options
+    const { moduleFailures } = this
     for (const [key, { isolation, hrefs }] of kinds) {
-      const options = {
-        isolation,
-        hrefs: [...hrefs],
-        slots,
-        timers,
-        lost,
-        moduleFailures: this.moduleFailures,
-        onIdleCrash,
-      }
+      const options = { isolation, hrefs: [...hrefs], slots, timers, lost, moduleFailures, onIdleCrash }
       this.#hosts.set(key, isolation.kind === 'thread' ? new ThreadHost(options) : new ProcessHost(options))
     }
   }

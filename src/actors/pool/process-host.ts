@@ -41,16 +41,12 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     const children = [...this.#children]
     for (const position of this.options.hrefs.keys()) {
       const path = this.pathOf(position)
+      const failOnExit = async (child: HandlerProcess): Promise<never> => {
+        await child.gone
+        throw moduleInvalid(path, `handler module ${path}: its process died while loading it: ${child.reason.message}`)
+      }
       const problems = await Promise.all(
-        children.map((child) =>
-          Promise.race([
-            child.load(position),
-            child.gone.then(() => {
-              const { message } = child.reason
-              throw moduleInvalid(path, `handler module ${path}: its process died while loading it: ${message}`)
-            }),
-          ]),
-        ),
+        children.map((child) => Promise.race([child.load(position), failOnExit(child)])),
       )
       const problem = problems.find((each) => each !== null)
       if (typeof problem === 'string') throw moduleInvalid(path, problem)
@@ -112,14 +108,17 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   }
 
   onReply(child: HandlerProcess, run: PoolRun, reply: RunReply): void {
-    const [, , , , isUnloaded] = reply
+    const [_sentCount, _output, _failure, _leftOut, isUnloaded] = reply
     if (isUnloaded === true || this.#isStopped || this.#hasReachedMaxJobs(child) || child.isEnding) child.end()
     else this.#makeIdle(child)
     this.replied(run, reply)
   }
 
+  /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
   onDisconnect(child: HandlerProcess): void {
-    this.#killIfStuck(child)
+    const { timers } = this.options
+    const timer = timers.set(() => child.kill(), EXIT_GRACE_MS, true)
+    void child.gone.then(() => timers.clear(timer))
   }
 
   onExit(child: HandlerProcess, run: PoolRun | null, error: Failure): void {
@@ -191,22 +190,13 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     const isKeptWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
     if (isKeptWarm || !this.#idle.includes(child)) return
     const idleMs = isolation.idleTimeoutMs ?? IDLE_MS
-    this.#timers.set(
-      child,
-      timers.set(() => this.#dismiss(child), idleMs, true),
-    )
+    const timer = timers.set(() => this.#dismiss(child), idleMs, true)
+    this.#timers.set(child, timer)
   }
 
   #dismiss(child: HandlerProcess): void {
     this.#forgetIdle(child)
     child.end()
-  }
-
-  /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
-  #killIfStuck(child: HandlerProcess): void {
-    const { timers } = this.options
-    const timer = timers.set(() => child.kill(), EXIT_GRACE_MS, true)
-    void child.gone.then(() => timers.clear(timer))
   }
 
   #forgetIdle(child: HandlerProcess): boolean {

@@ -58,14 +58,19 @@ export interface ThreadStepServices {
   transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
   /** Returns the number of the checkpoint that this transaction is about to write. */
   number(step: number): Promise<number>
+  /** The thread has completed the event loop tick that was requested with a `tick` message. */
   ticked(): void
+  /** The handler has finished without ever awaiting this step. */
   unawaited(name: string): void
   /** Resolves when the running steps have finished or their grace period is over. */
   drainSteps(lost: readonly string[], failure: Failure): Promise<void>
   /** Reports the result of a step's function. */
   stepped(step: number, value: unknown, failure: Failure | undefined): void
+  /** Starts a sleep or a wait for a signal. `wait` identifies it in `awaited` and `interest`. */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
+  /** Resolves with the result of a wait. */
   awaited(wait: number): Promise<unknown>
+  /** The handler has started to await a wait, or the wait has lost a race. */
   interest(wait: number, interest: Interest, isNew: boolean): void
 }
 
@@ -99,7 +104,9 @@ export interface RunOwner {
 }
 
 export interface RunParts {
+  /** Identifies the run in all messages. */
   readonly number: number
+  /** The index of the handler module in `HostOptions.hrefs`. */
   readonly module: number
   readonly task: ThreadTask
   readonly services: ThreadServices

@@ -1,6 +1,7 @@
 /**
- * Fires due schedules. It reads them, evaluates them with `src/schedules/`, and stores the new jobs and the next tick
- * atomically. Any number of processes can do this at once, because the store accepts only one change per revision.
+ * Fires due schedules. A tick is one time at which a schedule should create a job. This module reads the schedules,
+ * evaluates them with `src/schedules/`, and stores the new jobs and the next tick atomically.
+ * Any number of processes can do this at once, because the store accepts only one change per revision.
  */
 
 import type { ScheduleChange, StoredSchedule } from '../../backends/protocol/index.ts'
@@ -32,6 +33,7 @@ export interface Fired {
   readonly due: number
   /** The ids of the due schedules that wait for a job to finish. */
   readonly blocked: readonly string[]
+  /** The store's time, in epoch milliseconds. */
   readonly nowMs: number
   /** The time until the next check, or null if no check is needed. */
   readonly nextInMs: number | null
@@ -99,6 +101,7 @@ async function withUnfinished(
 interface FiringState {
   /** Ticks up to this time are due. */
   readonly now: number
+  /** The store's time, in epoch milliseconds. */
   readonly nowMs: number
   readonly ticksMax: number
 }

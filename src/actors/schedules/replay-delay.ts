@@ -16,6 +16,8 @@ import { readSchedule } from './read-schedule.ts'
 import { unfinishedOf } from './unfinished-runs.ts'
 
 const DELAY_MS = { min: 1_000, max: 30_000 }
+/** The delay grows to this fraction of the time that the replay has already waited. */
+const BACKOFF_FRACTION = 0.25
 /** Ticks and other replays change the schedule at the same time. */
 const TRIES_MAX = 3
 
@@ -53,9 +55,10 @@ async function delayOf(
     const { found, nowMs } = await readSchedule(backend, scheduleId)
     if (found === null || found.schedule.plan.overlap === 'allow') return 0
     const { plan, progress } = found.schedule
-    const place = progress.running.indexOf(job.id)
-    const earlierRuns = await unfinishedOf(backend, place === -1 ? progress.running : progress.running.slice(0, place))
-    if (place === -1) {
+    const position = progress.running.indexOf(job.id)
+    const isListed = position !== -1
+    const earlierRuns = await unfinishedOf(backend, isListed ? progress.running.slice(0, position) : progress.running)
+    if (!isListed) {
       const to = toRecord({ plan, progress: { ...progress, running: [...earlierRuns, job.id] } }, nonce(random), nowMs)
       const changes = [{ id: scheduleId, from: found.revision, to }]
       if ((await backend.ask('schedule.change', { changes })).outcomes[0] !== 'applied') continue
@@ -65,7 +68,8 @@ async function delayOf(
     const count = isInTopic ? 0 : await countBlocking(context, earlierRuns, job.id)
     if (count === 0) return 0
     // Back off during a long wait, and spread out the checks of a bulk replay.
-    return Math.min(DELAY_MS.max, Math.max(count * DELAY_MS.min, Math.round((nowMs - replayedAt) / 4)))
+    const backoffMs = Math.round((nowMs - replayedAt) * BACKOFF_FRACTION)
+    return Math.min(DELAY_MS.max, Math.max(count * DELAY_MS.min, backoffMs))
   }
   return DELAY_MS.min
 }

@@ -1,6 +1,7 @@
 /**
  * The scheduler fires schedules in every worker, whatever handlers the worker has. It does not poll: each heartbeat
- * reply carries the time of the next tick, so it makes no calls while there are no schedules.
+ * reply carries the time of the next tick (when a schedule next creates a job), so the scheduler makes no calls while
+ * there are no schedules.
  *
  * States:
  * - idle: no tick is known.
@@ -42,6 +43,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
   private isDue = false
   /** Schedules with a run that just finished, which may unblock their next tick. */
   private readonly unblocked = new Set<string>()
+  /** In one-shot mode, the store's time at the first call. Later ticks are not fired. */
   private until: number | null = null
   /** In one-shot mode, the schedules blocked by an unfinished run. The next `fireAll` checks them again. */
   private readonly blocked: string[] = []

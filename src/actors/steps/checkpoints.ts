@@ -17,6 +17,7 @@ import { OrderedResults } from './ordered-results.ts'
 
 /** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
 const PAUSE_MS = 250
+/** A warning is logged when a job has used this fraction of its checkpoint limit. */
 const WARNED_FROM = 0.8
 
 /**

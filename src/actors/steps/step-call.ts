@@ -26,6 +26,7 @@ export interface StepScope {
   keys?: EnqueueKeys
 }
 
+/** The step in whose function the current code runs. */
 const inside = new AsyncLocalStorage<StepScope>()
 
 /** Throws BAD_STEP if called inside another step of the same attempt. */

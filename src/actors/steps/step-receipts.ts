@@ -1,7 +1,7 @@
 /**
- * Remembers which jobs the unfinished steps of a job have enqueued. An idempotency key is removed with its job, so with
- * a short retention a retried step would enqueue that job again. Receipts are stored with the enqueuing job instead. A
- * step that finishes quickly never writes any.
+ * Stores a receipt (key and job id) for each job that an unfinished step has enqueued. An idempotency key is removed
+ * with its job, so with a short retention a retried step would enqueue that job again. Receipts are stored as
+ * bookkeeping checkpoints of the enqueuing job instead. A step that finishes quickly never writes any.
  */
 import type { TimerHandle } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'

@@ -36,6 +36,7 @@ const QUIET_MS = 10_000
  * failed and never finish.
  */
 const DRAIN_MS = 600_000
+const LOGGED_NAMES_MAX = 10
 
 interface Wait {
   readonly name: string
@@ -86,6 +87,7 @@ export class StepRun implements RunningSteps {
       requireFunction('step', name, run)
       const settings = checked('step', name, () => parseStepOptions(name, options))
       const known = await this.#use(name, 'step', false)
+      // `end` is the checkpoint with the result, if an earlier run has finished the step.
       if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
       return this.#call(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
@@ -206,6 +208,7 @@ export class StepRun implements RunningSteps {
     else if (!this.#owner.isOver) this.#onStepEnd?.()
   }
 
+  /** Starts a sleep or a wait for a signal. The returned promise reports to the wait when the handler awaits it. */
   #wait(name: string, read: () => Wait): Promise<unknown> {
     let open: OpenWait | null = null
     const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
@@ -263,9 +266,9 @@ export class StepRun implements RunningSteps {
     try {
       return await call()
     } catch (error) {
-      const { abortedBy } = this.#owner
-      if (this.#owner.isOver && (abortedBy?.code === 'SUSPENDED' || abortedBy?.code === 'SHUTTING_DOWN'))
-        await forever()
+      const { abortedBy, isOver } = this.#owner
+      const willResume = abortedBy?.code === 'SUSPENDED' || abortedBy?.code === 'SHUTTING_DOWN'
+      if (isOver && willResume) await forever()
       throw error
     } finally {
       this.#pendingCalls -= 1
@@ -302,7 +305,8 @@ export class StepRun implements RunningSteps {
     const now = env.clock.monotonic()
     const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
     if (delayMs <= WAIT_IN_SLOT_MS) return
-    const quietMs = waits.some(({ use }) => use.awaitedAt === this.#returnedCalls) ? 0 : QUIET_MS
+    const isAwaitedSinceLastResult = waits.some(({ use }) => use.awaitedAt === this.#returnedCalls)
+    const quietMs = isAwaitedSinceLastResult ? 0 : QUIET_MS
     if (now - this.#activeAt < quietMs) {
       this.#recheckIn(this.#activeAt + quietMs - now)
       return
@@ -330,6 +334,7 @@ export class StepRun implements RunningSteps {
     return forever()
   }
 
+  /** Waits for the running steps of a failed handler, and then for the enqueues that they have started. */
   drainSteps(failure: Failure): Promise<unknown> | null {
     this.failure = failure
     const enqueues = () => this.#receipts.settled()
@@ -374,7 +379,7 @@ export class StepRun implements RunningSteps {
     for (const call of this.#running.values()) call.stop(reason)
     if (names.length === 0) return
     env.warn(
-      { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, 10) },
+      { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, LOGGED_NAMES_MAX) },
       'a handler finished while its steps were still running',
     )
   }

@@ -15,6 +15,7 @@ const WAKE = ''
 
 /** How the handler uses a wait. It is tracked from the moment of the call, before the wait is open. */
 export interface WaitUse {
+  /** Whether the handler ignores the wait, awaits it, races it against others, or has seen it lose a race. */
   interest: Interest
   /** How many results the handler had received when it last started to await this wait. */
   awaitedAt: number
@@ -76,6 +77,7 @@ export class StepWaits {
   open(wait: OpenWait, finish: Finish): Promise<unknown> {
     const { timers, clock } = this.#checkpoints.owner.env
     const leftMs = wait.endsAt - clock.monotonic()
+    // A signal wait is due only if the signals were read after it expired.
     const isDue = leftMs <= 0 && (wait.signal === null || this.#checkpoints.time.seenMs >= this.#untilOf(wait))
     this.#listen()
     return new Promise((resolve) => {
@@ -200,7 +202,8 @@ export class StepWaits {
     for (const wait of this.#open.keys()) {
       const { name, signal, until, endsAt, use } = wait
       const lost = use.interest === 'lost'
-      if (use.interest === 'none' || lost === wait.isStoredAsLost || (lost && use.isReused && !isRunOver)) continue
+      const isPostponed = lost && use.isReused && !isRunOver
+      if (use.interest === 'none' || lost === wait.isStoredAsLost || isPostponed) continue
       wait.isStoredAsLost = lost
       // The checkpoint repeats the start of the wait, so that a 0.2.0 worker reads it as a start.
       const over = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }

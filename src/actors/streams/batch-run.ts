@@ -22,11 +22,15 @@ import type { Slots } from './slots.ts'
 
 /** Describes a failed attempt at a batch of events. */
 export interface BatchFailure {
+  /** The partition that the events belong to. */
   readonly partition: number
-  /** The offsets of the first and the last event in the batch. */
+  /** The offset of the first event in the batch. */
   readonly first: number
+  /** The offset of the last event in the batch. */
   readonly last: number
+  /** Attempt number, starting at 1. */
   readonly attempt: number
+  /** The error that failed the attempt. */
   readonly failure: Failure
   /** Milliseconds until the retry, or null if the batch is not retried. */
   readonly retryInMs: number | null
@@ -50,6 +54,7 @@ export interface Batch {
   readonly events: readonly StoredEvent[]
   readonly partition: number
   readonly epoch: number
+  /** The number of events before this batch that retention deleted before they were consumed. */
   readonly missed: number
   /** Waits before the next attempt. */
   readonly pause: (ms: number) => Promise<void>
@@ -167,6 +172,7 @@ export class BatchRun {
     const { slots, quarantine } = this.env
     const { isStillLeased, recordRunning } = this.batch
     await slots.take()
+    // A quarantined event is suspected of crashing the process, so it runs while no other handler does.
     const isAlone = recordRunning !== null
     const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
     try {
@@ -258,7 +264,8 @@ export class BatchRun {
     const failure = toFailure(thrown, (value) => retryDelay(value, clock))
     const attempts = { attempt, maxAttempts: settings.retry.attempts, crashes: 0, maxCrashes: Number.POSITIVE_INFINITY }
     const decision = decideFailure(failure, attempts, settings.retry, random)
-    const [first = 0, last = first] = [events[0]?.offset, events.at(-1)?.offset]
+    const first = events[0]?.offset ?? 0
+    const last = events.at(-1)?.offset ?? first
     const retryInMs = decision.next === 'retry' ? decision.delayMs : null
     return { partition, first, last, attempt, failure, retryInMs }
   }

@@ -48,8 +48,11 @@ export interface CrashSite {
   readonly readAheadMax: number
 }
 
+/** Returns the record that accounts for one more crash. */
 export function afterCrash(record: CrashRecord, { offset, end, batchSize, readAheadMax }: CrashSite): CrashRecord {
+  // Every event was acknowledged, so none of them caused the crash.
   if (offset >= end) return NO_CRASHES
+  // The group has passed the events of earlier crashes, so the search starts again.
   if (offset >= record.through) return { ...NO_CRASHES, crashes: 1, through: Math.min(end, offset + readAheadMax) }
   if (record.crashes < QUARANTINE_AFTER)
     return { ...NO_CRASHES, crashes: QUARANTINE_AFTER, through: Math.min(end, offset + batchSize) }

@@ -28,6 +28,8 @@ import { Pause } from './partition-wait.ts'
 
 /** Reading pauses above this many unacknowledged events. A crash redelivers at most this many events plus one read. */
 const UNACKNOWLEDGED_MAX = 1_000
+/** A read after this offset returns no events, only the first and last offset of the partition. */
+const PAST_THE_END = Number.MAX_SAFE_INTEGER - 1
 
 export interface PartitionEnvironment extends BatchEnvironment {
   readonly consumer: string
@@ -63,6 +65,7 @@ export class PartitionRun {
   private filling: { readonly oldest: StoredEvent; readonly until: number } | null = null
   private batch: BatchRun | null = null
   private isStopping = false
+  /** The record that narrows down which event crashes consumers (see `crash-record.ts`). */
   private crashes: CrashRecord = NO_CRASHES
   /** The crash record that came with the lease. Null once this run has replaced it with its own. */
   private inherited: CrashRecord | null = null
@@ -111,11 +114,10 @@ export class PartitionRun {
 
   private async step(): Promise<void> {
     const { pollMs, batch, maxWaitMs } = this.env.settings
-    const lease = this.lease ?? ((await this.isFree()) ? await this.hold(this.env.consumer) : null)
-    if (lease === null || this.isStopping) {
-      if (!this.isStopping) await this.pause.take(pollMs)
-      return
-    }
+    let { lease } = this
+    if (lease === null && (await this.isFree())) lease = await this.hold(this.env.consumer)
+    if (this.isStopping) return
+    if (lease === null) return this.pause.take(pollMs)
     await this.countCrash(lease)
     if (this.buffer.length < (maxWaitMs === 0 ? 1 : batch)) await this.fill(lease)
     const [next] = this.buffer
@@ -154,7 +156,7 @@ export class PartitionRun {
     // A run that finds its own record has only lost its lease for a while.
     if (inherited.heldBy !== null && inherited.heldBy !== this.crashes.heldBy) {
       const { calls, settings, onCrashed } = this.env
-      const { first = 1, end = 0 } = (await calls.read({ partition, after: Number.MAX_SAFE_INTEGER - 1 })) ?? {}
+      const { first = 1, end = 0 } = (await calls.read({ partition, after: PAST_THE_END })) ?? {}
       const offset = Math.max(lease.info.offset, first - 1)
       const readAheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
       record = afterCrash(inherited, { offset, end, batchSize: settings.batch, readAheadMax })
@@ -252,6 +254,7 @@ export class PartitionRun {
     return this.env.calls.read({ partition: this.partition, after: this.readTo })
   }
 
+  /** Skips and reports the events that retention deleted before they were read. */
   private skipGap({ first, end }: EventsRead): void {
     const gap = first - 1 - this.readTo
     if (gap > 0) {
@@ -272,6 +275,7 @@ export class PartitionRun {
     if (outcome !== 'done') {
       // @guard consumer-stops-at-failed-event
       if (!this.env.settings.skipsPoison) return this.stopAtFailure(outcome)
+      // Retry the events one by one, so that only the failing ones are dead-lettered.
       if (events.length > 1) {
         for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
         return

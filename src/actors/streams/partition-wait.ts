@@ -1,5 +1,6 @@
 /**
- * An interruptible wait for one partition. It ends on a timeout, on a hint about new events, or when `end` is called.
+ * An interruptible wait for one partition. It ends on a timeout, on a hint (the store's notification of new events),
+ * or when `end` is called.
  */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 

@@ -1,6 +1,7 @@
 /**
  * Computes which topic partitions a worker owns, by rendezvous hashing over the live workers. The assignment is
- * refreshed after each heartbeat, and soon after a hint, because a worker that stops sends one.
+ * refreshed after each heartbeat, and soon after a hint (a wake-up from the store), because a stopping worker
+ * sends one.
  *
  * Ownership is only a preference (see `WorkStealing`). The order of jobs never depends on it.
  */
