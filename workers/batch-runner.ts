@@ -3,7 +3,7 @@ import { type BatchItem, type BatchOutcome, callBatch, type Mark } from '../src/
 import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
 import type { Failure } from '../src/core/job.ts'
 import type { JobContext } from '../src/definitions/job-definition.ts'
-import { failureIn, inputOf, readOutput, requireBefore } from './run-values.ts'
+import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
 
 /** A job whose input is corrupt, or whose deadline has passed, fails without reaching the handler. */
 export async function runBatch(
@@ -14,14 +14,14 @@ export async function runBatch(
   const items: BatchItem[] = []
   const rejections = messages.map(([id, attempt, metadata, concurrencyKey, input, isEncoded, startBefore]) => {
     try {
-      requireBefore(startBefore)
-      items.push({ id, attempt, metadata, concurrencyKey, input: inputOf({ input, isEncoded }) })
+      requireBeforeDeadline(startBefore)
+      items.push({ id, attempt, metadata, concurrencyKey, input: decodeInput({ input, isEncoded }) })
       return null
     } catch (error) {
-      return failureIn(error)
+      return toHandlerFailure(error)
     }
   })
-  const { marks, thrown } = items.length === 0 ? NOT_CALLED : await callBatch(handler, items, context, failureIn)
+  const { marks, thrown } = items.length === 0 ? NOT_CALLED : await callBatch(handler, items, context, toHandlerFailure)
   const remaining = marks.values()
   const markOf = (rejection: Failure | null): Mark | null =>
     rejection === null ? sendableMark(remaining.next().value ?? null) : [undefined, rejection]
@@ -34,5 +34,5 @@ const NOT_CALLED: BatchOutcome = { marks: [], thrown: null }
 function sendableMark(mark: Mark | null): Mark | null {
   if (mark === null) return null
   const [output, failure] = mark
-  return failure === undefined ? readOutput(output) : mark
+  return failure === undefined ? prepareOutput(output) : mark
 }

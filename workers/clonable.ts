@@ -20,28 +20,28 @@ const MEMOIZE_FROM = 10_000
  * without running any of that value's code.
  */
 class CloneFailure {
-  #place: string
-  readonly why: string
+  #path: string
+  readonly reason: string
 
   constructor(reason: string) {
-    this.#place = ''
-    this.why = reason
+    this.#path = ''
+    this.reason = reason
   }
 
   static is(thrown: unknown): thrown is CloneFailure {
-    return typeof thrown === 'object' && thrown !== null && #place in thrown
+    return typeof thrown === 'object' && thrown !== null && #path in thrown
   }
 
-  get place(): string {
-    return this.#place
+  get path(): string {
+    return this.#path
   }
 
   /** Prepends one level to the path of the failure. */
-  static in(place: string, thrown: unknown): CloneFailure {
+  static withPathPrefix(segment: string, thrown: unknown): CloneFailure {
     const failure = CloneFailure.is(thrown)
       ? thrown
       : new CloneFailure(`cannot be serialized: ${toFailure(thrown).message}`)
-    failure.#place = place + failure.#place
+    failure.#path = segment + failure.#path
     return failure
   }
 }
@@ -78,7 +78,7 @@ function partCount(value: object): number {
 
 class Copier {
   hasPlaceholders = false
-  private parts = 0
+  private partsVisited = 0
   private copies: Map<object, object> | null = null
 
   copy(value: unknown, depth: number): unknown {
@@ -99,8 +99,8 @@ class Copier {
   }
 
   private copyOther(value: object, depth: number): object {
-    const known = this.known(value, partCount(value))
-    if (known !== undefined) return known
+    const earlierCopy = this.findCopy(value, partCount(value))
+    if (earlierCopy !== undefined) return earlierCopy
     const copy = this.copyLeaf(value) ?? this.copyCollection(value, depth) ?? errorData(value)
     if (copy === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
@@ -130,8 +130,8 @@ class Copier {
   }
 
   private copyArray(value: readonly unknown[], depth: number): readonly unknown[] {
-    const known = this.known(value, value.length)
-    if (known !== undefined) return known as readonly unknown[]
+    const earlierCopy = this.findCopy(value, value.length)
+    if (earlierCopy !== undefined) return earlierCopy as readonly unknown[]
     const copy: unknown[] = []
     this.remember(value, copy)
     // The length is read once, because a getter inside the array may append to it.
@@ -145,40 +145,40 @@ class Copier {
         copy.push(this.copy(item, depth + 1))
       }
     } catch (error) {
-      throw CloneFailure.in(`[${index}]`, error)
+      throw CloneFailure.withPathPrefix(`[${index}]`, error)
     }
     return copy
   }
 
   private copyPlain(value: object, depth: number): object {
     const keys = Object.keys(value)
-    const known = this.known(value, keys.length)
-    if (known !== undefined) return known
+    const earlierCopy = this.findCopy(value, keys.length)
+    if (earlierCopy !== undefined) return earlierCopy
     const copy: Record<string, unknown> = {}
     this.remember(value, copy)
-    let last = ''
+    let currentKey = ''
     try {
       for (const key of keys) {
-        last = key
+        currentKey = key
         if (key === '__proto__') throw new CloneFailure('the key __proto__ cannot be serialized')
         const item: unknown = Reflect.get(value, key)
         copy[key] = typeof item === 'string' || typeof item === 'number' ? item : this.copy(item, depth + 1)
       }
     } catch (error) {
-      throw CloneFailure.in(`.${last}`, error)
+      throw CloneFailure.withPathPrefix(`.${currentKey}`, error)
     }
     if (Object.getOwnPropertySymbols(value).length > 0) throw new CloneFailure('symbol keys cannot be serialized')
     return copy
   }
 
   /** Counts the parts of `value`, and returns its earlier copy if one was memoized. */
-  private known(value: object, parts: number): object | undefined {
-    this.parts += 1 + parts
-    return this.parts <= MEMOIZE_FROM ? undefined : this.copies?.get(value)
+  private findCopy(value: object, parts: number): object | undefined {
+    this.partsVisited += 1 + parts
+    return this.partsVisited <= MEMOIZE_FROM ? undefined : this.copies?.get(value)
   }
 
   private remember(value: object, copy: object): void {
-    if (this.parts <= MEMOIZE_FROM) return
+    if (this.partsVisited <= MEMOIZE_FROM) return
     this.copies ??= new Map()
     this.copies.set(value, copy)
   }
@@ -196,8 +196,8 @@ export function sendable(value: unknown, root: string): unknown {
     const copy = copier.copy(value, 0)
     return copier.hasPlaceholders ? withPlaceholders(copy) : copy
   } catch (error) {
-    const { place, why: reason } = CloneFailure.in('', error)
-    const path = `${root}${place}`
+    const { path: innerPath, reason } = CloneFailure.withPathPrefix('', error)
+    const path = `${root}${innerPath}`
     throw new HoldfastError('INVALID_PAYLOAD', `${path}: ${reason}`, { details: { path } })
   }
 }

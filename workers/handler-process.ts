@@ -17,27 +17,27 @@ import { endGroup } from './process-group.ts'
 /** How long a crashing process tries to report its error before it exits. */
 const CRASH_REPORT_MS = 1_000
 
-type Sent = (error?: Error | null) => void
+type SendCallback = (error?: Error | null) => void
 
 // Captured before any handler module loads, so that changes to `process` cannot break the channel.
-const send = process.send?.bind(process) as ((message: unknown, sent?: Sent) => boolean) | undefined
+const send = process.send?.bind(process) as ((message: unknown, onSent?: SendCallback) => boolean) | undefined
 const exit = process.exit.bind(process)
 const parent = process.ppid
-let toChannel: (message: MainMessage) => void = () => undefined
+let forwardToChannel: (message: MainMessage) => void = () => undefined
 
 /**
  * Also restores the listeners, so that replies can be received. Every attempt ends with a message, so this runs after
  * each one.
  */
-function post(message: FromProcess | ThreadMessage, sent: Sent = () => undefined): void {
-  keepListening()
-  if (process.connected) send?.(message, sent)
+function post(message: FromProcess | ThreadMessage, onSent: SendCallback = () => undefined): void {
+  restoreListeners()
+  if (process.connected) send?.(message, onSent)
 }
 
 const port: MainPort = {
   postMessage: post,
   on: (_event, listener) => {
-    toChannel = listener
+    forwardToChannel = listener
   },
   // The channel must stay referenced, because it keeps an idle process alive.
   unref: () => undefined,
@@ -63,7 +63,7 @@ function receive(message: ProcessMessage): void {
       runner = new ModuleRunner(message.modules, channel)
       return
     case 'load':
-      void runner.tryLoad(message.position).then((problem) => post({ type: 'loaded', problem }))
+      void runner.tryLoad(message.moduleIndex).then((problem) => post({ type: 'loaded', problem }))
       return
     case 'run': {
       const request = decodeRun(message.message)
@@ -74,7 +74,7 @@ function receive(message: ProcessMessage): void {
       return
     }
     default:
-      toChannel(message)
+      forwardToChannel(message)
   }
 }
 
@@ -88,7 +88,7 @@ async function run(request: RunRequest): Promise<void> {
  * them throws. The `ppid` check below is not enough, because a parent that has just died may still appear as the
  * parent.
  */
-function leave(): void {
+function exitWithGroup(): void {
   process.on('exit', endGroup)
   try {
     exit()
@@ -98,15 +98,16 @@ function leave(): void {
 }
 
 /** Restores Holdfast's listeners, in case a handler has called `process.removeAllListeners()`. */
-function keepListening(): void {
-  const has = (name: string, listener: unknown): boolean => (process.rawListeners(name) as unknown[]).includes(listener)
-  if (!has('message', receive)) process.on('message', receive)
-  if (!has('disconnect', leave)) process.on('disconnect', leave)
+function restoreListeners(): void {
+  const isRegistered = (name: string, listener: unknown): boolean =>
+    (process.rawListeners(name) as unknown[]).includes(listener)
+  if (!isRegistered('message', receive)) process.on('message', receive)
+  if (!isRegistered('disconnect', exitWithGroup)) process.on('disconnect', exitWithGroup)
 }
 
 if (send === undefined) throw new Error('this file runs as a child process only')
 capOutput()
-keepListening()
+restoreListeners()
 // An explicit `ref()` keeps the process alive even if a handler removes the listeners.
 process.channel?.ref()
 process.on('uncaughtException', (error) => {

@@ -44,13 +44,13 @@ export interface PortMessage {
   readonly type: 'holdfast.port'
   readonly port: MessagePort
   /** A counter in shared memory, to which the main thread adds the log lines that it has consumed. */
-  readonly taken: Int32Array
+  readonly consumedLines: Int32Array
 }
 
 /** Messages from the main process to a handler process. The list of modules comes first, then one run at a time. */
 export type ProcessMessage =
   | { readonly type: 'modules'; readonly modules: readonly string[] }
-  | { readonly type: 'load'; readonly position: LoadMessage }
+  | { readonly type: 'load'; readonly moduleIndex: LoadMessage }
   | { readonly type: 'run'; readonly message: RunMessage }
   | MainMessage
 
@@ -101,7 +101,7 @@ export interface ThreadStep {
   /** The options of the call, or the duration or end time of a sleep. */
   readonly options: unknown
   /** The name of the enclosing step, or null. Nesting is an error, which the main thread reports. */
-  readonly outer: string | null
+  readonly outerStep: string | null
 }
 
 /** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */

@@ -1,7 +1,7 @@
 /**
- * The thread that renews leases in Redis or PostgreSQL while the main event loop is blocked. It runs a `BackgroundRenewer`
- * over its own connection, and reads the current leases from tables in shared memory. Unexpected errors end the thread,
- * and the main thread then starts a new one.
+ * The thread that renews leases in Redis or PostgreSQL while the main event loop is blocked. It runs a
+ * `BackgroundRenewer` over its own connection, and reads the current leases from tables in shared memory. Unexpected
+ * errors end the thread, and the main thread then starts a new one.
  */
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
@@ -13,18 +13,18 @@ import { delay, sharedMonotonic, systemTimers } from '../src/core/clock.ts'
 import { isHoldfastError } from '../src/core/errors.ts'
 import { systemRandom } from '../src/core/random.ts'
 
-async function openRenewer(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
-  switch (place.kind) {
+async function openRenewer(location: LeasePlace, options: RenewerOptions): Promise<Renewer> {
+  switch (location.kind) {
     case 'redis': {
       const { openRedisRenewer } = await import('../src/backends/redis/jobs/renewer.ts')
-      return openRedisRenewer(place, options)
+      return openRedisRenewer(location, options)
     }
     case 'postgres': {
       const { openPostgresRenewer } = await import('../src/backends/postgres/jobs/lease/renewer.ts')
-      return openPostgresRenewer(place, options)
+      return openPostgresRenewer(location, options)
     }
     default:
-      return place satisfies never
+      return location satisfies never
   }
 }
 
@@ -32,10 +32,10 @@ async function openRenewer(place: LeasePlace, options: RenewerOptions): Promise<
 const NEXT_PASSWORD_MS = 1_000
 
 /** Connects to the store. It retries indefinitely while the store is unavailable, and throws on a permanent error. */
-async function connect(place: LeasePlace, options: RenewerOptions): Promise<Renewer> {
+async function connect(location: LeasePlace, options: RenewerOptions): Promise<Renewer> {
   for (;;) {
     try {
-      return await openRenewer(place, options)
+      return await openRenewer(location, options)
     } catch (error) {
       if (!isHoldfastError(error)) throw error
       if (error.retryable) continue
@@ -48,8 +48,8 @@ async function connect(place: LeasePlace, options: RenewerOptions): Promise<Rene
 function run(port: MessagePort, { place, originMs, tables, requestsLogin }: KeeperData): void {
   const post = (message: FromKeeper): void => port.postMessage(message)
   const clock = { now: () => Date.now(), monotonic: () => sharedMonotonic() - originMs }
-  const remote = new RemoteLogin(() => post({ kind: 'login' }), systemTimers)
-  const login = requestsLogin ? { login: () => remote.read() } : {}
+  const remoteLogin = new RemoteLogin(() => post({ kind: 'login' }), systemTimers)
+  const login = requestsLogin ? { login: () => remoteLogin.read() } : {}
   const opening = delay(openAfterMs(tables.map(({ terms }) => terms)), systemTimers).then(() =>
     connect(place, { clock, timers: systemTimers, random: systemRandom, ...login }),
   )
@@ -89,7 +89,7 @@ function run(port: MessagePort, { place, originMs, tables, requestsLogin }: Keep
         backgroundRenewer.remove(message.id)
         return
       case 'login':
-        remote.receive(message.login)
+        remoteLogin.receive(message.login)
         return
       case 'close':
         void close().finally(() => process.exit())

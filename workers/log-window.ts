@@ -25,31 +25,31 @@ export interface Line extends LoggedLine {
 }
 
 export class LogWindow {
-  readonly #taken: Int32Array
+  readonly #consumedLines: Int32Array
   readonly #send: (line: Line) => void
-  #sent = 0
+  #sentLines = 0
   #buffered: Line[] = []
   #bufferedBytes = 0
-  #leftOut = 0
+  #droppedLines = 0
   #warnedAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
 
-  /** `taken` is the shared counter of the lines that the main thread has consumed. */
-  constructor(taken: Int32Array, send: (line: Line) => void) {
-    this.#taken = taken
-    this.#sent = Atomics.load(taken, 0)
+  /** `consumedLines` is the shared counter of the lines that the main thread has consumed. */
+  constructor(consumedLines: Int32Array, send: (line: Line) => void) {
+    this.#consumedLines = consumedLines
+    this.#sentLines = Atomics.load(consumedLines, 0)
     this.#send = send
   }
 
   write(line: Line): void {
-    if (this.#buffered.length > 0) this.#release()
+    if (this.#buffered.length > 0) this.#sendBuffered()
     if (this.#buffered.length === 0 && this.#capacity > 0) this.#post(line)
     else this.#buffer(line)
   }
 
   /** Sends all buffered lines regardless of the window. Called when the attempt or the thread ends. */
   flush(): void {
-    if (this.#timer === undefined && this.#buffered.length + this.#leftOut === 0) return
+    if (this.#timer === undefined && this.#buffered.length + this.#droppedLines === 0) return
     clearTimeout(this.#timer)
     this.#timer = undefined
     this.#trim()
@@ -60,11 +60,11 @@ export class LogWindow {
 
   /** Both counters wrap around at 2^32. */
   get #capacity(): number {
-    return WINDOW - ((this.#sent - Atomics.load(this.#taken, 0)) | 0)
+    return WINDOW - ((this.#sentLines - Atomics.load(this.#consumedLines, 0)) | 0)
   }
 
   #post(line: Line): void {
-    this.#sent = (this.#sent + 1) | 0
+    this.#sentLines = (this.#sentLines + 1) | 0
     this.#send(line)
   }
 
@@ -78,34 +78,34 @@ export class LogWindow {
 
   /** Drops the oldest lines until the buffer is within its limits. */
   #trim(): void {
-    let from = this.#buffered.length
+    let firstRetained = this.#buffered.length
     let bytes = 0
-    while (from > 0 && this.#buffered.length - from < BUFFER_MAX) {
-      const size = this.#buffered[from - 1]?.size ?? 0
+    while (firstRetained > 0 && this.#buffered.length - firstRetained < BUFFER_MAX) {
+      const size = this.#buffered[firstRetained - 1]?.size ?? 0
       if (bytes + size > BUFFER_BYTES_MAX) break
       bytes += size
-      from -= 1
+      firstRetained -= 1
     }
-    this.#leftOut += from
-    this.#buffered = this.#buffered.slice(from)
+    this.#droppedLines += firstRetained
+    this.#buffered = this.#buffered.slice(firstRetained)
     this.#bufferedBytes = bytes
   }
 
   #poll(): void {
     this.#timer = undefined
-    this.#release()
+    this.#sendBuffered()
     if (this.#buffered.length > 0) this.#timer = setTimeout(() => this.#poll(), POLL_MS).unref()
   }
 
   /** Sends as many buffered lines as the window allows, oldest first. */
-  #release(): void {
+  #sendBuffered(): void {
     const capacity = this.#capacity
     // The warning about dropped lines may need one place in the window.
     if (capacity <= 1) return
     this.#trim()
-    const isDue = this.#leftOut > 0 && performance.now() - this.#warnedAt >= WARN_EVERY_MS
-    if (isDue) this.#warnDropped()
-    const lines = this.#buffered.splice(0, isDue ? capacity - 1 : capacity)
+    const isWarningDue = this.#droppedLines > 0 && performance.now() - this.#warnedAt >= WARN_EVERY_MS
+    if (isWarningDue) this.#warnDropped()
+    const lines = this.#buffered.splice(0, isWarningDue ? capacity - 1 : capacity)
     for (const line of lines) {
       this.#bufferedBytes -= line.size
       this.#post(line)
@@ -113,9 +113,9 @@ export class LogWindow {
   }
 
   #warnDropped(): void {
-    if (this.#leftOut === 0) return
-    const fields = { left_out: this.#leftOut }
-    this.#leftOut = 0
+    if (this.#droppedLines === 0) return
+    const fields = { left_out: this.#droppedLines }
+    this.#droppedLines = 0
     this.#warnedAt = performance.now()
     this.#post({
       level: 'warn',

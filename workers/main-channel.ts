@@ -18,7 +18,7 @@ const CALLS_MAX = 10_000
 /** The state of one attempt in this thread: its signal, whether it has ended, and how many messages it has sent. */
 export class TaskScope {
   readonly task: number
-  sent = 0
+  sentMessages = 0
   isEnded = false
   /** Called before the outcome is sent, to flush pending progress. */
   onEnd: () => void = () => undefined
@@ -72,11 +72,11 @@ export interface MainPort {
 }
 
 /** An instruction from the main thread about a step call that is still pending. */
-export type StepOrder = Extract<MainMessage, { type: 'step' | 'commit' | 'late' }>
+export type StepInstruction = Extract<MainMessage, { type: 'step' | 'commit' | 'late' }>
 
 interface Call {
   readonly task: number
-  readonly onOrder: ((order: StepOrder) => void) | undefined
+  readonly onInstruction: ((instruction: StepInstruction) => void) | undefined
   resolve(value: unknown): void
   reject(error: Error): void
 }
@@ -90,10 +90,12 @@ export class MainChannel {
   #current: TaskScope | null = null
   #lastCall = 0
 
-  /** `taken` is the shared counter of consumed log lines. With null, log lines are sent without flow control. */
-  constructor(port: MainPort, taken: Int32Array | null = null) {
+  /**
+   * `consumedLines` is the shared counter of consumed log lines. With null, log lines are sent without flow control.
+   */
+  constructor(port: MainPort, consumedLines: Int32Array | null = null) {
     this.#port = port
-    this.#window = taken === null ? null : new LogWindow(taken, (line) => this.#sendLine(line))
+    this.#window = consumedLines === null ? null : new LogWindow(consumedLines, (line) => this.#sendLine(line))
     port.on('message', (message: MainMessage) => this.#receive(message))
     port.unref()
   }
@@ -107,7 +109,7 @@ export class MainChannel {
   }
 
   /** Sends the attempt's pending messages when the handler has finished, so that they precede its outcome. */
-  conclude(scope: TaskScope): void {
+  flushAttempt(scope: TaskScope): void {
     this.flush()
     scope.onEnd()
     scope.onStepsEnd?.()
@@ -123,18 +125,21 @@ export class MainChannel {
     this.#current = null
     // Steps and waits that outlive their attempt may never be answered, and would count against CALLS_MAX forever.
     // They are dropped one attempt later, because a step that still runs must first receive its abort.
-    for (const [id, { task, onOrder }] of this.#calls) {
-      const isStepCall = onOrder !== undefined
+    for (const [id, { task, onInstruction }] of this.#calls) {
+      const isStepCall = onInstruction !== undefined
       const isAbandoned = task === scope.task ? scope.isSuspended : isStepCall
       if (isAbandoned) this.#calls.delete(id)
     }
   }
 
-  /** Sends a request and resolves with its reply. `onOrder` receives the instructions that arrive before the reply. */
+  /**
+   * Sends a request and resolves with its reply. `onInstruction` receives the instructions that arrive before the
+   * reply.
+   */
   call(
     scope: TaskScope,
     build: (call: number) => ThreadMessage,
-    onOrder?: (order: StepOrder) => void,
+    onInstruction?: (instruction: StepInstruction) => void,
   ): Promise<unknown> {
     const promise = new Promise<unknown>((resolve, reject) => {
       if (scope.isSuspended) return
@@ -147,7 +152,7 @@ export class MainChannel {
       } else {
         this.#lastCall += 1
         this.#send(scope, build(this.#lastCall))
-        this.#calls.set(this.#lastCall, { task: scope.task, onOrder, resolve, reject })
+        this.#calls.set(this.#lastCall, { task: scope.task, onInstruction, resolve, reject })
       }
     })
     // The handler need not await the promise, so a rejection must not end the thread.
@@ -182,7 +187,7 @@ export class MainChannel {
 
   #send(scope: TaskScope, message: ThreadMessage): void {
     this.#port.postMessage(message)
-    scope.sent += 1
+    scope.sentMessages += 1
   }
 
   #receive(message: MainMessage): void {
@@ -203,27 +208,27 @@ export class MainChannel {
       case 'commit':
       case 'step':
       case 'late':
-        this.#calls.get(message.call)?.onOrder?.(message)
+        this.#calls.get(message.call)?.onInstruction?.(message)
         return
       case 'resolve':
-        this.#take(message.call)?.resolve(message.value)
+        this.#takeCall(message.call)?.resolve(message.value)
         return
       case 'reject':
-        this.#take(message.call)?.reject(revive(message.error))
+        this.#takeCall(message.call)?.reject(toError(message.error))
         return
       default:
         message satisfies never
     }
   }
 
-  #take(id: number): Call | undefined {
+  #takeCall(id: number): Call | undefined {
     const call = this.#calls.get(id)
     this.#calls.delete(id)
     return call
   }
 }
 
-function revive({ code, message, details, cause, permanent }: ErrorMessage): Error {
+function toError({ code, message, details, cause, permanent }: ErrorMessage): Error {
   if (code === 'BAD_OUTPUT') return new PermanentError(message, { code })
   return Object.assign(new HoldfastError(code, message, { details, cause }), permanent && { permanent })
 }

@@ -15,7 +15,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { runBatch } from './batch-runner.ts'
 import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
-import { failureIn, inputOf, readOutput, requireBefore } from './run-values.ts'
+import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
 import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
@@ -29,47 +29,47 @@ const asObject = (value: unknown): object | null =>
  * Reads an export. A CommonJS module is imported as `default`, and one compiled from ES syntax nests its own `default`
  * inside.
  */
-function member(namespace: object, key: string): unknown {
-  const own: unknown = Reflect.get(namespace, key)
-  if (typeof own === 'function') return own
-  const inner = asObject(Reflect.get(namespace, 'default'))
-  return inner === null ? own : Reflect.get(inner, key)
+function readExport(namespace: object, key: string): unknown {
+  const directExport: unknown = Reflect.get(namespace, key)
+  if (typeof directExport === 'function') return directExport
+  const defaultExport = asObject(Reflect.get(namespace, 'default'))
+  return defaultExport === null ? directExport : Reflect.get(defaultExport, key)
 }
 
 /** The module's `transaction` export also receives the result of `setup()`, which usually holds its connection pool. */
-function openerOf(namespace: object, context: unknown): OpenTransaction | null {
-  const open = member(namespace, 'transaction')
+function transactionOpenerOf(namespace: object, context: unknown): OpenTransaction | null {
+  const open = readExport(namespace, 'transaction')
   return typeof open === 'function' ? (work) => open(work, context) : null
 }
 
-function invalid(href: string, problem: string, cause?: unknown): HoldfastError {
+function invalidModule(href: string, problem: string, cause?: unknown): HoldfastError {
   const path = fileURLToPath(href)
   return new HoldfastError('HANDLER_MODULE_INVALID', `handler module ${path}: ${problem}`, { cause, details: { path } })
 }
 
-const messageOf = (error: unknown): string => {
+const describeError = (error: unknown): string => {
   const failure = toFailure(error)
   return failure.name === undefined ? failure.message : `${failure.name}: ${failure.message}`
 }
 
-async function load(href: string): Promise<object> {
+async function importHandlerModule(href: string): Promise<object> {
   try {
     return await importModule(href)
   } catch (error) {
     const isMissing = toFailure(error).code === 'ERR_MODULE_NOT_FOUND' && Reflect.get(Object(error), 'url') === href
-    throw invalid(href, isMissing ? 'the file does not exist' : `failed to load: ${messageOf(error)}`, error)
+    throw invalidModule(href, isMissing ? 'the file does not exist' : `failed to load: ${describeError(error)}`, error)
   }
 }
 
 /** Throws if the attempt was aborted or its deadline has passed. */
-function requireTime(scope: TaskScope, startBefore: number | null): void {
+function requireStartAllowed(scope: TaskScope, startBefore: number | null): void {
   // @guard thread-skips-aborted-attempt
   if (scope.reason !== null) throw scope.reason
-  requireBefore(startBefore)
+  requireBeforeDeadline(startBefore)
 }
 
 /** Resolves with the handler's output, or rejects when the job is suspended. */
-function outputOf(scope: TaskScope, output: unknown): unknown {
+function awaitUnlessSuspended(scope: TaskScope, output: unknown): unknown {
   if (asObject(output) === null) return output
   return new Promise((resolve, reject) => {
     scope.onSuspend = reject
@@ -79,7 +79,7 @@ function outputOf(scope: TaskScope, output: unknown): unknown {
 }
 
 /** Distinguishes a failure to load the module from an error of its handler. */
-class NotLoaded extends Error {}
+class ModuleLoadError extends Error {}
 
 /** Runs attempts with the modules of one thread or process. */
 export class ModuleRunner {
@@ -92,9 +92,9 @@ export class ModuleRunner {
     this.#channel = channel
   }
 
-  async tryLoad(position: LoadMessage): Promise<LoadReply> {
+  async tryLoad(moduleIndex: LoadMessage): Promise<LoadReply> {
     try {
-      if (this.#loaded[position] === undefined) await this.#load(position)
+      if (this.#loaded[moduleIndex] === undefined) await this.#load(moduleIndex)
       return null
     } catch (error) {
       return toFailure(error).message
@@ -104,24 +104,25 @@ export class ModuleRunner {
   async run(request: RunRequest): Promise<RunReply> {
     const scope = this.#channel.begin(request.task, request.abort)
     try {
-      requireTime(scope, request.startBefore)
-      const input = inputOf(request)
+      requireStartAllowed(scope, request.startBefore)
+      const input = decodeInput(request)
       const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
       const context = createContext(scope, this.#channel, request, module)
       if (request.reportsStart) this.#channel.started(scope)
       const outcome = request.isBatch
         ? ([await runBatch(module.handler, input as readonly ItemMessage[], context)] as const)
-        : readOutput(await outputOf(scope, module.handler(input, context)))
-      this.#channel.conclude(scope)
-      return [scope.sent, ...outcome]
+        : prepareOutput(await awaitUnlessSuspended(scope, module.handler(input, context)))
+      this.#channel.flushAttempt(scope)
+      return [scope.sentMessages, ...outcome]
     } catch (error) {
-      const failure = failureIn(error)
+      const failure = toHandlerFailure(error)
       // Running steps may finish so that their results are stored, unless the attempt was aborted.
       if (scope.drainSteps !== null && scope.reason === null)
-        await Promise.allSettled([outputOf(scope, scope.drainSteps(failure))])
-      this.#channel.conclude(scope)
-      if (error instanceof NotLoaded) return [scope.sent, undefined, toFailure(error.cause), undefined, true]
-      return [scope.sent, undefined, failure]
+        await Promise.allSettled([awaitUnlessSuspended(scope, scope.drainSteps(failure))])
+      this.#channel.flushAttempt(scope)
+      if (error instanceof ModuleLoadError)
+        return [scope.sentMessages, undefined, toFailure(error.cause), undefined, true]
+      return [scope.sentMessages, undefined, failure]
     } finally {
       this.#channel.end(scope)
     }
@@ -134,12 +135,12 @@ export class ModuleRunner {
   async #loadFor(scope: TaskScope, request: RunRequest): Promise<LoadedModule> {
     scope.onAbort = () => this.#channel.skipped(scope)
     const module = await this.#load(request.module).catch((cause: unknown) => {
-      throw new NotLoaded('the module did not load', { cause })
+      throw new ModuleLoadError('the module did not load', { cause })
     })
     // The event loop polls for messages between two immediates.
     await setImmediate()
     await setImmediate()
-    requireTime(scope, request.startBefore)
+    requireStartAllowed(scope, request.startBefore)
     scope.onAbort = () => undefined
     return module
   }
@@ -148,26 +149,26 @@ export class ModuleRunner {
    * Node caches imports, so a module that has thrown while loading keeps throwing for the life of this thread or
    * process.
    */
-  async #load(position: number): Promise<LoadedModule> {
-    const href = this.#modules[position]
-    if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the index ${position}`)
-    const namespace = await load(href)
-    const handler = member(namespace, 'default')
+  async #load(moduleIndex: number): Promise<LoadedModule> {
+    const href = this.#modules[moduleIndex]
+    if (href === undefined) throw new HoldfastError('INTERNAL', `no handler module has the index ${moduleIndex}`)
+    const namespace = await importHandlerModule(href)
+    const handler = readExport(namespace, 'default')
     if (typeof handler !== 'function')
-      throw invalid(href, 'expected `export default` of a function (input, ctx) => output')
-    const setup = member(namespace, 'setup')
+      throw invalidModule(href, 'expected `export default` of a function (input, ctx) => output')
+    const setup = readExport(namespace, 'setup')
     let context: unknown
     try {
       context = typeof setup === 'function' ? await setup() : undefined
     } catch (error) {
-      throw invalid(href, `its setup() failed: ${messageOf(error)}`, error)
+      throw invalidModule(href, `its setup() failed: ${describeError(error)}`, error)
     }
     const module: LoadedModule = {
       handler: handler as LoadedModule['handler'],
       context,
-      transaction: openerOf(namespace, context),
+      transaction: transactionOpenerOf(namespace, context),
     }
-    this.#loaded[position] = module
+    this.#loaded[moduleIndex] = module
     return module
   }
 }

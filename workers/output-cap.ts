@@ -13,13 +13,13 @@ const TRUNCATION_NOTICE = `\n[output truncated: this attempt wrote more than ${B
 /** The limit per attempt. */
 const MESSAGES_MAX = 1_000
 
-let bytes = 0
-let messages = 0
+let writtenBytes = 0
+let postedMessages = 0
 
 /** Resets the limits for a new attempt. */
 export function beginOutput(): void {
-  bytes = 0
-  messages = 0
+  writtenBytes = 0
+  postedMessages = 0
 }
 
 function sizeOf(chunk: unknown): number {
@@ -30,17 +30,17 @@ function sizeOf(chunk: unknown): number {
 function cap(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean
   const capped = (chunk: unknown, ...rest: unknown[]): boolean => {
-    const before = bytes
-    bytes += sizeOf(chunk)
-    if (bytes <= BYTES_MAX) return write(chunk, ...rest)
-    const done = rest.find((each) => typeof each === 'function') as (() => void) | undefined
-    if (before > BYTES_MAX) {
-      if (done !== undefined) process.nextTick(done)
+    const bytesBefore = writtenBytes
+    writtenBytes += sizeOf(chunk)
+    if (writtenBytes <= BYTES_MAX) return write(chunk, ...rest)
+    const onWritten = rest.find((each) => typeof each === 'function') as (() => void) | undefined
+    if (bytesBefore > BYTES_MAX) {
+      if (onWritten !== undefined) process.nextTick(onWritten)
       return true
     }
     const buffer = typeof chunk === 'string' ? Buffer.from(chunk) : Buffer.from(chunk as Uint8Array)
-    write(buffer.subarray(0, BYTES_MAX - before))
-    return done === undefined ? write(TRUNCATION_NOTICE) : write(TRUNCATION_NOTICE, done)
+    write(buffer.subarray(0, BYTES_MAX - bytesBefore))
+    return onWritten === undefined ? write(TRUNCATION_NOTICE) : write(TRUNCATION_NOTICE, onWritten)
   }
   stream.write = capped as typeof stream.write
 }
@@ -54,8 +54,8 @@ export function capOutput(): void {
 export function capMessages(port: MessagePort): void {
   const post = port.postMessage.bind(port) as (...args: unknown[]) => void
   const capped = (...args: unknown[]): void => {
-    messages += 1
-    if (messages <= MESSAGES_MAX) post(...args)
+    postedMessages += 1
+    if (postedMessages <= MESSAGES_MAX) post(...args)
   }
   port.postMessage = capped
 }

@@ -10,13 +10,13 @@ import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { sendable } from './clonable.ts'
 
 /** Throws if the job's deadline has passed. The main thread may be too busy to report it. */
-export function requireBefore(startBefore: number | null): void {
+export function requireBeforeDeadline(startBefore: number | null): void {
   if (startBefore !== null && sharedMonotonic() >= startBefore)
     throw new HoldfastError('DEADLINE_EXCEEDED', "the job's deadline passed before its handler started")
 }
 
 /** Distinguishes a corrupt input from an error of the handler. */
-class NotDecoded extends HoldfastError {
+class InputDecodeError extends HoldfastError {
   readonly #brand = true
 
   /** Unlike `instanceof`, this runs no code of a thrown proxy. */
@@ -26,25 +26,29 @@ class NotDecoded extends HoldfastError {
 }
 
 /** Parses JSON directly, so that threads need not load the codec. */
-export function inputOf({ input, isEncoded }: Pick<RunRequest, 'input' | 'isEncoded'>): unknown {
+export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'isEncoded'>): unknown {
   if (!isEncoded) return fromCloneable(input)
   try {
     return JSON.parse(input as string)
   } catch (cause) {
-    throw new NotDecoded('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
+    throw new InputDecodeError('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
   }
 }
 
 /** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
-export function readOutput(output: unknown): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
+export function prepareOutput(
+  output: unknown,
+): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
   try {
     return [sendable(output, 'output')]
   } catch {
-    return readSalvaged(output)
+    return prepareSalvagedOutput(output)
   }
 }
 
-function readSalvaged(output: unknown): readonly [output: unknown, failure: undefined, leftOut: LeftOut | null] {
+function prepareSalvagedOutput(
+  output: unknown,
+): readonly [output: unknown, failure: undefined, leftOut: LeftOut | null] {
   const { value, leftOut } = salvage(output)
   try {
     return [sendable(value, 'output'), undefined, leftOut]
@@ -53,7 +57,7 @@ function readSalvaged(output: unknown): readonly [output: unknown, failure: unde
   }
 }
 
-export function failureIn(error: unknown): Failure {
+export function toHandlerFailure(error: unknown): Failure {
   const failure = toFailure(error, (delay) => retryDelay(delay, systemClock))
-  return NotDecoded.is(error) ? { ...failure, code: 'BAD_PAYLOAD' } : failure
+  return InputDecodeError.is(error) ? { ...failure, code: 'BAD_PAYLOAD' } : failure
 }

@@ -33,7 +33,7 @@ class StoreWorker {
   private readonly port: MessagePort
   private readonly host: StoreHost
   private readonly backgroundRenewer: BackgroundRenewer
-  private watch: NodeJS.Timeout | undefined
+  private watchTimer: NodeJS.Timeout | undefined
 
   constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
@@ -49,10 +49,10 @@ class StoreWorker {
 
   listen(): void {
     this.port.postMessage({ kind: 'opened' } satisfies FromThread)
-    this.port.on('message', (first: ToThread) => this.runAll(this.drain(first)))
+    this.port.on('message', (first: ToThread) => this.runAll(this.takePendingMessages(first)))
   }
 
-  private drain(first: ToThread): readonly ToThread[] {
+  private takePendingMessages(first: ToThread): readonly ToThread[] {
     const batch = [first]
     while (batch.length < GROUP_MAX) {
       const next: { readonly message: ToThread } | undefined = receiveMessageOnPort(this.port)
@@ -105,14 +105,14 @@ class StoreWorker {
   }
 
   private setWatch(isWatching: boolean): void {
-    clearInterval(this.watch)
+    clearInterval(this.watchTimer)
     // The baseline is read now. If it were read at the first tick, a commit in between would never be reported.
     if (isWatching) this.host.poll()
-    this.watch = isWatching ? setInterval(() => this.host.poll(), WATCH_MS).unref() : undefined
+    this.watchTimer = isWatching ? setInterval(() => this.host.poll(), WATCH_MS).unref() : undefined
   }
 
   private close(): void {
-    clearInterval(this.watch)
+    clearInterval(this.watchTimer)
     this.backgroundRenewer.stop()
     this.host.close()
     this.port.close()

@@ -16,7 +16,7 @@ export class ThreadProgress {
   #latest: { readonly value: unknown } | null = null
   #sentAt = Number.NEGATIVE_INFINITY
   #timer: NodeJS.Timeout | undefined
-  #lost: HoldfastError | null = null
+  #leaseLostError: HoldfastError | null = null
 
   constructor(scope: TaskScope, channel: MainChannel) {
     this.#scope = scope
@@ -27,7 +27,7 @@ export class ThreadProgress {
   report(reported: unknown): Promise<void> {
     // The value is copied now, because the handler may change it later.
     const value = sendable(reported, 'progress')
-    if (this.#lost !== null) throw this.#lost
+    if (this.#leaseLostError !== null) throw this.#leaseLostError
     const waitMs = this.#sentAt + INTERVAL_MS - performance.now()
     if (waitMs <= 0 || this.#scope.isEnded) return this.#send(value)
     this.#latest = { value }
@@ -41,7 +41,7 @@ export class ThreadProgress {
     const { task } = this.#scope
     const stored = this.#channel.call(this.#scope, (call) => ({ type: 'progress', task, call, value })) as Promise<void>
     stored.catch((error: HoldfastError) => {
-      if (error.code === 'LEASE_LOST') this.#lost = error
+      if (error.code === 'LEASE_LOST') this.#leaseLostError = error
     })
     return stored
   }

@@ -18,7 +18,7 @@ import type { StepInfo, StepOptions, WaitForOptions } from '../src/definitions/s
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
-import type { MainChannel, StepOrder, TaskScope } from './main-channel.ts'
+import type { MainChannel, StepInstruction, TaskScope } from './main-channel.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
@@ -30,28 +30,28 @@ interface StepRequest {
 }
 
 /** Tracks the step that the current code runs in. */
-const inside = new AsyncLocalStorage<StepCallRef>()
+const currentStep = new AsyncLocalStorage<StepCallRef>()
 let lastCallId = 0
 
-export const currentStepCall = (): StepCallRef | undefined => inside.getStore()
+export const currentStepCall = (): StepCallRef | undefined => currentStep.getStore()
 
 function inNewCall<T>(name: string, call: () => T): T {
   lastCallId += 1
-  return inside.run({ id: lastCallId, name }, call)
+  return currentStep.run({ id: lastCallId, name }, call)
 }
 
 /** Marks the call of a wait as a step call, which the channel drops after the attempt. */
-const NO_ORDERS = (): void => undefined
+const IGNORE_INSTRUCTIONS = (): void => undefined
 
 export class ThreadSteps implements StepTransport {
   readonly #scope: TaskScope
   readonly #channel: MainChannel
-  readonly #open: OpenTransaction | null
+  readonly #openTransaction: OpenTransaction | null
   readonly #unawaited = new Unawaited()
-  #lastWait = 0
+  #lastWaitId = 0
 
-  constructor(scope: TaskScope, channel: MainChannel, open: OpenTransaction | null) {
-    this.#open = open
+  constructor(scope: TaskScope, channel: MainChannel, openTransaction: OpenTransaction | null) {
+    this.#openTransaction = openTransaction
     this.#scope = scope
     this.#channel = channel
     scope.onStepsEnd = () => {
@@ -64,24 +64,25 @@ export class ThreadSteps implements StepTransport {
   }
 
   step(name: string, run: StepFunction, options?: StepOptions): Promise<unknown> {
-    let late = new AbortController()
-    const reply = this.#ask({ type: 'step', name, run, options }, (order) => {
-      if (order.type === 'late') late.abort(new HoldfastError(order.reason.code, order.reason.message))
-      if (order.type !== 'step') return null
-      late = new AbortController()
-      return resultOf(run, new CalledStep(name, order, [this.#scope.signal, late.signal]))
+    let timeoutController = new AbortController()
+    const reply = this.#requestStep({ type: 'step', name, run, options }, (instruction) => {
+      if (instruction.type === 'late')
+        timeoutController.abort(new HoldfastError(instruction.reason.code, instruction.reason.message))
+      if (instruction.type !== 'step') return null
+      timeoutController = new AbortController()
+      return callStepFunction(run, new CalledStep(name, instruction, [this.#scope.signal, timeoutController.signal]))
     })
     return this.#unawaited.step(name, tagWithStep(name, reply))
   }
 
   transaction(name: string, run: (transaction: never) => unknown): Promise<unknown> {
     const { task } = this.#scope
-    const commit = async ({ call: step, order }: Extract<StepOrder, { type: 'commit' }>): Promise<void> => {
+    const commit = async ({ call: step, order }: Extract<StepInstruction, { type: 'commit' }>): Promise<void> => {
       // Imported lazily, because it loads the codec and the transaction adapters, which most threads do not need.
       const { commitStep } = await import('../src/transactions/step-commit.ts')
       await commitStep({
         order,
-        open: this.#open,
+        open: this.#openTransaction,
         run,
         clock: systemClock,
         askNumber: () =>
@@ -89,8 +90,8 @@ export class ThreadSteps implements StepTransport {
         inside: (call) => inNewCall(name, call),
       })
     }
-    const reply = this.#ask({ type: 'transaction', name, run }, (order) =>
-      order.type === 'commit' ? commit(order) : null,
+    const reply = this.#requestStep({ type: 'transaction', name, run }, (instruction) =>
+      instruction.type === 'commit' ? commit(instruction) : null,
     )
     return this.#unawaited.step(name, tagWithStep(name, reply))
   }
@@ -107,36 +108,40 @@ export class ThreadSteps implements StepTransport {
    * Requests a step or a transaction from the main thread. `execute` carries out each instruction that comes back. It
    * returns a promise for the result to report, or null if there is nothing to report.
    */
-  async #ask(
+  async #requestStep(
     { type, name, run, options }: StepRequest,
-    execute: (order: StepOrder) => Promise<unknown> | null,
+    execute: (instruction: StepInstruction) => Promise<unknown> | null,
   ): Promise<unknown> {
     requireFunction(type, name, run)
     const { task } = this.#scope
-    const named = checked(type, name, () => namedAs(name, options))
+    const stepArguments = checked(type, name, () => toStepArguments(name, options))
     let thrown: unknown
-    let latest: Promise<unknown> | null = null
-    const onOrder = (order: StepOrder): void => {
-      const work = execute(order)
-      if (work === null) return
-      latest = work
-      void Promise.allSettled([work]).then(([end]) => {
+    let latestTry: Promise<unknown> | null = null
+    const onInstruction = (instruction: StepInstruction): void => {
+      const currentTry = execute(instruction)
+      if (currentTry === null) return
+      latestTry = currentTry
+      void Promise.allSettled([currentTry]).then(([settled]) => {
         // A try that has timed out must not report its result as that of the next try.
         // @guard step-ignores-superseded-try
-        if (work !== latest) return
-        const isDone = end.status === 'fulfilled'
-        if (!isDone) thrown = end.reason
-        const failure = isDone ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
+        if (currentTry !== latestTry) return
+        const hasSucceeded = settled.status === 'fulfilled'
+        if (!hasSucceeded) thrown = settled.reason
+        const failure = hasSucceeded ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
         this.#channel.post(this.#scope, {
           type: 'stepped',
           task,
-          step: order.call,
-          value: isDone ? end.value : undefined,
+          step: instruction.call,
+          value: hasSucceeded ? settled.value : undefined,
           failure,
         })
       })
     }
-    const reply = await this.#channel.call(this.#scope, (call) => ({ type, task, call, ...named }), onOrder)
+    const reply = await this.#channel.call(
+      this.#scope,
+      (call) => ({ type, task, call, ...stepArguments }),
+      onInstruction,
+    )
     if ('hasThrown' in (reply as StepReply)) throw thrown
     return fromCloneable((reply as { readonly value: unknown }).value)
   }
@@ -144,37 +149,37 @@ export class ThreadSteps implements StepTransport {
   /** Starts the wait immediately, but requests its result only once the handler awaits it. */
   #wait(name: string, options: unknown, isSleep: boolean): Promise<unknown> {
     const { task } = this.#scope
-    this.#lastWait += 1
-    const wait = this.#lastWait
-    let reply: (value: unknown) => void = () => undefined
-    const answered = new Promise((resolve) => {
-      reply = resolve
+    this.#lastWaitId += 1
+    const wait = this.#lastWaitId
+    let resolveResult: (value: unknown) => void = () => undefined
+    const result = new Promise((resolve) => {
+      resolveResult = resolve
     })
-    let isAsked = false
-    const ask = (): void => {
-      if (isAsked) return
-      isAsked = true
-      reply(
+    let isResultRequested = false
+    const requestResult = (): void => {
+      if (isResultRequested) return
+      isResultRequested = true
+      resolveResult(
         this.#channel
-          .call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), NO_ORDERS)
+          .call(this.#scope, (call) => ({ type: 'awaited', task, call, wait }), IGNORE_INSTRUCTIONS)
           .then(fromCloneable),
       )
     }
     try {
-      const named = checked(isSleep ? 'sleep' : 'waitFor', name, () => namedAs(name, options))
-      this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...named })
+      const stepArguments = checked(isSleep ? 'sleep' : 'waitFor', name, () => toStepArguments(name, options))
+      this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...stepArguments })
     } catch (error) {
-      isAsked = true
-      reply(Promise.reject(error))
+      isResultRequested = true
+      resolveResult(Promise.reject(error))
     }
-    return Awaited.of(tagWithStep(name, answered), (interest, isNew) => {
-      ask()
+    return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
+      requestResult()
       this.#channel.post(this.#scope, { type: 'interest', task, wait, interest, isNew })
     })
   }
 }
 
-async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
+async function callStepFunction(run: StepFunction, info: StepInfo): Promise<unknown> {
   const result = await inNewCall(info.name, () => run(info))
   try {
     return sendable(result, 'result')
@@ -183,10 +188,10 @@ async function resultOf(run: StepFunction, info: StepInfo): Promise<unknown> {
   }
 }
 
-const namedAs = (name: unknown, options: unknown): Omit<ThreadStep, 'task'> => ({
+const toStepArguments = (name: unknown, options: unknown): Omit<ThreadStep, 'task'> => ({
   name: sendable(name, 'name'),
   options: sendable(options, 'options') ?? null,
-  outer: inside.getStore()?.name ?? null,
+  outerStep: currentStep.getStore()?.name ?? null,
 })
 
 /** The argument of a step's function. Its signal is created on first use. */
@@ -197,7 +202,7 @@ class CalledStep implements StepInfo {
   readonly #signals: AbortSignal[]
   #signal: AbortSignal | null = null
 
-  constructor(name: string, { key, attempt }: Extract<StepOrder, { type: 'step' }>, signals: AbortSignal[]) {
+  constructor(name: string, { key, attempt }: Extract<StepInstruction, { type: 'step' }>, signals: AbortSignal[]) {
     this.name = name
     this.key = key
     this.attempt = attempt

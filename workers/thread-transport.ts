@@ -1,6 +1,6 @@
 /**
- * Sends the `ctx` calls of a handler in a thread or process to the main thread. After the attempt has ended, calls reject with
- * LEASE_LOST and log lines are dropped. `module-runner.ts` creates one context per attempt.
+ * Sends the `ctx` calls of a handler in a thread or process to the main thread. After the attempt has ended, calls
+ * reject with LEASE_LOST and log lines are dropped. `module-runner.ts` creates one context per attempt.
  */
 import { type ContextTransport, HandlerContext } from '../src/actors/attempt/handler-context.ts'
 import type { JobInfo, RunRequest } from '../src/actors/pool/run-message.ts'
@@ -101,7 +101,7 @@ class ThreadTransport implements ContextTransport {
 function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
-  const keyed = withConcurrencyKey(job, input, withKey(job, input, enqueueOptions))
+  const keyed = withConcurrencyKey(job, input, withTopicKey(job, input, enqueueOptions))
   const plain = withDeduplicationKey(job, input, keyed)
   const options: ThreadEnqueue = {
     contract,
@@ -112,8 +112,8 @@ function enqueueRequest(job: JobContract | string, input: unknown, enqueueOption
 }
 
 /**
- * Throws the error that an inline handler gets for arguments that cannot be sent to the main thread. The validator needs the codec,
- * so a thread loads it only after such a failure.
+ * Throws the error that an inline handler gets for arguments that cannot be sent to the main thread. The validator
+ * needs the codec, so a thread loads it only after such a failure.
  */
 async function validateAsClient(job: JobContract | string, input: unknown, options: EnqueueOptions): Promise<void> {
   const { prepareJob, toTarget } = await import('../src/client/jobs/enqueue.ts')
@@ -132,14 +132,19 @@ function plainDefinition({ queue, topic, timeoutMs, maxCrashes, keepResultMs, re
   return { queue, timeoutMs, maxCrashes, keepResultMs, retry: policy, ...(topic !== undefined && { topic }) }
 }
 
-/** The instants and durations of date libraries are class instances, which cannot be cloned. Their plain form is sent instead. */
+/**
+ * The instants and durations of date libraries are class instances, which cannot be cloned. Their plain form is sent
+ * instead.
+ */
 const withPlainTimes = (options: unknown): unknown =>
   typeof options !== 'object' || options === null
     ? options
     : Object.fromEntries(Object.entries(options).map(([key, value]) => [key, writtenForm(value)]))
 
-/** The `key` function of a job definition cannot be cloned, so it is called here and its result is sent as an option. */
-function withKey(
+/**
+ * The `key` function of a job definition cannot be cloned, so it is called here and its result is sent as an option.
+ */
+function withTopicKey(
   job: JobContract | string,
   input: unknown,
   options: EnqueueOptions | undefined,
@@ -175,9 +180,9 @@ function withDeduplicationKey(
 const NOOP = (): void => undefined
 
 /** Logging never fails the handler, and never runs getters or other code of the logged values. */
-function createLogger(scope: TaskScope, channel: MainChannel, from: number): JobLogger {
-  const at = (level: LogLevel, index: number): JobLogger['info'] => {
-    if (index < from) return NOOP
+function createLogger(scope: TaskScope, channel: MainChannel, lowestLevelIndex: number): JobLogger {
+  const methodFor = (level: LogLevel, index: number): JobLogger['info'] => {
+    if (index < lowestLevelIndex) return NOOP
     return (first, second) => {
       if (scope.isEnded) return
       try {
@@ -189,22 +194,23 @@ function createLogger(scope: TaskScope, channel: MainChannel, from: number): Job
   }
   // The numbers are the indexes in `LOG_LEVELS`. Importing that list would load the logger in every thread.
   return {
-    trace: at('trace', 0),
-    debug: at('debug', 1),
-    info: at('info', 2),
-    warn: at('warn', 3),
-    error: at('error', 4),
-    fatal: at('fatal', 5),
+    trace: methodFor('trace', 0),
+    debug: methodFor('debug', 1),
+    info: methodFor('info', 2),
+    warn: methodFor('warn', 3),
+    error: methodFor('error', 4),
+    fatal: methodFor('fatal', 5),
   }
 }
 
-const COPIED = Object.getOwnPropertyNames(HandlerContext.prototype).filter(
+const COPIED_MEMBERS = Object.getOwnPropertyNames(HandlerContext.prototype).filter(
   (name) => name !== 'constructor' && name !== 'signal',
 )
 
 /**
- * Holds the members of a context as own properties, so that `{ ...ctx }` works in a handler module. `signal` stays a getter of the
- * class, which a spread omits: creating a signal per attempt costs 4.7 µs, and an own accessor 1.4 µs (2 cores, November 2026).
+ * Holds the members of a context as own properties, so that `{ ...ctx }` works in a handler module. `signal` stays a
+ * getter of the class, which a spread omits: creating a signal per attempt costs 4.7 µs, and an own accessor 1.4 µs (2
+ * cores, November 2026).
  */
 class SpreadableContext {
   [member: string]: unknown
@@ -212,7 +218,7 @@ class SpreadableContext {
 
   constructor(context: HandlerContext) {
     this.#context = context
-    for (const name of COPIED) this[name] = context[name as keyof HandlerContext]
+    for (const name of COPIED_MEMBERS) this[name] = context[name as keyof HandlerContext]
   }
 
   get signal(): AbortSignal {

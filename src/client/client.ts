@@ -7,7 +7,7 @@ import { DependencyResolver } from '../actors/dependencies/dependency-resolver.t
 import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
-import { closed } from '../actors/kernel/store-call.ts'
+import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
@@ -258,7 +258,7 @@ function build(platform: Platform): Built {
   const { namespace, retention, unknownTypeMs, payloadBytesMax } = options
   const { tracing = null } = platform
   const meter: MeterSwitch = { on: tracing }
-  const [spans, ends]: [SpanSwitch, AttemptCounts] = [{ on: tracing }, new AttemptCounts()]
+  const [spans, attemptCounts]: [SpanSwitch, AttemptCounts] = [{ on: tracing }, new AttemptCounts()]
   const backend = new BackendActor({
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
@@ -309,13 +309,13 @@ function build(platform: Platform): Built {
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
   const engine: Engine = {
     ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
-    ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, ends },
+    ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),
     publish: (stream, event, own) => streams.publish(stream, event, own),
     parents: (job) => parentsOf(job, backend),
   }
-  const counted = { namespace, backend, clock, timers, topics, streams, runtimes, meter, ends }
+  const counted = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
   const metrics = metricsOf({ ...counted, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
   const parts = { namespace, backend, ...operations, engine, results, feeds, runtimes, metrics, definition }
@@ -379,7 +379,7 @@ function assemble(parts: Parts): Holdfast {
       const { runtime, worker } = await startWorker(options, true)
       const isDone = await runtime.whenIdle()
       await worker.stop()
-      if (!isDone) throw runtime.fatal ?? closed()
+      if (!isDone) throw runtime.fatal ?? closedError()
       return runtime.startedCount
     },
     close: async (options: StopOptions = {}) => {

@@ -19,7 +19,7 @@ export interface MetricsClient {
   metrics(): Promise<string>
 }
 
-interface Parts extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 'ends'> {
+interface Parts extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 'attemptCounts'> {
   readonly namespace: string
   readonly topics: TopicOperations
   readonly streams: StreamOperations
@@ -37,11 +37,11 @@ export function metricsOf({
   streams,
   runtimes,
   meter,
-  ends,
+  attemptCounts,
   registry,
 }: Parts): Metrics {
   const source = {
-    ended: () => ends.all(),
+    ended: () => attemptCounts.all(),
     ...{ namespace, clock, timers, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
     queues: polledCounts(backend, clock),
@@ -50,7 +50,7 @@ export function metricsOf({
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
     handled: () => [...runtimes].flatMap(({ settings }) => handledBy(settings)),
-    slots: () => [...runtimes].map(({ present, lostSlots }) => ({ ...present, lostSlots })),
+    slots: () => [...runtimes].map(({ currentStatus, lostSlots }) => ({ ...currentStatus, lostSlots })),
   }
   return new Metrics(source, meter, registry)
 }

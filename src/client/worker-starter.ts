@@ -1,5 +1,5 @@
 /** Starts the workers of a client, checks that their ids are unique, and tracks each worker until it stops. */
-import { closed } from '../actors/kernel/store-call.ts'
+import { closedError } from '../actors/kernel/store-call.ts'
 import { invalidArgument } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import { Runtime } from '../worker/runtime.ts'
@@ -22,11 +22,11 @@ export type StartWorker = (options: AnyWorkerOptions, isPassing: boolean) => Pro
 
 export const workerStarter =
   ({ engine, topics, runtimes, isClosing }: Starting): StartWorker =>
-  async (options, isPassing) => {
-    if (isClosing()) throw closed()
-    const settings = toSettings(options, engine.random, { topics: topics.named, isPassing })
+  async (options, isOneShot) => {
+    if (isClosing()) throw closedError()
+    const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })
     if (settings.topics.length > 0) requirePartitions(engine.backend)
-    if ([...runtimes].some(({ present }) => present.id === settings.id))
+    if ([...runtimes].some(({ currentStatus }) => currentStatus.id === settings.id))
       throw invalidArgument('id', `another worker of this client has the id ${settings.id}; ids must be unique`)
     const runtime = new Runtime(engine, settings)
     runtimes.add(runtime)

@@ -1,6 +1,6 @@
 /** The metrics of one client. Nothing is counted, loaded or queried until metrics are first requested. */
 import { addMeter, type MeterSwitch } from '../actors/kernel/meter.ts'
-import { closed } from '../actors/kernel/store-call.ts'
+import { closedError } from '../actors/kernel/store-call.ts'
 import type { SeriesPoint } from '../backends/protocol/index.ts'
 import type { Samples } from './metric-list.ts'
 import type { QueueAndType } from './process-metrics.ts'
@@ -35,7 +35,7 @@ export class Metrics {
 
   /** Returns the whole registry in the Prometheus text format. */
   async text(): Promise<string> {
-    if (this.#isClosed) throw closed()
+    if (this.#isClosed) throw closedError()
     this.#opening ??= this.#open()
     return (await this.#opening).metrics()
   }

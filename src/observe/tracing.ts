@@ -238,7 +238,7 @@ class OpenTelemetry implements Tracing {
 
   stepped(): void {}
   blocked(): void {}
-  asked(): void {}
+  onStoreCall(): void {}
 }
 
 /** A damaged trace context must not make the event fail. */

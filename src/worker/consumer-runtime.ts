@@ -22,7 +22,7 @@ import { bindEngine, type Engine, type WorkerEngine } from './engine.ts'
 import { registerMember } from './registration.ts'
 
 /** Number of renewals per lease duration. */
-const RENEWALS = 6
+const RENEWALS_PER_LEASE = 6
 /** How long a stopping consumer waits for the store to release its partitions. */
 const RELEASE_TIMEOUT_MS = 2_000
 
@@ -36,11 +36,11 @@ export interface ConsumerConfig {
   /** Shared by all consumers of the client. */
   readonly quarantine: Quarantine
   /** Dead-letters an event and returns the id of the dead letter. */
-  readonly bury: (event: StoredEvent, failure: BatchFailure) => Promise<string>
+  readonly deadLetter: (event: StoredEvent, failure: BatchFailure) => Promise<string>
   /** Called after events are consumed, so that retention can delete old events. */
   readonly onProgress: () => void
   /** Called when the store has recorded that this consumer joined or left the group. */
-  readonly onMembers: () => void
+  readonly onMembershipChanged: () => void
 }
 
 export class ConsumerRuntime {
@@ -49,13 +49,13 @@ export class ConsumerRuntime {
   private readonly engine: WorkerEngine
   private readonly calls: GroupCalls
   private readonly slots: Slots
-  private readonly shares: GroupAssignment
-  private readonly membership: HeartbeatSender
+  private readonly assignment: GroupAssignment
+  private readonly heartbeats: HeartbeatSender
   private readonly supervisor: Supervisor
   private readonly env: PartitionEnvironment
   private readonly runs = new Map<number, PartitionRun>()
   private assigned: ReadonlySet<number> = new Set()
-  private renewing: TimerHandle = null
+  private renewalTimer: TimerHandle = null
   private abandonTimer: TimerHandle = null
   private hasEnded = false
   private resolveEnded: () => void = () => {}
@@ -65,7 +65,7 @@ export class ConsumerRuntime {
   })
   private stopping: Promise<void> | null = null
   private stopHints: () => void = () => {}
-  private isKnown = false
+  private hasSentHeartbeat = false
   private isReady = false
 
   constructor(
@@ -85,12 +85,12 @@ export class ConsumerRuntime {
     // A process can use one id for its worker and for consumers of several groups. Ids cannot contain `@`, so this is
     // unique.
     const member = { id: `${id}@${this.group}`, concurrency: settings.concurrency }
-    this.shares = new GroupAssignment({ backend, group: this.group, partitions, status: () => member })
+    this.assignment = new GroupAssignment({ backend, group: this.group, partitions, status: () => member })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: () => void this.stop(0) })
-    this.membership = registerMember(
+    this.heartbeats = registerMember(
       engine,
       { id: member.id, queues: [], types: [], leaseMs: settings.leaseMs },
-      { status: () => this.present, onHeartbeat: () => this.onHeartbeat() },
+      { status: () => this.status, onHeartbeat: () => this.onHeartbeat() },
     )
     this.env = {
       ...{ stream, group, clock, random, logger, inContext, settings, timers, spans: engine.spans },
@@ -104,47 +104,50 @@ export class ConsumerRuntime {
   /** The callbacks through which partitions report to the consumer. */
   private callbacks() {
     const { logger, warn } = this.engine
-    const { stream, group, bury, onProgress } = this.config
-    const names = { stream, group }
+    const { stream, group, deadLetter, onProgress } = this.config
+    const logFields = { stream, group }
     return {
       onProgress,
       deadLetter: async (event: StoredEvent, failure: BatchFailure): Promise<void> => {
-        const jobId = await bury(event, failure)
+        const jobId = await deadLetter(event, failure)
         const { partition, offset } = event
-        logger.error({ ...names, partition, offset, job_id: jobId }, 'an event was skipped and dead-lettered')
+        logger.error({ ...logFields, partition, offset, job_id: jobId }, 'an event was skipped and dead-lettered')
         this.events.emit('skipped', { partition, offset, jobId, failure: failure.failure })
       },
       onFailed: (failed: BatchFailure): void => {
         const { partition, first, attempt, failure: error, retryInMs } = failed
-        const fields = { ...names, partition, offset: first, attempt, error, retry_in_ms: retryInMs }
+        const fields = { ...logFields, partition, offset: first, attempt, error, retry_in_ms: retryInMs }
         logger.warn(fields, 'a consumer failed to process a batch of events')
         this.events.emit('failed', failed)
       },
       onStopped: (failure: BatchFailure): void => {
         const { partition, first, failure: error } = failure
         logger.error(
-          { ...names, partition, offset: first, error },
+          { ...logFields, partition, offset: first, error },
           'a partition stopped because its events keep failing',
         )
         this.events.emit('stopped', failure)
       },
       onMissed: (partition: number, events: number): void => {
-        logger.warn({ ...names, partition, events }, 'events were removed before they were consumed')
+        logger.warn({ ...logFields, partition, events }, 'events were removed before they were consumed')
         this.events.emit('missed', { partition, events })
       },
       onCrashed: (partition: number, offset: number): void =>
-        logger.warn({ ...names, partition, offset }, 'the previous consumer of a partition crashed or lost its lease'),
-      onDropped: (): void => this.dropped(),
+        logger.warn(
+          { ...logFields, partition, offset },
+          'the previous consumer of a partition crashed or lost its lease',
+        ),
+      onDropped: (): void => this.onGroupDropped(),
       onLost: (partition: number): void => this.events.emit('lost', { partition }),
       onError: (error: HoldfastError): void => {
         if (error.code === 'CLOSED') return
-        warn({ ...names, code: error.code, err: error.message }, 'a consumer could not reach its stream')
+        warn({ ...logFields, code: error.code, err: error.message }, 'a consumer could not reach its stream')
         this.events.emit('error', error)
       },
     }
   }
 
-  private dropped(): void {
+  private onGroupDropped(): void {
     if (this.stopping !== null) return
     const { stream, group } = this.config
     const problem = `the group ${group} of ${stream} was dropped, so its consumer has stopped`
@@ -152,7 +155,7 @@ export class ConsumerRuntime {
     void this.stop(DEFAULTS.stopDeadlineMs)
   }
 
-  private get present() {
+  private get status() {
     const isStopping = this.stopping !== null
     const { concurrency } = this.config.settings
     return { concurrency, running: this.slots.running, isStopping, groups: isStopping ? [] : [this.group] }
@@ -181,7 +184,7 @@ export class ConsumerRuntime {
         for (const run of this.runs.values()) run.hint()
       }),
     )
-    await this.supervisor.start(this.membership)
+    await this.supervisor.start(this.heartbeats)
     this.armRenewal()
     this.engine.timers.defer(() => {
       this.isReady = true
@@ -190,8 +193,8 @@ export class ConsumerRuntime {
   }
 
   private onHeartbeat(): void {
-    if (!this.isKnown) this.config.onMembers()
-    this.isKnown = true
+    if (!this.hasSentHeartbeat) this.config.onMembershipChanged()
+    this.hasSentHeartbeat = true
     void this.refresh()
   }
 
@@ -199,35 +202,35 @@ export class ConsumerRuntime {
   async refresh(): Promise<void> {
     if (!this.isReady) return
     try {
-      const assigned = await this.shares.assigned()
-      this.engine.inContext(() => this.take(new Set(assigned)))
+      const assigned = await this.assignment.assigned()
+      this.engine.inContext(() => this.applyAssignment(new Set(assigned)))
     } catch (error) {
       this.env.onError(error as HoldfastError)
     }
   }
 
-  private take(assigned: ReadonlySet<number>): void {
+  private applyAssignment(assigned: ReadonlySet<number>): void {
     if (this.stopping !== null) return
     this.assigned = assigned
     for (const [partition, run] of this.runs) if (!assigned.has(partition)) run.end()
-    for (const partition of assigned) if (!this.runs.has(partition)) this.begin(partition)
+    for (const partition of assigned) if (!this.runs.has(partition)) this.startPartition(partition)
   }
 
-  private begin(partition: number): void {
+  private startPartition(partition: number): void {
     const run = new PartitionRun(partition, this.env)
     this.runs.set(partition, run)
-    void run.over.then(() => {
+    void run.released.then(() => {
       this.runs.delete(partition)
       // The partition may have been assigned to this consumer again while its last handler was running.
-      if (this.stopping === null && this.assigned.has(partition)) this.begin(partition)
+      if (this.stopping === null && this.assigned.has(partition)) this.startPartition(partition)
     })
   }
 
   private armRenewal(): void {
     if (this.hasEnded) return
     const { timers } = this.engine
-    const waitMs = this.config.settings.leaseMs / RENEWALS
-    this.renewing = timers.set(() => void this.renew().then(() => this.armRenewal()), waitMs, true)
+    const waitMs = this.config.settings.leaseMs / RENEWALS_PER_LEASE
+    this.renewalTimer = timers.set(() => void this.renew().then(() => this.armRenewal()), waitMs, true)
   }
 
   /** Renews all leases in one store call. */
@@ -238,7 +241,7 @@ export class ConsumerRuntime {
     const sentAt = clock.monotonic()
     try {
       const { outcomes } = await this.calls.change(leases.map(({ renewal }) => renewal))
-      for (const [index, lease] of leases.entries()) lease.renewed(outcomes[index], sentAt)
+      for (const [index, lease] of leases.entries()) lease.applyRenewal(outcomes[index], sentAt)
     } catch (error) {
       this.env.onError(error as HoldfastError)
       for (const lease of leases) if (lease.hasExpiredAt(clock.monotonic())) lease.lose()
@@ -251,9 +254,9 @@ export class ConsumerRuntime {
    */
   stop(deadlineMs: number): Promise<void> {
     return this.engine.inContext(() => {
-      const limit = this.engine.timers.set(() => this.abortAll(), deadlineMs)
+      const deadlineTimer = this.engine.timers.set(() => this.abortAll(), deadlineMs)
       this.stopping ??= this.shutDown()
-      return this.stopping.finally(() => this.engine.timers.clear(limit))
+      return this.stopping.finally(() => this.engine.timers.clear(deadlineTimer))
     })
   }
 
@@ -268,18 +271,23 @@ export class ConsumerRuntime {
 
   private async shutDown(): Promise<void> {
     const { timers } = this.engine
-    this.membership.heartbeatNow()
+    this.heartbeats.heartbeatNow()
     const runs = [...this.runs.values()]
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
-    const late = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
-    await withDeadline(Promise.all(runs.map(({ over }) => over)), RELEASE_TIMEOUT_MS, timers, late).catch(() => {})
+    const timeoutError = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
+    await withDeadline(
+      Promise.all(runs.map(({ released }) => released)),
+      RELEASE_TIMEOUT_MS,
+      timers,
+      timeoutError,
+    ).catch(() => {})
     this.hasEnded = true
     this.stopHints()
     this.env.guard.stop()
-    for (const timer of [this.renewing, this.abandonTimer]) timers.clear(timer)
+    for (const timer of [this.renewalTimer, this.abandonTimer]) timers.clear(timer)
     await this.supervisor.stop()
-    this.config.onMembers()
+    this.config.onMembershipChanged()
     this.resolveEnded()
     await delay(0, timers)
   }

@@ -26,7 +26,7 @@ export interface WorkerSettings {
    * True for `runUntilEmpty`: the worker stops when no job is ready, and claims from all partitions regardless of other
    * workers.
    */
-  readonly isPassing: boolean
+  readonly isOneShot: boolean
   readonly concurrency: number
   readonly leaseMs: number
   /** Lease durations in milliseconds of the job types that override the worker's lease. */
@@ -63,7 +63,7 @@ export interface Engine extends ActorServices {
   readonly schedulers: Set<Pick<Scheduler, 'next'>>
   readonly inspect: Inspect | null
   readonly meter: MeterSwitch
-  readonly ends: AttemptCounts
+  readonly attemptCounts: AttemptCounts
   /** The application's release name, or null if it is not set. */
   readonly release: string | null
   readonly spans: SpanSwitch

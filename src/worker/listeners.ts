@@ -14,7 +14,7 @@ export class Listeners<Events extends Record<keyof Events, unknown[]>> {
   private readonly inContext = captureContext()
 
   constructor(
-    private readonly known: ReadonlySet<string>,
+    private readonly eventNames: ReadonlySet<string>,
     private readonly onThrow: (event: string, error: unknown) => void,
   ) {}
 
@@ -42,8 +42,8 @@ export class Listeners<Events extends Record<keyof Events, unknown[]>> {
   emit<E extends keyof Events & string>(event: E, ...args: Events[E]): void {
     for (const listener of this.emitter.rawListeners(event)) {
       try {
-        const answer: unknown = this.inContext(() => Reflect.apply(listener, this.emitter, args))
-        if (answer instanceof Promise) answer.catch((error: unknown) => this.onThrow(event, error))
+        const result: unknown = this.inContext(() => Reflect.apply(listener, this.emitter, args))
+        if (result instanceof Promise) result.catch((error: unknown) => this.onThrow(event, error))
       } catch (error) {
         this.onThrow(event, error)
       }
@@ -52,8 +52,8 @@ export class Listeners<Events extends Record<keyof Events, unknown[]>> {
 
   /** Rejects unknown event names, because such a listener would silently never be called. */
   private requireListener(event: string, listener: unknown): void {
-    if (!this.known.has(event))
-      throw invalidArgument('event', `expected one of ${[...this.known].join(', ')}; got ${show(event)}`)
+    if (!this.eventNames.has(event))
+      throw invalidArgument('event', `expected one of ${[...this.eventNames].join(', ')}; got ${show(event)}`)
     if (typeof listener !== 'function') throw invalidArgument('listener', 'expected a function')
   }
 }

@@ -23,7 +23,7 @@ const EXPECTED = "expected an array of at least one queue, such as ['mail']"
 
 const isList = (value: unknown): value is QueueList => Array.isArray(value)
 
-export const toRetry = (value: RetryOption, field: string): RetryOption =>
+export const parseRetryOption = (value: RetryOption, field: string): RetryOption =>
   typeof value === 'function' ? value : parseRetryPolicy(value, field)
 
 export function parseQueues(
@@ -32,12 +32,12 @@ export function parseQueues(
 ): ParsedQueues {
   if (typeof queues !== 'object' || queues === null) throw invalidArgument('queues', EXPECTED)
   if (lanes !== undefined && (!Array.isArray(lanes) || lanes.length === 0)) throw invalidArgument('lanes', EXPECTED)
-  const entries = isList(queues) ? queues.map(toEntry) : Object.entries(queues)
+  const entries = isList(queues) ? queues.map(parseQueueEntry) : Object.entries(queues)
   const queueRetry = new Map<string, RetryOption>()
   for (const [queue, options] of entries) {
     parseName(queue, 'queues')
     refuseUnknown(options, QUEUE_OPTIONS, `queues.${queue}`)
-    if (options.retry !== undefined) queueRetry.set(queue, toRetry(options.retry, `queues.${queue}.retry`))
+    if (options.retry !== undefined) queueRetry.set(queue, parseRetryOption(options.retry, `queues.${queue}.retry`))
   }
   // The record form of `queues` only sets retry policies. It selects no queues.
   const selected =
@@ -48,7 +48,7 @@ export function parseQueues(
   return { queues: [...new Set(names)], queueRetry }
 }
 
-function toEntry(entry: QueueList[number], index: number): readonly [string, QueueOptions] {
+function parseQueueEntry(entry: QueueList[number], index: number): readonly [string, QueueOptions] {
   const { name, ...options } = typeof entry === 'object' && entry !== null ? entry : { name: entry }
   return [parseName(name, `queues[${index}]`), options]
 }

@@ -15,27 +15,27 @@ type HeartbeatHooks = Pick<HeartbeatOptions, 'status' | 'onHeartbeat'>
 
 export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, hooks: HeartbeatHooks): HeartbeatSender {
   const { id, queues, handlers, leaseMs, typeLeases } = settings
-  warnOfOtherQueues(settings, engine.warn)
-  const shortestMs = Math.min(leaseMs, ...typeLeases.values())
-  return registerMember(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestMs }, hooks)
+  warnIfNoQueueMatches(settings, engine.warn)
+  const shortestLeaseMs = Math.min(leaseMs, ...typeLeases.values())
+  return registerMember(engine, { id, queues, types: [...handlers.keys()], leaseMs: shortestLeaseMs }, hooks)
 }
 
 /** Registers a worker or a stream consumer. The store lists consumers as workers. */
 export function registerMember(
-  { backend, clock, timers, random, warn, ends, release }: WorkerEngine,
-  own: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
+  { backend, clock, timers, random, warn, attemptCounts, release }: WorkerEngine,
+  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'leaseMs'>,
   hooks: HeartbeatHooks,
 ): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }
-  const identity = { ...own, ...machine, ...(release !== null && { release }) }
-  return new HeartbeatSender({ backend, clock, timers, random, warn, ends, identity, ...hooks })
+  const identity = { ...member, ...machine, ...(release !== null && { release }) }
+  return new HeartbeatSender({ backend, clock, timers, random, warn, attemptCounts, identity, ...hooks })
 }
 
 /**
  * Without this warning, a worker on the wrong queues would stay idle silently. A job definition with the default queue
  * suppresses the warning, because its jobs may get their queue at `enqueue`.
  */
-function warnOfOtherQueues({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
+function warnIfNoQueueMatches({ id, queues, handlers }: WorkerSettings, warn: Warn): void {
   const declared = [...new Set([...handlers.values()].map(({ contract }) => contract.queue))]
   if (declared.some((queue) => queue === DEFAULTS.queue || queues.includes(queue))) return
   const [claimed, expected] = [queues, declared].map((names) => names.slice(0, NAMES_MAX).join(', '))

@@ -54,18 +54,18 @@ export class Runtime {
   private readonly supervisor: Supervisor
   private readonly dispatcher: Dispatcher
   readonly keeper: Keeper
-  private readonly membership: HeartbeatSender
-  private readonly shares: PartitionAssignment
+  private readonly heartbeats: HeartbeatSender
+  private readonly partitionAssignment: PartitionAssignment
   private readonly scheduler: Scheduler
   private readonly updates: UpdateWriter
   readonly unattended: UnattendedEvents
-  private readonly parts: readonly Parameters<Supervisor['start']>[0][]
+  private readonly actors: readonly Parameters<Supervisor['start']>[0][]
   private readonly pool: PoolActor | null
   private stopping: Promise<void> | null = null
-  private unlisten: () => void = () => {}
+  private stopListening: () => void = () => {}
   private fatalError: HoldfastError | null = null
   private readonly shutdown: Shutdown
-  private readonly slotsLost = new LostSlots((slot, change) => this.slotChanged(slot, change))
+  private readonly lostSlotTracker = new LostSlots((slot, change) => this.onSlotChanged(slot, change))
 
   constructor(
     shared: Engine,
@@ -77,23 +77,31 @@ export class Runtime {
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
     this.updates = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
-    this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.escalated(error) })
-    this.pool = newPool(engine, settings, { lost: this.slotsLost, onRetry: () => this.dispatcher.wake() })
+    this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.onEscalated(error) })
+    this.pool = newPool(engine, settings, { lost: this.lostSlotTracker, onRetry: () => this.dispatcher.wake() })
     const { keeper, keepers } = makeKeepers({
       ...{ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases },
-      onBlocked: (blockedMs) => this.blocked(blockedMs),
+      onBlocked: (blockedMs) => this.onBlocked(blockedMs),
     })
-    const cancels = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
-    const onCancel = (): void => inContext(() => cancels.onHint())
-    const wake = (queue: string | null): void => inContext(() => this.shares.hinted(queue))
+    const cancelWatch = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
+    const onCancel = (): void => inContext(() => cancelWatch.onHint())
+    const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
     const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
-    this.shares = new PartitionAssignment({
-      ...{ backend, clock, timers, warn, queues, declared: settings.topics, takesAll: settings.isPassing },
-      status: () => this.present,
+    this.partitionAssignment = new PartitionAssignment({
+      ...{
+        backend,
+        clock,
+        timers,
+        warn,
+        queues,
+        declaredTopics: settings.topics,
+        claimsAllPartitions: settings.isOneShot,
+      },
+      status: () => this.currentStatus,
       onChange: (queue) => this.dispatcher.wake(queue),
     })
     this.scheduler = new Scheduler({
-      ...{ backend, clock, timers, random, warn, isPassing: settings.isPassing },
+      ...{ backend, clock, timers, random, warn, isOneShot: settings.isOneShot },
       listeners: engine.schedulers,
       onFired: () => this.dispatcher.wake(),
     })
@@ -101,19 +109,19 @@ export class Runtime {
     const env = this.environment()
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, wakeUps: notifier, queues, leaseMs, concurrency, prefetch, pollMs },
-      namesAllQueues: settings.isPassing,
-      partitions: () => this.shares.next(),
+      namesAllQueues: settings.isOneShot,
+      partitions: () => this.partitionAssignment.next(),
       mayClaim: () => this.mayClaim,
-      onAcknowledged: (outcome, ackResult) => this.acknowledged(outcome, ackResult),
-      onLost: (actor) => this.lost(actor),
+      onAcknowledged: (outcome, ackResult) => this.onAcknowledged(outcome, ackResult),
+      onLost: (actor) => this.onLeaseLost(actor),
       onDeadlined: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
-      onError: (error) => this.failed(error),
+      onError: (error) => this.onCallFailed(error),
     })
     const reaper = new Reaper({
       ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
       reapMs: settings.reapMs,
       afterGap: () => this.keeper.afterGap(),
-      onReaped: (reaped) => this.reaped(reaped),
+      onReaped: (reaped) => this.onReaped(reaped),
       onDependenciesDue: () => engine.dependencyResolver.processDue(),
       onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),
       onOverdue: (ids) => this.unattended.deadLettered(ids, DEADLINE_PASSED),
@@ -122,28 +130,28 @@ export class Runtime {
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     // A worker that is not claiming must not offer to own partitions, because they would stall.
     const status = () => ({
-      ...this.present,
-      ...this.shares.offered(this.isClaiming),
-      ...env.steps.watch.heartbeatFields(),
+      ...this.currentStatus,
+      ...this.partitionAssignment.heartbeatFields(this.isClaiming),
+      ...env.steps.observer.heartbeatFields(),
     })
-    const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (answer) => {
-      void this.shares.refresh()
-      if (answer?.scheduleInMs !== undefined) this.scheduler.next(answer.scheduleInMs)
+    const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (reply) => {
+      void this.partitionAssignment.refresh()
+      if (reply?.scheduleInMs !== undefined) this.scheduler.next(reply.scheduleInMs)
     }
-    this.membership = registerWorker(engine, settings, { status, onHeartbeat })
+    this.heartbeats = registerWorker(engine, settings, { status, onHeartbeat })
     // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
-    this.parts = [this.scheduler, this.membership, ...keepers, reaper, cancels, notifier, this.dispatcher]
+    this.actors = [this.scheduler, this.heartbeats, ...keepers, reaper, cancelWatch, notifier, this.dispatcher]
   }
 
   private environment(): AttemptEnvironment {
-    const { settings, pool, slotsLost: lost, updates } = this
+    const { settings, pool, lostSlotTracker: lostSlots, updates } = this
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
     const { backend, enqueue, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
-      ...{ pool, lost, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
+      ...{ pool, lostSlots, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       pauses: new RateLimitPauses({
         backend,
@@ -159,18 +167,18 @@ export class Runtime {
   }
 
   async start(): Promise<void> {
-    this.unlisten = this.engine.backend.backend.onChange(() => this.engine.inContext(() => this.keeper.renewNow()))
+    this.stopListening = this.engine.backend.backend.onChange(() => this.engine.inContext(() => this.keeper.renewNow()))
     try {
       await this.pool?.start()
-      for (const part of this.parts) {
+      for (const actor of this.actors) {
         this.requireRunning()
-        await this.supervisor.start(part)
+        await this.supervisor.start(actor)
       }
       this.requireRunning()
       // Other workers refresh after their first heartbeat, which reuses the same connection.
-      if (this.shares.isMember) void this.shares.refresh()
+      if (this.partitionAssignment.isMember) void this.partitionAssignment.refresh()
     } catch (error) {
-      this.unlisten()
+      this.stopListening()
       await this.supervisor.stop()
       await this.pool?.stop()
       this.requireRunning()
@@ -184,7 +192,7 @@ export class Runtime {
   }
 
   private get mayClaim(): boolean {
-    return !this.isExhausted && this.pool?.moduleFailures.blocksAll(this.settings.handlers) !== true
+    return !this.hasTooManyLostSlots && this.pool?.moduleFailures.blocksAll(this.settings.handlers) !== true
   }
 
   private get isClaiming(): boolean {
@@ -192,7 +200,7 @@ export class Runtime {
   }
 
   /** The worker's current status. */
-  get present() {
+  get currentStatus() {
     const { concurrency, active: running } = this.dispatcher
     return { id: this.settings.id, concurrency, running, isStopping: this.stopping !== null }
   }
@@ -201,7 +209,7 @@ export class Runtime {
   health(): WorkerHealth {
     const { id: workerId, maxBlockedMs, pollMs, typeLeases } = this.settings
     const leaseMs = Math.min(this.settings.leaseMs, ...typeLeases.values())
-    const { running, concurrency: slots, isStopping } = this.present
+    const { running, concurrency: slots, isStopping } = this.currentStatus
     const leaseSurvivalMs = this.keeper.hasBackgroundRenewer ? Math.max(leaseMs, maxBlockedMs) : leaseMs
     const quarantineMs = this.dispatcher.quarantine.isActive ? QUARANTINE_MS : 0
     const quietMaxMs = QUIET_POLLS * pollMs + this.engine.backend.deadlineMs + quarantineMs
@@ -210,8 +218,8 @@ export class Runtime {
       ...this.dispatcher.claimHealth.read(),
       ...facts,
       lostSlots: this.lostSlots,
-      unloaded: this.pool?.moduleFailures.problems ?? [],
-      slowInputWarning: this.dispatcher.claims.load.slowInputWarning,
+      moduleProblems: this.pool?.moduleFailures.problems ?? [],
+      slowInputWarning: this.dispatcher.claims.sizeLimiter.slowInputWarning,
     })
   }
 
@@ -225,10 +233,10 @@ export class Runtime {
    */
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
-    await this.shares.refresh()
+    await this.partitionAssignment.refresh()
     await this.scheduler.fireAll()
-    const release = async () => (await this.engine.dependencyResolver.flush()) || this.scheduler.fireAll()
-    await untilEmpty({ dispatcher: this.dispatcher, release, isOver })
+    const makeJobsReady = async () => (await this.engine.dependencyResolver.flush()) || this.scheduler.fireAll()
+    await untilEmpty({ dispatcher: this.dispatcher, makeJobsReady, isOver })
     return !isOver()
   }
 
@@ -266,39 +274,39 @@ export class Runtime {
    * finishes.
    */
   private leaveTopics(): void {
-    if (this.shares.isMember) this.membership.heartbeatNow()
+    if (this.partitionAssignment.isMember) this.heartbeats.heartbeatNow()
   }
 
   private async shutDown(drained: Promise<void>): Promise<void> {
     await drained
     if (this.dispatcher.isQuiet) this.leaveTopics()
-    else this.membership.giveUpOnStore()
-    this.unlisten()
+    else this.heartbeats.giveUpOnStore()
+    this.stopListening()
     this.updates.stop()
     await this.supervisor.stop()
     await this.pool?.stop()
     await delay(0, this.engine.timers)
   }
 
-  private acknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {
+  private onAcknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {
     // A job that lost its lease in quarantine is released, but must still be reported as lost.
     const wasLost = ack.kind === 'release' && ack.started && actor.abortedBy?.code === 'LEASE_LOST'
     if (ackResult === 'leaseLost' || ackResult === 'gone' || (wasLost && ackResult === 'applied')) {
-      this.lost(actor)
+      this.onLeaseLost(actor)
       return
     }
     const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack))
     this.engine.meter.on?.ended(actor.job, ack, state)
-    this.engine.ends.ended(actor.job, ack.durationMs, state)
+    this.engine.attemptCounts.ended(actor.job, ack.durationMs, state)
     if (this.isObserved(ack.kind, state)) {
       const fields = attemptFields(actor, ack, state)
       logAttempt(this.engine.logger, fields)
-      this.events.ended(ack.kind, fields)
+      this.events.emitAttemptEvents(ack.kind, fields)
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
     this.engine.onFinished(actor.job.id)
     const schedule = originOf(actor.job.metadata)?.schedule
-    if (schedule?.isAwaited === true) this.scheduler.ended(schedule.id)
+    if (schedule?.isAwaited === true) this.scheduler.onRunFinished(schedule.id)
   }
 
   /** Most attempts succeed and have no listener. In that case the event fields are not built. */
@@ -307,19 +315,19 @@ export class Runtime {
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
   }
 
-  private reaped(reaped: Reaped): void {
-    const { kind } = reaped.ack
+  private onReaped(onReaped: Reaped): void {
+    const { kind } = onReaped.ack
     if (kind === 'requeue' || kind === 'release') this.dispatcher.wake()
-    this.unattended.reaped(reaped)
+    this.unattended.reaped(onReaped)
   }
 
-  private lost({ job }: JobActor): void {
+  private onLeaseLost({ job }: JobActor): void {
     this.engine.meter.on?.lost(job)
     this.engine.logger.warn({ job_id: job.id, attempt: job.attempt }, 'a lease was lost; the outcome was not stored')
     this.events.emit('lost', { jobId: job.id, type: job.type, attempt: job.attempt, workerId: this.settings.id })
   }
 
-  private blocked(blockedMs: number): void {
+  private onBlocked(blockedMs: number): void {
     this.dispatcher.claimHealth.recordBlocked(blockedMs)
     this.engine.meter.on?.blocked(blockedMs)
     this.engine.logger.warn(
@@ -329,42 +337,42 @@ export class Runtime {
     this.events.emit('blocked', { blockedMs, workerId: this.settings.id })
   }
 
-  private failed(error: HoldfastError): void {
+  private onCallFailed(error: HoldfastError): void {
     this.engine.warn({ code: error.code, err: error.message }, 'the store call to acknowledge and claim jobs failed')
     this.events.emit('error', error)
   }
 
   /** Number of abandoned handlers that are still running. */
   get lostSlots(): number {
-    return this.slotsLost.count
+    return this.lostSlotTracker.count
   }
 
   /** The pool replaces up to `max(2, concurrency)` abandoned threads or processes. More could exhaust memory. */
-  private get isExhausted(): boolean {
-    return this.slotsLost.heavyCount >= Math.max(2, this.dispatcher.concurrency)
+  private get hasTooManyLostSlots(): boolean {
+    return this.lostSlotTracker.isolatedCount >= Math.max(2, this.dispatcher.concurrency)
   }
 
-  private slotChanged(slot: LostSlot, change: 'lost' | 'recovered'): void {
+  private onSlotChanged(slot: LostSlot, change: 'lost' | 'recovered'): void {
     const { jobId, type, attempt, where } = slot
-    const fields = { job_id: jobId, type, attempt, where, lost_slots: this.slotsLost.count }
+    const fields = { job_id: jobId, type, attempt, where, lost_slots: this.lostSlotTracker.count }
     if (change === 'lost') {
       this.engine.logger.warn(fields, 'a handler could not be stopped; its slot is lost until the handler finishes')
     }
     this.dispatcher.wake()
-    const event = { ...slot, workerId: this.settings.id, lostSlots: this.slotsLost.count }
+    const event = { ...slot, workerId: this.settings.id, lostSlots: this.lostSlotTracker.count }
     this.events.emit(change === 'lost' ? 'slotLost' : 'slotRecovered', event)
   }
 
   /** The error that made the worker stop claiming, or null. */
   get fatal(): HoldfastError | null {
-    if (this.fatalError !== null || !this.isExhausted) return this.fatalError
+    if (this.fatalError !== null || !this.hasTooManyLostSlots) return this.fatalError
     return new HoldfastError(
       'INTERNAL',
-      `${this.slotsLost.heavyCount} handler threads or processes cannot be terminated; restart this process`,
+      `${this.lostSlotTracker.isolatedCount} handler threads or processes cannot be terminated; restart this process`,
     )
   }
 
-  private escalated(cause: unknown): void {
+  private onEscalated(cause: unknown): void {
     const message = 'the worker stopped because an internal component failed repeatedly'
     this.fatalError = new HoldfastError('INTERNAL', message, { cause })
     this.engine.logger.warn({ code: this.fatalError.code, err: message }, 'the worker stopped after a fatal error')
@@ -388,23 +396,23 @@ function newPool(
 interface UntilEmptyOptions {
   readonly dispatcher: Dispatcher
   /** Releases the children of finished jobs and fires due schedules. Returns true if that made any job ready. */
-  readonly release: () => Promise<boolean>
+  readonly makeJobsReady: () => Promise<boolean>
   /** True once the worker is stopping or has failed. */
   readonly isOver: () => boolean
 }
 
 /** Resolves when `runUntilEmpty()` is done. The dispatcher claims nothing afterwards. */
-async function untilEmpty({ dispatcher, release, isOver }: UntilEmptyOptions): Promise<void> {
+async function untilEmpty({ dispatcher, makeJobsReady, isOver }: UntilEmptyOptions): Promise<void> {
   await dispatcher.until(({ isIdle }) => isIdle || isOver())
   while (!isOver()) {
     const { started } = dispatcher.counts
-    const isMore = await release()
-    const answered = dispatcher.counts.answered + (isMore ? 1 : 0)
-    if (isMore) dispatcher.wake()
+    const hasNewJobs = await makeJobsReady()
+    const answered = dispatcher.counts.answered + (hasNewJobs ? 1 : 0)
+    if (hasNewJobs) dispatcher.wake()
     // A notification may have triggered a claim in the meantime. The claimed jobs must run here, because another
     // `runUntilEmpty` may have seen an empty queue and returned.
     await dispatcher.until(({ isIdle, counts }) => (isIdle && counts.answered >= answered) || isOver())
-    if (!isMore && dispatcher.isIdle && dispatcher.counts.started === started) break
+    if (!hasNewJobs && dispatcher.isIdle && dispatcher.counts.started === started) break
   }
   dispatcher.drain()
 }

@@ -12,7 +12,7 @@ import type { WorkerEngine } from './engine.ts'
 import type { WorkerListeners } from './worker-events.ts'
 
 /** The batch is small because job records include their inputs. */
-const READ_AT_ONCE = 20
+const READ_BATCH_SIZE = 20
 
 interface Outcome {
   /** Null if the job was cancelled. */
@@ -30,7 +30,7 @@ export const UNKNOWN_TYPE: Failure = {
 }
 
 /** How each outcome of an expired lease is counted. A requeued job counts as a failed attempt. */
-const AFTER = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
+const OUTCOME_BY_DECISION = { requeue: 'failed', retry: 'failed', dead: 'dlq', cancel: 'cancelled' } as const
 
 export class UnattendedEvents {
   constructor(
@@ -45,14 +45,14 @@ export class UnattendedEvents {
       { job_id: lease.id, owner: lease.workerId, attempt: lease.attempt, outcome: kind },
       'a lease expired',
     )
-    if (kind !== 'release') this.engine.ends.others(AFTER[kind])
+    if (kind !== 'release') this.engine.attemptCounts.others(OUTCOME_BY_DECISION[kind])
     if (kind === 'dead' || kind === 'cancel') this.engine.onFinished(lease.id)
     if (kind === 'dead') void this.emit([lease.id], { dlqCode: ack.code, failure: expiryFailure(lease.workerId) })
   }
 
   /** Reports jobs that were dead-lettered outside an attempt. */
   deadLettered(ids: readonly JobId[], failure: Failure): void {
-    this.engine.ends.others('dlq', ids.length)
+    this.engine.attemptCounts.others('dlq', ids.length)
     for (const id of ids) {
       this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
       this.engine.onFinished(id)
@@ -62,7 +62,7 @@ export class UnattendedEvents {
 
   /** Reports a job that was cancelled because a parent failed. */
   cancelled(id: JobId, failure: Failure): void {
-    this.engine.ends.others('cancelled')
+    this.engine.attemptCounts.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
     this.engine.onFinished(id)
     void this.emit([id], { dlqCode: null, failure })
@@ -75,10 +75,10 @@ export class UnattendedEvents {
   private async emit(ids: readonly JobId[], outcome: Outcome): Promise<void> {
     const event = outcome.dlqCode === null ? 'cancelled' : 'dead'
     if (!this.events.has(event)) return
-    for (let from = 0; from < ids.length; from += READ_AT_ONCE) {
-      const some = ids.slice(from, from + READ_AT_ONCE)
-      const { jobs } = await this.engine.backend.ask('job.get', { ids: some }).catch(() => ({ jobs: [] }))
-      some.forEach((jobId, index) => {
+    for (let start = 0; start < ids.length; start += READ_BATCH_SIZE) {
+      const batch = ids.slice(start, start + READ_BATCH_SIZE)
+      const { jobs } = await this.engine.backend.ask('job.get', { ids: batch }).catch(() => ({ jobs: [] }))
+      batch.forEach((jobId, index) => {
         const job = jobs[index]
         this.events.emit(event, {
           ...outcome,

@@ -88,7 +88,7 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
   }
 
   /** Emits the events for an acknowledged attempt. */
-  ended(kind: Ack['kind'], fields: JobEventFields): void {
+  emitAttemptEvents(kind: Ack['kind'], fields: JobEventFields): void {
     if (kind === 'retry' || kind === 'dead') this.emit('failed', fields)
     switch (fields.state) {
       case 'completed':

@@ -36,7 +36,7 @@ export interface WorkerFacts extends ClaimHealthReading {
   readonly running: number
   readonly lostSlots: number
   /** One sentence for each reason why some job types cannot start. */
-  readonly unloaded: readonly string[]
+  readonly moduleProblems: readonly string[]
   /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
   readonly slowInputWarning: string | null
   readonly isStopping: boolean
@@ -50,7 +50,7 @@ export interface WorkerFacts extends ClaimHealthReading {
 
 export function assessWorkerHealth(facts: WorkerFacts): WorkerHealth {
   const { workerId, slots, running, lostSlots, isStopping, lastClaimMs, failuresInARow, lastError, blockedMs } = facts
-  const problems = problemsOf(facts)
+  const problems = listProblems(facts)
   return {
     workerId,
     ok: problems.length === 0,
@@ -66,26 +66,28 @@ export function assessWorkerHealth(facts: WorkerFacts): WorkerHealth {
   }
 }
 
-function problemsOf(facts: WorkerFacts): readonly string[] {
+function listProblems(facts: WorkerFacts): readonly string[] {
   const { slots, running, isStopping, fatal, leaseSurvivalMs, blockedMs, quietMs, quietMaxMs } = facts
   if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
-  const problems: string[] = [...facts.unloaded]
+  const problems: string[] = [...facts.moduleProblems]
   if (facts.slowInputWarning !== null) problems.push(facts.slowInputWarning)
-  if (facts.failuresInARow > 0) problems.push(failing(facts))
+  if (facts.failuresInARow > 0) problems.push(describeClaimFailures(facts))
   else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
   // A worker without a free slot does not claim, so its inactivity is normal.
   if (!isStopping && running < slots && quietMs !== null && quietMs > quietMaxMs)
-    problems.push(`has a free slot but has not claimed for ${seconds(quietMs)}`)
+    problems.push(`has a free slot but has not claimed for ${formatSeconds(quietMs)}`)
   if (blockedMs >= leaseSurvivalMs)
-    problems.push(`the event loop was blocked for ${seconds(blockedMs)}, long enough for leases to expire`)
+    problems.push(`the event loop was blocked for ${formatSeconds(blockedMs)}, long enough for leases to expire`)
   return problems
 }
 
-function failing({ failuresInARow, lastError, lastClaimMs }: WorkerFacts): string {
-  const times = failuresInARow === 1 ? 'its last claim' : `its last ${failuresInARow} claims`
-  const since =
-    lastClaimMs === null ? 'no claim has succeeded yet' : `the last successful claim was ${seconds(lastClaimMs)} ago`
-  return `${times} failed: ${lastError?.message ?? 'unknown error'} (${since})`
+function describeClaimFailures({ failuresInARow, lastError, lastClaimMs }: WorkerFacts): string {
+  const failedClaims = failuresInARow === 1 ? 'its last claim' : `its last ${failuresInARow} claims`
+  const lastSuccess =
+    lastClaimMs === null
+      ? 'no claim has succeeded yet'
+      : `the last successful claim was ${formatSeconds(lastClaimMs)} ago`
+  return `${failedClaims} failed: ${lastError?.message ?? 'unknown error'} (${lastSuccess})`
 }
 
-const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`
+const formatSeconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`

@@ -53,12 +53,12 @@ export const seenWorkers = (backend: BackendActor): Promise<Reply<'worker.list'>
   backend.ask('worker.list', { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax })
 
 export const infosOf = ({ workers, nowMs }: Reply<'worker.list'>): readonly WorkerInfo[] =>
-  workers.map((worker) => infoOf(worker, nowMs))
+  workers.map((worker) => toWorkerInfo(worker, nowMs))
 
 export const listWorkers = async (backend: BackendActor): Promise<readonly WorkerInfo[]> =>
   infosOf(await seenWorkers(backend))
 
-function infoOf(
+function toWorkerInfo(
   { heartbeatAgoMs, upMs, leaseMs: _leaseMs, steps: _steps, ...worker }: StoredWorker,
   nowMs: number,
 ): WorkerInfo {

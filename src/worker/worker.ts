@@ -11,7 +11,7 @@ import { batchInTopic } from '../definitions/batch-options.ts'
 import type { AppContext, Handler, RetryOption } from '../definitions/job-definition.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { LogRetention, WorkerSettings } from './engine.ts'
-import { parseQueues, type QueueChoice, toRetry } from './queue-options.ts'
+import { parseQueues, parseRetryOption, type QueueChoice } from './queue-options.ts'
 import type { Runtime } from './runtime.ts'
 import type { WorkerEvents } from './worker-events.ts'
 
@@ -135,7 +135,7 @@ export function parseStopDeadline(options: StopOptions): number {
 export function toSettings(
   options: AnyWorkerOptions,
   random: Random,
-  { topics: named, isPassing }: { readonly topics: ReadonlyMap<string, number>; readonly isPassing: boolean },
+  { topics: declaredTopics, isOneShot }: { readonly topics: ReadonlyMap<string, number>; readonly isOneShot: boolean },
 ): WorkerSettings {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument('options', 'expected an object with handlers')
@@ -149,9 +149,9 @@ export function toSettings(
   const handlers = toHandlerMap(options.handlers)
   const { queues, queueRetry } = parseQueues(options, handlers)
   const definedTopics = new Set([...handlers.values()].map(({ contract }) => contract.topic))
-  const topics = queues.filter((queue) => named.has(queue) || definedTopics.has(queue))
+  const topics = queues.filter((queue) => declaredTopics.has(queue) || definedTopics.has(queue))
   for (const { contract, batch } of handlers.values()) {
-    const isInTopic = contract.topic !== undefined || named.has(contract.queue)
+    const isInTopic = contract.topic !== undefined || declaredTopics.has(contract.queue)
     if (batch !== undefined && isInTopic) throw batchInTopic(contract.type, contract.queue)
   }
   const defaultLeaseMs = topics.length > 0 ? DEFAULTS.topicLeaseMs : DEFAULTS.leaseMs
@@ -162,7 +162,7 @@ export function toSettings(
     id: options.id === undefined ? defaultId(random) : parseName(options.id, 'id'),
     queues,
     topics,
-    isPassing,
+    isOneShot,
     concurrency:
       options.concurrency === undefined
         ? DEFAULTS.concurrency
@@ -176,7 +176,7 @@ export function toSettings(
     // A short lease is only useful if its expiry is detected quickly.
     reapMs:
       options.reap === undefined
-        ? Math.min(defaultReapMs, ...[...typeLeases.values()].map((own) => own / 2))
+        ? Math.min(defaultReapMs, ...[...typeLeases.values()].map((typeLeaseMs) => typeLeaseMs / 2))
         : Math.max(LIMITS.pauseMs, parseDuration(options.reap, 'reap')),
     prefetch:
       options.prefetch === undefined
@@ -185,7 +185,7 @@ export function toSettings(
     killGraceMs: options.killGrace === undefined ? DEFAULTS.killGraceMs : parseDuration(options.killGrace, 'killGrace'),
     handlers,
     context: options.context,
-    retry: options.retry === undefined ? null : toRetry(options.retry, 'retry'),
+    retry: options.retry === undefined ? null : parseRetryOption(options.retry, 'retry'),
     queueRetry,
     keepLogs: toLogRetention(options.keepLogs),
     transaction: parseOpenTransaction(options.transaction),
@@ -197,7 +197,7 @@ export function toSettings(
  */
 function toTypeLeases(handlers: ReadonlyMap<string, Handler<unknown>>, leaseMs: number): ReadonlyMap<string, number> {
   const leases = [...handlers].map(([type, { contract }]) => [type, contract.leaseMs ?? leaseMs] as const)
-  return new Map(leases.filter(([, own]) => own !== leaseMs))
+  return new Map(leases.filter(([, typeLeaseMs]) => typeLeaseMs !== leaseMs))
 }
 
 const KEEP_LOGS_OPTIONS = new Set(['lines', 'level'])
@@ -258,12 +258,12 @@ export class Worker {
 
   /** Maximum number of handlers that run concurrently. */
   get concurrency(): number {
-    return this.#runtime.present.concurrency
+    return this.#runtime.currentStatus.concurrency
   }
 
   /** Number of handlers that are running now. A batch counts as one. */
   get activeJobs(): number {
-    return this.#runtime.present.running
+    return this.#runtime.currentStatus.running
   }
 
   /**
@@ -298,7 +298,7 @@ export class Worker {
   }
 
   #requireRunning(): void {
-    if (this.#runtime.present.isStopping) throw new HoldfastError('CLOSED', 'the worker was stopped')
+    if (this.#runtime.currentStatus.isStopping) throw new HoldfastError('CLOSED', 'the worker was stopped')
   }
 
   /**

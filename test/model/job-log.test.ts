@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { pino } from 'pino'
 import { expect, it } from 'vitest'
-import { createJobLog, lowestWanted, type OnLine } from '#dist/src/actors/attempt/job-log.js'
+import { createJobLog, lowestEnabledLevel, type OnLine } from '#dist/src/actors/attempt/job-log.js'
 import type { Logger } from '#dist/src/core/telemetry.js'
 import { loggedLine } from '#dist/src/core/values/log-fields.js'
 
@@ -86,11 +86,11 @@ it('does not serialize a line below the log level', () => {
 it('uses the lowest level that any destination needs', () => {
   const at = (level: string) => pino({ level }, { write: () => undefined })
   expect([
-    lowestWanted(at('warn'), 'info'),
-    lowestWanted(at('warn'), null),
-    lowestWanted(at('debug'), 'error'),
+    lowestEnabledLevel(at('warn'), 'info'),
+    lowestEnabledLevel(at('warn'), null),
+    lowestEnabledLevel(at('debug'), 'error'),
   ]).toEqual([2, 3, 1])
-  expect([lowestWanted(at('silent'), null), lowestWanted(at('silent'), 'fatal')]).toEqual([6, 5])
+  expect([lowestEnabledLevel(at('silent'), null), lowestEnabledLevel(at('silent'), 'fatal')]).toEqual([6, 5])
 })
 
 it('bounds the size of every log line', () => {

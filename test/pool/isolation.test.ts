@@ -91,7 +91,7 @@ describe('a thread that cannot be terminated', () => {
     const changes: string[] = []
     const recovered = gate()
     const lost = new LostSlots((slot, change) => {
-      changes.push(`${change} ${slot.jobId} ${slot.where} ${lost.count} ${lost.heavyCount}`)
+      changes.push(`${change} ${slot.jobId} ${slot.where} ${lost.count} ${lost.isolatedCount}`)
       if (change === 'recovered') recovered.open()
     })
     const pool = await opened({}, { lost, threads: 1 })

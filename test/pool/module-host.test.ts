@@ -21,21 +21,21 @@ class Exhausted extends ModuleHost {
     this.sent.push(run)
   }
 
-  protected end(): null {
+  protected terminate(): null {
     return null
   }
 
-  protected drain(): void {}
+  protected drainMessages(): void {}
 
   protected discard(): void {}
 
-  protected resized(): void {}
+  protected onResized(): void {}
 
-  async endAll(): Promise<void> {}
+  async terminateAll(): Promise<void> {}
 
   answer(): void {
     const [run] = this.sent
-    if (run !== undefined) this.replied(run, [0, 'done'])
+    if (run !== undefined) this.handleReply(run, [0, 'done'])
   }
 }
 
@@ -43,7 +43,7 @@ test('crashes a run for which no thread or process can be created, and frees its
   const { isolation } = task(null)
   const { services } = recorder()
   const host = new Exhausted({
-    ...{ isolation, hrefs: [behaviour.href], slots: 2, timers: systemTimers },
+    ...{ isolation, moduleUrls: [behaviour.href], slots: 2, timers: systemTimers },
     ...{
       lost: new LostSlots(),
       moduleFailures: new ModuleFailures(systemTimers, () => undefined),

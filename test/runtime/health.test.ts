@@ -19,7 +19,7 @@ const sound: WorkerFacts = {
   fatal: null,
   leaseSurvivalMs: 30_000,
   quietMaxMs: 15_000,
-  unloaded: [],
+  moduleProblems: [],
   slowInputWarning: null,
   quietMs: 100,
   lastClaimMs: 100,

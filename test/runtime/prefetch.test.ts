@@ -4,7 +4,7 @@
 import { connect, defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { JobActor } from '#dist/src/actors/attempt/job-actor.js'
-import { ClaimLoad } from '#dist/src/actors/dispatch/claim-request.js'
+import { ClaimSizeLimiter } from '#dist/src/actors/dispatch/claim-request.js'
 import { Prefetch } from '#dist/src/actors/dispatch/prefetch.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { eventually, type Gate, gate } from '../support/event.ts'
@@ -18,25 +18,25 @@ describe('the size of a claim', () => {
     Array.from({ length: count }, (_, n) => ({ id: `a/${n}`, payload: 'x'.repeat(bytes) }) as ClaimedJob)
 
   it('is limited by the lease duration, so large inputs mean fewer jobs', () => {
-    const load = new ClaimLoad(2_000)
+    const load = new ClaimSizeLimiter(2_000)
     expect(load.next(100)).toEqual({ limit: 100, bytes: 8_192_000 })
-    load.answered(jobsOf(8, MB), 100)
+    load.recordReply(jobsOf(8, MB), 100)
     expect(load.next(100)).toEqual({ limit: 8, bytes: 8_192_000 })
-    load.answered(jobsOf(8, 100), 100)
+    load.recordReply(jobsOf(8, 100), 100)
     expect(load.next(100).limit).toBe(100)
   })
 
   it('halves after a slow reply, and warns when a single input is too slow', () => {
-    const load = new ClaimLoad(2_000)
-    load.answered(jobsOf(4, MB), 900)
+    const load = new ClaimSizeLimiter(2_000)
+    load.recordReply(jobsOf(4, MB), 900)
     expect(load.next(100)).toEqual({ limit: 2, bytes: 2 * MB })
-    load.answered(jobsOf(2, MB), 900)
+    load.recordReply(jobsOf(2, MB), 900)
     expect([load.next(100), load.slowInputWarning]).toEqual([{ limit: 1, bytes: MB }, null])
-    load.answered(jobsOf(1, MB), 1_100)
+    load.recordReply(jobsOf(1, MB), 1_100)
     expect(load.slowInputWarning).toMatch(/job a\/0 \(1\.0 MB\) took 1100 ms.*lease of 2000 ms/)
-    load.answered([], 1)
+    load.recordReply([], 1)
     expect(load.slowInputWarning).toBeNull()
-    load.answered(jobsOf(1, MB), 10)
+    load.recordReply(jobsOf(1, MB), 10)
     expect(load.next(100).bytes).toBe(MB)
   })
 })
@@ -44,24 +44,24 @@ describe('the size of a claim', () => {
 describe('the prefetch buffer', () => {
   const prefetchAfter = (durationsMs: readonly number[], limit = 200): Prefetch => {
     const prefetch = new Prefetch(limit)
-    for (const ms of durationsMs) prefetch.record(ms)
+    for (const ms of durationsMs) prefetch.recordDuration(ms)
     return prefetch
   }
 
   it('is empty without measurements, with slow handlers, or when disabled', () => {
-    expect(prefetchAfter([]).extra(10)).toBe(0)
-    expect(prefetchAfter([80]).extra(10)).toBe(0)
-    expect(prefetchAfter([0.01], 0).extra(10)).toBe(0)
+    expect(prefetchAfter([]).targetSize(10)).toBe(0)
+    expect(prefetchAfter([80]).targetSize(10)).toBe(0)
+    expect(prefetchAfter([0.01], 0).targetSize(10)).toBe(0)
   })
 
   it('holds as many jobs as the slots can start in 10 ms, up to the limit', () => {
-    expect(prefetchAfter([1]).extra(10)).toBe(100)
-    expect(prefetchAfter([4]).extra(2)).toBe(5)
-    expect(prefetchAfter([0.001]).extra(10)).toBe(200)
+    expect(prefetchAfter([1]).targetSize(10)).toBe(100)
+    expect(prefetchAfter([4]).targetSize(2)).toBe(5)
+    expect(prefetchAfter([0.001]).targetSize(10)).toBe(200)
   })
 
   it('shrinks soon after handlers become slow', () => {
-    expect(prefetchAfter([0.1, 0.1, 0.1, 60]).extra(10)).toBe(0)
+    expect(prefetchAfter([0.1, 0.1, 0.1, 60]).targetSize(10)).toBe(0)
   })
 
   it('delays the next call until the timer fires or the buffer is half empty', () => {
@@ -70,15 +70,15 @@ describe('the prefetch buffer', () => {
     const prefetch = prefetchAfter([0.1], 10)
     for (let count = 0; count < 6; count += 1) prefetch.add({} as JobActor, 0)
     const told: boolean[] = []
-    const rest = (): void => prefetch.rest(timers, 2, () => told.push(prefetch.isResting))
+    const rest = (): void => prefetch.delayNextCall(timers, 2, () => told.push(prefetch.isDelayingCall))
     rest()
-    expect(prefetch.isResting).toBe(true)
+    expect(prefetch.isDelayingCall).toBe(true)
     due.pop()?.()
     expect(told).toEqual([false])
     rest()
-    expect(prefetch.isResting).toBe(true)
+    expect(prefetch.isDelayingCall).toBe(true)
     prefetch.take()
-    expect(prefetch.isResting).toBe(false)
+    expect(prefetch.isDelayingCall).toBe(false)
   })
 
   it('returns jobs in order, and removes the ones that have waited too long', () => {

@@ -31,7 +31,7 @@ export function recorder(overrides: Partial<ThreadServices> = {}): { services: T
     steps: {
       step: async () => ({ value: null }),
       transaction: async () => ({ value: null }),
-      number: async () => 1,
+      reserveCheckpointNumber: async () => 1,
       ticked: () => undefined,
       unawaited: () => undefined,
       drainSteps: async () => undefined,

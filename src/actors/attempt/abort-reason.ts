@@ -12,18 +12,18 @@ export const timedOut = ({ id, timeoutMs }: ClaimedJob): HoldfastError =>
 
 /**
  * Returns the abort reason and the remaining time of the timeout or the deadline, whichever comes first. Returns null
- * if the attempt has neither. A timeout of 0 means no timeout. `startMs` is added to the timeout, to give a thread
- * time to start.
+ * if the attempt has neither. A timeout of 0 means no timeout. `startupAllowanceMs` is added to the timeout, to give a
+ * thread time to start.
  */
-export function limitOf(
+export function earliestTimeLimit(
   job: ClaimedJob,
-  startMs: number,
+  startupAllowanceMs: number,
   deadlineInMs: number | null,
 ): { readonly reason: HoldfastError; readonly waitMs: number } | null {
   const { timeoutMs } = job
   const hasTimeout = timeoutMs !== null && timeoutMs > 0
   if (!hasTimeout && deadlineInMs === null) return null
-  const timeoutLeftMs = hasTimeout ? timeoutMs + startMs : Number.POSITIVE_INFINITY
+  const timeoutLeftMs = hasTimeout ? timeoutMs + startupAllowanceMs : Number.POSITIVE_INFINITY
   const deadlineLeftMs = deadlineInMs ?? Number.POSITIVE_INFINITY
   const reason = deadlineLeftMs < timeoutLeftMs ? deadlineExceeded(job) : timedOut(job)
   return { reason, waitMs: Math.min(deadlineLeftMs, timeoutLeftMs) }

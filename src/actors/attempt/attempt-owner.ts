@@ -21,8 +21,8 @@ export function leaseEpochOf(job: ClaimedJob): number {
   return Number(job.token.slice(0, job.token.indexOf(':')))
 }
 
-export function leaseLost(job: ClaimedJob, why: string): HoldfastError {
-  return new HoldfastError('LEASE_LOST', `the lease on job ${job.id} was lost: ${why}`, {
+export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
+  return new HoldfastError('LEASE_LOST', `the lease on job ${job.id} was lost: ${reason}`, {
     details: { jobId: job.id, attempt: job.attempt },
   })
 }

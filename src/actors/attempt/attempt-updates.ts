@@ -41,7 +41,7 @@ function newDeferred(): Deferred {
 /** A checkpoint that is not stored yet, and the promise that resolves when it is. */
 interface PendingCheckpoint {
   readonly entry: Checkpoint
-  readonly waiting: Deferred
+  readonly whenStored: Deferred
   /** True if the handler cannot continue until the checkpoint is stored. */
   readonly isUrgent: boolean
 }
@@ -63,20 +63,20 @@ interface Batch {
   readonly steps: readonly PendingCheckpoint[]
   readonly progress: Payload | null
   readonly lines: readonly UpdateLine[]
-  readonly waiting: Deferred | null
+  readonly whenStored: Deferred | null
 }
 
 const RESOLVED = Promise.resolve()
 /** The approximate limit on checkpoint bytes in one write. Many large checkpoints are split across several writes. */
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
-const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], waiting: null }
+const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], whenStored: null }
 
 /** The `UpdateWriter`, as a buffer sees it. */
 export interface UpdateOwner {
   readonly keepLines: number
   /** Called when the buffer has something to write. */
-  changed(updates: AttemptUpdates): void
-  ended(updates: AttemptUpdates): void
+  onBufferChanged(updates: AttemptUpdates): void
+  onBufferClosed(updates: AttemptUpdates): void
   /** Returns false if this attempt has written too recently to write again. */
   mayWrite(updates: AttemptUpdates): boolean
 }
@@ -93,12 +93,12 @@ export class AttemptUpdates {
   private progress: Payload | null = null
   private lines: UpdateLine[] = []
   /** The number of the last log line. The store uses these numbers to ignore resent lines. */
-  private lastNumber = 0
-  private waiting: Deferred | null = null
+  private lastLineNumber = 0
+  private whenStored: Deferred | null = null
   private checkpoints: PendingCheckpoint[] = []
-  private hasFailed = false
+  private hasLastWriteFailed = false
   private inFlight: Batch = EMPTY_BATCH
-  private lost: HoldfastError | null = null
+  private leaseLostError: HoldfastError | null = null
   private hasEnded = false
 
   constructor(lease: LeaseRef, owner: UpdateOwner, onLost: (error: HoldfastError) => void) {
@@ -113,11 +113,11 @@ export class AttemptUpdates {
    * lease is known to be lost.
    */
   report(progress: Payload): Promise<void> {
-    if (this.lost !== null) throw this.lost
+    if (this.leaseLostError !== null) throw this.leaseLostError
     this.progress = progress
-    if (this.waiting === null && this.owner.mayWrite(this)) this.waiting = newDeferred()
-    this.owner.changed(this)
-    return this.waiting?.promise ?? RESOLVED
+    if (this.whenStored === null && this.owner.mayWrite(this)) this.whenStored = newDeferred()
+    this.owner.onBufferChanged(this)
+    return this.whenStored?.promise ?? RESOLVED
   }
 
   /**
@@ -126,84 +126,84 @@ export class AttemptUpdates {
    * already ended.
    */
   record(entry: Checkpoint, isUrgent: boolean): Promise<void> {
-    if (this.lost !== null) return Promise.reject(this.lost)
-    const waiting = newDeferred()
-    if (this.hasEnded) return waiting.promise
-    this.checkpoints.push({ entry, waiting, isUrgent })
-    this.owner.changed(this)
-    return waiting.promise
+    if (this.leaseLostError !== null) return Promise.reject(this.leaseLostError)
+    const whenStored = newDeferred()
+    if (this.hasEnded) return whenStored.promise
+    this.checkpoints.push({ entry, whenStored, isUrgent })
+    this.owner.onBufferChanged(this)
+    return whenStored.promise
   }
 
   /**
    * True if the handler is waiting for the next write. After a failed write, checkpoints wait for the next interval.
    */
   get isUrgent(): boolean {
-    return this.waiting !== null || (!this.hasFailed && this.checkpoints.some(({ isUrgent }) => isUrgent))
+    return this.whenStored !== null || (!this.hasLastWriteFailed && this.checkpoints.some(({ isUrgent }) => isUrgent))
   }
 
   /** Buffers a log line. Only the newest `keepLines` lines are retained. */
   log(text: string): void {
-    if (this.lost !== null || this.hasEnded) return
-    this.lastNumber += 1
-    this.lines.push({ number: this.lastNumber, text })
+    if (this.leaseLostError !== null || this.hasEnded) return
+    this.lastLineNumber += 1
+    this.lines.push({ number: this.lastLineNumber, text })
     // Trimming copies the array, so it is not done for every line.
-    if (this.lines.length >= this.owner.keepLines * 2) this.trim()
-    this.owner.changed(this)
+    if (this.lines.length >= this.owner.keepLines * 2) this.trimLines()
+    this.owner.onBufferChanged(this)
   }
 
-  private trim(): void {
+  private trimLines(): void {
     const { keepLines } = this.owner
     if (this.lines.length > keepLines) this.lines = this.lines.slice(-keepLines)
   }
 
   /**
-   * Removes and returns the next update to write, or null if there is none. The writer then calls `stored`, `refused`
-   * or `failed`.
+   * Removes and returns the next update to write, or null if there is none. The writer then calls `onWriteStored`,
+   * `onWriteRefused` or `onWriteFailed`.
    */
   take(): (LeaseRef & JobUpdate) | null {
-    if (this.hasEnded || this.lost !== null) return null
-    this.trim()
-    const { progress, lines, waiting } = this
+    if (this.hasEnded || this.leaseLostError !== null) return null
+    this.trimLines()
+    const { progress, lines, whenStored } = this
     if (progress === null && lines.length === 0 && this.checkpoints.length === 0) return null
-    const steps = this.takeSteps()
-    this.inFlight = { steps, progress, lines, waiting }
-    this.hasFailed = false
+    const steps = this.takeCheckpoints()
+    this.inFlight = { steps, progress, lines, whenStored }
+    this.hasLastWriteFailed = false
     this.progress = null
     this.lines = []
-    this.waiting = null
+    this.whenStored = null
     const { id, token } = this.lease
-    return { id, token, progress, lines, keepLines: this.owner.keepLines, ...entriesOf(steps) }
+    return { id, token, progress, lines, keepLines: this.owner.keepLines, ...checkpointFields(steps) }
   }
 
-  private takeSteps(): readonly PendingCheckpoint[] {
+  private takeCheckpoints(): readonly PendingCheckpoint[] {
     let bytes = 0
-    const end = this.checkpoints.findIndex(({ entry }, index) => {
+    const firstExcluded = this.checkpoints.findIndex(({ entry }, index) => {
       bytes += entry.value.length
       return index > 0 && bytes > STEP_BYTES_MAX
     })
-    return this.checkpoints.splice(0, end < 0 ? this.checkpoints.length : end)
+    return this.checkpoints.splice(0, firstExcluded < 0 ? this.checkpoints.length : firstExcluded)
   }
 
   /** The store has applied the write in flight. */
-  stored(): void {
-    const { steps, waiting } = this.inFlight
+  onWriteStored(): void {
+    const { steps, whenStored } = this.inFlight
     this.inFlight = EMPTY_BATCH
-    waiting?.resolve()
-    for (const step of steps) step.waiting.resolve()
-    if (this.checkpoints.length > 0 && !this.hasEnded) this.owner.changed(this)
+    whenStored?.resolve()
+    for (const step of steps) step.whenStored.resolve()
+    if (this.checkpoints.length > 0 && !this.hasEnded) this.owner.onBufferChanged(this)
   }
 
   /** The store has rejected the write because the lease is lost. All buffered updates are discarded. */
-  refused(error: HoldfastError): void {
+  onWriteRefused(error: HoldfastError): void {
     // @guard rejected-write-reports-lost-lease
     this.onLost(error)
-    this.lost ??= error
-    this.inFlight.waiting?.reject(error)
-    this.waiting?.reject(error)
-    for (const { waiting } of [...this.inFlight.steps, ...this.checkpoints]) waiting.reject(error)
+    this.leaseLostError ??= error
+    this.inFlight.whenStored?.reject(error)
+    this.whenStored?.reject(error)
+    for (const { whenStored } of [...this.inFlight.steps, ...this.checkpoints]) whenStored.reject(error)
     this.checkpoints = []
     this.inFlight = EMPTY_BATCH
-    this.waiting = null
+    this.whenStored = null
     this.progress = null
     this.lines = []
   }
@@ -212,19 +212,19 @@ export class AttemptUpdates {
    * The write failed and its outcome is unknown. Pending progress promises reject. Unless `isFinal` is set, the updates
    * are buffered again for the next write.
    */
-  failed(error: HoldfastError, isFinal: boolean): void {
-    const { progress, lines, waiting, steps } = this.inFlight
-    waiting?.reject(error)
+  onWriteFailed(error: HoldfastError, isFinal: boolean): void {
+    const { progress, lines, whenStored, steps } = this.inFlight
+    whenStored?.reject(error)
     this.inFlight = EMPTY_BATCH
-    if (isFinal) for (const step of steps) step.waiting.reject(error)
-    if (isFinal || this.hasEnded || this.lost !== null) return
+    if (isFinal) for (const step of steps) step.whenStored.reject(error)
+    if (isFinal || this.hasEnded || this.leaseLostError !== null) return
     this.progress ??= progress
     // @guard failed-job-update-keeps-logs
     this.lines = [...lines, ...this.lines]
-    this.trim()
+    this.trimLines()
     this.checkpoints = [...steps, ...this.checkpoints]
-    this.hasFailed = true
-    this.owner.changed(this)
+    this.hasLastWriteFailed = true
+    this.owner.onBufferChanged(this)
   }
 
   /**
@@ -235,18 +235,18 @@ export class AttemptUpdates {
     // This comes first, because the steps may add their last checkpoints.
     this.steps?.attemptEnded(hasReturned)
     this.hasEnded = true
-    this.owner.ended(this)
-    this.waiting?.resolve()
-    this.waiting = null
-    if (this.lost !== null) return null
+    this.owner.onBufferClosed(this)
+    this.whenStored?.resolve()
+    this.whenStored = null
+    if (this.leaseLostError !== null) return null
     const steps = [...this.inFlight.steps, ...this.checkpoints]
     const { keepLines } = this.owner
     const progress = this.progress ?? this.inFlight.progress
     const lines = [...this.inFlight.lines, ...this.lines].slice(-keepLines)
     if (progress === null && lines.length === 0 && steps.length === 0) return null
-    return { progress, lines, keepLines, ...entriesOf(steps) }
+    return { progress, lines, keepLines, ...checkpointFields(steps) }
   }
 }
 
-const entriesOf = (steps: readonly PendingCheckpoint[]): Pick<JobUpdate, 'steps'> =>
+const checkpointFields = (steps: readonly PendingCheckpoint[]): Pick<JobUpdate, 'steps'> =>
   steps.length === 0 ? {} : { steps: steps.map(({ entry }) => entry) }

@@ -46,7 +46,7 @@ export interface AttemptEnvironment {
   readonly handlers: ReadonlyMap<string, Handler<unknown>>
   readonly pool: PoolActor | null
   /** Tracks the slots whose handlers cannot be stopped. */
-  readonly lost: LostSlots
+  readonly lostSlots: LostSlots
   readonly killGraceMs: number
   readonly payloadBytesMax: number
   readonly retention: Retention
@@ -113,8 +113,8 @@ export async function resolvePolicy(
     const timedOut = (): HoldfastError =>
       new HoldfastError('INVALID_ARGUMENT', `the retry policy did not return within ${POLICY_DEADLINE_MS} ms`)
     const pendingPolicy = callPolicy(inherited, env, { job, failure })
-    const chosen = await withDeadline(pendingPolicy, POLICY_DEADLINE_MS, env.timers, timedOut)
-    return { policy: parseRetryPolicy(chosen, 'retry') }
+    const chosenPolicy = await withDeadline(pendingPolicy, POLICY_DEADLINE_MS, env.timers, timedOut)
+    return { policy: parseRetryPolicy(chosenPolicy, 'retry') }
   } catch (error) {
     const fallback =
       typeof env.defaultRetry === 'function' || env.defaultRetry === null ? DEFAULT_RETRY : env.defaultRetry
@@ -169,9 +169,9 @@ export function ackSuspension(
   suspension: Suspension,
   durationMs: number,
 ): Ack {
-  const released = ackRelease(env, job, durationMs)
-  const { id, token, keepMs } = released
-  return suspension.kind === 'release' ? released : { ...suspension, id, token, durationMs, keepMs }
+  const releaseAck = ackRelease(env, job, durationMs)
+  const { id, token, keepMs } = releaseAck
+  return suspension.kind === 'release' ? releaseAck : { ...suspension, id, token, durationMs, keepMs }
 }
 
 /** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */
@@ -182,7 +182,10 @@ export function withUpdate(ack: Ack | null, update: JobUpdate | null): Ack | nul
 
 const isUnfinished = ({ kind }: Ack): boolean => kind === 'retry' || kind === 'release' || kind === 'wait'
 
-/** Replaces a rate limit delay of zero. A snooze uses no attempt, so the job would otherwise retry in an endless tight loop. */
+/**
+ * Replaces a rate limit delay of zero. A snooze uses no attempt, so the job would otherwise retry in an endless tight
+ * loop.
+ */
 const ZERO_DELAY_PAUSE_MS = 1_000
 
 interface Snoozed {
@@ -200,10 +203,10 @@ async function ackSnooze(
   job: ClaimedJob,
   { scope, delayMs, durationMs }: Snoozed,
 ): Promise<Ack> {
-  const released = ackRelease(env, job, durationMs)
-  if (scope === 'job') return { ...released, delayMs }
+  const releaseAck = ackRelease(env, job, durationMs)
+  if (scope === 'job') return { ...releaseAck, delayMs }
   const forMs = delayMs === 0 ? ZERO_DELAY_PAUSE_MS : delayMs
-  return (await env.pauses.pause(job, scope, forMs)) ? released : { ...released, delayMs: forMs }
+  return (await env.pauses.pause(job, scope, forMs)) ? releaseAck : { ...releaseAck, delayMs: forMs }
 }
 
 /** Builds the ack of a failed attempt. `decideFailure` chooses between retry, dead letter and cancellation. */
@@ -222,8 +225,8 @@ export async function ackFailure(
   const failure =
     resolved.policyError === undefined ? attempt.failure : { ...attempt.failure, policyError: resolved.policyError }
   const maxAttempts = job.retry !== null || job.maxAttemptsFixed ? job.maxAttempts : policy.attempts
-  const budget: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
-  const decision = decideFailure(failure, budget, policy, env.random)
+  const counts: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
+  const decision = decideFailure(failure, counts, policy, env.random)
   const { cancelledMs, deadMs } = retentionOf(env.retention, job)
   switch (decision.next) {
     case 'cancel':

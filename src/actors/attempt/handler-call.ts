@@ -1,6 +1,7 @@
 /**
- * One call of a handler: decodes and validates the input, runs the handler inline or in the pool, then validates and encodes the
- * output. It reports the outcome to its owner, the `JobActor`, and knows nothing about leases, timeouts or acks. It never throws.
+ * One call of a handler: decodes and validates the input, runs the handler inline or in the pool, then validates and
+ * encodes the output. It reports the outcome to its owner, the `JobActor`, and knows nothing about leases, timeouts or
+ * acks. It never throws.
  */
 import { decodeValue } from '../../backends/codec.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
@@ -14,10 +15,10 @@ import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { HandlerContext } from './handler-context.ts'
 import { InlineTransport, jobInfoOf } from './inline-transport.ts'
-import { lowestWanted } from './job-log.ts'
+import { lowestEnabledLevel } from './job-log.ts'
 import { outputToStore, warnLeftOut } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
-import { check, failureOf, isThenable, type Schema } from './user-values.ts'
+import { failureOf, isThenable, type Schema, validateWithSchema } from './user-values.ts'
 
 /** The attempt that a call belongs to. It ignores outcomes that are reported after it is over. */
 export interface CallOwner extends AttemptOwner {
@@ -44,7 +45,7 @@ export class HandlerCall {
   readonly owner: CallOwner
   private readonly handler: Handler<unknown>
   /** Settles when an asynchronous inline handler has finished. */
-  private pending: PromiseLike<unknown> | null = null
+  private inlineResult: PromiseLike<unknown> | null = null
 
   constructor(owner: CallOwner, handler: Handler<unknown>) {
     this.owner = owner
@@ -77,33 +78,46 @@ export class HandlerCall {
     this.thread?.abort({ code, message })
   }
 
-  /** Gives up on a handler that has ignored its abort. A thread is terminated; an inline handler cannot be, so its slot is lost. */
+  /**
+   * Gives up on a handler that has ignored its abort. A thread is terminated; an inline handler cannot be, so its slot
+   * is lost.
+   */
   terminate(reason: HoldfastError): void {
     if (this.thread !== null) {
       this.thread.kill()
       return
     }
     const { id: jobId, type, attempt } = this.owner.job
-    if (isThenable(this.pending)) this.owner.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
+    if (isThenable(this.inlineResult))
+      this.owner.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.inlineResult)
     this.owner.endWithError(reason)
   }
 
-  /** JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones it. */
+  /**
+   * JSON input without a schema is parsed in the handler's thread, so that the main thread neither parses nor clones
+   * it.
+   */
   get isSentEncoded(): boolean {
     const { kind, contract } = this.handler
     const { payload } = this.owner.job
     return kind === 'thread' && contract.input === null && typeof payload === 'string' && payload !== ''
   }
 
-  private validate(schema: Schema, value: unknown, what: 'input' | 'output', onValid: (valid: unknown) => void): void {
+  private validate(
+    schema: Schema,
+    value: unknown,
+    subject: 'input' | 'output',
+    onValid: (valid: unknown) => void,
+  ): void {
     const { owner } = this
     const { type } = owner.job
-    const code = what === 'input' ? 'BAD_PAYLOAD' : 'BAD_OUTPUT'
-    check(schema, value).then(
+    const code = subject === 'input' ? 'BAD_PAYLOAD' : 'BAD_OUTPUT'
+    validateWithSchema(schema, value).then(
       (checked) => {
         if (owner.isOver) return
         if ('value' in checked) onValid(checked.value)
-        else owner.fail({ code, message: `the ${what} does not satisfy the schema of '${type}': ${checked.problem}` })
+        else
+          owner.fail({ code, message: `the ${subject} does not satisfy the schema of '${type}': ${checked.problem}` })
       },
       (error: unknown) => owner.fail({ ...failureOf(error, owner.env.clock), code }),
     )
@@ -119,11 +133,11 @@ export class HandlerCall {
     try {
       const output = callInline(this.owner, handler, input)
       if (isThenable(output)) {
-        this.pending = output.then(
-          (value) => this.returned(value, null),
+        this.inlineResult = output.then(
+          (value) => this.onHandlerReturned(value, null),
           (error: unknown) => this.owner.endWithError(error),
         )
-      } else this.returned(output, null)
+      } else this.onHandlerReturned(output, null)
     } catch (error) {
       this.owner.endWithError(error)
     }
@@ -142,7 +156,7 @@ export class HandlerCall {
       isolation,
       input: isEncoded ? input : toCloneable(input),
       isEncoded,
-      logFrom: lowestWanted(env.logger, storedLogLevel(env)),
+      logFrom: lowestEnabledLevel(env.logger, storedLogLevel(env)),
       startBefore: owner.deadlineInMs === null ? null : sharedMonotonic() + owner.deadlineInMs,
       onStart: job.timeoutMs === null ? null : () => owner.restartTimeout(),
       onSkipped: () => this.abortedWhileLoading(),
@@ -150,32 +164,35 @@ export class HandlerCall {
     }
     this.thread = env.pool.run(task, new AttemptServices(owner))
     void this.thread.outcome.then((outcome) => {
-      if (outcome.kind === 'succeeded') this.returned(outcome.output, outcome.leftOut)
+      if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.leftOut)
       else owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
     })
   }
 
-  /** The thread will not call the handler, so the attempt ends now. The thread still gets the grace period to finish loading. */
+  /**
+   * The thread will not call the handler, so the attempt ends now. The thread still gets the grace period to finish
+   * loading.
+   */
   private abortedWhileLoading(): void {
     const { thread, owner } = this
     if (thread === null || owner.isOver || owner.abortedBy === null) return
     const { timers, killGraceMs } = owner.env
-    const grace = timers.set(() => thread.kill(), killGraceMs, true)
-    void thread.outcome.then(() => timers.clear(grace))
+    const graceTimer = timers.set(() => thread.kill(), killGraceMs, true)
+    void thread.outcome.then(() => timers.clear(graceTimer))
     owner.endWithError(owner.abortedBy)
   }
 
   /** `leftOut` describes the parts of the output that a thread could not send. */
-  protected returned(output: unknown, leftOut: LeftOut | null): void {
+  protected onHandlerReturned(output: unknown, leftOut: LeftOut | null): void {
     const { owner } = this
     if (owner.isOver) return
     const code = owner.abortedBy?.code
     const isTooLate = code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST'
     if (isTooLate) owner.endWithError(owner.abortedBy)
-    else this.accept(output, leftOut)
+    else this.validateOutput(output, leftOut)
   }
 
-  protected accept(output: unknown, leftOut: LeftOut | null): void {
+  protected validateOutput(output: unknown, leftOut: LeftOut | null): void {
     const { owner } = this
     const schema = this.handler.contract.output ?? null
     if (schema === null) this.complete(output, leftOut, false)
@@ -183,7 +200,9 @@ export class HandlerCall {
     else this.validate(schema, output, 'output', (valid) => this.complete(valid, null, true))
   }
 
-  /** An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored. */
+  /**
+   * An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored.
+   */
   private complete(value: unknown, unsent: LeftOut | null, hasSchema: boolean): void {
     const { owner } = this
     const { payload, leftOut } = outputToStore(owner.env, owner.job, { value, leftOut: unsent })

@@ -1,7 +1,7 @@
 /**
- * The `ctx` argument of every handler, whether it runs inline, in a thread or in a process. The context forwards each call to a
- * transport: `inline-transport.ts` on the main thread, `workers/thread-transport.ts` elsewhere. Handler threads load this file, so
- * it must not import the rest of the engine.
+ * The `ctx` argument of every handler, whether it runs inline, in a thread or in a process. The context forwards each
+ * call to a transport: `inline-transport.ts` on the main thread, `workers/thread-transport.ts` elsewhere. Handler
+ * threads load this file, so it must not import the rest of the engine.
  */
 import type { JobId } from '../../core/job.ts'
 import { race } from '../../core/steps/awaited.ts'
@@ -66,13 +66,13 @@ export class HandlerContext implements Context {
     return this.#transport.job.workerId
   }
   get deadlineAt(): Date | null {
-    return dateOf(this.#transport.job.deadlineAt)
+    return toDate(this.#transport.job.deadlineAt)
   }
   get scheduleId(): string | null {
     return this.#transport.job.scheduleId
   }
   get scheduledFor(): Date | null {
-    return dateOf(this.#transport.job.scheduledFor)
+    return toDate(this.#transport.job.scheduledFor)
   }
   get metadata(): Context['metadata'] {
     return this.#transport.job.metadata
@@ -94,13 +94,14 @@ export class HandlerContext implements Context {
     return (value) => rejectOnThrow(() => this.#transport.progress(value))
   }
   get enqueue(): Context['enqueue'] {
-    return (job, input, options) => handled(() => this.#transport.enqueue(job as JobContract | string, input, options))
+    return (job, input, options) =>
+      suppressUnhandledRejection(() => this.#transport.enqueue(job as JobContract | string, input, options))
   }
   get publish(): Context['publish'] {
-    return (...args) => handled(() => this.#transport.publish(...args))
+    return (...args) => suppressUnhandledRejection(() => this.#transport.publish(...args))
   }
   get parents(): Context['parents'] {
-    return () => handled(() => this.#transport.parents())
+    return () => suppressUnhandledRejection(() => this.#transport.parents())
   }
   get step(): Context['step'] {
     return (...args) => rejectOnThrow(() => this.#transport.steps.step(...args)) as Promise<never>
@@ -119,19 +120,19 @@ export class HandlerContext implements Context {
   }
 }
 
-const dateOf = (epochMs: number | null): Date | null => (epochMs === null ? null : new Date(epochMs))
+const toDate = (epochMs: number | null): Date | null => (epochMs === null ? null : new Date(epochMs))
 
 /** Returns the promise of `call` untouched: attaching a listener to a step or a wait would count as awaiting it. */
 function rejectOnThrow<T>(call: () => Promise<T>): Promise<T> {
   try {
     return call()
   } catch (error) {
-    return handled(() => Promise.reject(error))
+    return suppressUnhandledRejection(() => Promise.reject(error))
   }
 }
 
 /** A handler need not await the promise, so its rejection must not be an unhandled one that ends the process. */
-function handled<T>(call: () => Promise<T>): Promise<T> {
+function suppressUnhandledRejection<T>(call: () => Promise<T>): Promise<T> {
   const promise = rejectOnThrow(call)
   promise.catch(() => undefined)
   return promise

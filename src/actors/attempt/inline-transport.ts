@@ -1,6 +1,6 @@
 /**
- * Carries out the `ctx` calls of one attempt on the main thread. Inline handlers call it directly, and the calls of handlers in threads
- * and processes reach it through `thread-services.ts`. Everything costly is created on first use.
+ * Carries out the `ctx` calls of one attempt on the main thread. Inline handlers call it directly, and the calls of
+ * handlers in threads and processes reach it through `thread-services.ts`. Everything costly is created on first use.
  */
 import { encodeValue } from '../../backends/codec.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
@@ -8,7 +8,7 @@ import { requireFunction } from '../../core/steps/misuse.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import type { JobInfo } from '../pool/run-message.ts'
-import { enqueueFrom, insideOf } from '../steps/step-call.ts'
+import { enqueueFrom, runInStep } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { expectedAttempts, storedLogLevel } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
@@ -117,7 +117,7 @@ function createSteps(owner: AttemptOwner): StepTransport {
     step: (name, run, options) => steps.unawaited.step(name, steps.step(name, run, options)),
     transaction(name, run) {
       requireFunction('transaction', name, run)
-      const inside = (call: () => unknown): unknown => insideOf(owner, name, call)
+      const inside = (call: () => unknown): unknown => runInStep(owner, name, call)
       const result = steps.transaction(name, (order, askNumber) =>
         commitStep({ order, askNumber, open, run, inside, clock }),
       )

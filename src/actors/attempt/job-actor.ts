@@ -14,7 +14,7 @@ import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import type { Handler } from '../../definitions/job-definition.ts'
-import { limitOf } from './abort-reason.ts'
+import { earliestTimeLimit } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
   ackFailure,
@@ -82,11 +82,11 @@ export class JobActor implements CallOwner, Member {
   private abortReason: HoldfastError | null = null
   private controller: AbortController | null = null
   private timer: TimerHandle = null
-  /** The timeout or the deadline, whichever comes first. `at` is monotonic. */
-  private limit: { readonly reason: HoldfastError; readonly at: number } | null = null
+  /** The timeout or the deadline, whichever comes first. `expiresAt` is monotonic. */
+  private timeLimit: { readonly reason: HoldfastError; readonly expiresAt: number } | null = null
   private call: HandlerCall | null = null
-  private ranMs: number | null = null
-  private openUpdates: AttemptUpdates | null = null
+  private finalDurationMs: number | null = null
+  private updateBuffer: AttemptUpdates | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
     this.job = job
@@ -113,13 +113,13 @@ export class JobActor implements CallOwner, Member {
 
   /** Created on first use, because most handlers report nothing. */
   get updates(): AttemptUpdates {
-    this.openUpdates ??= this.env.updates.open(this.job.id, this.job.token, (error) => this.abort(error))
-    return this.openUpdates
+    this.updateBuffer ??= this.env.updates.open(this.job.id, this.job.token, (error) => this.abort(error))
+    return this.updateBuffer
   }
 
   /** How long the attempt has been running, or its final duration once it is over. */
   get durationMs(): number {
-    return this.ranMs ?? this.elapsed()
+    return this.finalDurationMs ?? this.elapsedMs()
   }
 
   start(startedAt: number, createCall = singleCall): void {
@@ -146,7 +146,7 @@ export class JobActor implements CallOwner, Member {
     await this.renewIfStalled()
     if (this.isOver) return
     if (delayMs === 0) this.prepare(handler, createCall)
-    else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsed()))
+    else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsedMs()))
   }
 
   private prepare(handler: Handler<unknown>, createCall: CreateCall): void {
@@ -163,15 +163,17 @@ export class JobActor implements CallOwner, Member {
   begin(): boolean {
     if (this.isOver) return false
     // The timer is late if earlier work has blocked the event loop.
-    if (this.limit !== null && this.env.clock.monotonic() >= this.limit.at) {
-      this.abort(this.limit.reason)
+    if (this.timeLimit !== null && this.env.clock.monotonic() >= this.timeLimit.expiresAt) {
+      this.abort(this.timeLimit.reason)
       return false
     }
     this.phase = 'running'
     return true
   }
 
-  /** Releases the job without using an attempt if its input is still being validated, so that its handler is not called. */
+  /**
+   * Releases the job without using an attempt if its input is still being validated, so that its handler is not called.
+   */
   releaseIfValidating(): void {
     if (this.phase === 'validating' && !this.isOver) this.end(ackRelease(this.env, this.job, null))
   }
@@ -189,16 +191,16 @@ export class JobActor implements CallOwner, Member {
    * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
    */
   abort(reason: HoldfastError, suspension?: Suspension): void {
-    const isFirst = this.abortReason === null
+    const isFirstAbort = this.abortReason === null
     // Only a lost lease or a suspension replaces an earlier abort reason.
-    const takesEffect = isFirst || reason.code === 'LEASE_LOST' || suspension !== undefined
+    const takesEffect = isFirstAbort || reason.code === 'LEASE_LOST' || suspension !== undefined
     if (this.isOver || !takesEffect) return
     this.abortReason = reason
     if (suspension !== undefined) {
-      this.end(ackSuspension(this.env, this.job, suspension, this.elapsed()))
+      this.end(ackSuspension(this.env, this.job, suspension, this.elapsedMs()))
       this.controller?.abort(reason)
       // A thread accepts only one abort reason, so a thread that was already aborted has to be killed.
-      if (isFirst) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
+      if (isFirstAbort) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
       else this.call?.thread?.kill()
       return
     }
@@ -223,11 +225,11 @@ export class JobActor implements CallOwner, Member {
   }
 
   /**
-   * Starts the timer for the timeout or deadline. The timeout counts from the start of the handler, and `startMs` is
-   * the extra time that a thread gets to reach it.
+   * Starts the timer for the timeout or deadline. The timeout counts from the start of the handler, and
+   * `startupAllowanceMs` is the extra time that a thread gets to reach it.
    */
-  private armTimeout(startMs: number): void {
-    const limit = limitOf(this.job, startMs, this.deadlineInMs)
+  private armTimeout(startupAllowanceMs: number): void {
+    const limit = earliestTimeLimit(this.job, startupAllowanceMs, this.deadlineInMs)
     if (limit === null || this.isOver || this.abortReason !== null) return
     const { reason, waitMs } = limit
     this.env.timers.clear(this.timer)
@@ -236,23 +238,23 @@ export class JobActor implements CallOwner, Member {
       this.endWithError(reason)
       return
     }
-    const at = this.env.clock.monotonic() + waitMs
-    this.limit = { reason, at }
+    const expiresAt = this.env.clock.monotonic() + waitMs
+    this.timeLimit = { reason, expiresAt }
     this.timer = this.env.timers.set(() => this.abort(reason), waitMs)
-    this.hooks.keeper.limit(this, at + this.env.killGraceMs)
+    this.hooks.keeper.limit(this, expiresAt + this.env.killGraceMs)
   }
 
   complete(output: Payload | null): void {
-    if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsed() }))
+    if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsedMs() }))
   }
 
   /** Lets running steps finish first, so that their results are stored. An aborted attempt does not wait for them. */
   endWithError(error: unknown): void {
     if (this.isOver) return
     const failure = failureOf(error, this.env.clock)
-    const steps = this.abortReason === null ? (this.openUpdates?.steps?.drainSteps(failure) ?? null) : null
-    if (steps === null) this.endWithFailure(failure)
-    else void steps.then(() => this.endWithFailure(failure))
+    const stepsDrained = this.abortReason === null ? (this.updateBuffer?.steps?.drainSteps(failure) ?? null) : null
+    if (stepsDrained === null) this.endWithFailure(failure)
+    else void stepsDrained.then(() => this.endWithFailure(failure))
   }
 
   /** Ends an unsuccessful attempt. If it was aborted, the abort reason takes precedence over the handler's error. */
@@ -261,12 +263,12 @@ export class JobActor implements CallOwner, Member {
     const reason = this.abortReason
     // A timeout or shutdown that only cut off the remaining steps must not hide the error that the handler had thrown.
     const isCutOff = reason?.code === 'TIMEOUT' || reason?.code === 'SHUTTING_DOWN'
-    const thrown = isCutOff ? (this.openUpdates?.steps?.failure ?? null) : null
+    const handlerFailure = isCutOff ? (this.updateBuffer?.steps?.failure ?? null) : null
     // A shutdown, or a handler module that did not load, is not the job's fault. Both release the job.
     const shouldRelease = reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN'
     if (reason?.code === 'LEASE_LOST') this.end(null)
-    else if (thrown !== null) this.fail(thrown)
-    else if (shouldRelease) this.end(ackRelease(this.env, this.job, this.elapsed()))
+    else if (handlerFailure !== null) this.fail(handlerFailure)
+    else if (shouldRelease) this.end(ackRelease(this.env, this.job, this.elapsedMs()))
     else if (reason === null) this.fail(failure)
     else this.fail({ code: reason.code === 'JOB_CANCELLED' ? 'CANCELLED' : reason.code, message: reason.message })
   }
@@ -274,10 +276,10 @@ export class JobActor implements CallOwner, Member {
   fail(failure: Failure): void {
     if (this.isOver) return
     this.isOver = true
-    this.ranMs = this.elapsed()
+    this.finalDurationMs = this.elapsedMs()
     this.env.timers.clear(this.timer)
-    ackFailure(this.env, this.job, { failure, durationMs: this.ranMs }).then(
-      (ack) => this.hooks.onOver(this, withUpdate(ack, this.openUpdates?.end() ?? null)),
+    ackFailure(this.env, this.job, { failure, durationMs: this.finalDurationMs }).then(
+      (ack) => this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end() ?? null)),
       (error: unknown) => {
         this.env.logger.error({ err: error, job_id: this.job.id }, 'could not determine the outcome of an attempt')
         this.hooks.onOver(this, null)
@@ -287,12 +289,12 @@ export class JobActor implements CallOwner, Member {
 
   private end(ack: Ack | null): void {
     this.isOver = true
-    this.ranMs = ack?.durationMs ?? this.elapsed()
+    this.finalDurationMs = ack?.durationMs ?? this.elapsedMs()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withUpdate(ack, this.openUpdates?.end(ack?.kind === 'complete') ?? null))
+    this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
   }
 
-  private elapsed(): number {
+  private elapsedMs(): number {
     return this.env.clock.monotonic() - this.startedAt
   }
 }

@@ -16,41 +16,41 @@ const levelIndex = (level: LogLevel | null): number => (level === null ? LOG_LEV
 
 /** `level` is the lowest level to store, or null to store nothing. */
 export function createJobLog(child: Logger, level: LogLevel | null, onLine: OnLine): JobLogger {
-  return storing(child, { from: levelIndex(level), onLine, bindings: {} })
+  return createStoringLogger(child, { storeFromLevel: levelIndex(level), onLine, bindings: {} })
 }
 
 /** Returns the index in `LOG_LEVELS` of the lowest level that is either logged or stored. */
-export function lowestWanted(logger: Logger, stored: LogLevel | null): number {
-  const storedFrom = levelIndex(stored)
+export function lowestEnabledLevel(logger: Logger, storedLevel: LogLevel | null): number {
+  const storedFrom = levelIndex(storedLevel)
   const lowest = LOG_LEVELS.findIndex((level, index) => index >= storedFrom || logger.isLevelEnabled(level))
   return lowest < 0 ? storedFrom : lowest
 }
 
-interface Storing {
+interface StoreOptions {
   /** The index in `LOG_LEVELS` of the lowest level to store. */
-  readonly from: number
+  readonly storeFromLevel: number
   readonly onLine: OnLine
   /** The bindings of child loggers that the handler has created, as plain data. */
   readonly bindings: Readonly<Record<string, unknown>>
 }
 
-function storing(child: Logger, how: Storing): JobLogger {
-  const { from, onLine, bindings } = how
-  const store = Object.keys(bindings).length > 0 ? boundTo(bindings, onLine) : onLine
-  const own = Object.fromEntries(
+function createStoringLogger(child: Logger, options: StoreOptions): JobLogger {
+  const { storeFromLevel, onLine, bindings } = options
+  const store = Object.keys(bindings).length > 0 ? withBindings(bindings, onLine) : onLine
+  const levelMethods = Object.fromEntries(
     LOG_LEVELS.map((level, index) => [
       level,
       (...args: readonly unknown[]): void => {
-        ignoreErrors(() => write(child, level, args))
-        if (index >= from) ignoreErrors(() => store(level, args[0], args[1]))
+        ignoreErrors(() => writeToLogger(child, level, args))
+        if (index >= storeFromLevel) ignoreErrors(() => store(level, args[0], args[1]))
       },
     ]),
   )
   // The other members of the logger are inherited unchanged.
-  return Object.assign(Object.create(child), own, {
-    child: (more: unknown, ...rest: []) => {
-      const fields = loggedFields(more)
-      return storing(child.child(fields, ...rest), { ...how, bindings: { ...bindings, ...fields } })
+  return Object.assign(Object.create(child), levelMethods, {
+    child: (extra: unknown, ...rest: []) => {
+      const fields = loggedFields(extra)
+      return createStoringLogger(child.child(fields, ...rest), { ...options, bindings: { ...bindings, ...fields } })
     },
   }) as JobLogger
 }
@@ -64,12 +64,12 @@ function ignoreErrors(work: () => void): void {
 }
 
 /** Arguments after the message fill its placeholders, such as `%s`. */
-function write(child: Logger, level: LogLevel, [first, second, ...rest]: readonly unknown[]): void {
+function writeToLogger(child: Logger, level: LogLevel, [first, second, ...rest]: readonly unknown[]): void {
   if (!child.isLevelEnabled(level)) return
   const log = child[level].bind(child) as (...args: unknown[]) => void
   if (typeof first === 'string') {
-    const more = second === undefined && rest.length === 0 ? [] : [second, ...rest].map(loggedValue)
-    log(loggedText(first), ...more)
+    const extra = second === undefined && rest.length === 0 ? [] : [second, ...rest].map(loggedValue)
+    log(loggedText(first), ...extra)
     return
   }
   const { fields, message } = loggedLine(first, second)
@@ -78,8 +78,8 @@ function write(child: Logger, level: LogLevel, [first, second, ...rest]: readonl
 }
 
 /** Wraps `onLine` so that every line includes the bindings. */
-const boundTo =
-  (bindings: Storing['bindings'], onLine: OnLine): OnLine =>
+const withBindings =
+  (bindings: StoreOptions['bindings'], onLine: OnLine): OnLine =>
   (level, first, second) => {
     const { fields, message } = loggedLine(first, second)
     onLine(level, { ...bindings, ...fields }, message)

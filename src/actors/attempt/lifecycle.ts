@@ -19,7 +19,7 @@ export interface Lifecycle {
   send(event: JobEventType): JobState
 }
 
-const EVENT_OF = {
+const EVENT_BY_ACK_KIND = {
   complete: 'complete',
   retry: 'retry',
   dead: 'die',
@@ -31,9 +31,9 @@ const EVENT_OF = {
 
 /** Returns the lifecycle event that corresponds to an ack. */
 export const eventOf = (ack: Ack): JobEventType =>
-  ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : EVENT_OF[ack.kind]
+  ack.kind === 'release' && ack.delayMs !== undefined ? 'wait' : EVENT_BY_ACK_KIND[ack.kind]
 
-function illegal(state: JobState, event: JobEventType, id: string): HoldfastError {
+function illegalTransition(state: JobState, event: JobEventType, id: string): HoldfastError {
   return new HoldfastError('INTERNAL', `illegal transition '${event}' from state '${state}'`, { details: { id } })
 }
 
@@ -48,7 +48,7 @@ class TableLifecycle implements Lifecycle {
 
   send(event: JobEventType): JobState {
     const next = nextState(this.state, event)
-    if (next === null) throw illegal(this.state, event, this.id)
+    if (next === null) throw illegalTransition(this.state, event, this.id)
     this.state = next
     return next
   }
@@ -74,7 +74,7 @@ class MachineLifecycle implements Lifecycle {
 
   send(event: JobEventType): JobState {
     const before = this.state
-    if (!this.actor.getSnapshot().can({ type: event })) throw illegal(before, event, this.id)
+    if (!this.actor.getSnapshot().can({ type: event })) throw illegalTransition(before, event, this.id)
     this.actor.send({ type: event })
     return this.state
   }

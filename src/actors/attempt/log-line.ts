@@ -9,7 +9,7 @@ import { boundedBytes, toPlain } from '../../core/values/plain-data.ts'
 
 const LINE_BYTES_MAX = 2_048
 const MESSAGE_BYTES_MAX = 1_024
-const FIELDS = { depth: 4, parts: 100, chars: 512 }
+const FIELD_LIMITS = { depth: 4, parts: 100, chars: 512 }
 const STACK_LINES_MAX = 6
 
 export interface LineSource {
@@ -23,16 +23,18 @@ export interface LineSource {
 
 /** Returns the JSON text to store. */
 export function lineText({ at, level, attempt, fields, message }: LineSource): string {
-  const head = { at, level, attempt }
+  const header = { at, level, attempt }
   const { rawFields, defaultMessage } = splitFirstArgument(fields)
-  const logged = message ?? defaultMessage()
-  const whole = typeof logged === 'string' ? logged : shownValue(logged)
-  const msg = boundedBytes(whole, MESSAGE_BYTES_MAX)
-  const kept = asRecord(toPlain(rawFields, FIELDS, shownError))
-  const text = JSON.stringify({ ...head, msg, fields: kept })
+  const rawMessage = message ?? defaultMessage()
+  const fullMessage = typeof rawMessage === 'string' ? rawMessage : formatValue(rawMessage)
+  const msg = boundedBytes(fullMessage, MESSAGE_BYTES_MAX)
+  const retainedFields = asRecord(toPlain(rawFields, FIELD_LIMITS, summarizeError))
+  const text = JSON.stringify({ ...header, msg, fields: retainedFields })
   // The length is checked first, so that a long message is never scanned.
-  const isCut = whole.length > MESSAGE_BYTES_MAX || msg !== whole.toWellFormed()
-  return fits(text) && !isCut ? text : shortened({ ...head, msg }, Object.entries(kept))
+  const isMessageTruncated = fullMessage.length > MESSAGE_BYTES_MAX || msg !== fullMessage.toWellFormed()
+  return fitsLineLimit(text) && !isMessageTruncated
+    ? text
+    : truncateLine({ ...header, msg }, Object.entries(retainedFields))
 }
 
 /** The first argument of a log call is an error, an object of fields, or the message. */
@@ -43,29 +45,31 @@ function splitFirstArgument(first: unknown): { rawFields: unknown; defaultMessag
 }
 
 /** Formats a message that is not a string. */
-function shownValue(value: unknown): string {
-  const plain = toPlain(value, FIELDS, shownError)
+function formatValue(value: unknown): string {
+  const plain = toPlain(value, FIELD_LIMITS, summarizeError)
   return typeof plain === 'object' ? JSON.stringify(plain) : String(plain ?? '')
 }
 
 /** A UTF-16 code unit takes at most three bytes in UTF-8, so short lines need no exact count. */
-const fits = (text: string): boolean => text.length * 3 <= LINE_BYTES_MAX || Buffer.byteLength(text) <= LINE_BYTES_MAX
+const fitsLineLimit = (text: string): boolean =>
+  text.length * 3 <= LINE_BYTES_MAX || Buffer.byteLength(text) <= LINE_BYTES_MAX
 
 /** Keeps as many fields as fit, in their original order. */
-function shortened(head: object, entries: readonly (readonly [string, unknown])[]): string {
-  const kept: (readonly [string, unknown])[] = []
-  const textOf = (): string => JSON.stringify({ ...head, fields: Object.fromEntries(kept), truncated: true })
+function truncateLine(header: object, entries: readonly (readonly [string, unknown])[]): string {
+  const retainedFields: (readonly [string, unknown])[] = []
+  const serialize = (): string =>
+    JSON.stringify({ ...header, fields: Object.fromEntries(retainedFields), truncated: true })
   for (const entry of entries) {
-    kept.push(entry)
-    if (!fits(textOf())) kept.pop()
+    retainedFields.push(entry)
+    if (!fitsLineLimit(serialize())) retainedFields.pop()
   }
-  const text = textOf()
+  const text = serialize()
   // The message alone can be too long, because a control character takes six bytes in JSON.
-  return fits(text) ? text : JSON.stringify({ ...head, msg: '[too long]', fields: {}, truncated: true })
+  return fitsLineLimit(text) ? text : JSON.stringify({ ...header, msg: '[too long]', fields: {}, truncated: true })
 }
 
-function shownError(error: Error): unknown {
+function summarizeError(error: Error): unknown {
   const { name, code, message, stack } = toFailure(error)
-  const short = stack?.split('\n', STACK_LINES_MAX + 1).join('\n')
-  return { name, code, message, ...(short === undefined ? {} : { stack: short }) }
+  const shortStack = stack?.split('\n', STACK_LINES_MAX + 1).join('\n')
+  return { name, code, message, ...(shortStack === undefined ? {} : { stack: shortStack }) }
 }

@@ -30,7 +30,9 @@ function encodeOutput(env: AttemptEnvironment, returned: Salvaged): StoredOutput
   try {
     return encode(returned, env.payloadBytesMax)
   } catch (error) {
-    return isHoldfastError(error) && error.code === 'PAYLOAD_TOO_LARGE' ? none(error) : encodeSalvaged(env, returned)
+    return isHoldfastError(error) && error.code === 'PAYLOAD_TOO_LARGE'
+      ? unstorableOutput(error)
+      : encodeSalvaged(env, returned)
   }
 }
 
@@ -40,7 +42,7 @@ function encodeSalvaged(env: AttemptEnvironment, { value }: Salvaged): StoredOut
   try {
     return encode(salvaged, env.payloadBytesMax)
   } catch (error) {
-    return none(error)
+    return unstorableOutput(error)
   }
 }
 
@@ -49,7 +51,7 @@ const encode = ({ value, leftOut }: Salvaged, bytesMax: number): StoredOutput =>
   leftOut,
 })
 
-const none = (error: unknown): StoredOutput => ({
+const unstorableOutput = (error: unknown): StoredOutput => ({
   payload: null,
   leftOut: { why: toFailure(error).message, isAll: true },
 })

@@ -37,13 +37,13 @@ export class RateLimitPauses {
    */
   async pause({ queue, concurrencyKey }: ClaimedJob, scope: 'key' | 'queue', forMs: number): Promise<boolean> {
     const key = scope === 'key' ? concurrencyKey : undefined
-    const name = JSON.stringify([queue, key])
-    for (let call = this.#inFlight.get(name); call !== undefined; call = this.#inFlight.get(name)) {
+    const targetId = JSON.stringify([queue, key])
+    for (let call = this.#inFlight.get(targetId); call !== undefined; call = this.#inFlight.get(targetId)) {
       const isStored = await call.isStored
       if (!isStored || call.forMs >= forMs) return isStored
     }
-    const isStored = this.#tryToStore({ queue, key }, forMs).finally(() => this.#inFlight.delete(name))
-    this.#inFlight.set(name, { forMs, isStored })
+    const isStored = this.#tryToStore({ queue, key }, forMs).finally(() => this.#inFlight.delete(targetId))
+    this.#inFlight.set(targetId, { forMs, isStored })
     return await isStored
   }
 

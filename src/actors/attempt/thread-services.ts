@@ -1,4 +1,7 @@
-/** Serves the `ctx` calls that arrive from a handler thread or process. It unpacks each call and passes it to the inline transport. */
+/**
+ * Serves the `ctx` calls that arrive from a handler thread or process. It unpacks each call and passes it to the inline
+ * transport.
+ */
 import type { ThreadEnqueue } from '../../../workers/handler-protocol.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
@@ -39,8 +42,8 @@ export class AttemptServices implements ThreadServices {
   }
 
   publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown> {
-    const given = (fromCloneable(options) as PublishOptions | null) ?? undefined
-    return this.#inSpan(() => this.#inline.publish(stream, type, value, given))
+    const publishOptions = (fromCloneable(options) as PublishOptions | null) ?? undefined
+    return this.#inSpan(() => this.#inline.publish(stream, type, value, publishOptions))
   }
 
   async parents(): Promise<unknown> {
@@ -48,8 +51,8 @@ export class AttemptServices implements ThreadServices {
   }
 
   log(level: string, fields: object, message: string | undefined): void {
-    const known = LOG_LEVELS.find((each) => each === level) ?? 'info'
-    this.#owner.env.inContext(() => this.#inline.log[known](fields, message))
+    const validLevel = LOG_LEVELS.find((each) => each === level) ?? 'info'
+    this.#owner.env.inContext(() => this.#inline.log[validLevel](fields, message))
   }
 
   #inSpan<T>(call: () => T): T {

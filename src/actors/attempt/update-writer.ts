@@ -30,7 +30,7 @@ export interface UpdateWriterOptions {
 export class UpdateWriter implements UpdateOwner {
   readonly keepLines: number
   private readonly options: UpdateWriterOptions
-  private readonly changes = new Set<AttemptUpdates>()
+  private readonly changedBuffers = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
   private isArmed = false
   private isWriteDeferred = false
@@ -50,17 +50,17 @@ export class UpdateWriter implements UpdateOwner {
     return this.options.clock.monotonic() - writtenAt >= INTERVAL_MS
   }
 
-  changed(updates: AttemptUpdates): void {
-    if (!this.changes.has(updates)) {
+  onBufferChanged(updates: AttemptUpdates): void {
+    if (!this.changedBuffers.has(updates)) {
       updates.changedAt = this.options.clock.monotonic()
-      this.changes.add(updates)
+      this.changedBuffers.add(updates)
     }
     if (updates.isUrgent) this.writeSoon()
-    else this.arm()
+    else this.armTimer()
   }
 
-  ended(updates: AttemptUpdates): void {
-    this.changes.delete(updates)
+  onBufferClosed(updates: AttemptUpdates): void {
+    this.changedBuffers.delete(updates)
   }
 
   stop(): void {
@@ -78,11 +78,11 @@ export class UpdateWriter implements UpdateOwner {
   }
 
   /** Sets the timer for the oldest pending update. */
-  private arm(): void {
-    const [first] = this.changes
-    if (this.isArmed || this.isWriting || first === undefined) return
+  private armTimer(): void {
+    const [oldest] = this.changedBuffers
+    if (this.isArmed || this.isWriting || oldest === undefined) return
     this.isArmed = true
-    const waitMs = first.changedAt + INTERVAL_MS - this.options.clock.monotonic()
+    const waitMs = oldest.changedAt + INTERVAL_MS - this.options.clock.monotonic()
     this.timer = this.options.timers.set(
       () => {
         this.isArmed = false
@@ -104,56 +104,56 @@ export class UpdateWriter implements UpdateOwner {
   private write(): void {
     if (this.isWriting) return
     const now = this.options.clock.monotonic()
-    const writing: AttemptUpdates[] = []
+    const buffers: AttemptUpdates[] = []
     const batch: (LeaseRef & JobUpdate)[] = []
     let stepBytes = 0
-    for (const each of this.changes) {
+    for (const buffer of this.changedBuffers) {
       if (batch.length >= UPDATES_MAX || stepBytes > STEP_BYTES_MAX) break
-      if (!this.isReady(each, now)) continue
-      this.changes.delete(each)
-      const update = each.take()
+      if (!this.isReady(buffer, now)) continue
+      this.changedBuffers.delete(buffer)
+      const update = buffer.take()
       if (update === null) continue
-      each.writtenAt = now
-      writing.push(each)
+      buffer.writtenAt = now
+      buffers.push(buffer)
       batch.push(update)
       for (const { value } of update.steps ?? []) stepBytes += value.length
     }
     if (batch.length === 0) {
-      this.arm()
+      this.armTimer()
       return
     }
     this.isWriting = true
     this.options.backend.ask('job.update', { updates: batch }).then(
-      ({ ackResults }) => this.written(writing, ackResults),
-      (error: HoldfastError) => this.failed(writing, error),
+      ({ ackResults }) => this.onWritten(buffers, ackResults),
+      (error: HoldfastError) => this.onWriteFailed(buffers, error),
     )
   }
 
-  private written(writing: readonly AttemptUpdates[], ackResults: readonly AckResult[]): void {
-    writing.forEach((updates, index) => {
-      if (ackResults[index] === 'applied') updates.stored()
-      else updates.refused(leaseLostError(updates.lease.id))
+  private onWritten(buffers: readonly AttemptUpdates[], ackResults: readonly AckResult[]): void {
+    buffers.forEach((updates, index) => {
+      if (ackResults[index] === 'applied') updates.onWriteStored()
+      else updates.onWriteRefused(leaseLostError(updates.lease.id))
     })
-    this.next()
+    this.scheduleNextWrite()
   }
 
-  private failed(writing: readonly AttemptUpdates[], error: HoldfastError): void {
+  private onWriteFailed(buffers: readonly AttemptUpdates[], error: HoldfastError): void {
     const isFinal = !error.retryable
     this.isWriting = false
-    for (const updates of writing) updates.failed(error, isFinal)
+    for (const updates of buffers) updates.onWriteFailed(error, isFinal)
     if (error.code === 'CLOSED') return
     this.options.warn({ code: error.code, err: error.message }, 'progress and log lines of jobs could not be stored')
-    this.next()
+    this.scheduleNextWrite()
   }
 
-  private next(): void {
+  private scheduleNextWrite(): void {
     this.isWriting = false
-    for (const updates of this.changes) {
+    for (const updates of this.changedBuffers) {
       if (!updates.isUrgent) continue
       this.writeSoon()
       return
     }
-    this.arm()
+    this.armTimer()
   }
 }
 

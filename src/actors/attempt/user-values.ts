@@ -16,7 +16,7 @@ export const failureOf = (thrown: unknown, clock: Clock): Failure =>
   toFailure(thrown, (delay) => retryDelay(delay, clock))
 
 /** Validates a value against a schema. Rejects if the schema throws or returns a malformed result. */
-export async function check(
+export async function validateWithSchema(
   schema: Schema,
   value: unknown,
 ): Promise<{ readonly value: unknown } | { readonly problem: string }> {

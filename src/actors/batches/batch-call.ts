@@ -14,7 +14,7 @@ import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import type { AttemptUpdates } from '../attempt/attempt-updates.ts'
 import { HandlerContext } from '../attempt/handler-context.ts'
 import { jobInfoOf } from '../attempt/inline-transport.ts'
-import { lowestWanted } from '../attempt/job-log.ts'
+import { lowestEnabledLevel } from '../attempt/job-log.ts'
 import { AttemptServices } from '../attempt/thread-services.ts'
 import { failureOf } from '../attempt/user-values.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
@@ -80,7 +80,7 @@ export class BatchCall implements AttemptOwner {
       return
     }
     const { id: jobId, type, attempt } = this.job
-    this.env.lost.add({ jobId, type, attempt, where: 'inline' }, this.pending)
+    this.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.pending)
     this.finish({ marks: [], thrown: failureOf(reason, this.env.clock) })
   }
 
@@ -102,7 +102,7 @@ export class BatchCall implements AttemptOwner {
       isolation,
       input: members.map(messageOf),
       isBatch: true,
-      logFrom: lowestWanted(env.logger, storedLogLevel(env)),
+      logFrom: lowestEnabledLevel(env.logger, storedLogLevel(env)),
       startBefore: null,
       onStart: this.job.timeoutMs === null ? null : restartTimeouts,
       job: jobInfoOf(this),

@@ -45,25 +45,25 @@ interface UnusedParent {
 }
 
 /** A child is dead-lettered after its parent has been missing for this long. */
-const LOST_AFTER_MS = 60_000
+const PARENT_LOST_AFTER_MS = 60_000
 /** A child that is registered with a parent but still not stored after this time is assumed never to be stored. */
-const UNSTORED_MS = 600_000
+const CHILD_STORE_TIMEOUT_MS = 600_000
 /** The maximum number of entries of each kind in one `dependency.due` reply. */
-const LIMIT = 100
+const DUE_ENTRIES_MAX = 100
 /** The approximate number of children to notify or confirm per call. A batch takes the store a few milliseconds. */
 const BATCH_SIZE = 500
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
   /** Dependencies of newly stored children, whose parents may have finished already. */
-  #toCheck: Dependency[] = []
+  #uncheckedDependencies: Dependency[] = []
   #unregistered: Dependency[] = []
   /** Finished parents whose children still have to be notified. */
   #finishedParents: FinishedParent[] = []
   /** Notifications that were sent, and that the next `dependency.due` call confirms to the store. */
   #notified: Notified[] = []
   /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
-  #forget: readonly UnusedParent[] = []
+  #unusedParents: readonly UnusedParent[] = []
   #isDue = false
   #round: Promise<void> | null = null
 
@@ -76,31 +76,31 @@ export class DependencyResolver {
     const withChildren = parents.filter(({ children }) => children.length > 0)
     if (withChildren.length === 0) return
     this.#finishedParents.push(...withChildren)
-    void this.#start()
+    void this.#startRound()
   }
 
   /** Checks the parents of newly stored children, because a parent may have finished since the child was registered. */
   checkParents(dependencies: readonly Dependency[]): void {
     if (dependencies.length === 0) return
-    this.#toCheck.push(...dependencies)
-    void this.#start()
+    this.#uncheckedDependencies.push(...dependencies)
+    void this.#startRound()
   }
 
   /** Registers children that were stored without being registered with their parents. */
   register(dependencies: readonly Dependency[]): void {
     this.#unregistered.push(...dependencies)
-    void this.#start()
+    void this.#startRound()
   }
 
   /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
   deliver(dependencies: readonly Dependency[]): Promise<void> {
-    return this.#check(dependencies)
+    return this.#notifyIfFinished(dependencies)
   }
 
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
   processDue(): Promise<void> {
     this.#isDue = true
-    return this.#start()
+    return this.#startRound()
   }
 
   get isBusy(): boolean {
@@ -114,21 +114,27 @@ export class DependencyResolver {
     return true
   }
 
-  #start(): Promise<void> {
-    this.#round ??= this.#run()
+  #startRound(): Promise<void> {
+    this.#round ??= this.#runRound()
     return this.#round
   }
 
-  get #hasMore(): boolean {
-    const lists = [this.#toCheck, this.#unregistered, this.#finishedParents, this.#notified, this.#forget]
+  get #hasWork(): boolean {
+    const lists = [
+      this.#uncheckedDependencies,
+      this.#unregistered,
+      this.#finishedParents,
+      this.#notified,
+      this.#unusedParents,
+    ]
     return this.#isDue || lists.some(({ length }) => length > 0)
   }
 
   /** Clears `#round` in the same tick as the last check for work, so that later work always starts a new round. */
-  async #run(): Promise<void> {
+  async #runRound(): Promise<void> {
     // Yield first, so that `#round` is assigned before it is cleared.
     await null
-    while (this.#hasMore) await this.#tryStep()
+    while (this.#hasWork) await this.#tryStep()
     this.#round = null
   }
 
@@ -137,11 +143,11 @@ export class DependencyResolver {
       await this.#step()
     } catch (thrown) {
       // It is safe to drop this work, because `dependency.due` reports it again.
-      this.#toCheck = []
+      this.#uncheckedDependencies = []
       this.#unregistered = []
       this.#finishedParents = []
       this.#notified = []
-      this.#forget = []
+      this.#unusedParents = []
       this.#isDue = false
       const { code, message } = thrown as HoldfastError
       if (code !== 'CLOSED')
@@ -151,8 +157,8 @@ export class DependencyResolver {
 
   async #step(): Promise<void> {
     const unconfirmedCount = this.#notified.reduce((sum, { children }) => sum + children.length, 0)
-    if (this.#toCheck.length + this.#unregistered.length > 0) {
-      await this.#check(this.#toCheck.splice(0))
+    if (this.#uncheckedDependencies.length + this.#unregistered.length > 0) {
+      await this.#notifyIfFinished(this.#uncheckedDependencies.splice(0))
       await this.#registerAndNotify(this.#unregistered.splice(0))
     } else if (this.#finishedParents.length > 0 && unconfirmedCount < BATCH_SIZE) await this.#notifyNextBatch()
     else await this.#confirmAndFetchDue()
@@ -161,28 +167,30 @@ export class DependencyResolver {
   async #notifyNextBatch(): Promise<void> {
     const [batch = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
     const parents = this.#finishedParents.splice(0, batch.length)
-    await this.#send(parents.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))))
+    await this.#sendNotifications(
+      parents.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))),
+    )
     this.#notified.push(...parents)
   }
 
   /** Confirms the sent notifications and the unused parents to the store, and fetches the work that is due. */
   async #confirmAndFetchDue(): Promise<void> {
     // Other processes may be about to send their own notifications, so ask for more only when necessary.
-    const isMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
+    const shouldFetchMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
     const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
     const request = {
       notified,
-      forget: this.#forget.map(({ parent }) => parent),
-      finishedChildren: this.#forget.map(({ childCount }) => childCount),
-      limit: isMore ? LIMIT : 0,
+      forget: this.#unusedParents.map(({ parent }) => parent),
+      finishedChildren: this.#unusedParents.map(({ childCount }) => childCount),
+      limit: shouldFetchMore ? DUE_ENTRIES_MAX : 0,
     }
-    this.#forget = []
+    this.#unusedParents = []
     this.#isDue = false
     const { ended, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
     this.#finishedParents.push(...ended)
-    if (isMore && [ended, polls, expiring].some(({ length }) => length >= LIMIT)) this.#isDue = true
+    if (shouldFetchMore && [ended, polls, expiring].some(({ length }) => length >= DUE_ENTRIES_MAX)) this.#isDue = true
     await this.#registerAndNotify(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
-    if (expiring.length > 0) this.#forget = await this.#findUnused(expiring)
+    if (expiring.length > 0) this.#unusedParents = await this.#findUnused(expiring)
   }
 
   /** Builds the notification for one child. A parent without a state is missing from the store. */
@@ -194,25 +202,25 @@ export class DependencyResolver {
     if (state === 'completed' || isResolvedByReplay === true) return { parent, child, ended: 'well' }
     const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
     const ended = state === undefined ? 'unknown' : 'badly'
-    return { parent, child, ended, failure: failureOf(parent, state), keepCancelledMs, keepDeadMs }
+    return { parent, child, ended, failure: parentFailure(parent, state), keepCancelledMs, keepDeadMs }
   }
 
-  async #send(notifications: readonly ParentNotification[]): Promise<void> {
-    for (const some of chunksOf(notifications, () => 1, { size: BATCH_SIZE })) {
+  async #sendNotifications(notifications: readonly ParentNotification[]): Promise<void> {
+    for (const batch of chunksOf(notifications, () => 1, { size: BATCH_SIZE })) {
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
-        notifications: some,
-        lostAfterMs: LOST_AFTER_MS,
+        notifications: batch,
+        lostAfterMs: PARENT_LOST_AFTER_MS,
       })
-      some.forEach((one, index) => {
+      batch.forEach((notification, index) => {
         const outcome = outcomes[index]
-        if (one.ended === 'well' || (outcome !== 'cancelled' && outcome !== 'dead')) return
-        this.#options.onFinished(one.child, outcome === 'dead' ? 'dlq' : 'cancelled', one.failure)
+        if (notification.ended === 'well' || (outcome !== 'cancelled' && outcome !== 'dead')) return
+        this.#options.onFinished(notification.child, outcome === 'dead' ? 'dlq' : 'cancelled', notification.failure)
       })
     }
   }
 
   /** Reads only the parents' states first, because nearly all parents are still unfinished. */
-  async #check(dependencies: readonly Dependency[]): Promise<void> {
+  async #notifyIfFinished(dependencies: readonly Dependency[]): Promise<void> {
     const parentIds = dependencies.map(({ parent }) => parent)
     const states = await readStates(parentIds, this.#options.backend)
     const isFinished = ({ parent }: Dependency): boolean => {
@@ -225,14 +233,14 @@ export class DependencyResolver {
 
   /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
   async #registerAndNotify(dependencies: readonly Dependency[]): Promise<void> {
-    for (const some of chunksOf(dependencies, () => 1, { size: BATCH_SIZE })) {
-      const { parents } = await this.#options.backend.ask('dependency.create', { dependencies: some })
-      const notifications = some.flatMap(({ parent, child }, index) => {
+    for (const batch of chunksOf(dependencies, () => 1, { size: BATCH_SIZE })) {
+      const { parents } = await this.#options.backend.ask('dependency.create', { dependencies: batch })
+      const notifications = batch.flatMap(({ parent, child }, index) => {
         const status = parents[index] ?? null
         if (status !== null && !isTerminal(status.state)) return []
         return [this.#notificationFor({ parent, ...status }, child)]
       })
-      if (notifications.length > 0) await this.#send(notifications)
+      if (notifications.length > 0) await this.#sendNotifications(notifications)
     }
   }
 
@@ -240,22 +248,22 @@ export class DependencyResolver {
   async #findUnused(expiring: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
     const childIds = expiring.flatMap(({ children }) => children)
     const states = await readStates(childIds, this.#options.backend)
-    const free: UnusedParent[] = []
-    for (const each of expiring) {
-      const childCount = await this.#countIfFinished(each, states)
-      if (childCount !== null) free.push({ parent: each.parent, childCount })
+    const unusedParents: UnusedParent[] = []
+    for (const expiringParent of expiring) {
+      const childCount = await this.#countIfFinished(expiringParent, states)
+      if (childCount !== null) unusedParents.push({ parent: expiringParent.parent, childCount })
     }
-    return free
+    return unusedParents
   }
 
   /** Returns the number of children, or null if one of them has not finished. */
   async #countIfFinished(
     { parent, finishedAgoMs, children }: ExpiringParent,
-    first: ReadonlyMap<JobId, JobState | null>,
+    firstPageStates: ReadonlyMap<JobId, JobState | null>,
   ): Promise<number | null> {
     const hasFinished = (state: JobState | null): boolean =>
-      state === null ? finishedAgoMs >= UNSTORED_MS : isTerminal(state)
-    let states = first
+      state === null ? finishedAgoMs >= CHILD_STORE_TIMEOUT_MS : isTerminal(state)
+    let states = firstPageStates
     let count = 0
     for (let page = children; page.length > 0; ) {
       if (!page.every((id) => hasFinished(states.get(id) ?? null))) return null
@@ -268,7 +276,7 @@ export class DependencyResolver {
   }
 }
 
-function failureOf(parent: JobId, state: ParentStatus['state'] | undefined): Failure {
+function parentFailure(parent: JobId, state: ParentStatus['state'] | undefined): Failure {
   if (state === undefined) return { code: 'PARENT_LOST', message: `parent job ${parent} no longer exists` }
   const description = state === 'dlq' ? 'was dead-lettered' : 'was cancelled'
   return { code: 'PARENT_FAILED', message: `parent job ${parent} ${description}` }

@@ -14,7 +14,7 @@ export interface PendingAck {
 }
 
 /** Builds the ack that releases a job which never started. The release does not use an attempt. */
-export const releaseOf = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): PendingAck => ({
+export const releaseUnstartedAck = (actor: JobActor, env: Pick<AttemptEnvironment, 'retention'>): PendingAck => ({
   actor,
   ack: ackRelease(env, actor.job, null),
 })
@@ -29,8 +29,8 @@ export interface SentCall {
 export class AckQueue {
   private pendingAcks: PendingAck[] = []
   /** The number of acks at the front of the queue that must each be sent in a call of their own. */
-  private suspects = 0
-  private unanswered: Claim | null = null
+  private isolatedCount = 0
+  private claimToResend: Claim | null = null
 
   get size(): number {
     return this.pendingAcks.length
@@ -38,15 +38,15 @@ export class AckQueue {
 
   /** True if no ack is pending and no claim has to be resent. */
   get isEmpty(): boolean {
-    return this.pendingAcks.length === 0 && this.unanswered === null
+    return this.pendingAcks.length === 0 && this.claimToResend === null
   }
 
   get unansweredClaim(): Claim | null {
-    return this.unanswered
+    return this.claimToResend
   }
 
-  get hasSuspects(): boolean {
-    return this.suspects > 0
+  get hasIsolatedAcks(): boolean {
+    return this.isolatedCount > 0
   }
 
   add(pending: PendingAck): void {
@@ -54,8 +54,8 @@ export class AckQueue {
   }
 
   take(limit: number): readonly PendingAck[] {
-    if (this.suspects > 0) {
-      this.suspects -= 1
+    if (this.isolatedCount > 0) {
+      this.isolatedCount -= 1
       return this.pendingAcks.splice(0, 1)
     }
     // Handing over the whole array avoids a copy.
@@ -71,17 +71,17 @@ export class AckQueue {
   putBack(pendingAcks: readonly PendingAck[], isolate: boolean): void {
     // @guard dispatcher-resends-unanswered-acks
     this.pendingAcks = [...pendingAcks, ...this.pendingAcks]
-    if (isolate) this.suspects += pendingAcks.length
+    if (isolate) this.isolatedCount += pendingAcks.length
   }
 
   /** Remembers a claim that the store may have applied. The claim must be resent unchanged. */
   rememberClaim(claim: Claim | null): void {
-    this.unanswered = claim
+    this.claimToResend = claim
   }
 
   takeUnansweredClaim(): Claim | null {
-    const claim = this.unanswered
-    this.unanswered = null
+    const claim = this.claimToResend
+    this.claimToResend = null
     return claim
   }
 }
@@ -113,17 +113,17 @@ export class CallsInFlight {
     return this.claim !== null && this.count === 1
   }
 
-  sent({ claim }: SentCall): void {
+  onSent({ claim }: SentCall): void {
     this.count += 1
     this.claim ??= claim
   }
 
-  finished({ claim }: SentCall): void {
+  onFinished({ claim }: SentCall): void {
     this.count = Math.max(0, this.count - 1)
     if (claim !== null) this.claim = null
   }
 
-  forget(): void {
+  reset(): void {
     this.count = 0
     this.claim = null
   }

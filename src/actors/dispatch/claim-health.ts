@@ -20,41 +20,41 @@ export interface ClaimHealthReading {
 
 export class ClaimHealth {
   private lastActivityAt: number | null = null
-  private answeredAt: number | null = null
+  private lastSuccessAt: number | null = null
   private failures = 0
   private error: HoldfastError | null = null
-  private blocked: { readonly at: number; readonly ms: number } | null = null
+  private longestBlock: { readonly at: number; readonly ms: number } | null = null
 
   constructor(private readonly monotonic: () => number) {}
 
   /** Records that a claim was sent. */
-  sent(): void {
+  recordSent(): void {
     this.lastActivityAt = this.monotonic()
   }
 
   /** Records that a claim succeeded (`error` is null) or failed. */
-  ended(error: HoldfastError | null): void {
+  recordResult(error: HoldfastError | null): void {
     const now = this.monotonic()
     this.lastActivityAt = now
     this.error = error
-    if (error === null) this.answeredAt = now
+    if (error === null) this.lastSuccessAt = now
     this.failures = error === null ? 0 : this.failures + 1
   }
 
   recordBlocked(ms: number): void {
     const { blockedMs } = this.read()
-    if (ms >= blockedMs) this.blocked = { at: this.monotonic(), ms }
+    if (ms >= blockedMs) this.longestBlock = { at: this.monotonic(), ms }
   }
 
   read(): ClaimHealthReading {
     const now = this.monotonic()
-    const { lastActivityAt, answeredAt, blocked } = this
+    const { lastActivityAt, lastSuccessAt, longestBlock } = this
     return {
       quietMs: lastActivityAt === null ? null : now - lastActivityAt,
-      lastClaimMs: answeredAt === null ? null : now - answeredAt,
+      lastClaimMs: lastSuccessAt === null ? null : now - lastSuccessAt,
       failuresInARow: this.failures,
       lastError: this.error,
-      blockedMs: blocked === null || now - blocked.at > REPORT_BLOCKED_MS ? 0 : blocked.ms,
+      blockedMs: longestBlock === null || now - longestBlock.at > REPORT_BLOCKED_MS ? 0 : longestBlock.ms,
     }
   }
 }

@@ -19,14 +19,14 @@ type TopicFields = Pick<Claim, 'partitions' | 'sharedTopics'>
 
 export class ClaimRequests {
   private readonly options: Pick<DispatcherOptions, 'backend' | 'env' | 'leaseMs' | 'partitions' | 'queues'>
-  readonly load: ClaimLoad
+  readonly sizeLimiter: ClaimSizeLimiter
   /** A claim can dead-letter jobs whose deadline has passed, so it carries their retention. */
-  private readonly keepDead: DeadRetention
+  private readonly deadRetention: DeadRetention
   private readonly types: readonly string[]
   readonly queues: QueueOrder
   private readonly stealing: WorkStealing
   /** The time until the queues that the last claim omitted need a claim, or null if they need none. */
-  private othersInMs: number | null = null
+  private omittedQueuesDueInMs: number | null = null
   /** The number of upcoming claims that must not prefetch. */
   private claimsWithoutPrefetch = 0
   /** The last claim, if it was a fill claim: one that names a single queue to complete a partial batch. */
@@ -38,21 +38,21 @@ export class ClaimRequests {
     this.options = options
     this.queues = new QueueOrder(options, options.env.clock)
     this.stealing = new WorkStealing(options.env.clock, options.queues.length)
-    this.load = new ClaimLoad(options.leaseMs)
-    this.keepDead = deadRetentionOf(options.env.retention)
+    this.sizeLimiter = new ClaimSizeLimiter(options.leaseMs)
+    this.deadRetention = deadRetentionOf(options.env.retention)
     this.types = [...options.env.handlers.keys()]
   }
 
   /** Records the result of a claim. Must be called before the next claim is built. */
-  answered(result: ClaimResult, durationMs: number): void {
+  recordReply(result: ClaimResult, durationMs: number): void {
     const { jobs, more, limited } = result
-    this.load.answered(jobs, durationMs)
-    if (this.load.slowInputWarning !== null)
-      this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.load.slowInputWarning)
+    this.sizeLimiter.recordReply(jobs, durationMs)
+    if (this.sizeLimiter.slowInputWarning !== null)
+      this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.sizeLimiter.slowInputWarning)
     // A fill claim says nothing about the other queues.
     if (this.fillClaim !== null) return
-    this.othersInMs = this.queues.answered(result)
-    this.stealing.answered(result)
+    this.omittedQueuesDueInMs = this.queues.recordReply(result)
+    this.stealing.recordReply(result)
     this.claimsWithoutPrefetch = jobs.some(isSuspect) ? this.queues.length : Math.max(0, this.claimsWithoutPrefetch - 1)
     // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
     this.shouldPrefetch =
@@ -62,9 +62,9 @@ export class ClaimRequests {
   /** Builds the next claim of a worker with batch handlers. A batch needs many jobs for each of the free `slots`. */
   nextWithBatches(batcher: Batcher, requested: number, slots: number): Claim {
     const { queues } = this.options
-    const [only = ''] = queues
+    const [onlyQueue = ''] = queues
     if (slots <= 0) return this.next(requested)
-    if (queues.length === 1) return this.next(Math.max(requested, batcher.claimLimit(only, slots)))
+    if (queues.length === 1) return this.next(Math.max(requested, batcher.claimLimit(onlyQueue, slots)))
     const queue = batcher.nextToFill()
     if (queue === null) return this.next(requested)
     this.fillClaim = this.build([queue], batcher.claimLimit(queue, slots))
@@ -89,10 +89,10 @@ export class ClaimRequests {
       workerId: env.workerId,
       nonce: nonce(env.random),
       queues,
-      ...this.load.next(Math.min(requested, backend.backend.limits.claimJobs)),
+      ...this.sizeLimiter.next(Math.min(requested, backend.backend.limits.claimJobs)),
       leaseMs,
       types: env.pool?.moduleFailures.startable(this.types) ?? this.types,
-      ...this.keepDead,
+      ...this.deadRetention,
       ...topics,
     }
   }
@@ -101,10 +101,13 @@ export class ClaimRequests {
    * Returns the time until another claim may find work, or null if no such time is known. This is the earliest of: a
    * job becoming due, a rate limit allowing a start, work stealing, and the next check of the omitted queues.
    */
-  nextChanceInMs({ dueInMs, throttled = [] }: ClaimResult): number | null {
-    const times = [dueInMs, this.othersInMs, this.stealing.dueInMs, ...throttled.map(({ inMs }) => inMs)].filter(
-      (inMs) => inMs !== null,
-    )
+  nextClaimDueInMs({ dueInMs, throttled = [] }: ClaimResult): number | null {
+    const times = [
+      dueInMs,
+      this.omittedQueuesDueInMs,
+      this.stealing.dueInMs,
+      ...throttled.map(({ inMs }) => inMs),
+    ].filter((inMs) => inMs !== null)
     return times.length === 0 ? null : Math.min(...times)
   }
 }
@@ -164,7 +167,7 @@ class WorkStealing {
    * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every
    * partition from starving, and more would make busy workers compete for the same rows.
    */
-  answered({ jobs, more }: ClaimResult): void {
+  recordReply({ jobs, more }: ClaimResult): void {
     const { phase } = this
     if (phase?.kind !== 'stealing') {
       if (more) this.ownLoad = 'saturated'
@@ -198,40 +201,43 @@ const SLOW_FRACTION = 0.25
 const describeSlowInput = ({ id, payload }: ClaimedJob, durationMs: number, leaseMs: number): string =>
   `the input of job ${id} (${(payload.length / 1e6).toFixed(1)} MB) took ${Math.round(durationMs)} ms to load, which is too long for a lease of ${leaseMs} ms. Increase the worker's 'lease' option`
 
-export class ClaimLoad {
+export class ClaimSizeLimiter {
   private readonly maxBytes: number
-  private bytes: number
+  private byteLimit: number
   /** The average input size in the last claim result. */
-  private average = 0
+  private averageInputBytes = 0
   /** A warning if a single input took so long to load that its lease may expire before the job starts, else null. */
   slowInputWarning: string | null = null
 
   constructor(private readonly leaseMs: number) {
     this.maxBytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, leaseMs * BYTES_PER_MS))
-    this.bytes = this.maxBytes
+    this.byteLimit = this.maxBytes
   }
 
   /**
-   * Asks for fewer jobs than `requested` if recent inputs were large, because a store may have to read or lock every job
-   * that the claim asks for.
+   * Asks for fewer jobs than `requested` if recent inputs were large, because a store may have to read or lock every
+   * job that the claim asks for.
    */
   next(requested: number): Pick<Claim, 'limit' | 'bytes'> {
-    const { average, bytes } = this
-    const exceedsLimit = average * requested > bytes
-    return { limit: exceedsLimit ? Math.max(1, Math.floor(bytes / average)) : requested, bytes }
+    const { averageInputBytes, byteLimit } = this
+    const exceedsLimit = averageInputBytes * requested > byteLimit
+    return {
+      limit: exceedsLimit ? Math.max(1, Math.floor(byteLimit / averageInputBytes)) : requested,
+      bytes: byteLimit,
+    }
   }
 
   /** Adjusts the limit from the jobs in a reply and the time that the reply took. */
-  answered(jobs: readonly ClaimedJob[], durationMs: number): void {
+  recordReply(jobs: readonly ClaimedJob[], durationMs: number): void {
     const [first] = jobs
     this.slowInputWarning = null
     if (first === undefined) return
     let totalBytes = 0
     for (const { payload } of jobs) totalBytes += payload.length
-    this.average = totalBytes / jobs.length
+    this.averageInputBytes = totalBytes / jobs.length
     const isSlow = totalBytes > BYTES_MIN && durationMs > SLOW_FRACTION * this.leaseMs
-    if (isSlow) this.bytes = Math.max(BYTES_MIN, Math.min(this.bytes, totalBytes) / 2)
-    else this.bytes = Math.min(this.maxBytes, this.bytes * 2)
+    if (isSlow) this.byteLimit = Math.max(BYTES_MIN, Math.min(this.byteLimit, totalBytes) / 2)
+    else this.byteLimit = Math.min(this.maxBytes, this.byteLimit * 2)
     if (isSlow && jobs.length === 1 && durationMs > this.leaseMs / 2)
       this.slowInputWarning = describeSlowInput(first, durationMs, this.leaseMs)
   }

@@ -7,8 +7,8 @@
  * before the jobs of the previous claim start.
  *
  * Prefetched jobs are claimed beyond the free slots and wait in `Prefetch`. A suspected poison job, which may have
- * crashed a worker before, waits in `Quarantine`. Jobs of batch handlers wait in the `Batcher` until their batch is ready.
- * A batch then uses one slot.
+ * crashed a worker before, waits in `Quarantine`. Jobs of batch handlers wait in the `Batcher` until their batch is
+ * ready. A batch then uses one slot.
  *
  * States:
  * - `active`: claims and starts jobs.
@@ -24,14 +24,14 @@ import { Batcher } from '../batches/batcher.ts'
 import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
-import { AckQueue, CallsInFlight, releaseOf, requeuesJob, type SentCall } from './ack-queue.ts'
+import { AckQueue, CallsInFlight, releaseUnstartedAck, requeuesJob, type SentCall } from './ack-queue.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { IdleWait } from './idle-wait.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { isSuspect, Quarantine } from './quarantine.ts'
-import { jobsOf, localDispatchers, type RecallReason } from './recall.ts'
+import { jobMatcher, localDispatchers, type RecallReason } from './recall.ts'
 
 export class Dispatcher extends Actor<DispatcherMessage> {
   private running = 0
@@ -40,19 +40,19 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   concurrency: number
   readonly claims: ClaimRequests
   private readonly inFlight = new CallsInFlight()
-  private isScheduled = false
+  private isCallScheduled = false
   /** True if the store may have jobs that no claim has asked for yet. */
   private isClaimDue = true
   private isDraining = false
   private readonly prefetch: Prefetch
   private readonly batcher: Batcher | null
   /** True if the backend can process a call with only acks while a claim is in flight. */
-  private readonly overlaps: boolean
-  private readonly wait: IdleWait
+  private readonly canOverlapAcks: boolean
+  private readonly idleWait: IdleWait
   private readonly watch = new Watch<Dispatcher>(this)
-  private emptyClaim = false
+  private wasLastClaimEmpty = false
   /** The recalls that arrived while a claim was unanswered. Matching jobs in its reply are released. */
-  private recalled: ((job: ClaimedJob) => boolean)[] = []
+  private pendingRecalls: ((job: ClaimedJob) => boolean)[] = []
   readonly claimHealth: ClaimHealth
   readonly quarantine: Quarantine
   /** The total number of jobs started and of replies received. */
@@ -64,7 +64,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.prefetch = new Prefetch(options.prefetch)
     this.claims = new ClaimRequests(options)
     this.claimHealth = new ClaimHealth(() => options.env.clock.monotonic())
-    this.overlaps = options.backend.backend.overlapsAcks
+    this.canOverlapAcks = options.backend.backend.overlapsAcks
     const { timers, random } = options.env
     this.quarantine = new Quarantine(timers, () => this.wake())
     this.batcher = Batcher.for({
@@ -74,7 +74,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       concurrency: () => this.concurrency,
       onChange: () => this.tell({ type: 'batchesChanged' }),
     })
-    this.wait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
+    this.idleWait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
   /** The number of running handlers. Handlers that were abandoned after their grace period do not count. */
@@ -100,7 +100,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** True if no job is running, no ack is pending, and the last claim found no job to run. */
   get isIdle(): boolean {
-    return this.isQuiet && this.emptyClaim && !this.isClaimDue
+    return this.isQuiet && this.wasLastClaimEmpty && !this.isClaimDue
   }
 
   /** True if no job is running or buffered, no ack is pending, and no call is in flight. */
@@ -112,33 +112,33 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Stops claiming and releases the jobs that have not started. */
   drain(): void {
     this.isDraining = true
-    this.wait.end()
+    this.idleWait.end()
     if (this.inFlight.claim !== null) this.options.backend.withdraw(this.inFlight.claim)
-    this.prefetch.unwatch(this.options.env.timers)
+    this.prefetch.clearTimers(this.options.env.timers)
     this.releaseBuffered(() => true)
-    this.schedule()
+    this.scheduleCall()
   }
 
   /** Releases the unstarted jobs of a queue or key that were claimed before it was paused or limited. */
   recall(queue: string, reason: RecallReason, key?: string): void {
     const { queues, env, keeper } = this.options
     if (!queues.includes(queue)) return
-    const matches = jobsOf(queue, key)
+    const matches = jobMatcher(queue, key)
     const isRecalled = ({ job }: JobActor): boolean => matches(job)
     const claim = this.inFlight.claim ?? this.ackQueue.unansweredClaim
     // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release
     // does not refund.
-    if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.recalled.push(matches)
+    if (claim !== null && (reason === 'paused' || claim.limit > this.freeSlots)) this.pendingRecalls.push(matches)
     env.inContext(() => {
       this.releaseBuffered(isRecalled)
       if (reason === 'paused') for (const actor of keeper.actors.filter(isRecalled)) actor.releaseIfValidating()
-      this.schedule()
+      this.scheduleCall()
     })
   }
 
   protected override onStart(): void {
     localDispatchers(this.options.env.clock).add(this)
-    this.schedule()
+    this.scheduleCall()
   }
 
   protected override onStop(): void {
@@ -147,10 +147,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   protected override onRestart(): void {
-    this.inFlight.forget()
-    this.isScheduled = false
+    this.inFlight.reset()
+    this.isCallScheduled = false
     this.isClaimDue = true
-    this.schedule()
+    this.scheduleCall()
   }
 
   protected override receive(message: DispatcherMessage): void {
@@ -158,8 +158,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       case 'wake':
         this.isClaimDue = true
         this.fillSlots()
-        if (this.isQuiet && !this.isScheduled) this.sendCall()
-        else this.schedule()
+        if (this.isQuiet && !this.isCallScheduled) this.sendCall()
+        else this.scheduleCall()
         return
       case 'prefetchOverdue':
         this.releaseOverdue()
@@ -171,14 +171,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         this.onBatchesChanged()
         break
       case 'replied':
-        this.inFlight.finished(message.call)
+        this.inFlight.onFinished(message.call)
         this.counts.answered += 1
-        if (message.call.claim !== null) this.claimHealth.ended(null)
+        if (message.call.claim !== null) this.claimHealth.recordResult(null)
         this.onAckResults(message.call, message.reply.ackResults)
         this.onClaimResult(message.call, message.reply.claimResults[0])
         break
       case 'failed':
-        this.inFlight.finished(message.call)
+        this.inFlight.onFinished(message.call)
         this.onCallFailed(message.call, message.error)
         break
       default:
@@ -188,11 +188,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   /** Defers the next call until the ready callbacks have run, so that jobs that finish together share one call. */
-  private schedule(): void {
-    if (this.isScheduled || !this.maySend) return
-    this.isScheduled = true
+  private scheduleCall(): void {
+    if (this.isCallScheduled || !this.maySend) return
+    this.isCallScheduled = true
     this.options.env.timers.defer(() => {
-      this.isScheduled = false
+      this.isCallScheduled = false
       if (this.maySend) this.sendCall()
     })
   }
@@ -202,37 +202,38 @@ export class Dispatcher extends Actor<DispatcherMessage> {
    * nothing left to batch them with, and waiting for the claim would only delay them.
    */
   private get maySend(): boolean {
-    if (this.inFlight.isEmpty) return !this.prefetch.isResting
+    if (this.inFlight.isEmpty) return !this.prefetch.isDelayingCall
     const hasNoJobs = this.running + this.prefetch.size === 0
-    return this.overlaps && this.inFlight.isOnlyClaim && hasNoJobs && this.ackQueue.size > 0
+    return this.canOverlapAcks && this.inFlight.isOnlyClaim && hasNoJobs && this.ackQueue.size > 0
   }
 
   private sendCall(): void {
     const { backend, env } = this.options
     const sentAt = env.clock.monotonic()
-    if (this.prefetch.isResting || this.isCatchingUp(sentAt)) return
+    if (this.prefetch.isDelayingCall || this.isCatchingUp(sentAt)) return
     const pendingAcks = this.ackQueue.take(backend.backend.limits.acksPerCall)
-    const unanswered = this.ackQueue.takeUnansweredClaim()
+    const unansweredClaim = this.ackQueue.takeUnansweredClaim()
     // While draining, a limit of 0 asks only for the jobs that the original claim may have leased.
-    const repeated = unanswered !== null && this.isDraining ? { ...unanswered, limit: 0 } : unanswered
-    const claim = repeated ?? this.nextClaim(pendingAcks.length > 0)
+    const resentClaim = unansweredClaim !== null && this.isDraining ? { ...unansweredClaim, limit: 0 } : unansweredClaim
+    const claim = resentClaim ?? this.nextClaim(pendingAcks.length > 0)
     if (pendingAcks.length === 0 && claim === null) {
-      if (this.isDraining || this.freeSlots <= 0 || !this.mayClaim) this.wait.interrupt()
+      if (this.isDraining || this.freeSlots <= 0 || !this.mayClaim) this.idleWait.interrupt()
       this.watch.check()
       return
     }
-    this.wait.interrupt()
+    this.idleWait.interrupt()
     const call = { pendingAcks, claim, sentAt }
     if (!this.inFlight.isClaiming) this.isClaimDue = false
-    this.inFlight.sent(call)
+    this.inFlight.onSent(call)
     // Threads finish their jobs one at a time, so a short pause lets the next call carry several acks.
-    if (pendingAcks[0]?.actor.isInThread) this.prefetch.rest(env.timers, this.concurrency, () => this.schedule())
-    if (claim !== null) this.claimHealth.sent()
+    if (pendingAcks[0]?.actor.isInThread)
+      this.prefetch.delayNextCall(env.timers, this.concurrency, () => this.scheduleCall())
+    if (claim !== null) this.claimHealth.recordSent()
     backend
       .ask('job.ackAndClaim', {
         acks: pendingAcks.map(({ ack }) => ack),
         claims: claim === null ? [] : [claim],
-        resend: unanswered !== null,
+        resend: unansweredClaim !== null,
       })
       .then(
         (reply) => {
@@ -266,16 +267,17 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private nextClaim(hasAcks: boolean): Claim | null {
-    if (this.isDraining || this.inFlight.isClaiming || this.ackQueue.hasSuspects || !this.mayClaim) return null
+    if (this.isDraining || this.inFlight.isClaiming || this.ackQueue.hasIsolatedAcks || !this.mayClaim) return null
     if (!this.isClaimDue && !hasAcks) return null
     // Prefetched jobs start first, so a ready batch would never get a slot while prefetching continues.
     const isBatchWaiting = this.batcher !== null && this.batcher.readyCount > 0
-    const extra = this.claims.shouldPrefetch && !isBatchWaiting ? this.prefetch.extra(this.concurrency) : 0
-    const free = this.freeSlots + extra
+    const prefetchCount = this.claims.shouldPrefetch && !isBatchWaiting ? this.prefetch.targetSize(this.concurrency) : 0
+    const capacity = this.freeSlots + prefetchCount
     // Claim half of the capacity per call, so that one half runs while the store prepares the other half.
-    const maxPerCall = this.overlaps && extra > 0 ? Math.ceil((this.concurrency + extra) / 2) : free
-    if (free <= 0) return null
-    const limit = Math.min(free, maxPerCall)
+    const maxPerCall =
+      this.canOverlapAcks && prefetchCount > 0 ? Math.ceil((this.concurrency + prefetchCount) / 2) : capacity
+    if (capacity <= 0) return null
+    const limit = Math.min(capacity, maxPerCall)
     return this.batcher === null
       ? this.claims.next(limit)
       : this.claims.nextWithBatches(this.batcher, limit, this.freeSlots)
@@ -291,32 +293,36 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private onClaimResult(call: SentCall, result: ClaimResult | undefined): void {
     if (result === undefined || call.claim === null) {
       // A concurrent claim could not see the jobs that this call requeued or unblocked, so claim again.
-      this.isClaimDue ||= this.emptyClaim || requeuesJob(call)
+      this.isClaimDue ||= this.wasLastClaimEmpty || requeuesJob(call)
       this.fillSlots()
-      if (this.isCallDue) this.schedule()
+      if (this.isCallDue) this.scheduleCall()
       return
     }
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
-    this.claims.answered(result, this.options.env.clock.monotonic() - call.sentAt)
+    this.claims.recordReply(result, this.options.env.clock.monotonic() - call.sentAt)
     const { filledQueue } = this.claims
     const mayHaveMore = result.more || filledQueue !== null
-    this.emptyClaim = result.jobs.length === 0 && !mayHaveMore
+    this.wasLastClaimEmpty = result.jobs.length === 0 && !mayHaveMore
     if (mayHaveMore) this.isClaimDue = true
     this.admit(result.jobs, call.sentAt)
     this.batcher?.answered(result, filledQueue)
-    if (this.overlaps && this.claims.shouldPrefetch && this.prefetch.extra(this.concurrency) > 0) this.sendCall()
+    if (this.canOverlapAcks && this.claims.shouldPrefetch && this.prefetch.targetSize(this.concurrency) > 0)
+      this.sendCall()
     this.fillSlots()
-    this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
+    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
     if (this.inFlight.isClaiming) return
-    if (this.isCallDue) this.schedule()
-    else this.waitFor(this.claims.nextChanceInMs(result), this.freeSlots > 0 && this.mayClaim)
+    if (this.isCallDue) this.scheduleCall()
+    else this.beginIdleWait(this.claims.nextClaimDueInMs(result), this.freeSlots > 0 && this.mayClaim)
   }
 
   private get isCallDue(): boolean {
     return this.ackQueue.size > 0 || (this.isClaimDue && this.freeSlots > 0)
   }
 
-  /** Accepts claimed jobs. They all pass through the prefetch buffer, the batcher or the quarantine, even if a slot is free. */
+  /**
+   * Accepts claimed jobs. They all pass through the prefetch buffer, the batcher or the quarantine, even if a slot is
+   * free.
+   */
   private admit(jobs: readonly ClaimedJob[], claimedAt: number): void {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.tell({ type: 'attemptFinished', actor, ack })
@@ -326,11 +332,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     for (const job of jobs) {
       const actor = new JobActor(job, env, this.batcher?.handles(job) === true ? batchHooks : hooks)
-      const isRecalled = this.recalled.length > 0 && this.recalled.some((matches) => matches(job))
-      if (!this.isDraining && !isRecalled && this.buffer(actor, now)) keeper.hold(actor)
+      const isRecalled = this.pendingRecalls.length > 0 && this.pendingRecalls.some((matches) => matches(job))
+      if (!this.isDraining && !isRecalled && this.tryBuffer(actor, now)) keeper.hold(actor)
       else this.releaseUnstarted([actor])
     }
-    if (this.recalled.length > 0) this.recalled = []
+    if (this.pendingRecalls.length > 0) this.pendingRecalls = []
     // @guard late-claim-verifies-lease
     if (jobs.length > 0) keeper.verifyClaim(claimedAt)
   }
@@ -339,13 +345,13 @@ export class Dispatcher extends Actor<DispatcherMessage> {
    * Buffers a claimed job. Returns false if there is no room, and the job must be released. The store can return more
    * jobs than requested if a claim was resent and the original also arrived.
    */
-  private buffer(actor: JobActor, now: number): boolean {
-    const free = this.concurrency - this.usedSlots
-    const isAlone = isSuspect(actor.job)
-    if (!isAlone && this.batcher?.handles(actor.job) === true) return this.batcher.add(actor, now)
+  private tryBuffer(actor: JobActor, now: number): boolean {
+    const capacity = this.concurrency - this.usedSlots
+    const needsQuarantine = isSuspect(actor.job)
+    if (!needsQuarantine && this.batcher?.handles(actor.job) === true) return this.batcher.add(actor, now)
     this.batcher?.passed(actor.job)
-    if (isAlone) return free > 0 && this.quarantine.add(actor)
-    if (!this.prefetch.hasRoom(free)) return false
+    if (needsQuarantine) return capacity > 0 && this.quarantine.add(actor)
+    if (!this.prefetch.hasRoom(capacity)) return false
     this.prefetch.add(actor, now)
     return true
   }
@@ -394,8 +400,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.releaseUnstarted(overdue)
     // Stop prefetching, or each claim would take the same jobs again while the slow handlers run.
     if (overdue.length > 0) this.prefetch.markSlow()
-    this.prefetch.watch(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
-    this.schedule()
+    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
+    this.scheduleCall()
   }
 
   private releaseBuffered(matches: (actor: JobActor) => boolean): void {
@@ -411,19 +417,19 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private releaseUnstarted(actors: readonly JobActor[]): void {
     for (const actor of actors) {
       this.options.keeper.drop(actor)
-      this.ackQueue.add(releaseOf(actor, this.options.env))
+      this.ackQueue.add(releaseUnstartedAck(actor, this.options.env))
     }
   }
 
-  private onAttemptFinished(actor: JobActor, decided: Ack | null): void {
+  private onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
     this.running -= 1
-    this.prefetch.record(actor.durationMs)
-    this.queueAck(actor, decided)
+    this.prefetch.recordDuration(actor.durationMs)
+    this.queueAck(actor, attemptAck)
     this.fillSlots()
     // Each thread finishes in its own tick. A thread without a job is idle until the next reply, so call at once.
     if (actor.isInThread && this.running < this.concurrency && this.maySend) this.sendCall()
-    else this.schedule()
-    if (this.isDraining || decided === null) this.watch.check()
+    else this.scheduleCall()
+    if (this.isDraining || attemptAck === null) this.watch.check()
   }
 
   private onBatchesChanged(): void {
@@ -432,14 +438,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.running -= freedSlots
     for (const { actor, ack } of attempts) this.queueAck(actor, ack)
     this.fillSlots()
-    this.schedule()
+    this.scheduleCall()
   }
 
   /** Queues the ack of a finished attempt, or reports that its lease is lost. */
-  private queueAck(actor: JobActor, decided: Ack | null): void {
+  private queueAck(actor: JobActor, attemptAck: Ack | null): void {
     this.claims.queues.hint(actor.job.queue)
-    const ack = decided ?? this.quarantine.releaseOfLost(actor)
-    if (this.quarantine.ended(actor)) this.isClaimDue = true
+    const ack = attemptAck ?? this.quarantine.releaseIfLeaseLost(actor)
+    if (this.quarantine.onAttemptFinished(actor)) this.isClaimDue = true
     if (ack === null) {
       this.options.keeper.drop(actor)
       this.isClaimDue = true
@@ -451,23 +457,23 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private onCallFailed(call: SentCall, error: HoldfastError): void {
-    if (call.claim !== null) this.claimHealth.ended(error)
-    const only = call.pendingAcks.length === 1 ? call.pendingAcks[0] : undefined
+    if (call.claim !== null) this.claimHealth.recordResult(error)
+    const soleAck = call.pendingAcks.length === 1 ? call.pendingAcks[0] : undefined
     // An ack that the store rejects permanently, even when it is sent alone, can never be delivered.
-    if (!error.retryable && only !== undefined) {
-      this.options.keeper.drop(only.actor)
-      this.options.onLost(only.actor)
+    if (!error.retryable && soleAck !== undefined) {
+      this.options.keeper.drop(soleAck.actor)
+      this.options.onLost(soleAck.actor)
     } else this.ackQueue.putBack(call.pendingAcks, !error.retryable)
     if (call.claim !== null) this.ackQueue.rememberClaim(error.retryable ? call.claim : null)
     this.isClaimDue = true
     if (error.code === 'CLOSED') return
     this.options.onError(error)
     // Do not ask for wake-ups while the store is unavailable.
-    this.waitFor(null, false)
+    this.beginIdleWait(null, false)
   }
 
-  private waitFor(dueInMs: number | null, isIdle: boolean): void {
-    if (this.isDraining && this.ackQueue.size === 0) this.wait.end()
-    else this.wait.begin(dueInMs, isIdle && !this.isDraining)
+  private beginIdleWait(dueInMs: number | null, isIdle: boolean): void {
+    if (this.isDraining && this.ackQueue.size === 0) this.idleWait.end()
+    else this.idleWait.begin(dueInMs, isIdle && !this.isDraining)
   }
 }

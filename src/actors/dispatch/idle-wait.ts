@@ -28,16 +28,19 @@ export class IdleWait {
   /** Restarts the wait. `isIdle` means that slots are free and the store had no more jobs for them. */
   begin(dueInMs: number | null, isIdle: boolean): void {
     const { timers, random, wakeUps, pollMs = DEFAULTS.pollMs, wake } = this.options
-    wakeUps.want(isIdle)
-    const usual = isIdle && wakeUps.isReliable ? RELIABLE_FACTOR * pollMs : pollMs
-    const poll = usual * (1 + POLL_JITTER * (2 * random.next() - 1))
+    wakeUps.setEnabled(isIdle)
+    const baseIntervalMs = isIdle && wakeUps.isReliable ? RELIABLE_FACTOR * pollMs : pollMs
+    const jitteredIntervalMs = baseIntervalMs * (1 + POLL_JITTER * (2 * random.next() - 1))
     timers.clear(this.timer)
-    this.timer = timers.set(wake, dueInMs === null ? poll : Math.min(poll, Math.max(0, dueInMs)))
+    this.timer = timers.set(
+      wake,
+      dueInMs === null ? jitteredIntervalMs : Math.min(jitteredIntervalMs, Math.max(0, dueInMs)),
+    )
   }
 
   /** Stops asking for wake-ups. The poll timer keeps running as a fallback. */
   interrupt(): void {
-    this.options.wakeUps.want(false)
+    this.options.wakeUps.setEnabled(false)
   }
 
   /** Stops both the poll timer and the wake-ups. */

@@ -9,16 +9,16 @@ type NotifierMessage = { readonly type: 'hint'; readonly queue: string | null }
 
 /** The part of the notifier that the dispatcher uses. */
 export interface WakeUps {
-  want(isWanted: boolean): void
+  setEnabled(isEnabled: boolean): void
   readonly isReliable: boolean
 }
 
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
-  private readonly own: ReadonlySet<string>
+  private readonly queueSet: ReadonlySet<string>
   private readonly wake: HintListener
   private readonly onCancel: CancelListener
   private subscription: HintSubscription | null = null
-  private isWanted = false
+  private isEnabled = false
 
   constructor(
     private readonly backend: Backend,
@@ -26,16 +26,16 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     { wake, onCancel }: { readonly wake: HintListener; readonly onCancel: CancelListener },
   ) {
     super('notifier')
-    this.own = new Set(queues)
+    this.queueSet = new Set(queues)
     this.wake = wake
     this.onCancel = onCancel
   }
 
   /** Turns wake-ups on or off. Only changes reach the store, and calls are ignored unless the notifier is started. */
-  want(isWanted: boolean): void {
-    if (this.subscription === null || isWanted === this.isWanted) return
-    this.isWanted = isWanted
-    this.subscription.want(isWanted)
+  setEnabled(isEnabled: boolean): void {
+    if (this.subscription === null || isEnabled === this.isEnabled) return
+    this.isEnabled = isEnabled
+    this.subscription.want(isEnabled)
   }
 
   get isReliable(): boolean {
@@ -47,7 +47,7 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   }
 
   protected override onStart(): void {
-    this.isWanted = false
+    this.isEnabled = false
     const onHint = (queue: string | null): void => void this.tell({ type: 'hint', queue })
     this.subscription = this.backend.subscribe(this.queues, onHint, this.onCancel)
   }
@@ -58,6 +58,6 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   }
 
   protected override receive({ queue }: NotifierMessage): void {
-    if (queue === null || this.own.has(queue)) this.wake(queue)
+    if (queue === null || this.queueSet.has(queue)) this.wake(queue)
   }
 }

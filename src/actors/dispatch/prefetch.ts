@@ -16,7 +16,7 @@ const DRAIN_MS = 10
 /** Handlers that take longer than this on average gain nothing from prefetching. */
 const SLOW_MS = 5
 /** The delay between two calls while the handler threads have enough buffered jobs. */
-const REST_MS = DRAIN_MS / 2
+const CALL_DELAY_MS = DRAIN_MS / 2
 /** The weight of the latest attempt in the moving average. */
 const WEIGHT = 0.1
 /** Avoids a division by zero for handlers that are too fast to measure. */
@@ -24,7 +24,7 @@ const DURATION_MIN_MS = 0.01
 
 interface BufferedJob {
   readonly actor: JobActor
-  readonly since: number
+  readonly bufferedAt: number
 }
 
 export class Prefetch {
@@ -32,9 +32,9 @@ export class Prefetch {
   private buffer: (BufferedJob | undefined)[] = []
   private head = 0
   private averageMs: number | null = null
-  private timer: TimerHandle = null
-  private restTimer: TimerHandle = null
-  private restAboveSize = 0
+  private overdueTimer: TimerHandle = null
+  private callDelayTimer: TimerHandle = null
+  private callDelayThreshold = 0
 
   /** A `limit` of 0 disables prefetching. */
   constructor(private readonly limit: number) {}
@@ -44,14 +44,14 @@ export class Prefetch {
   }
 
   /**
-   * Returns true if another job fits. Jobs that can start at once in the `free` slots do not count against the limit.
+   * Returns true if another job fits. Jobs that can start at once in a free slot do not count against the limit.
    */
-  hasRoom(free: number): boolean {
-    return this.size - Math.max(0, free) < this.limit
+  hasRoom(freeSlots: number): boolean {
+    return this.size - Math.max(0, freeSlots) < this.limit
   }
 
   /** Adds the duration of an attempt to the moving average. */
-  record(durationMs: number): void {
+  recordDuration(durationMs: number): void {
     this.averageMs = this.averageMs === null ? durationMs : this.averageMs + WEIGHT * (durationMs - this.averageMs)
   }
 
@@ -61,7 +61,7 @@ export class Prefetch {
   }
 
   /** Returns the target number of jobs beyond the free slots, including the jobs already buffered. */
-  extra(slots: number): number {
+  targetSize(slots: number): number {
     if (this.averageMs === null || this.averageMs > SLOW_MS) return 0
     const requested = Math.floor((slots * DRAIN_MS) / Math.max(this.averageMs, DURATION_MIN_MS))
     return Math.min(this.limit, requested)
@@ -72,7 +72,7 @@ export class Prefetch {
       this.buffer = this.buffer.slice(this.head)
       this.head = 0
     }
-    this.buffer.push({ actor, since: now })
+    this.buffer.push({ actor, bufferedAt: now })
   }
 
   /** Removes and returns the oldest job. */
@@ -84,38 +84,38 @@ export class Prefetch {
     return first?.actor
   }
 
-  /** Calls `overdue` once, after `MAX_WAIT_MS`. Does nothing if the buffer is empty or the timer is already set. */
-  watch(timers: Timers, overdue: () => void): void {
-    if (this.size === 0 || this.timer !== null) return
-    this.timer = timers.set(() => {
-      this.timer = null
-      overdue()
+  /** Calls `onOverdue` once, after `MAX_WAIT_MS`. Does nothing if the buffer is empty or the timer is already set. */
+  armOverdueTimer(timers: Timers, onOverdue: () => void): void {
+    if (this.size === 0 || this.overdueTimer !== null) return
+    this.overdueTimer = timers.set(() => {
+      this.overdueTimer = null
+      onOverdue()
     }, MAX_WAIT_MS)
   }
 
   /** True while the dispatcher should delay its next call. */
-  get isResting(): boolean {
-    return this.restTimer !== null && this.size > this.restAboveSize
+  get isDelayingCall(): boolean {
+    return this.callDelayTimer !== null && this.size > this.callDelayThreshold
   }
 
   /**
-   * Delays the next call by `REST_MS` while the buffer is more than half full, then calls `onReady`. Threads finish
-   * their jobs one at a time, and one call per job would cost more than a short job itself.
+   * Delays the next call by `CALL_DELAY_MS` while the buffer is more than half full, then calls `onReady`. Threads
+   * finish their jobs one at a time, and one call per job would cost more than a short job itself.
    */
-  rest(timers: Timers, slots: number, onReady: () => void): void {
-    this.restAboveSize = Math.max(slots, this.extra(slots) / 2)
-    if (this.size <= slots || this.restTimer !== null) return
-    this.restTimer = timers.set(() => {
-      this.restTimer = null
+  delayNextCall(timers: Timers, slots: number, onReady: () => void): void {
+    this.callDelayThreshold = Math.max(slots, this.targetSize(slots) / 2)
+    if (this.size <= slots || this.callDelayTimer !== null) return
+    this.callDelayTimer = timers.set(() => {
+      this.callDelayTimer = null
       onReady()
-    }, REST_MS)
+    }, CALL_DELAY_MS)
   }
 
-  unwatch(timers: Timers): void {
-    timers.clear(this.restTimer)
-    this.restTimer = null
-    timers.clear(this.timer)
-    this.timer = null
+  clearTimers(timers: Timers): void {
+    timers.clear(this.callDelayTimer)
+    this.callDelayTimer = null
+    timers.clear(this.overdueTimer)
+    this.overdueTimer = null
   }
 
   /** Removes and returns the jobs that were buffered at or before `since`. */
@@ -126,8 +126,8 @@ export class Prefetch {
   /** Removes and returns the prefetched jobs that match, in claim order. */
   takeMatching(matches: (actor: JobActor, bufferedAt: number) => boolean): readonly JobActor[] {
     const buffer = this.buffer.filter((each) => each !== undefined)
-    this.buffer = buffer.filter(({ actor, since }) => !matches(actor, since))
+    this.buffer = buffer.filter(({ actor, bufferedAt }) => !matches(actor, bufferedAt))
     this.head = 0
-    return buffer.filter(({ actor, since }) => matches(actor, since)).map(({ actor }) => actor)
+    return buffer.filter(({ actor, bufferedAt }) => matches(actor, bufferedAt)).map(({ actor }) => actor)
   }
 }

@@ -79,13 +79,13 @@ export class Quarantine {
    * Returns a release for a quarantined job whose lease the worker gave up. The store may still have that lease, and
    * the job would then be blamed if the next suspect crashes the process.
    */
-  releaseOfLost(actor: JobActor): Ack | null {
+  releaseIfLeaseLost(actor: JobActor): Ack | null {
     const isLost = actor === this.running && actor.abortedBy?.code === 'LEASE_LOST'
     return isLost ? ackRelease(actor.env, actor.job, actor.durationMs) : null
   }
 
   /** Called for every finished attempt. Returns true if the attempt was in quarantine. */
-  ended(actor: JobActor): boolean {
+  onAttemptFinished(actor: JobActor): boolean {
     if (actor !== this.running) return false
     this.timers.clear(this.timer)
     this.running = null

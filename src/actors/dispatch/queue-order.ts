@@ -24,10 +24,10 @@ const IMMEDIATELY = Number.NEGATIVE_INFINITY
 type QueueOrderOptions = Pick<DispatcherOptions, 'queues' | 'pollMs' | 'namesAllQueues'>
 
 export class QueueOrder {
-  private all: readonly string[]
-  private readonly isFew: boolean
-  private readonly namesAll: boolean
-  private readonly pauseMs: number
+  private allQueues: readonly string[]
+  private readonly hasFewQueues: boolean
+  private readonly alwaysListsAll: boolean
+  private readonly fullScanIntervalMs: number
   /** The queues that may have work, in the order to serve them. */
   private candidates = new Set<string>()
   /**
@@ -35,9 +35,9 @@ export class QueueOrder {
    * earlier claim cannot erase a newer hint.
    */
   private readonly rejoinAt = new Map<string, number>()
-  /** The queues known to have limits. `skipped` lists the ones that the claim in flight omitted. */
-  private readonly limited = new Set<string>()
-  private skipped: readonly string[] = []
+  /** The queues known to have limits. `skippedQueues` lists the ones that the claim in flight omitted. */
+  private readonly limitedQueues = new Set<string>()
+  private skippedQueues: readonly string[] = []
   /** The time from which the next claim lists all queues. */
   private fullScanAt = IMMEDIATELY
 
@@ -45,25 +45,28 @@ export class QueueOrder {
     { queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions,
     private readonly clock: Clock,
   ) {
-    this.all = queues
-    this.isFew = queues.length <= FEW_QUEUES
-    this.namesAll = namesAllQueues
-    this.pauseMs = Math.min(pollMs, Math.max(PAUSE_MIN_MS, queues.length * PAUSE_MS_PER_QUEUE))
+    this.allQueues = queues
+    this.hasFewQueues = queues.length <= FEW_QUEUES
+    this.alwaysListsAll = namesAllQueues
+    this.fullScanIntervalMs = Math.min(pollMs, Math.max(PAUSE_MIN_MS, queues.length * PAUSE_MS_PER_QUEUE))
   }
 
   get length(): number {
-    return this.all.length
+    return this.allQueues.length
   }
 
   /** Records that `queue` may have work. Null means that any queue may have work. */
   hint(queue: string | null): void {
     if (queue === null) this.fullScanAt = IMMEDIATELY
-    else if (!this.isFew) this.rejoinAt.set(queue, IMMEDIATELY)
+    else if (!this.hasFewQueues) this.rejoinAt.set(queue, IMMEDIATELY)
   }
 
   /** True if a queue with limits is among the candidates. */
   get hasLimitedCandidate(): boolean {
-    return this.limited.size > 0 && (this.namesAll || [...this.candidates].some((queue) => this.limited.has(queue)))
+    return (
+      this.limitedQueues.size > 0 &&
+      (this.alwaysListsAll || [...this.candidates].some((queue) => this.limitedQueues.has(queue)))
+    )
   }
 
   /**
@@ -72,57 +75,61 @@ export class QueueOrder {
    * show which queues were empty.
    */
   next(isPrefetching: boolean, hasTopics: boolean): readonly string[] {
-    if (this.isFew || hasTopics) return this.rotate()
-    const { candidates, rejoinAt, all } = this
+    if (this.hasFewQueues || hasTopics) return this.rotate()
+    const { candidates, rejoinAt, allQueues } = this
     const now = this.clock.monotonic()
-    for (const [queue, at] of rejoinAt) {
-      if (at > now) continue
+    for (const [queue, candidateAt] of rejoinAt) {
+      if (candidateAt > now) continue
       candidates.add(queue)
       rejoinAt.delete(queue)
     }
-    if (this.namesAll || now >= this.fullScanAt || candidates.size === 0) for (const queue of all) candidates.add(queue)
-    this.fullScanAt = candidates.size === all.length ? NEVER : Math.min(this.fullScanAt, now + this.pauseMs)
-    this.skipped = isPrefetching ? [...candidates].filter((queue) => this.limited.has(queue)) : []
-    return this.skipped.length === 0 ? [...candidates] : [...candidates].filter((queue) => !this.limited.has(queue))
+    if (this.alwaysListsAll || now >= this.fullScanAt || candidates.size === 0)
+      for (const queue of allQueues) candidates.add(queue)
+    this.fullScanAt =
+      candidates.size === allQueues.length ? NEVER : Math.min(this.fullScanAt, now + this.fullScanIntervalMs)
+    this.skippedQueues = isPrefetching ? [...candidates].filter((queue) => this.limitedQueues.has(queue)) : []
+    return this.skippedQueues.length === 0
+      ? [...candidates]
+      : [...candidates].filter((queue) => !this.limitedQueues.has(queue))
   }
 
   private rotate(): readonly string[] {
-    const { all } = this
-    const [first = '', ...others] = all
-    this.all = [...others, first]
+    const { allQueues } = this
+    const [first = '', ...others] = allQueues
+    this.allQueues = [...others, first]
     if (this.candidates.size > 0) this.candidates.clear()
-    return all
+    return allQueues
   }
 
   /**
    * Records a claim result. Must be called before the next claim is built. Returns the time until the omitted queues
    * need a claim, or null if they need none.
    */
-  answered({ jobs, more, dueInMs, throttled = [], limited = [] }: ClaimResult): number | null {
+  recordReply({ jobs, more, dueInMs, throttled = [], limited = [] }: ClaimResult): number | null {
     const { candidates, rejoinAt } = this
     if (candidates.size === 0) return null
     // Stores scan queues in order, so the reply says nothing about the queues after the last one that had jobs.
-    const last = jobs.at(-1)?.queue
+    const lastServedQueue = jobs.at(-1)?.queue
     if (!more) candidates.clear()
-    else if (last !== undefined) {
+    else if (lastServedQueue !== undefined) {
       for (const queue of candidates) {
         candidates.delete(queue)
-        if (queue === last) break
+        if (queue === lastServedQueue) break
       }
       for (const { queue } of jobs) candidates.add(queue)
     }
-    for (const { queue } of jobs) this.limited.delete(queue)
-    for (const queue of limited) this.limited.add(queue)
+    for (const { queue } of jobs) this.limitedQueues.delete(queue)
+    for (const queue of limited) this.limitedQueues.add(queue)
     const now = this.clock.monotonic()
     for (const { queue, inMs } of throttled) if (inMs !== null && !rejoinAt.has(queue)) rejoinAt.set(queue, now + inMs)
     // The reply does not say which queue has the due job, so that claim must list all queues.
     if (dueInMs !== null) this.fullScanAt = Math.min(this.fullScanAt, now + dueInMs)
-    if (this.skipped.length > 0) {
-      this.candidates = new Set([...this.skipped, ...candidates])
+    if (this.skippedQueues.length > 0) {
+      this.candidates = new Set([...this.skippedQueues, ...candidates])
       if (!more) return 0
     }
     let nextAt = this.fullScanAt
-    for (const at of rejoinAt.values()) if (at > now) nextAt = Math.min(nextAt, at)
+    for (const candidateAt of rejoinAt.values()) if (candidateAt > now) nextAt = Math.min(nextAt, candidateAt)
     return nextAt === NEVER ? null : Math.max(0, nextAt - now)
   }
 }

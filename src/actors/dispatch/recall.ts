@@ -33,7 +33,7 @@ export function recallJobs(clock: Clock, queue: string, reason: RecallReason, ke
 }
 
 /** Returns a predicate for the jobs of a queue, or of one concurrency key in it. */
-export const jobsOf =
+export const jobMatcher =
   (queue: string, key: string | undefined) =>
   (job: ClaimedJob): boolean =>
     job.queue === queue && (key === undefined || job.concurrencyKey === key)

@@ -48,8 +48,8 @@ export class Shutdown {
   private async run(deadlinePassed: Promise<void>): Promise<void> {
     const { timers, dispatcher, keeper, killGraceMs } = this.options
     dispatcher.drain()
-    const isQuiet = dispatcher.until((each) => each.isQuiet)
-    await Promise.race([isQuiet, deadlinePassed])
+    const becameQuiet = dispatcher.until((each) => each.isQuiet)
+    await Promise.race([becameQuiet, deadlinePassed])
     for (const timer of this.deadlineTimers.splice(0)) timers.clear(timer)
     if (dispatcher.isQuiet) return
     for (const actor of keeper.actors) {
@@ -64,9 +64,9 @@ export class Shutdown {
   /** Waits until all acks are delivered, or until the store has not replied for `stopSilenceMs`. */
   private async flushAcks(): Promise<void> {
     const { dispatcher } = this.options
-    for (let before = -1; !dispatcher.isQuiet && dispatcher.counts.answered > before; ) {
-      before = dispatcher.counts.answered
-      const nextReply = dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > before)
+    for (let repliesSeen = -1; !dispatcher.isQuiet && dispatcher.counts.answered > repliesSeen; ) {
+      repliesSeen = dispatcher.counts.answered
+      const nextReply = dispatcher.until(({ isQuiet, counts }) => isQuiet || counts.answered > repliesSeen)
       await this.waitAtMost(nextReply, DEFAULTS.stopSilenceMs)
     }
   }

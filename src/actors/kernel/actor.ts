@@ -23,13 +23,13 @@ const MAILBOX_CAPACITY = 100_000
 export abstract class Actor<M extends { readonly type: string }> {
   #mailbox: M[] = []
   #isScheduled = false
-  #current: ActorState = 'idle'
+  #state: ActorState = 'idle'
   #onFailure: FailureListener | null = null
 
   constructor(readonly name: string) {}
 
   get state(): ActorState {
-    return this.#current
+    return this.#state
   }
 
   /** Handles one message. Must not throw for anything that a user or a store can cause. */
@@ -46,15 +46,15 @@ export abstract class Actor<M extends { readonly type: string }> {
   }
 
   async start(): Promise<void> {
-    this.#current = 'active'
+    this.#state = 'active'
     await this.onStart()
   }
 
   async stop(): Promise<void> {
-    if (this.#current === 'stopped' || this.#current === 'stopping') return
-    this.#current = 'stopping'
+    if (this.#state === 'stopped' || this.#state === 'stopping') return
+    this.#state = 'stopping'
     await this.onStop()
-    this.#current = 'stopped'
+    this.#state = 'stopped'
   }
 
   restart(): void {
@@ -63,7 +63,7 @@ export abstract class Actor<M extends { readonly type: string }> {
 
   /** Sends a message without waiting for a reply. The result says whether the mailbox accepted it. */
   tell(message: M): TellOutcome {
-    if (this.#current === 'stopped') return 'stopped'
+    if (this.#state === 'stopped') return 'stopped'
     if (this.#mailbox.length >= MAILBOX_CAPACITY) return 'full'
     this.#mailbox.push(message)
     if (!this.#isScheduled) {

@@ -18,13 +18,13 @@ import { LockingEnqueues } from './locking-enqueues.ts'
 import { Merger, type RequestTimeout } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import {
-  closed,
+  closedError,
   type OutageTracker,
+  replyTimeoutError,
   StoreCaller,
   type StoreCallOptions,
   type StoreContact,
-  unanswered,
-  unsent,
+  sendTimeoutError,
 } from './store-call.ts'
 
 /**
@@ -44,7 +44,7 @@ const BYTES_PER_JOB = Math.min(16_384, UNSENT_BYTES_MAX / WAITING_JOBS_MAX)
 export const weightOf = ({ payload }: Pick<JobDefinition, 'payload'>): number =>
   1 + Math.floor(payload.length / BYTES_PER_JOB)
 
-function weigh(jobs: readonly Pick<JobDefinition, 'payload'>[]): number {
+function totalWeight(jobs: readonly Pick<JobDefinition, 'payload'>[]): number {
   let weight = 0
   for (const job of jobs) weight += weightOf(job)
   return weight
@@ -77,8 +77,8 @@ export class BackendActor {
   private readonly caller: StoreCaller
   private readonly enqueues: Merger<Enqueue, Enqueued>
   /**
-   * Enqueues with idempotency or unique keys have their own merger. They can block on an application transaction that used the
-   * same key, and must not delay other enqueues.
+   * Enqueues with idempotency or unique keys have their own merger. They can block on an application transaction that
+   * used the same key, and must not delay other enqueues.
    */
   private readonly keyedEnqueues: Merger<Enqueue, Enqueued>
   /** Debounced enqueues are sent one call at a time, so that the latest input of this client is applied last. */
@@ -95,7 +95,7 @@ export class BackendActor {
   private readonly clock: Clock
   private readonly timers: Timers
   private readonly meter: MeterSwitch
-  private readonly withdrawn = new WeakSet<Claim>()
+  private readonly withdrawnClaims = new WeakSet<Claim>()
   private isClosed = false
 
   constructor(options: BackendActorOptions) {
@@ -124,14 +124,14 @@ export class BackendActor {
       inFlightMax,
       sizeMax: limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
-      size: ({ jobs }) => weigh(jobs),
+      size: ({ jobs }) => totalWeight(jobs),
       join: joinEnqueues,
       split: splitEnqueued,
-      call: (request, until) =>
+      call: (request, deadlineAt) =>
         this.caller.call(
           'job.enqueue',
           flags ? { ...request, ...flags } : request,
-          this.remainingMs(until),
+          this.remainingMs(deadlineAt),
           markResend,
         ),
       defer: (run) => this.timers.defer(run),
@@ -139,29 +139,31 @@ export class BackendActor {
     })
   }
 
-  /** Returns the time left for a call whose earliest request expires at `until`. */
-  private remainingMs(until: number | null): number {
-    return until === null ? this.deadlineMs : Math.max(1, until - this.clock.monotonic())
+  /** Returns the time left for a call whose earliest request expires at `deadlineAt`. */
+  private remainingMs(deadlineAt: number | null): number {
+    return deadlineAt === null ? this.deadlineMs : Math.max(1, deadlineAt - this.clock.monotonic())
   }
 
   private timeoutFor(type: MessageType): RequestTimeout {
     const { backend, deadlines, deadlineMs: ms } = this
-    const toError = (isSent: boolean) => (isSent ? unanswered(backend.name, type, ms) : unsent(backend.name, type, ms))
+    const toError = (isSent: boolean) =>
+      isSent ? replyTimeoutError(backend.name, type, ms) : sendTimeoutError(backend.name, type, ms)
     return { deadlines, ms, toError }
   }
 
   private publishesTo(stream: string): Merger<Publish, Published> {
-    const known = this.publishes.get(stream)
-    if (known !== undefined) return known
+    const existingMerger = this.publishes.get(stream)
+    if (existingMerger !== undefined) return existingMerger
     const merger = new Merger<Publish, Published>({
       // A single call in flight keeps the events in the order in which they were published.
       inFlightMax: 1,
       sizeMax: this.backend.limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
-      size: ({ events }) => weigh(events),
+      size: ({ events }) => totalWeight(events),
       join: (requests) => ({ ...(requests[0] as Publish), events: requests.flatMap(({ events }) => events) }),
       split: splitPublished,
-      call: (request, until) => this.caller.call('stream.publish', request, this.remainingMs(until), markResend),
+      call: (request, deadlineAt) =>
+        this.caller.call('stream.publish', request, this.remainingMs(deadlineAt), markResend),
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('stream.publish'),
     })
@@ -181,7 +183,8 @@ export class BackendActor {
         resend: requests.some(({ resend }) => resend),
       }),
       split: splitAckAndClaim,
-      call: (request) => this.caller.call('job.ackAndClaim', request, this.deadlineMs, this.revised.bind(this)),
+      call: (request) =>
+        this.caller.call('job.ackAndClaim', request, this.deadlineMs, this.reviseAckAndClaim.bind(this)),
     })
   }
 
@@ -191,11 +194,11 @@ export class BackendActor {
    */
   withdraw(claim: Claim): void {
     // @guard stopped-worker-withdraws-claim
-    this.withdrawn.add(claim)
+    this.withdrawnClaims.add(claim)
   }
 
-  private revised(request: AckAndClaim, mayBeDone: boolean): AckAndClaim {
-    const isWithdrawn = (claim: Claim): boolean => this.withdrawn.has(claim)
+  private reviseAckAndClaim(request: AckAndClaim, mayBeDone: boolean): AckAndClaim {
+    const isWithdrawn = (claim: Claim): boolean => this.withdrawnClaims.has(claim)
     // @guard dispatcher-marks-resent-claim
     if (!request.claims.some(isWithdrawn)) return markResend(request, mayBeDone)
     const claims = request.claims.map((claim) => (isWithdrawn(claim) ? { ...claim, limit: 0 } : claim))
@@ -205,13 +208,13 @@ export class BackendActor {
   /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
   ask<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     const reply = this.send(type, request)
-    this.meter.on?.asked(type, request, reply)
+    this.meter.on?.onStoreCall(type, request, reply)
     return reply
   }
 
   private send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   private send(type: MessageType, request: unknown): Promise<unknown> {
-    if (this.isClosed) return Promise.reject(closed())
+    if (this.isClosed) return Promise.reject(closedError())
     if (type === 'job.ackAndClaim') {
       const call = request as AckAndClaim
       return (call.claims.length === 0 ? this.acks : this.claims).send(call)
@@ -246,7 +249,7 @@ export class BackendActor {
    * UNSUPPORTED if the store has no such interface.
    */
   transactional(): TransactionalEnqueue {
-    if (this.isClosed) throw closed()
+    if (this.isClosed) throw closedError()
     const { transactional } = this.backend
     if (transactional !== null) return transactional
     const details = { capability: 'transactionalEnqueue' }
@@ -299,10 +302,10 @@ function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
 }
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {
-  let from = 0
+  let sliceEnd = 0
   return requests.map(({ jobs }) => {
-    from += jobs.length
-    return { results: reply.results.slice(from - jobs.length, from) }
+    sliceEnd += jobs.length
+    return { results: reply.results.slice(sliceEnd - jobs.length, sliceEnd) }
   })
 }
 
@@ -320,9 +323,9 @@ function splitAckAndClaim(reply: AckAndClaimReply, requests: readonly AckAndClai
 }
 
 function splitPublished({ offsets }: Published, requests: readonly Publish[]): readonly Published[] {
-  let from = 0
+  let sliceEnd = 0
   return requests.map(({ events }) => {
-    from += events.length
-    return { offsets: offsets?.slice(from - events.length, from) ?? null }
+    sliceEnd += events.length
+    return { offsets: offsets?.slice(sliceEnd - events.length, sliceEnd) ?? null }
   })
 }

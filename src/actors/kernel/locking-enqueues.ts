@@ -15,7 +15,7 @@ type Enqueued = Reply<'job.enqueue'>
 const isLocked = (result: EnqueueResult | undefined): boolean =>
   result?.outcome === 'refused' && result.isLocked === true
 
-const nameOf = ({ queue, type, deduplication }: JobDefinition): string =>
+const lockKeyOf = ({ queue, type, deduplication }: JobDefinition): string =>
   JSON.stringify([queue, type, deduplication?.key])
 
 export class LockingEnqueues {
@@ -42,35 +42,37 @@ export class LockingEnqueues {
   }
 
   async send(request: Enqueue): Promise<Enqueued> {
-    const until = this.clock.monotonic() + this.deadlineMs
+    const deadlineAt = this.clock.monotonic() + this.deadlineMs
     const { lockedKeys } = this
-    const isKnownLocked = lockedKeys.size > 0 && request.jobs.some((job) => lockedKeys.has(nameOf(job)))
-    const first = request.jobs.some((job) => job.deduplication?.kind === 'debounce') ? this.debounced : this.unique
-    const reply = await (isKnownLocked ? this.retries : first).send(request)
-    return reply.results.some(isLocked) ? this.retry(request, reply, until) : reply
+    const isKnownLocked = lockedKeys.size > 0 && request.jobs.some((job) => lockedKeys.has(lockKeyOf(job)))
+    const initialMerger = request.jobs.some((job) => job.deduplication?.kind === 'debounce')
+      ? this.debounced
+      : this.unique
+    const reply = await (isKnownLocked ? this.retries : initialMerger).send(request)
+    return reply.results.some(isLocked) ? this.retry(request, reply, deadlineAt) : reply
   }
 
   /** Needs no backoff, because the store waits for a key before it reports the key as locked. */
-  private async retry({ jobs }: Enqueue, { results }: Enqueued, until: number): Promise<Enqueued> {
-    const latest = new Map(jobs.map((job, index) => [job, results[index]]))
-    let locked = jobs.filter((job) => isLocked(latest.get(job)))
-    const names = locked.map(nameOf)
+  private async retry({ jobs }: Enqueue, { results }: Enqueued, deadlineAt: number): Promise<Enqueued> {
+    const resultByJob = new Map(jobs.map((job, index) => [job, results[index]]))
+    let lockedJobs = jobs.filter((job) => isLocked(resultByJob.get(job)))
+    const keys = lockedJobs.map(lockKeyOf)
     try {
-      while (locked.length > 0) {
-        if (this.clock.monotonic() >= until) throw this.stillLocked()
-        for (const job of locked) this.lockedKeys.add(nameOf(job))
-        const reply = await this.retries.send({ jobs: locked })
-        for (const [index, job] of locked.entries()) latest.set(job, reply.results[index])
-        locked = locked.filter((job) => isLocked(latest.get(job)))
+      while (lockedJobs.length > 0) {
+        if (this.clock.monotonic() >= deadlineAt) throw this.stillLockedError()
+        for (const job of lockedJobs) this.lockedKeys.add(lockKeyOf(job))
+        const reply = await this.retries.send({ jobs: lockedJobs })
+        for (const [index, job] of lockedJobs.entries()) resultByJob.set(job, reply.results[index])
+        lockedJobs = lockedJobs.filter((job) => isLocked(resultByJob.get(job)))
       }
     } finally {
-      for (const name of names) this.lockedKeys.delete(name)
+      for (const key of keys) this.lockedKeys.delete(key)
     }
-    return { results: jobs.flatMap((job) => latest.get(job) ?? []) }
+    return { results: jobs.flatMap((job) => resultByJob.get(job) ?? []) }
   }
 
   /** The outcome is unknown, because the other jobs of the request are stored. */
-  private stillLocked(): HoldfastError {
+  private stillLockedError(): HoldfastError {
     const message = `a unique or debounce key stayed locked for ${this.deadlineMs} ms; commit or roll back the transaction that passed the same key to enqueueTx`
     return new HoldfastError('STORE_BUSY', message, { details: { outcome: 'unknown' } })
   }

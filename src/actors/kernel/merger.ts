@@ -10,7 +10,7 @@ import type { Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Deadline, Deadlines } from '../../core/time/deadlines.ts'
 
-interface Waiting<Q, R> {
+interface QueuedRequest<Q, R> {
   readonly request: Q
   readonly size: number
   readonly resolve: (reply: R) => void
@@ -23,9 +23,9 @@ interface Waiting<Q, R> {
  * tenth of the time of an enqueue (measured 2026-12-01).
  */
 interface Round<Q, R> {
-  readonly members: Waiting<Q, R>[]
+  readonly members: QueuedRequest<Q, R>[]
   readonly deadline: Deadline
-  unanswered: number
+  unansweredCount: number
 }
 
 /** The time limit for a request. It counts from submission, so it includes the wait for earlier calls. */
@@ -47,15 +47,15 @@ export interface MergerOptions<Q, R> {
   readonly join: (requests: readonly Q[]) => Q
   /** Splits a merged reply into one reply per request, in order. */
   readonly split: (reply: R, requests: readonly Q[]) => readonly R[]
-  /** Makes the call. `until` is the earliest deadline in the batch, or null if no request has a deadline. */
-  readonly call: (request: Q, until: number | null) => Promise<R>
+  /** Makes the call. `deadlineAt` is the earliest deadline in the batch, or null if no request has a deadline. */
+  readonly call: (request: Q, deadlineAt: number | null) => Promise<R>
   readonly defer?: Timers['defer']
   /** By default, requests wait without a limit. A request that is sent at once has only the deadline of its call. */
   readonly timeout?: RequestTimeout
 }
 
 export class Merger<Q, R> {
-  private waiting: Waiting<Q, R>[] = []
+  private waiting: QueuedRequest<Q, R>[] = []
   private waitingSize = 0
   private inFlight = 0
   private inFlightSize = 0
@@ -67,17 +67,17 @@ export class Merger<Q, R> {
 
   send(request: Q): Promise<R> {
     const { size, waitingMax, defer } = this.options
-    const own = size(request)
-    if (this.waitingSize + own > waitingMax && this.waiting.length > 0) {
+    const requestSize = size(request)
+    if (this.waitingSize + requestSize > waitingMax && this.waiting.length > 0) {
       this.isRefusing = true
-      return Promise.reject(this.overloaded())
+      return Promise.reject(this.overloadedError())
     }
-    if (this.canSendAtOnce) return this.callAlone(request, own)
+    if (this.canSendAtOnce) return this.callAlone(request, requestSize)
     const reply = new Promise<R>((resolve, reject) => {
-      const waiting: Waiting<Q, R> = { request, size: own, resolve, reject, round: null }
+      const waiting: QueuedRequest<Q, R> = { request, size: requestSize, resolve, reject, round: null }
       this.applyTimeout(waiting)
       this.waiting.push(waiting)
-      this.waitingSize += own
+      this.waitingSize += requestSize
     })
     if (defer !== undefined) this.gather(defer)
     return reply
@@ -87,28 +87,28 @@ export class Merger<Q, R> {
    * Throws OVERLOADED if a request was rejected and no room has been freed since. Lets callers skip building a request.
    */
   requireCapacity(): void {
-    if (this.isRefusing) throw this.overloaded()
+    if (this.isRefusing) throw this.overloadedError()
   }
 
-  private overloaded(): HoldfastError {
+  private overloadedError(): HoldfastError {
     const { waitingMax } = this.options
     const problem = `more than ${waitingMax} jobs or events are waiting to be sent to the store (large ones count as several). Await earlier calls before sending more`
     return new HoldfastError('OVERLOADED', problem, { details: { limit: waitingMax, outcome: 'notDone' } })
   }
 
-  private applyTimeout(waiting: Waiting<Q, R>): void {
+  private applyTimeout(waiting: QueuedRequest<Q, R>): void {
     const { timeout } = this.options
     if (timeout === undefined) return
     const round = this.round ?? this.openRound(timeout)
     round.members.push(waiting)
-    round.unanswered += 1
+    round.unansweredCount += 1
     waiting.round = round
   }
 
   private openRound({ deadlines, ms, toError }: RequestTimeout): Round<Q, R> {
     const { defer } = this.options
-    const members: Waiting<Q, R>[] = []
-    const round = { members, deadline: deadlines.add(ms, () => this.expire(members, toError)), unanswered: 0 }
+    const members: QueuedRequest<Q, R>[] = []
+    const round = { members, deadline: deadlines.add(ms, () => this.expire(members, toError)), unansweredCount: 0 }
     if (defer === undefined) return round
     this.round = round
     defer(() => this.closeRound(round))
@@ -120,7 +120,7 @@ export class Merger<Q, R> {
   }
 
   /** Rejects the requests of an expired round. This has no effect on requests that already have their reply. */
-  private expire(members: readonly Waiting<Q, R>[], toError: RequestTimeout['toError']): void {
+  private expire(members: readonly QueuedRequest<Q, R>[], toError: RequestTimeout['toError']): void {
     this.isRefusing = false
     const sent = new Set(members)
     const unsent = new Set(this.waiting.filter((waiting) => sent.delete(waiting)))
@@ -132,10 +132,10 @@ export class Merger<Q, R> {
     for (const waiting of sent) waiting.reject(toError(true))
   }
 
-  private answered({ round }: Waiting<Q, R>): void {
+  private onRequestSettled({ round }: QueuedRequest<Q, R>): void {
     if (round === null) return
-    round.unanswered -= 1
-    if (round.unanswered > 0) return
+    round.unansweredCount -= 1
+    if (round.unansweredCount > 0) return
     this.options.timeout?.deadlines.delete(round.deadline)
     // The deadline is gone, so later requests in this event loop iteration need a new round.
     this.closeRound(round)
@@ -144,8 +144,8 @@ export class Merger<Q, R> {
   /** With `defer`, a request skips batching only if no call is in flight. Under load, more requests will follow it. */
   private get canSendAtOnce(): boolean {
     const { inFlightMax, defer } = this.options
-    const isFree = this.inFlight < (defer === undefined ? inFlightMax : 1)
-    return isFree && this.waiting.length === 0 && !this.isGathering
+    const hasCapacity = this.inFlight < (defer === undefined ? inFlightMax : 1)
+    return hasCapacity && this.waiting.length === 0 && !this.isGathering
   }
 
   private gather(defer: Timers['defer']): void {
@@ -153,7 +153,7 @@ export class Merger<Q, R> {
     this.isGathering = true
     defer(() => {
       this.isGathering = false
-      this.fill()
+      this.sendWhileCapacity()
     })
   }
 
@@ -173,27 +173,27 @@ export class Merger<Q, R> {
   }
 
   /** After a call with several requests, their callers may submit again at once, so wait for them before sending. */
-  private callFinished(size: number, answered = 1): void {
+  private callFinished(size: number, requestCount = 1): void {
     const { defer } = this.options
     this.inFlight -= 1
     this.inFlightSize -= size
-    if (defer !== undefined && answered > 1) this.gather(defer)
-    if (!this.isGathering) this.fill()
+    if (defer !== undefined && requestCount > 1) this.gather(defer)
+    if (!this.isGathering) this.sendWhileCapacity()
   }
 
-  private fill(): void {
-    while (this.inFlight < this.options.inFlightMax && this.waiting.length > 0) this.flush()
+  private sendWhileCapacity(): void {
+    while (this.inFlight < this.options.inFlightMax && this.waiting.length > 0) this.sendBatch()
   }
 
-  private takeBatch(): readonly Waiting<Q, R>[] {
+  private takeBatch(): readonly QueuedRequest<Q, R>[] {
     this.isRefusing = false
     const { inFlightMax, sizeMax } = this.options
     // Spread the work evenly over the concurrent calls.
-    const share = Math.ceil((this.waitingSize + this.inFlightSize) / inFlightMax)
+    const evenShare = Math.ceil((this.waitingSize + this.inFlightSize) / inFlightMax)
     let count = 0
     let total = 0
     for (const { size } of this.waiting) {
-      if (count > 0 && total + size > Math.min(sizeMax, share)) break
+      if (count > 0 && total + size > Math.min(sizeMax, evenShare)) break
       count += 1
       total += size
     }
@@ -201,7 +201,7 @@ export class Merger<Q, R> {
     return this.waiting.splice(0, count)
   }
 
-  private flush(): void {
+  private sendBatch(): void {
     const { call, join, split } = this.options
     const batch = this.takeBatch()
     const requests = batch.map(({ request }) => request)
@@ -210,28 +210,33 @@ export class Merger<Q, R> {
     const size = batch.reduce((sum, each) => sum + each.size, 0)
     this.inFlight += 1
     this.inFlightSize += size
-    const until = batch.reduce((earliest, { round }) => Math.min(earliest, round?.deadline.at ?? Infinity), Infinity)
-    call(requests.length === 1 ? first : join(requests), until === Infinity ? null : until).then(
+    const deadlineAt = batch.reduce(
+      (earliest, { round }) => Math.min(earliest, round?.deadline.at ?? Infinity),
+      Infinity,
+    )
+    call(requests.length === 1 ? first : join(requests), deadlineAt === Infinity ? null : deadlineAt).then(
       (reply) => {
         this.callFinished(size, batch.length)
         const replies = requests.length === 1 ? [reply] : split(reply, requests)
         batch.forEach((waiting, index) => {
-          const own = replies[index]
-          this.answered(waiting)
-          if (own !== undefined) waiting.resolve(own)
+          const requestReply = replies[index]
+          this.onRequestSettled(waiting)
+          if (requestReply !== undefined) waiting.resolve(requestReply)
           else
             waiting.reject(new HoldfastError('INTERNAL', "the store's reply has no result for a request in the batch"))
         })
       },
       (error: unknown) => {
         // If the call had no effect, requests whose deadline is later than the call's go back into the queue.
-        const later = isNotDone(error) ? batch.filter(({ round }) => round !== null && round.deadline.at > until) : []
-        this.waiting.unshift(...later)
-        for (const waiting of later) this.waitingSize += waiting.size
+        const requeued = hadNoEffect(error)
+          ? batch.filter(({ round }) => round !== null && round.deadline.at > deadlineAt)
+          : []
+        this.waiting.unshift(...requeued)
+        for (const waiting of requeued) this.waitingSize += waiting.size
         this.callFinished(size, batch.length)
         for (const waiting of batch) {
-          if (later.includes(waiting)) continue
-          this.answered(waiting)
+          if (requeued.includes(waiting)) continue
+          this.onRequestSettled(waiting)
           waiting.reject(error)
         }
       },
@@ -239,5 +244,5 @@ export class Merger<Q, R> {
   }
 }
 
-const isNotDone = (error: unknown): boolean =>
+const hadNoEffect = (error: unknown): boolean =>
   isHoldfastError(error) && error.retryable && error.details.outcome === 'notDone'

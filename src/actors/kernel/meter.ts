@@ -15,7 +15,7 @@ export interface Meter {
   /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
   /** Called for every store call, with the promise of its reply. */
-  asked<T extends MessageType>(type: T, request: Request<T>, reply: Promise<Reply<T>>): void
+  onStoreCall<T extends MessageType>(type: T, request: Request<T>, reply: Promise<Reply<T>>): void
 }
 
 export interface MeterSwitch {
@@ -24,29 +24,29 @@ export interface MeterSwitch {
 
 /** Adds a meter. Meters that were added earlier keep receiving events. */
 export function addMeter(meters: MeterSwitch, meter: Meter): void {
-  const { on: before } = meters
-  meters.on = before === null ? meter : both(before, meter)
+  const { on: existing } = meters
+  meters.on = existing === null ? meter : combineMeters(existing, meter)
 }
 
-const both = (one: Meter, other: Meter): Meter => ({
+const combineMeters = (first: Meter, second: Meter): Meter => ({
   ended(job, ack, state) {
-    one.ended(job, ack, state)
-    other.ended(job, ack, state)
+    first.ended(job, ack, state)
+    second.ended(job, ack, state)
   },
   lost(job) {
-    one.lost(job)
-    other.lost(job)
+    first.lost(job)
+    second.lost(job)
   },
   stepped(job, outcome, ms) {
-    one.stepped(job, outcome, ms)
-    other.stepped(job, outcome, ms)
+    first.stepped(job, outcome, ms)
+    second.stepped(job, outcome, ms)
   },
   blocked(ms) {
-    one.blocked(ms)
-    other.blocked(ms)
+    first.blocked(ms)
+    second.blocked(ms)
   },
-  asked(type, request, reply) {
-    one.asked(type, request, reply)
-    other.asked(type, request, reply)
+  onStoreCall(type, request, reply) {
+    first.onStoreCall(type, request, reply)
+    second.onStoreCall(type, request, reply)
   },
 })

@@ -24,7 +24,9 @@ export interface Spans {
   enqueue<T>(jobs: readonly JobDefinition[], store: (jobs: readonly JobDefinition[]) => T): T
   /** Starts the span of an attempt. The span ends when the attempt is acknowledged or its lease is lost. */
   begin(job: ClaimedJob): void
-  /** Starts the span of each job's attempt, and one for their handler call. `batch` identifies the latter in `within`. */
+  /**
+   * Starts the span of each job's attempt, and one for their handler call. `batch` identifies the latter in `within`.
+   */
   beginBatch(batch: ClaimedJob, jobs: readonly ClaimedJob[]): void
   endBatch(batch: ClaimedJob, failure: Failure | null): void
   /** Runs `call` in the context of the attempt's span. */

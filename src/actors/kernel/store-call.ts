@@ -39,7 +39,7 @@ export interface StoreContact {
 }
 
 /** The last STORE_BUSY failure, and how long the store waited for the lock before it failed. */
-interface Locked {
+interface LockFailure {
   readonly at: number
   readonly tookMs: number
   readonly error: HoldfastError
@@ -55,7 +55,7 @@ const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
 export class StoreCaller {
   readonly outages = new OutageTracker()
   private readonly contacts = new Map<MessageType, StoreContact>()
-  private readonly locked = new Map<MessageType, Locked>()
+  private readonly lockFailures = new Map<MessageType, LockFailure>()
   private readonly pending = new InFlightSet<PendingCall>()
   private readonly deadlines: Deadlines
   private isClosed = false
@@ -88,35 +88,40 @@ export class StoreCaller {
     type: T,
     request: Request<T>,
     timeLimitMs: number,
-    revise: Revise<Request<T>> = (same) => same,
+    revise: Revise<Request<T>> = (unchanged) => unchanged,
   ): Promise<Reply<T>> {
     const { clock, random } = this.options
     const startedAt = clock.monotonic()
     let mayBeDone = false
     for (let failures = 0; ; failures += 1) {
-      if (this.isClosed) throw closed()
+      if (this.isClosed) throw closedError()
       const sentAt = clock.monotonic()
-      const leftMs = Math.max(1, startedAt + timeLimitMs - sentAt)
-      const locked = this.blockingLockError(type, { sentAt, leftMs, isFirst: failures === 0 })
-      if (locked !== null) throw mayBeDone ? asUnknown(locked) : locked
+      const remainingMs = Math.max(1, startedAt + timeLimitMs - sentAt)
+      const lockError = this.blockingLockError(type, { sentAt, remainingMs, isFirstTry: failures === 0 })
+      if (lockError !== null) throw mayBeDone ? withUnknownOutcome(lockError) : lockError
       try {
-        const reply = await this.once(type, revise(request, mayBeDone), Math.min(this.options.callDeadlineMs, leftMs))
+        const reply = await this.tryOnce(
+          type,
+          revise(request, mayBeDone),
+          Math.min(this.options.callDeadlineMs, remainingMs),
+        )
         this.recordContact(type, request, { lastOkAt: clock.now(), failuresInARow: 0, lastError: null })
-        if (this.locked.size > 0) this.locked.delete(type)
+        if (this.lockFailures.size > 0) this.lockFailures.delete(type)
         const { finishedParents } = reply as WithFinishedParents
         if (finishedParents !== undefined) this.options.onFinishedParents?.(finishedParents)
         return reply
       } catch (thrown) {
         const error = toStoreError(thrown)
         if (error.code === 'STORE_BUSY')
-          this.locked.set(type, { at: sentAt, tookMs: clock.monotonic() - sentAt, error })
+          this.lockFailures.set(type, { at: sentAt, tookMs: clock.monotonic() - sentAt, error })
         this.recordContact(type, request, { ...this.contact(type), failuresInARow: failures + 1, lastError: error })
         const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** failures)
         const isOutOfTime = clock.monotonic() - startedAt + waitMs >= timeLimitMs
         mayBeDone ||= callOutcome(error) === 'unknown'
         // @guard store-call-reports-unknown-outcome
-        if (!error.retryable || isOutOfTime || failsFast(type, error)) throw mayBeDone ? asUnknown(error) : error
-        await this.pause(waitMs)
+        if (!error.retryable || isOutOfTime || failsFast(type, error))
+          throw mayBeDone ? withUnknownOutcome(error) : error
+        await this.backOff(waitMs)
       }
     }
   }
@@ -131,14 +136,18 @@ export class StoreCaller {
    */
   private blockingLockError(
     type: MessageType,
-    { sentAt, leftMs, isFirst }: { readonly sentAt: number; readonly leftMs: number; readonly isFirst: boolean },
+    {
+      sentAt,
+      remainingMs,
+      isFirstTry,
+    }: { readonly sentAt: number; readonly remainingMs: number; readonly isFirstTry: boolean },
   ): HoldfastError | null {
-    const locked = this.locked.get(type)
-    if (locked === undefined) return null
-    const neededMs = locked.tookMs + LOCK_SLACK_MS
-    if (leftMs >= neededMs) return null
-    const isOld = sentAt - locked.at > 2 * neededMs
-    return isFirst && (isOld || neededMs > this.options.callDeadlineMs) ? null : locked.error
+    const lockFailure = this.lockFailures.get(type)
+    if (lockFailure === undefined) return null
+    const neededMs = lockFailure.tookMs + LOCK_SLACK_MS
+    if (remainingMs >= neededMs) return null
+    const isOld = sentAt - lockFailure.at > 2 * neededMs
+    return isFirstTry && (isOld || neededMs > this.options.callDeadlineMs) ? null : lockFailure.error
   }
 
   /** Ignores calls with only acks, because they do not show whether jobs can be claimed. */
@@ -147,22 +156,22 @@ export class StoreCaller {
     this.contacts.set(type, contact)
   }
 
-  private once<T extends MessageType>(type: T, request: Request<T>, deadlineMs: number): Promise<Reply<T>> {
+  private tryOnce<T extends MessageType>(type: T, request: Request<T>, deadlineMs: number): Promise<Reply<T>> {
     const { backend, clock } = this.options
     return new Promise((resolve, reject) => {
       this.outages.asked(clock.monotonic())
-      const work = backend.call(type, request)
-      const pendingCall = { place: -1, end: () => reject(closed()) }
+      const pendingReply = backend.call(type, request)
+      const pendingCall = { place: -1, end: () => reject(closedError()) }
       const deadline = this.deadlines.add(deadlineMs, () => {
         this.pending.delete(pendingCall)
-        reject(unanswered(backend.name, type, deadlineMs))
+        reject(replyTimeoutError(backend.name, type, deadlineMs))
       })
       this.pending.add(pendingCall)
       const cleanUp = (): void => {
         this.deadlines.delete(deadline)
         this.pending.delete(pendingCall)
       }
-      work.then(
+      pendingReply.then(
         (reply) => {
           cleanUp()
           this.outages.answered(clock.monotonic(), this.pending.size > 0)
@@ -178,7 +187,7 @@ export class StoreCaller {
     })
   }
 
-  private pause(waitMs: number): Promise<void> {
+  private backOff(waitMs: number): Promise<void> {
     const { timers } = this.options
     return new Promise((resolve) => {
       const pendingCall = {
@@ -195,21 +204,21 @@ export class StoreCaller {
   }
 }
 
-export function unanswered(name: string, type: MessageType, deadlineMs: number): HoldfastError {
+export function replyTimeoutError(name: string, type: MessageType, deadlineMs: number): HoldfastError {
   return new HoldfastError('STORE_TIMEOUT', `${name}: ${type} timed out after ${Math.round(deadlineMs)} ms`, {
     details: { outcome: 'unknown' satisfies FailedCallOutcome, message: type },
   })
 }
 
 /** The error for a request that timed out while it was queued behind unanswered calls. */
-export function unsent(name: string, type: MessageType, deadlineMs: number): HoldfastError {
+export function sendTimeoutError(name: string, type: MessageType, deadlineMs: number): HoldfastError {
   const message = `${name}: ${type} was not sent within ${deadlineMs} ms, because earlier calls are still waiting for the store`
   return new HoldfastError('STORE_TIMEOUT', message, {
     details: { outcome: 'notDone' satisfies FailedCallOutcome, message: type },
   })
 }
 
-export const closed = (): HoldfastError => new HoldfastError('CLOSED', 'the client was closed')
+export const closedError = (): HoldfastError => new HoldfastError('CLOSED', 'the client was closed')
 
 /** Returns the outcome that an error reports. The outcome is unknown unless the backend says otherwise. */
 function callOutcome(error: HoldfastError): FailedCallOutcome {
@@ -218,7 +227,7 @@ function callOutcome(error: HoldfastError): FailedCallOutcome {
 }
 
 /** Marks the outcome as unknown. The last try had no effect, but an earlier try may have been applied. */
-function asUnknown(error: HoldfastError): HoldfastError {
+function withUnknownOutcome(error: HoldfastError): HoldfastError {
   if (callOutcome(error) === 'unknown') return error
   return new HoldfastError(error.code, `${error.message}; an earlier try may have been applied`, {
     details: { ...error.details, outcome: 'unknown' satisfies FailedCallOutcome },
@@ -235,40 +244,42 @@ function toStoreError(thrown: unknown): HoldfastError {
 // call until the next reply to any call. The crash detector uses these periods, so that it does not blame a worker for
 // heartbeats missed during an outage. All times are monotonic.
 
-interface Span {
+interface Outage {
   readonly from: number
   readonly to: number
 }
 
 /** Shorter outages are ignored. They cannot cost a worker its lease, because the shortest lease is 100 ms. */
-const SHORTEST_MS = 30
-const MAX_SPANS = 20
+const OUTAGE_MIN_MS = 30
+const OUTAGES_MAX = 20
 
 export class OutageTracker {
-  private readonly spans: Span[] = []
-  private since: number | null = null
+  private readonly recentOutages: Outage[] = []
+  private unansweredSince: number | null = null
 
   /** Records that a call was sent. */
   asked(now: number): void {
-    this.since ??= now
+    this.unansweredSince ??= now
   }
 
   /** Records a reply. `isWaiting` means that other calls are still unanswered, which starts a new period. */
   answered(now: number, isWaiting: boolean): void {
-    if (this.since !== null) this.add(this.since, now)
-    this.since = isWaiting ? now : null
+    if (this.unansweredSince !== null) this.add(this.unansweredSince, now)
+    this.unansweredSince = isWaiting ? now : null
   }
 
   /** Records a period without contact to the store, for example while this process was paused. */
   add(from: number, to: number): void {
-    if (to - from < SHORTEST_MS) return
-    this.spans.push({ from, to })
-    if (this.spans.length > MAX_SPANS) this.spans.shift()
+    if (to - from < OUTAGE_MIN_MS) return
+    this.recentOutages.push({ from, to })
+    if (this.recentOutages.length > OUTAGES_MAX) this.recentOutages.shift()
   }
 
   /** Returns the full length in milliseconds of the longest outage that overlaps the given period. */
   longest(from: number, to: number): number {
-    const lengths = this.spans.filter((span) => span.from < to && span.to > from).map((span) => span.to - span.from)
+    const lengths = this.recentOutages
+      .filter((outage) => outage.from < to && outage.to > from)
+      .map((outage) => outage.to - outage.from)
     return Math.max(0, ...lengths)
   }
 }

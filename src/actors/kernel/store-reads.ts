@@ -14,8 +14,8 @@ export async function childrenAfter(parent: JobId, after: JobId, backend: Backen
 }
 
 export async function childrenOf({ id, children }: StoredJob, backend: BackendActor): Promise<readonly JobId[]> {
-  const { count = 0, ids: first = [] } = children ?? {}
-  if (first.length >= count) return first
+  const { count = 0, ids: firstPage = [] } = children ?? {}
+  if (firstPage.length >= count) return firstPage
   const ids: JobId[] = []
   for (;;) {
     const page = await childrenAfter(id, ids.at(-1) ?? '', backend)
@@ -31,14 +31,14 @@ export async function readStates(
   ids: readonly JobId[],
   backend: BackendActor,
 ): Promise<ReadonlyMap<JobId, JobState | null>> {
-  const found = new Map<JobId, JobState | null>()
-  for (const some of chunksOf([...new Set(ids)], () => 1, { size: BATCH_SIZE })) {
-    const { states } = await backend.ask('job.states', { ids: some })
-    some.forEach((id, index) => {
-      found.set(id, states[index] ?? null)
+  const stateById = new Map<JobId, JobState | null>()
+  for (const batch of chunksOf([...new Set(ids)], () => 1, { size: BATCH_SIZE })) {
+    const { states } = await backend.ask('job.states', { ids: batch })
+    batch.forEach((id, index) => {
+      stateById.set(id, states[index] ?? null)
     })
   }
-  return found
+  return stateById
 }
 
 /** Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. */

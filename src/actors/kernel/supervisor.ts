@@ -25,14 +25,14 @@ export interface SupervisorOptions {
 
 export class Supervisor {
   private readonly children: Child[] = []
-  private readonly failures = new Map<string, number[]>()
+  private readonly failureTimes = new Map<string, number[]>()
   private isEscalated = false
 
   constructor(private readonly options: SupervisorOptions) {}
 
   /** Starts a child. If that fails, stops the children that were started earlier and rethrows the error. */
   async start(child: Child): Promise<void> {
-    child.supervise((actor, error) => this.failed(child, actor.name, error))
+    child.supervise((actor, error) => this.onChildFailed(child, actor.name, error))
     try {
       await child.start()
       this.children.push(child)
@@ -46,14 +46,14 @@ export class Supervisor {
     for (let child = this.children.pop(); child !== undefined; child = this.children.pop()) await child.stop()
   }
 
-  private failed(child: Child, name: string, error: unknown): void {
+  private onChildFailed(child: Child, name: string, error: unknown): void {
     const { clock, logger, policy = RESTART_POLICY, onEscalate } = this.options
     const now = clock.monotonic()
-    const recent = (this.failures.get(name) ?? []).filter((at) => now - at < policy.windowMs)
-    recent.push(now)
-    this.failures.set(name, recent)
-    logger.error({ err: error, actor: name, failures: recent.length }, 'an actor failed')
-    if (recent.length <= policy.restartsMax) {
+    const recentFailures = (this.failureTimes.get(name) ?? []).filter((at) => now - at < policy.windowMs)
+    recentFailures.push(now)
+    this.failureTimes.set(name, recentFailures)
+    logger.error({ err: error, actor: name, failures: recentFailures.length }, 'an actor failed')
+    if (recentFailures.length <= policy.restartsMax) {
       child.restart()
       return
     }

@@ -56,15 +56,15 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
   protected override receive(message: CancelWatchMessage): void {
     switch (message.type) {
       case 'hint':
-        this.arm()
+        this.armDebounceTimer()
         return
       case 'due':
         this.isArmed = false
         // The hint may be about an attempt that is still too young, so check again later.
-        if (!this.renew() && this.running.length > 0) this.arm()
+        if (!this.renewIfWorthwhile() && this.running.length > 0) this.armDebounceTimer()
         return
       case 'poll':
-        if (!this.options.hasReliableHints()) this.renew()
+        if (!this.options.hasReliableHints()) this.renewIfWorthwhile()
         this.onStart()
         return
       default:
@@ -76,13 +76,13 @@ export class CancelWatch extends Actor<CancelWatchMessage> {
     return this.options.keeper.actors.filter(({ isOver }) => !isOver)
   }
 
-  private arm(): void {
+  private armDebounceTimer(): void {
     if (this.isArmed) return
     this.isArmed = true
     this.debounceTimer = this.options.timers.set(() => this.tell({ type: 'due' }), DEBOUNCE_MS, true)
   }
 
-  private renew(): boolean {
+  private renewIfWorthwhile(): boolean {
     if (!this.running.some(({ durationMs }) => durationMs >= MIN_AGE_MS)) return false
     void this.options.keeper.renewNow()
     return true

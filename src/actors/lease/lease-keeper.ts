@@ -87,7 +87,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
   adopt(actors: readonly JobActor[]): void {
     if (actors.length === 0) return
     for (const actor of actors) this.adopted.add(actor)
-    void this.request(actors, (message) => this.tell(message))
+    void this.sendRenewal(actors, (message) => this.tell(message))
   }
 
   drop(actor: JobActor): void {
@@ -131,11 +131,11 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const { clock, timers } = this.options
     this.responsiveAt = clock.monotonic()
     this.gapEndedAt = this.responsiveAt
-    const work: Promise<void> = Promise.all([this.renewNow(), delay(0, timers)]).then(() => {
-      if (this.catchingUp === work) this.catchingUp = null
+    const caughtUp: Promise<void> = Promise.all([this.renewNow(), delay(0, timers)]).then(() => {
+      if (this.catchingUp === caughtUp) this.catchingUp = null
     })
-    this.catchingUp = work
-    return work
+    this.catchingUp = caughtUp
+    return caughtUp
   }
 
   /** The attempts whose leases are renewed, including finished attempts whose ack is pending. */
@@ -163,7 +163,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const { registration } = this
     if (registration !== null) this.table = new LeaseTable(clock.monotonic(), (memory) => registration.addPage(memory))
     this.renewDueAt = clock.monotonic() + renewEveryMs(terms)
-    this.arm()
+    this.armHeartbeat()
   }
 
   protected override onStop(): void {
@@ -173,10 +173,10 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
 
   protected override onRestart(): void {
     this.options.timers.clear(this.timer)
-    this.arm()
+    this.armHeartbeat()
   }
 
-  private arm(): void {
+  private armHeartbeat(): void {
     const { clock, timers, terms } = this.options
     const now = clock.monotonic()
     const waitMs = heartbeatEveryMs(terms)
@@ -193,12 +193,12 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
         return
       case 'renewed':
         message.attempts.forEach((actor, index) => {
-          this.apply(actor, message.outcomes[index] ?? 'gone', message.sentAt)
+          this.applyOutcome(actor, message.outcomes[index] ?? 'gone', message.sentAt)
         })
         return
       case 'renewalFailed':
         this.options.warn({ code: message.error.code, leases: this.leased.size }, 'leases could not be renewed')
-        this.giveUpOverdue()
+        this.abortOverdue()
         return
       default:
         message satisfies never
@@ -210,15 +210,15 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const { clock, terms, onBlocked } = this.options
     const now = clock.monotonic()
     const lateMs = now - this.heartbeatDueAt
-    const isGap = isAfterGap(now - this.responsiveAt, terms)
+    const hasStalled = isAfterGap(now - this.responsiveAt, terms)
     void this.afterGap()
-    this.arm()
+    this.armHeartbeat()
     // Timers can fire slightly early.
     const isDue = now >= this.renewDueAt - heartbeatEveryMs(terms) / 2
     if (isDue) this.renewDueAt = now + renewEveryMs(terms)
-    if (isDue && !isGap) {
+    if (isDue && !hasStalled) {
       if (this.inFlight === null) void this.renew()
-      else this.giveUpOverdue(this.gapEndedAt)
+      else this.abortOverdue(this.gapEndedAt)
     }
     if (lateMs <= BLOCKED_MS) return
     this.blocks += 1
@@ -231,7 +231,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     if (this.leased.size === 0) return Promise.resolve()
     const attempts = this.leased.list().filter((actor) => !isExhausted(actor, clock.monotonic()))
     if (attempts.length === 0) return Promise.resolve()
-    this.inFlight = this.request(attempts, (message) => {
+    this.inFlight = this.sendRenewal(attempts, (message) => {
       this.inFlight = null
       // The message is handled in a microtask that runs before the callers waiting for this renewal.
       this.tell(message)
@@ -239,17 +239,17 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     return this.inFlight
   }
 
-  private request(attempts: readonly JobActor[], answered: (message: KeeperMessage) => void): Promise<void> {
+  private sendRenewal(attempts: readonly JobActor[], onReply: (message: KeeperMessage) => void): Promise<void> {
     const { backend, clock, terms } = this.options
     const leases = attempts.map(({ job }) => ({ id: job.id, token: job.token }))
     const sentAt = clock.monotonic()
     return backend.ask('lease.renew', { leases, leaseMs: terms.leaseMs }).then(
-      ({ outcomes }) => answered({ type: 'renewed', attempts, sentAt, outcomes }),
-      (error: HoldfastError) => answered({ type: 'renewalFailed', error }),
+      ({ outcomes }) => onReply({ type: 'renewed', attempts, sentAt, outcomes }),
+      (error: HoldfastError) => onReply({ type: 'renewalFailed', error }),
     )
   }
 
-  private apply(actor: JobActor, outcome: RenewOutcome, sentAt: number): void {
+  private applyOutcome(actor: JobActor, outcome: RenewOutcome, sentAt: number): void {
     if (!this.leased.has(actor)) return
     switch (outcome) {
       case 'renewed':
@@ -269,24 +269,24 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     }
   }
 
-  private confirm(actor: JobActor, at: number): void {
+  private confirm(actor: JobActor, sentAt: number): void {
     this.adopted.delete(actor)
-    actor.leaseConfirmedAt = at
-    this.table?.confirm(actor.tableSlot, at)
+    actor.leaseConfirmedAt = sentAt
+    this.table?.confirm(actor.tableSlot, sentAt)
   }
 
   /**
    * Aborts the attempts whose leases have gone unconfirmed for too long. After a gap, the time counts from `notBefore`,
    * the end of the gap. Finished attempts are skipped, because the store decides whether their ack is still valid.
    */
-  private giveUpOverdue(notBefore = Number.NEGATIVE_INFINITY): void {
+  private abortOverdue(notBefore = Number.NEGATIVE_INFINITY): void {
     const { clock, terms } = this.options
     const now = clock.monotonic()
     for (const actor of this.leased.list()) {
       const renewedAt = this.table?.renewedAt(actor.tableSlot) ?? Number.NEGATIVE_INFINITY
       const confirmedAt = Math.max(actor.leaseConfirmedAt, renewedAt, notBefore)
-      const isAsClaimed = this.adopted.has(actor) && renewedAt < actor.leaseConfirmedAt
-      if (actor.isOver || !isOverdue(now - confirmedAt, isAsClaimed ? terms.paceMs : terms.leaseMs)) continue
+      const hasClaimDuration = this.adopted.has(actor) && renewedAt < actor.leaseConfirmedAt
+      if (actor.isOver || !isOverdue(now - confirmedAt, hasClaimDuration ? terms.paceMs : terms.leaseMs)) continue
       this.drop(actor)
       actor.abort(abortReason('LEASE_LOST', 'the lease could not be renewed in time', actor.job.id))
     }

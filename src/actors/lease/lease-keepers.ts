@@ -40,18 +40,18 @@ export function makeKeepers({ leaseMs, maxBlockedMs, typeLeases, ...shared }: Ke
   if (typeLeases.size === 0) return { keeper: defaultKeeper, keepers: [defaultKeeper] }
   const byDuration = new Map<number, LeaseKeeper>()
   const byType = new Map<string, LeaseKeeper>()
-  for (const [type, ownMs] of typeLeases) {
-    const terms = { leaseMs: ownMs, paceMs: Math.min(ownMs, leaseMs), maxBlockedMs }
+  for (const [type, typeLeaseMs] of typeLeases) {
+    const terms = { leaseMs: typeLeaseMs, paceMs: Math.min(typeLeaseMs, leaseMs), maxBlockedMs }
     // All keepers share one event loop, so only the worker's own keeper reports blocks.
-    const keeper = byDuration.get(ownMs) ?? new LeaseKeeper({ ...shared, terms, onBlocked: () => undefined })
-    byDuration.set(ownMs, keeper)
+    const keeper = byDuration.get(typeLeaseMs) ?? new LeaseKeeper({ ...shared, terms, onBlocked: () => undefined })
+    byDuration.set(typeLeaseMs, keeper)
     byType.set(type, keeper)
   }
   return { keeper: new TypeKeepers(defaultKeeper, byType), keepers: [defaultKeeper, ...byDuration.values()] }
 }
 
 class TypeKeepers implements Keeper {
-  private readonly all: readonly LeaseKeeper[]
+  private readonly keepers: readonly LeaseKeeper[]
   /** The jobs claimed since the last `verifyClaim`, grouped by the keeper that must change their lease duration. */
   private readonly adopted: ReadonlyMap<LeaseKeeper, JobActor[]>
 
@@ -59,46 +59,46 @@ class TypeKeepers implements Keeper {
     private readonly defaultKeeper: LeaseKeeper,
     private readonly byType: ReadonlyMap<string, LeaseKeeper>,
   ) {
-    const others = [...new Set(byType.values())]
-    this.all = [defaultKeeper, ...others]
-    this.adopted = new Map(others.map((keeper) => [keeper, []]))
+    const typeKeepers = [...new Set(byType.values())]
+    this.keepers = [defaultKeeper, ...typeKeepers]
+    this.adopted = new Map(typeKeepers.map((keeper) => [keeper, []]))
   }
 
   hold(actor: JobActor): void {
-    const keeper = this.of(actor)
+    const keeper = this.keeperFor(actor)
     keeper.hold(actor)
     this.adopted.get(keeper)?.push(actor)
   }
 
   drop(actor: JobActor): void {
-    this.of(actor).drop(actor)
+    this.keeperFor(actor).drop(actor)
   }
 
   limit(actor: JobActor, untilMs: number | null): void {
-    this.of(actor).limit(actor, untilMs)
+    this.keeperFor(actor).limit(actor, untilMs)
   }
 
   /** Called after all jobs of a claim were passed to `hold`, and before any of them starts. */
   verifyClaim(claimedAt: number): void {
     for (const [keeper, actors] of this.adopted) keeper.adopt(actors.splice(0))
-    for (const keeper of this.all) keeper.verifyClaim(claimedAt)
+    for (const keeper of this.keepers) keeper.verifyClaim(claimedAt)
   }
 
   afterGap(now?: number): Promise<void> | null {
-    const renewals = this.all.map((keeper) => keeper.afterGap(now)).filter((renewal) => renewal !== null)
+    const renewals = this.keepers.map((keeper) => keeper.afterGap(now)).filter((renewal) => renewal !== null)
     return renewals.length === 0 ? null : Promise.all(renewals).then(() => undefined)
   }
 
   async renewNow(): Promise<void> {
-    await Promise.all(this.all.map((keeper) => keeper.renewNow()))
+    await Promise.all(this.keepers.map((keeper) => keeper.renewNow()))
   }
 
   get actors(): readonly JobActor[] {
-    return this.all.flatMap(({ actors }) => actors)
+    return this.keepers.flatMap(({ actors }) => actors)
   }
 
   get hasBackgroundRenewer(): boolean {
-    return this.all.every(({ hasBackgroundRenewer }) => hasBackgroundRenewer)
+    return this.keepers.every(({ hasBackgroundRenewer }) => hasBackgroundRenewer)
   }
 
   get blocks(): number {
@@ -109,7 +109,7 @@ class TypeKeepers implements Keeper {
     return this.defaultKeeper.longestBlockMs
   }
 
-  private of({ job }: JobActor): LeaseKeeper {
+  private keeperFor({ job }: JobActor): LeaseKeeper {
     return this.byType.get(job.type) ?? this.defaultKeeper
   }
 }

@@ -6,13 +6,13 @@ import { SERIES_POINTS_MAX, type SeriesPoint } from '../../backends/protocol/ind
 import type { JobState } from '../../core/job.ts'
 import { addNumbers, countAttempt, SERIES_NUMBERS, SERIES_OUTCOMES, type SeriesOutcome } from '../../core/series.ts'
 
-interface OutcomeCounts {
+interface CountedJob {
   readonly type: string
   readonly queue: string
   readonly waitedMs?: number
 }
 
-const UNLABELLED: OutcomeCounts = { queue: '', type: '' }
+const UNLABELLED: CountedJob = { queue: '', type: '' }
 
 /** Maps the job's new state to the attempt's outcome. Returns null for a released job, which is not counted. */
 function outcomeOf(state: JobState): SeriesOutcome | null {
@@ -21,20 +21,20 @@ function outcomeOf(state: JobState): SeriesOutcome | null {
 }
 
 /** Counters by queue and job type. `core/series.ts` defines the layout of each array. */
-type Queues = Map<string, Map<string, number[]>>
+type CountersByQueue = Map<string, Map<string, number[]>>
 
 export class AttemptCounts {
-  private readonly queues: Queues = new Map()
+  private readonly unsentCounts: CountersByQueue = new Map()
   /** The counts already sent to the store. They are retained so that metrics can report totals since startup. */
-  private readonly taken: Queues = new Map()
+  private readonly sentCounts: CountersByQueue = new Map()
   private isEmpty = true
 
   /** Counts a finished attempt. `state` is the job's new state. */
-  ended(job: OutcomeCounts, runMs: number, state: JobState): void {
+  ended(job: CountedJob, runMs: number, state: JobState): void {
     const outcome = outcomeOf(state)
     if (outcome === null) return
     this.isEmpty = false
-    countAttempt(this.numbersOf(job), { outcome, runMs, waitMs: job.waitedMs ?? null })
+    countAttempt(this.countersFor(job), { outcome, runMs, waitMs: job.waitedMs ?? null })
   }
 
   /** Counts outcomes for which the queue and job type are not known. */
@@ -42,10 +42,10 @@ export class AttemptCounts {
     if (count === 0) return
     this.isEmpty = false
     const increments = SERIES_OUTCOMES.map((each) => (each === outcome ? count : 0))
-    addNumbers(this.numbersOf(UNLABELLED), increments)
+    addNumbers(this.countersFor(UNLABELLED), increments)
   }
 
-  private numbersOf({ queue, type }: OutcomeCounts, queues = this.queues): number[] {
+  private countersFor({ queue, type }: CountedJob, queues = this.unsentCounts): number[] {
     let types = queues.get(queue)
     if (types === undefined) {
       types = new Map()
@@ -67,41 +67,41 @@ export class AttemptCounts {
     if (this.isEmpty) return []
     this.isEmpty = true
     const points: { readonly point: SeriesPoint; readonly attempts: number }[] = []
-    for (const [queue, types] of this.queues) {
-      for (const [type, counted] of types) {
+    for (const [queue, types] of this.unsentCounts) {
+      for (const [type, counters] of types) {
         // Trailing zeros are not sent.
-        const length = counted.findLastIndex((number) => number !== 0) + 1
+        const length = counters.findLastIndex((number) => number !== 0) + 1
         if (length === 0) continue
-        const numbers = counted.slice(0, length)
-        counted.fill(0)
-        addNumbers(this.numbersOf({ queue, type }, this.taken), numbers)
+        const numbers = counters.slice(0, length)
+        counters.fill(0)
+        addNumbers(this.countersFor({ queue, type }, this.sentCounts), numbers)
         const attempts = SERIES_OUTCOMES.reduce((sum, _, index) => sum + (numbers[index] ?? 0), 0)
         points.push({ point: { queue, type, numbers }, attempts })
       }
     }
     if (points.length <= SERIES_POINTS_MAX) return points.map(({ point }) => point)
     points.sort((a, b) => b.attempts - a.attempts)
-    const rest: number[] = []
-    for (const { point } of points.splice(SERIES_POINTS_MAX - 1)) addNumbers(rest, point.numbers)
-    return [...points.map(({ point }) => point), { ...UNLABELLED, numbers: rest }]
+    const mergedCounters: number[] = []
+    for (const { point } of points.splice(SERIES_POINTS_MAX - 1)) addNumbers(mergedCounters, point.numbers)
+    return [...points.map(({ point }) => point), { ...UNLABELLED, numbers: mergedCounters }]
   }
 
   /** Restores counts that could not be sent, so that the next heartbeat includes them. */
   putBack(points: readonly SeriesPoint[]): void {
     for (const point of points) {
       this.isEmpty = false
-      addNumbers(this.numbersOf(point), point.numbers)
-      const undone = point.numbers.map((number) => -number)
-      addNumbers(this.numbersOf(point, this.taken), undone)
+      addNumbers(this.countersFor(point), point.numbers)
+      const negated = point.numbers.map((number) => -number)
+      addNumbers(this.countersFor(point, this.sentCounts), negated)
     }
   }
 
   /** Returns the totals since startup, including counts that were not sent yet. */
   all(): readonly SeriesPoint[] {
-    const sums: Queues = new Map()
-    for (const queues of [this.queues, this.taken])
+    const sums: CountersByQueue = new Map()
+    for (const queues of [this.unsentCounts, this.sentCounts])
       for (const [queue, types] of queues)
-        for (const [type, numbers] of types) addNumbers(this.numbersOf({ queue, type }, sums), numbers)
+        for (const [type, numbers] of types) addNumbers(this.countersFor({ queue, type }, sums), numbers)
     return [...sums].flatMap(([queue, types]) => [...types].map(([type, numbers]) => ({ queue, type, numbers })))
   }
 }

@@ -14,9 +14,9 @@ import { listWorkers } from '../kernel/store-reads.ts'
  * Leases are renewed after a third of their duration. A worker that sent a heartbeat after half of it was alive when
  * the renewal was due, so it did not crash.
  */
-const ALIVE_AFTER = 1 / 2
+const ALIVE_LEASE_FRACTION = 1 / 2
 /** An outage shorter than this fraction of the lease duration does not prevent a renewal. */
-const HARMLESS_OUTAGE = 1 / 3
+const HARMLESS_OUTAGE_FRACTION = 1 / 3
 /** Allows for the time that a heartbeat spends in transit, which makes a worker look younger than it is. */
 const HEARTBEAT_LATENCY_MS = 250
 
@@ -28,16 +28,17 @@ export interface CrashDetector {
 export async function loadCrashDetector(backend: BackendActor, clock: Clock, leaseMs: number): Promise<CrashDetector> {
   // If the list cannot be read, no worker counts as alive.
   const { workers, nowMs } = await listWorkers(backend, DEFAULTS.workerForgetMs)
-  const byId = new Map(workers.map((worker) => [worker.id, worker]))
+  const workersById = new Map(workers.map((worker) => [worker.id, worker]))
   const now = clock.monotonic()
   return {
     hasDied: (lease) => {
-      const worker = byId.get(lease.workerId)
-      const ownMs = worker?.leaseMs ?? leaseMs
+      const worker = workersById.get(lease.workerId)
+      const workerLeaseMs = worker?.leaseMs ?? leaseMs
       const expiredAt = now - lease.expiredForMs
-      if (backend.outages.longest(expiredAt - ownMs, expiredAt) >= HARMLESS_OUTAGE * ownMs) return false
+      if (backend.outages.longest(expiredAt - workerLeaseMs, expiredAt) >= HARMLESS_OUTAGE_FRACTION * workerLeaseMs)
+        return false
       if (worker === undefined || isReplaced(worker, nowMs - lease.startedAt)) return true
-      return worker.heartbeatAgoMs >= lease.expiredForMs + ALIVE_AFTER * ownMs
+      return worker.heartbeatAgoMs >= lease.expiredForMs + ALIVE_LEASE_FRACTION * workerLeaseMs
     },
   }
 }

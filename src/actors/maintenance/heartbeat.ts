@@ -28,7 +28,7 @@ export interface HeartbeatOptions extends ActorServices {
   readonly random: Random
   readonly identity: WorkerIdentity
   /** The attempt counts that are sent with each heartbeat. */
-  readonly ends: Pick<AttemptCounts, 'take' | 'putBack'>
+  readonly attemptCounts: Pick<AttemptCounts, 'take' | 'putBack'>
   /** Returns the worker's current status. */
   readonly status: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
   /** Called after each heartbeat with the reply, or with null if the heartbeat failed. */
@@ -37,7 +37,7 @@ export interface HeartbeatOptions extends ActorServices {
 
 type HeartbeatMessage =
   | { readonly type: 'heartbeat' }
-  | { readonly type: 'finished'; readonly answer: Reply<'worker.heartbeat'> | HoldfastError }
+  | { readonly type: 'finished'; readonly result: Reply<'worker.heartbeat'> | HoldfastError }
 
 export class HeartbeatSender extends Actor<HeartbeatMessage> {
   private readonly startedAt: number
@@ -76,8 +76,8 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
   }
 
   private send(workers: readonly Heartbeat[], stoppedIds: readonly string[]): Promise<Reply<'worker.heartbeat'>> {
-    const { backend, ends } = this.options
-    const series: readonly SeriesPoint[] = ends.take()
+    const { backend, attemptCounts } = this.options
+    const series: readonly SeriesPoint[] = attemptCounts.take()
     const request = {
       workers,
       gone: stoppedIds,
@@ -85,23 +85,23 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
       ...(series.length > 0 && { series }),
     }
     return backend.ask('worker.heartbeat', request).catch((error: unknown) => {
-      ends.putBack(series)
+      attemptCounts.putBack(series)
       throw error
     })
   }
 
   protected override onRestart(): void {
-    this.arm()
+    this.armTimer()
   }
 
   protected override receive(message: HeartbeatMessage): void {
     if (message.type === 'heartbeat') this.heartbeat()
-    else this.handleResult(message.answer)
+    else this.handleResult(message.result)
   }
 
   private heartbeat(): void {
     if (this.inFlight !== null || this.state !== 'active') return
-    this.inFlight = this.send([this.worker()], []).then(
+    this.inFlight = this.send([this.buildHeartbeat()], []).then(
       (reply) => this.onReply(reply),
       (error: HoldfastError) => this.onReply(error),
     )
@@ -109,7 +109,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
 
   private onReply(reply: Reply<'worker.heartbeat'> | HoldfastError): void {
     this.inFlight = null
-    this.tell({ type: 'finished', answer: reply })
+    this.tell({ type: 'finished', result: reply })
   }
 
   private handleResult(reply: Reply<'worker.heartbeat'> | HoldfastError): void {
@@ -119,10 +119,10 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
       this.options.warn({ code: error.code, err: error.message }, "could not send the worker's heartbeat")
     this.hasFailed = error !== null
     if (this.state === 'active') this.options.onHeartbeat?.(reply instanceof HoldfastError ? null : reply)
-    this.arm()
+    this.armTimer()
   }
 
-  private arm(): void {
+  private armTimer(): void {
     const { timers, random } = this.options
     timers.clear(this.timer)
     if (this.state !== 'active') return
@@ -131,7 +131,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     this.timer = timers.set(() => this.tell({ type: 'heartbeat' }), waitMs)
   }
 
-  private worker(): Heartbeat {
+  private buildHeartbeat(): Heartbeat {
     const { clock, identity, status } = this.options
     const { queues, types } = identity
     return {

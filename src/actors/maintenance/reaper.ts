@@ -54,7 +54,7 @@ const MAINTAIN_BATCH_SIZE = 500
 const JITTER = 0.25
 
 export class Reaper extends Actor<ReaperMessage> {
-  private readonly timerOf = new Map<ReaperMessage['type'], TimerHandle>()
+  private readonly timerByTask = new Map<ReaperMessage['type'], TimerHandle>()
 
   constructor(private readonly options: ReaperOptions) {
     super('reaper')
@@ -67,7 +67,7 @@ export class Reaper extends Actor<ReaperMessage> {
   }
 
   protected override onStop(): void {
-    for (const timer of this.timerOf.values()) this.options.timers.clear(timer)
+    for (const timer of this.timerByTask.values()) this.options.timers.clear(timer)
   }
 
   protected override onRestart(): void {
@@ -77,19 +77,19 @@ export class Reaper extends Actor<ReaperMessage> {
 
   private arm(type: ReaperMessage['type']): void {
     const { backend, clock, timers, random, reapMs = DEFAULTS.reapMs, maintainMs = DEFAULTS.maintainMs } = this.options
-    const base = type === 'reap' ? reapMs : maintainMs
-    const waitMs = base * (1 + JITTER * (2 * random.next() - 1))
+    const intervalMs = type === 'reap' ? reapMs : maintainMs
+    const waitMs = intervalMs * (1 + JITTER * (2 * random.next() - 1))
     const dueAt = clock.monotonic() + waitMs
-    const due = (): void => {
+    const onTimer = (): void => {
       // A late timer counts as an outage: if the machine was suspended, its other workers could not renew either.
       backend.outages.add(dueAt, clock.monotonic())
       this.tell({ type })
     }
-    this.timerOf.set(type, timers.set(due, waitMs, true))
+    this.timerByTask.set(type, timers.set(onTimer, waitMs, true))
   }
 
   protected override receive(message: ReaperMessage): void {
-    this.work(message.type).then(
+    this.runTask(message.type).then(
       () => this.rearm(message.type),
       (error: HoldfastError) => {
         if (this.state === 'active')
@@ -99,7 +99,7 @@ export class Reaper extends Actor<ReaperMessage> {
     )
   }
 
-  private async work(type: ReaperMessage['type']): Promise<void> {
+  private async runTask(type: ReaperMessage['type']): Promise<void> {
     if (type === 'reap') {
       // @guard reaper-waits-after-pause
       await this.options.afterGap()
@@ -117,25 +117,25 @@ export async function reapExpired(
   options: Pick<ReaperOptions, 'backend' | 'clock' | 'leaseMs' | 'retention' | 'onReaped' | 'onDependenciesDue'>,
 ): Promise<number> {
   const { backend, clock, leaseMs, retention, onReaped, onDependenciesDue } = options
-  let decided: readonly Reaped[] = []
-  let count = 0
+  let decisions: readonly Reaped[] = []
+  let recoveredCount = 0
   for (;;) {
     // Each call applies the decisions about the previous batch, and returns the next batch.
     const { ackResults, expired, dependenciesDue } = await backend.ask('lease.reap', {
-      decisions: decided.map(({ ack }) => ack),
+      decisions: decisions.map(({ ack }) => ack),
       limit: REAP_BATCH_SIZE,
     })
-    const applied = decided.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
+    const applied = decisions.flatMap((reaped, index) => asApplied(reaped, ackResults[index]))
     for (const reaped of applied) onReaped(reaped)
-    count += applied.length
+    recoveredCount += applied.length
     // Stop if a batch made no progress, or the same leases could come back forever. Another reaper may also have been
     // faster. The next run checks again.
-    if (expired.length === 0 || (decided.length > 0 && applied.length === 0)) {
+    if (expired.length === 0 || (decisions.length > 0 && applied.length === 0)) {
       if (dependenciesDue === true) await onDependenciesDue()
-      return count
+      return recoveredCount
     }
     const detector = await loadCrashDetector(backend, clock, leaseMs)
-    decided = expired.map((lease) => ({ lease, ack: decideLease(lease, detector.hasDied(lease), retention) }))
+    decisions = expired.map((lease) => ({ lease, ack: decideLease(lease, detector.hasDied(lease), retention) }))
   }
 }
 
@@ -192,12 +192,12 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
   const keepCounts = retentionCountsOf(retention)
   const request = { limit: MAINTAIN_BATCH_SIZE, ...deadRetentionOf(retention), ...(keepCounts && { keepCounts }) }
-  let types: TypeReport | undefined
+  let typeReport: TypeReport | undefined
   for (let isContinuation = false; ; isContinuation = true) {
     const reply = await backend.ask('store.maintain', {
       ...request,
       ...(isContinuation && { isContinuation }),
-      ...(types && { types }),
+      ...(typeReport && { types: typeReport }),
     })
     const { deferred = [], unknownDead = [], overdue = [] } = reply
     total = {
@@ -210,10 +210,10 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
     if (unknownDead.length > 0) onUnknown(unknownDead)
     if (overdue.length > 0) onOverdue(overdue)
     if (reply.more) continue
-    if (types !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
+    if (typeReport !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
     // Some jobs were skipped for lack of a handler. The next call tells the store which of their types are unknown.
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
-    types = classifyTypes(deferred, workers, unknownTypeMs)
+    typeReport = classifyTypes(deferred, workers, unknownTypeMs)
   }
 }

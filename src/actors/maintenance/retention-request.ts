@@ -3,19 +3,23 @@ import type { DeadRetention, RetentionCounts, StateCounts } from '../../backends
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
 export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
-  const own = [...queues].filter(([, queue]) => queue.deadMs !== deadMs).map(([name, queue]) => [name, queue.deadMs])
-  return own.length === 0 ? { keepDeadMs: deadMs } : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(own) }
+  const overrides = [...queues]
+    .filter(([, queue]) => queue.deadMs !== deadMs)
+    .map(([name, queue]) => [name, queue.deadMs])
+  return overrides.length === 0
+    ? { keepDeadMs: deadMs }
+    : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(overrides) }
 }
 
 /** Returns undefined if no count limit is set, so that the store can skip the check. */
 export function retentionCountsOf(retention: Retention): RetentionCounts | undefined {
-  const all = countsOf(retention)
-  const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countsOf(queue)])
+  const all = countLimitsOf(retention)
+  const queues = [...retention.queues].map(([name, queue]): [string, StateCounts] => [name, countLimitsOf(queue)])
   if (![all, ...queues.map(([, counts]) => counts)].some(isLimited)) return undefined
   return { all, queues: Object.fromEntries(queues) }
 }
 
-const countsOf = ({ completedCount, cancelledCount, deadCount }: QueueRetention): StateCounts => ({
+const countLimitsOf = ({ completedCount, cancelledCount, deadCount }: QueueRetention): StateCounts => ({
   completed: completedCount,
   cancelled: cancelledCount,
   dlq: deadCount,

@@ -20,10 +20,10 @@ export function classifyTypes(
   deadAfterMs: number,
 ): TypeReport {
   const isComplete = workers.length < DEFAULTS.workerListMax
-  const isKnown = (one: QueueType): boolean => !isComplete || workers.some(handles(one))
+  const isKnown = (queueType: QueueType): boolean => !isComplete || workers.some(handles(queueType))
   return {
     known: waitingTypes.filter(isKnown),
-    unknown: waitingTypes.filter((one) => !isKnown(one)),
+    unknown: waitingTypes.filter((queueType) => !isKnown(queueType)),
     gapMs: DEFAULTS.unknownTypeGapMs,
     deadAfterMs,
   }

@@ -38,7 +38,7 @@ export interface ProcessListener {
   onExitBeforeStart(child: HandlerProcess, run: PoolRun): void
 }
 
-type ProcessOptions = Pick<HostOptions, 'isolation' | 'hrefs' | 'timers'>
+type ProcessOptions = Pick<HostOptions, 'isolation' | 'moduleUrls' | 'timers'>
 
 function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[] {
   return [
@@ -51,9 +51,9 @@ function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[
 }
 
 export class HandlerProcess {
-  jobs = 0
+  jobCount = 0
   /** Resolves when the process has exited and will send nothing more. */
-  readonly gone: Promise<void>
+  readonly exited: Promise<void>
   readonly #child: ChildProcess
   readonly #options: ProcessOptions
   readonly #listener: ProcessListener
@@ -62,16 +62,16 @@ export class HandlerProcess {
   /**
    * True once the process has loaded a module or taken a job. From then on it should respond to messages immediately.
    */
-  #isUp = false
+  #isResponsive = false
   /** True once the process has confirmed that it received the current run. */
-  #hasTaken = false
-  #takeTimer: unknown
+  #hasConfirmedRun = false
+  #confirmationTimer: unknown
   #isStopping = false
   #exitFailure: Failure | null = null
   #onLoaded: (problem: LoadReply) => void = () => undefined
 
   constructor(options: ProcessOptions, listener: ProcessListener) {
-    const { isolation, hrefs } = options
+    const { isolation, moduleUrls } = options
     this.#options = options
     this.#listener = listener
     const child = fork(workerFile(), ['handler-process' satisfies WorkerRole], {
@@ -85,20 +85,20 @@ export class HandlerProcess {
     this.#output = new OutputForwarder(child.stdout, child.stderr)
     child.on('message', (message: unknown) => this.#receive(message))
     child.once('disconnect', () => listener.onDisconnect(this))
-    this.gone = new Promise((resolve) => {
+    this.exited = new Promise((resolve) => {
       const onClosed = (): void => {
         resolve()
-        this.#exited()
+        this.#reportExit()
       }
       child.once('exit', () => {
-        this.#endGroup()
+        this.#killGroup()
         if (!child.connected) {
           onClosed()
           return
         }
         // Messages may still be in transit. The channel closes after them, unless a surviving program has inherited it.
         child.once('disconnect', onClosed)
-        this.#whenRead(() => {
+        this.#afterChannelDrained(() => {
           if (child.connected) child.disconnect()
         })
       })
@@ -107,7 +107,7 @@ export class HandlerProcess {
         if (child.pid === undefined) onClosed()
       })
     })
-    this.#post({ type: 'modules', modules: hrefs })
+    this.#post({ type: 'modules', modules: moduleUrls })
     child.unref()
     for (const stream of [child.stdout, child.stderr]) unref(stream)
     child.channel?.unref()
@@ -117,21 +117,23 @@ export class HandlerProcess {
     return this.#isStopping
   }
 
-  /** Loads the module with this index. If the process dies meanwhile, the promise never settles and `gone` resolves. */
-  load(position: number): Promise<LoadReply> {
+  /**
+   * Loads the module with this index. If the process dies meanwhile, the promise never settles and `exited` resolves.
+   */
+  load(moduleIndex: number): Promise<LoadReply> {
     return new Promise((resolve) => {
       this.#onLoaded = resolve
-      this.#post({ type: 'load', position })
+      this.#post({ type: 'load', moduleIndex })
     })
   }
 
   /** Sends a run to the process. Throws if the input cannot be serialized, in which case the process remains free. */
   start(run: PoolRun): void {
     this.#child.send({ type: 'run', message: runMessage(run) } satisfies ProcessMessage, () => undefined)
-    this.jobs += 1
+    this.jobCount += 1
     this.#run = run
-    this.#hasTaken = false
-    if (this.#isUp) this.#expectTaken(run)
+    this.#hasConfirmedRun = false
+    if (this.#isResponsive) this.#expectConfirmation(run)
     this.#output.begin()
     this.#child.channel?.ref()
   }
@@ -141,7 +143,7 @@ export class HandlerProcess {
     if (this.#run === run && reason !== null) this.#post({ type: 'abort', task: run.parts.number, reason })
   }
 
-  isAt(run: PoolRun): boolean {
+  isRunning(run: PoolRun): boolean {
     return this.#run === run
   }
 
@@ -168,7 +170,7 @@ export class HandlerProcess {
    * until Node reaped it in this same tick, and the system never reuses the ID of a group that still has members. So
    * the signal either reaches this group or fails harmlessly.
    */
-  #endGroup(): void {
+  #killGroup(): void {
     const { pid } = this.#child
     if (!HAS_GROUPS || pid === undefined) return
     try {
@@ -182,16 +184,20 @@ export class HandlerProcess {
    * Kills the process if it does not confirm the run in time. The channel is read first, because the confirmation may
    * be waiting there after a stall of this event loop.
    */
-  #expectTaken(run: PoolRun): void {
-    const late = (): void => {
-      if (this.#run === run && !this.#hasTaken) this.kill()
+  #expectConfirmation(run: PoolRun): void {
+    const killIfUnconfirmed = (): void => {
+      if (this.#run === run && !this.#hasConfirmedRun) this.kill()
     }
-    this.#takeTimer = this.#options.timers.set(() => this.#whenRead(late), DEFAULTS.takeDeadlineMs, true)
+    this.#confirmationTimer = this.#options.timers.set(
+      () => this.#afterChannelDrained(killIfUnconfirmed),
+      DEFAULTS.takeDeadlineMs,
+      true,
+    )
   }
 
-  #whenRead(then: () => void, ticks = READ_TICKS): void {
-    if (ticks === 0) then()
-    else this.#options.timers.defer(() => this.#whenRead(then, ticks - 1))
+  #afterChannelDrained(callback: () => void, ticks = READ_TICKS): void {
+    if (ticks === 0) callback()
+    else this.#options.timers.defer(() => this.#afterChannelDrained(callback, ticks - 1))
   }
 
   #post(message: ProcessMessage): void {
@@ -209,12 +215,12 @@ export class HandlerProcess {
     const fields = message as Readonly<Record<string, unknown>>
     const isCurrentRun = run !== null && run.parts.number === fields.task
     if (fields.type === 'loaded') {
-      this.#isUp = true
+      this.#isResponsive = true
       this.#onLoaded(typeof fields.problem === 'string' ? fields.problem : null)
     } else if (fields.type === 'taken' && isCurrentRun) {
-      this.#isUp = true
-      this.#hasTaken = true
-      this.#options.timers.clear(this.#takeTimer)
+      this.#isResponsive = true
+      this.#hasConfirmedRun = true
+      this.#options.timers.clear(this.#confirmationTimer)
     } else if (fields.type === 'dying') this.#exitFailure ??= asFailure(fields.failure)
     else if (fields.type === 'reply' && isCurrentRun && isReply(fields.reply)) {
       this.#run = null
@@ -223,17 +229,17 @@ export class HandlerProcess {
     }
   }
 
-  #exited(): void {
+  #reportExit(): void {
     this.#isStopping = true
     const run = this.#run
     this.#run = null
-    this.#options.timers.clear(this.#takeTimer)
-    if (run !== null && this.#isUp && !this.#hasTaken) this.#listener.onExitBeforeStart(this, run)
-    else this.#listener.onExit(this, run, this.reason)
+    this.#options.timers.clear(this.#confirmationTimer)
+    if (run !== null && this.#isResponsive && !this.#hasConfirmedRun) this.#listener.onExitBeforeStart(this, run)
+    else this.#listener.onExit(this, run, this.exitReason)
   }
 
   /** Why the process is gone. */
-  get reason(): Failure {
+  get exitReason(): Failure {
     const { exitCode, signalCode } = this.#child
     if (this.#output.tail.includes('heap out of memory')) {
       const { maxHeapMb } = this.#options.isolation

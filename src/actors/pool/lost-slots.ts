@@ -16,7 +16,7 @@ export type LostSlotListener = (slot: LostSlot, change: 'lost' | 'recovered') =>
 
 export class LostSlots {
   private readonly slots = new Set<LostSlot>()
-  private heavy = 0
+  private isolatedSlots = 0
 
   constructor(private readonly listener: LostSlotListener = () => undefined) {}
 
@@ -28,21 +28,21 @@ export class LostSlots {
    * The number of lost slots that occupy a thread or a process. It must stay bounded, and is checked before every
    * claim.
    */
-  get heavyCount(): number {
-    return this.heavy
+  get isolatedCount(): number {
+    return this.isolatedSlots
   }
 
-  /** Counts the slot until `end` settles. */
-  add(slot: LostSlot, end: PromiseLike<unknown>): void {
+  /** Counts the slot until `handlerFinished` settles. */
+  add(slot: LostSlot, handlerFinished: PromiseLike<unknown>): void {
     const weight = slot.where === 'inline' ? 0 : 1
     this.slots.add(slot)
-    this.heavy += weight
+    this.isolatedSlots += weight
     this.listener(slot, 'lost')
     const recovered = (): void => {
       this.slots.delete(slot)
-      this.heavy -= weight
+      this.isolatedSlots -= weight
       this.listener(slot, 'recovered')
     }
-    end.then(recovered, recovered)
+    handlerFinished.then(recovered, recovered)
   }
 }

@@ -16,7 +16,7 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
   if (typeof value !== 'object' || value === null || !('type' in value)) return false
   const fields = value as Readonly<Record<string, unknown>>
   if (typeof fields.task !== 'number') return false
-  const hasValidOuterStep = fields.outer === null || typeof fields.outer === 'string'
+  const hasValidOuterStep = fields.outerStep === null || typeof fields.outerStep === 'string'
   const expectsReply = typeof fields.call === 'number'
   switch (fields.type) {
     case 'started':
@@ -81,7 +81,7 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'interest') services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') services.steps.unawaited(message.name)
   else if (message.type === 'ticked') services.steps.ticked()
-  else reply(message.call, serve(run, message, post), post)
+  else sendReply(message.call, serveCall(run, message, post), post)
 }
 
 function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
@@ -92,11 +92,15 @@ function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
   }
 }
 
-async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: number }>, post: Post): Promise<unknown> {
+async function serveCall(
+  run: PoolRun,
+  message: Extract<ThreadMessage, { call: number }>,
+  post: Post,
+): Promise<unknown> {
   const { services } = run.parts
   if (message.type === 'step') return services.steps.step(message.call, message, post)
   if (message.type === 'transaction') return services.steps.transaction(message.call, message, post)
-  if (message.type === 'number') return services.steps.number(message.step)
+  if (message.type === 'number') return services.steps.reserveCheckpointNumber(message.step)
   if (message.type === 'drainSteps') return services.steps.drainSteps(message.lost, message.failure)
   if (message.type === 'awaited') return services.steps.awaited(message.wait)
   if (message.type === 'progress') return services.progress(fromCloneable(message.value))
@@ -107,8 +111,8 @@ async function serve(run: PoolRun, message: Extract<ThreadMessage, { call: numbe
   return { id, deduplicated }
 }
 
-function reply(call: number, work: Promise<unknown>, post: Post): void {
-  work.then(
+function sendReply(call: number, result: Promise<unknown>, post: Post): void {
+  result.then(
     (value) => post({ type: 'resolve', call, value }),
     (error: unknown) => {
       const message = toErrorMessage(error)

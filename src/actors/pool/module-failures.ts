@@ -7,8 +7,8 @@
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import type { Failure } from '../../core/job.ts'
 
-const FIRST_MS = 1_000
-const LONGEST_MS = 30_000
+const BACKOFF_BASE_MS = 1_000
+const BACKOFF_MAX_MS = 30_000
 
 interface Backoff {
   readonly failure: Failure
@@ -26,21 +26,25 @@ export class ModuleFailures {
     private readonly onRetry: () => void,
   ) {}
 
-  failed(type: string, failure: Failure): void {
-    const before = this.byType.get(type)
+  recordFailure(type: string, failure: Failure): void {
+    const previous = this.byType.get(type)
     // Runs that were already in flight do not extend the backoff.
-    if (before !== undefined && before.timer !== null) return
-    const failures = (before?.failures ?? 0) + 1
+    if (previous !== undefined && previous.timer !== null) return
+    const failures = (previous?.failures ?? 0) + 1
     const backoff: Backoff = { failure, failures, timer: null }
-    const over = (): void => {
+    const onBackoffElapsed = (): void => {
       backoff.timer = null
       this.onRetry()
     }
-    backoff.timer = this.timers.set(over, Math.min(LONGEST_MS, FIRST_MS * 2 ** (failures - 1)), true)
+    backoff.timer = this.timers.set(
+      onBackoffElapsed,
+      Math.min(BACKOFF_MAX_MS, BACKOFF_BASE_MS * 2 ** (failures - 1)),
+      true,
+    )
     this.byType.set(type, backoff)
   }
 
-  loaded(type: string): void {
+  recordLoaded(type: string): void {
     if (this.byType.size === 0) return
     this.timers.clear(this.byType.get(type)?.timer ?? null)
     this.byType.delete(type)

@@ -16,14 +16,14 @@ import type { Isolation } from '../../definitions/isolation.ts'
 import type { LostSlots } from './lost-slots.ts'
 import type { ModuleFailures } from './module-failures.ts'
 import {
-  crashOf,
+  crashOutcome,
   PoolRun,
   type RunOwner,
   type ThreadOutcome,
   type ThreadRun,
   type ThreadServices,
   type ThreadTask,
-  withdrawn,
+  withdrawnOutcome,
 } from './thread-run.ts'
 
 /** Threads and processes beyond the warm ones exit after being idle for this long. */
@@ -34,7 +34,7 @@ export const STOP_DEADLINE_MS = 5_000
 export interface HostOptions {
   readonly isolation: Isolation
   /** The URLs of the handler modules. Runs refer to them by index. */
-  readonly hrefs: readonly string[]
+  readonly moduleUrls: readonly string[]
   readonly slots: number
   readonly timers: Timers
   readonly lost: LostSlots
@@ -49,7 +49,7 @@ export abstract class ModuleHost implements RunOwner {
   protected slots: number
   private readonly queue: PoolRun[] = []
   private running = 0
-  private lastRun = 0
+  private lastRunNumber = 0
 
   constructor(protected readonly options: HostOptions) {
     this.slots = options.slots
@@ -68,22 +68,25 @@ export abstract class ModuleHost implements RunOwner {
   /** Sends the run to a free thread or process. */
   protected abstract send(run: PoolRun): void
   /** Terminates the thread or process of a run and resolves when it is gone. Returns null if the run has none. */
-  protected abstract end(run: PoolRun): Promise<void> | null
-  /** Handles the messages that a run sent before its outcome. `sent` is their number, or null if that is unknown. */
-  protected abstract drain(run: PoolRun, sent: number | null): void
+  protected abstract terminate(run: PoolRun): Promise<void> | null
+  /**
+   * Handles the messages that a run sent before its outcome. `sentMessages` is their number, or null if that is
+   * unknown.
+   */
+  protected abstract drainMessages(run: PoolRun, sentMessages: number | null): void
   /** Retires the thread or process of this run, because it cannot load a module. */
   protected abstract discard(run: PoolRun): void
-  protected abstract resized(): void
+  protected abstract onResized(): void
   /** Terminates all threads or processes. */
-  protected abstract endAll(): Promise<void>
+  protected abstract terminateAll(): Promise<void>
 
   /** Returns null if this host does not know the task's module. */
   run(task: ThreadTask, services: ThreadServices): ThreadRun | null {
-    const module = this.options.hrefs.indexOf(task.module.href)
+    const module = this.options.moduleUrls.indexOf(task.module.href)
     if (module < 0) return null
-    this.lastRun += 1
-    const run = new PoolRun({ number: this.lastRun, module, task, services, owner: this })
-    this.runs.set(this.lastRun, run)
+    this.lastRunNumber += 1
+    const run = new PoolRun({ number: this.lastRunNumber, module, task, services, owner: this })
+    this.runs.set(this.lastRunNumber, run)
     if (this.running >= this.slots) this.queue.push(run)
     else this.begin(run)
     return run
@@ -93,7 +96,7 @@ export abstract class ModuleHost implements RunOwner {
   drop(run: PoolRun): void {
     const index = this.queue.indexOf(run)
     if (index >= 0) this.queue.splice(index, 1)
-    this.settle(run, withdrawn(run), 0)
+    this.settle(run, withdrawnOutcome(run), 0)
   }
 
   /**
@@ -101,9 +104,9 @@ export abstract class ModuleHost implements RunOwner {
    * the slot counts as lost and a new one replaces it.
    */
   kill(run: PoolRun): void {
-    const exited = this.end(run)
+    const exited = this.terminate(run)
     if (exited === null) {
-      this.over(run, crashOf(run, null), null)
+      this.finishRun(run, crashOutcome(run, null), null)
       return
     }
     const { timers, lost, isolation } = this.options
@@ -112,74 +115,74 @@ export abstract class ModuleHost implements RunOwner {
       run.state = 'lost'
       const { jobId, type, attempt } = run.parts.task.job
       lost.add({ jobId, type, attempt, where: isolation.kind }, exited)
-      this.over(run, crashOf(run, null), null)
+      this.finishRun(run, crashOutcome(run, null), null)
     }, DEFAULTS.lostAfterMs)
     void exited.then(() => {
       timers.clear(timer)
-      this.over(run, crashOf(run, null), null)
+      this.finishRun(run, crashOutcome(run, null), null)
     })
   }
 
   resize(slots: number): void {
     this.slots = slots
-    this.resized()
-    this.fill()
+    this.onResized()
+    this.startQueuedRuns()
   }
 
   /** Queued runs fail with SHUTTING_DOWN, so that their jobs can be released. Running ones crash. */
   stop(): Promise<void> {
     const failure = toFailure(new HoldfastError('SHUTTING_DOWN', 'the pool stopped before the attempt was started'))
     for (const run of this.queue.splice(0)) this.settle(run, { kind: 'failed', failure }, 0)
-    return this.endAll()
+    return this.terminateAll()
   }
 
   /** The number of threads or processes that stay alive when idle: at most one per core. */
-  protected get warm(): number {
+  protected get warmCount(): number {
     return Math.min(this.slots, availableParallelism())
   }
 
-  protected pathOf(position: number): string {
-    return fileURLToPath(this.options.hrefs[position] ?? '')
+  protected pathOf(moduleIndex: number): string {
+    return fileURLToPath(this.options.moduleUrls[moduleIndex] ?? '')
   }
 
-  protected replied(run: PoolRun, [sent, output, failure, leftOut = null, isUnloaded]: RunReply): void {
+  protected handleReply(run: PoolRun, [sentMessages, output, failure, leftOut = null, isUnloaded]: RunReply): void {
     if (failure !== undefined && isUnloaded === true) {
-      this.unloaded(run, failure, sent)
+      this.handleLoadFailure(run, failure, sentMessages)
       return
     }
-    this.options.moduleFailures.loaded(run.parts.task.job.type)
+    this.options.moduleFailures.recordLoaded(run.parts.task.job.type)
     const outcome: ThreadOutcome =
       failure === undefined
         ? { kind: 'succeeded', output: fromCloneable(output), leftOut }
         : { kind: 'failed', failure }
-    this.over(run, outcome, sent)
+    this.finishRun(run, outcome, sentMessages)
   }
 
   /**
    * Handles a module that did not load. Another thread or process can usually load it, so the run is tried once more.
    * After a second failure the job is released and its type backs off.
    */
-  private unloaded(run: PoolRun, failure: Failure, sent: number): void {
+  private handleLoadFailure(run: PoolRun, failure: Failure, sentMessages: number): void {
     this.discard(run)
-    const isWanted = run.state === 'sent' && run.abortReason === null
-    if (isWanted && !run.thread.isSecond) {
-      run.thread = { id: null, port: null, received: 0, isSecond: true }
+    const isStillNeeded = run.state === 'sent' && run.abortReason === null
+    if (isStillNeeded && !run.thread.isSecondTry) {
+      run.thread = { id: null, port: null, received: 0, isSecondTry: true }
       this.assign(run)
       return
     }
-    if (isWanted) this.options.moduleFailures.failed(run.parts.task.job.type, failure)
-    this.over(run, { kind: 'unloaded', failure }, sent)
+    if (isStillNeeded) this.options.moduleFailures.recordFailure(run.parts.task.job.type, failure)
+    this.finishRun(run, { kind: 'unloaded', failure }, sentMessages)
   }
 
   /** Frees the slot before settling the run, so that the next run starts before this outcome is processed. */
-  protected over(run: PoolRun, outcome: ThreadOutcome, sent: number | null): void {
+  protected finishRun(run: PoolRun, outcome: ThreadOutcome, sentMessages: number | null): void {
     if (run.state === 'settled') return
     this.running -= 1
-    this.fill()
-    this.settle(run, outcome, sent)
+    this.startQueuedRuns()
+    this.settle(run, outcome, sentMessages)
   }
 
-  private fill(): void {
+  private startQueuedRuns(): void {
     while (this.running < this.slots) {
       const next = this.queue.shift()
       if (next === undefined) return
@@ -198,12 +201,12 @@ export abstract class ModuleHost implements RunOwner {
       this.send(run)
     } catch (error) {
       // For example, the system may refuse to create more processes. Without an outcome the slot would never be freed.
-      this.over(run, crashOf(run, error), null)
+      this.finishRun(run, crashOutcome(run, error), null)
     }
   }
 
-  private settle(run: PoolRun, outcome: ThreadOutcome, sent: number | null): void {
-    this.drain(run, sent)
+  private settle(run: PoolRun, outcome: ThreadOutcome, sentMessages: number | null): void {
+    this.drainMessages(run, sentMessages)
     this.runs.delete(run.parts.number)
     run.settle(outcome)
   }

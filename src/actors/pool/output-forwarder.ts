@@ -15,10 +15,10 @@ export class OutputForwarder {
   #bytes = 0
 
   constructor(stdout: Readable | null, stderr: Readable | null) {
-    stdout?.on('data', (chunk: Buffer) => this.#pass(chunk, process.stdout))
+    stdout?.on('data', (chunk: Buffer) => this.#forward(chunk, process.stdout))
     stderr?.on('data', (chunk: Buffer) => {
       this.#tail = (this.#tail + chunk.toString('latin1')).slice(-TAIL_CHARS)
-      this.#pass(chunk, process.stderr)
+      this.#forward(chunk, process.stderr)
     })
   }
 
@@ -31,11 +31,12 @@ export class OutputForwarder {
     this.#bytes = 0
   }
 
-  #pass(chunk: Buffer, to: NodeJS.WriteStream): void {
-    const left = BYTES_MAX - this.#bytes
-    if (left <= 0) return
+  #forward(chunk: Buffer, destination: NodeJS.WriteStream): void {
+    const remainingBytes = BYTES_MAX - this.#bytes
+    if (remainingBytes <= 0) return
     this.#bytes += chunk.length
-    to.write(chunk.length <= left ? chunk : chunk.subarray(0, left))
-    if (chunk.length >= left) to.write(`\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`)
+    destination.write(chunk.length <= remainingBytes ? chunk : chunk.subarray(0, remainingBytes))
+    if (chunk.length >= remainingBytes)
+      destination.write(`\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`)
   }
 }

@@ -48,14 +48,14 @@ export class PoolActor {
   async start(): Promise<void> {
     const { timers } = this.#options
     this.#state = 'started'
-    const late = new HoldfastError(
+    const timeoutError = new HoldfastError(
       'HANDLER_MODULE_INVALID',
       `handler modules did not load within ${LOAD_DEADLINE_MS} ms`,
     )
     try {
       this.#openHosts()
       const loads = Promise.all([...this.#hosts.values()].map((host) => host.load()))
-      await withDeadline(loads, LOAD_DEADLINE_MS, timers, () => late)
+      await withDeadline(loads, LOAD_DEADLINE_MS, timers, () => timeoutError)
     } catch (error) {
       await this.stop()
       throw error
@@ -70,7 +70,7 @@ export class PoolActor {
   run(task: ThreadTask, services: ThreadServices): ThreadRun {
     const failure = this.moduleFailures.blockedBy(task.job.type)
     if (failure !== null) return finishedRun({ kind: 'unloaded', failure })
-    return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#refused(task)
+    return this.#hosts.get(task.isolation.key)?.run(task, services) ?? this.#rejectedRun(task)
   }
 
   /** Sets the number of slots of every host. Running attempts continue. */
@@ -91,21 +91,21 @@ export class PoolActor {
   }
 
   #openHosts(): void {
-    const kinds = new Map<string, { readonly isolation: Isolation; readonly hrefs: Set<string> }>()
+    const modulesByIsolation = new Map<string, { readonly isolation: Isolation; readonly moduleUrls: Set<string> }>()
     for (const { isolation, module } of this.#options.modules) {
-      const kind = kinds.get(isolation.key) ?? { isolation, hrefs: new Set() }
-      kind.hrefs.add(module.href)
-      kinds.set(isolation.key, kind)
+      const group = modulesByIsolation.get(isolation.key) ?? { isolation, moduleUrls: new Set() }
+      group.moduleUrls.add(module.href)
+      modulesByIsolation.set(isolation.key, group)
     }
     const { threads: slots, timers, lost = new LostSlots(), onIdleCrash = () => undefined } = this.#options
     const { moduleFailures } = this
-    for (const [key, { isolation, hrefs }] of kinds) {
-      const options = { isolation, hrefs: [...hrefs], slots, timers, lost, moduleFailures, onIdleCrash }
+    for (const [key, { isolation, moduleUrls }] of modulesByIsolation) {
+      const options = { isolation, moduleUrls: [...moduleUrls], slots, timers, lost, moduleFailures, onIdleCrash }
       this.#hosts.set(key, isolation.kind === 'thread' ? new ThreadHost(options) : new ProcessHost(options))
     }
   }
 
-  #refused(task: ThreadTask): ThreadRun {
+  #rejectedRun(task: ThreadTask): ThreadRun {
     const refusal =
       this.#state === 'started'
         ? new HoldfastError(

@@ -16,7 +16,7 @@ import {
   STOP_DEADLINE_MS,
   unsendableInput,
 } from './module-host.ts'
-import { crashOf, type PoolRun } from './thread-run.ts'
+import { crashOutcome, type PoolRun } from './thread-run.ts'
 
 /** How long a disconnected process gets to exit before it is killed. */
 const EXIT_GRACE_MS = 1_000
@@ -25,12 +25,12 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
   readonly #children = new Set<HandlerProcess>()
   /** A stack: the most recently freed process is reused first, so that the others can reach their idle timeout. */
   readonly #idle: HandlerProcess[] = []
-  readonly #timers = new Map<HandlerProcess, unknown>()
+  readonly #idleTimers = new Map<HandlerProcess, unknown>()
   #isStopped = false
 
   constructor(options: HostOptions) {
     super(options)
-    for (let count = 0; count < this.warm; count += 1) this.#idle.push(this.#spawn())
+    for (let count = 0; count < this.warmCount; count += 1) this.#idle.push(this.#spawn())
   }
 
   get size(): number {
@@ -39,19 +39,22 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
 
   async load(): Promise<void> {
     const children = [...this.#children]
-    for (const position of this.options.hrefs.keys()) {
-      const path = this.pathOf(position)
+    for (const moduleIndex of this.options.moduleUrls.keys()) {
+      const path = this.pathOf(moduleIndex)
       const failOnExit = async (child: HandlerProcess): Promise<never> => {
-        await child.gone
-        throw moduleInvalid(path, `handler module ${path}: its process died while loading it: ${child.reason.message}`)
+        await child.exited
+        throw moduleInvalid(
+          path,
+          `handler module ${path}: its process died while loading it: ${child.exitReason.message}`,
+        )
       }
       const problems = await Promise.all(
-        children.map((child) => Promise.race([child.load(position), failOnExit(child)])),
+        children.map((child) => Promise.race([child.load(moduleIndex), failOnExit(child)])),
       )
       const problem = problems.find((each) => each !== null)
       if (typeof problem === 'string') throw moduleInvalid(path, problem)
     }
-    for (const child of children) this.#arm(child)
+    for (const child of children) this.#armIdleTimer(child)
   }
 
   abort(run: PoolRun): void {
@@ -67,42 +70,42 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       child.start(run)
     } catch (error) {
       this.#makeIdle(child)
-      this.over(run, unsendableInput(run, toFailure(error).message), 0)
+      this.finishRun(run, unsendableInput(run, toFailure(error).message), 0)
       return
     }
     // If this is the process's last job, its replacement loads the module while the job runs.
-    if (this.#hasReachedMaxJobs(child)) this.#prepare(run)
+    if (this.#hasReachedMaxJobs(child)) this.#spawnSuccessor(run)
   }
 
-  protected end(run: PoolRun): Promise<void> | null {
+  protected terminate(run: PoolRun): Promise<void> | null {
     const child = this.#childOf(run)
     child?.kill()
-    return child?.gone ?? null
+    return child?.exited ?? null
   }
 
   /** A process has one ordered channel, so an outcome never overtakes a message. */
-  protected drain(): void {}
+  protected drainMessages(): void {}
 
   /** `onReply` has already ended the process. */
   protected discard(): void {}
 
-  protected resized(): void {
+  protected onResized(): void {
     for (const child of [...this.#idle]) {
       if (this.#children.size <= this.slots) return
       this.#dismiss(child)
     }
   }
 
-  protected async endAll(): Promise<void> {
+  protected async terminateAll(): Promise<void> {
     this.#isStopped = true
     const children = [...this.#children]
     for (const child of children) {
       if (this.#idle.includes(child)) this.#dismiss(child)
       else child.kill()
     }
-    const late = new HoldfastError('INTERNAL', 'a handler process did not exit in time')
-    const exited = Promise.all(children.map((child) => child.gone))
-    await withDeadline(exited, STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
+    const timeoutError = new HoldfastError('INTERNAL', 'a handler process did not exit in time')
+    const exited = Promise.all(children.map((child) => child.exited))
+    await withDeadline(exited, STOP_DEADLINE_MS, this.options.timers, () => timeoutError).catch(() => {
       for (const child of children) child.kill()
     })
   }
@@ -111,21 +114,21 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     const [_sentCount, _output, _failure, _leftOut, isUnloaded] = reply
     if (isUnloaded === true || this.#isStopped || this.#hasReachedMaxJobs(child) || child.isEnding) child.end()
     else this.#makeIdle(child)
-    this.replied(run, reply)
+    this.handleReply(run, reply)
   }
 
   /** Kills a disconnected process that does not exit by itself, for example because a handler keeps it busy. */
   onDisconnect(child: HandlerProcess): void {
     const { timers } = this.options
     const timer = timers.set(() => child.kill(), EXIT_GRACE_MS, true)
-    void child.gone.then(() => timers.clear(timer))
+    void child.exited.then(() => timers.clear(timer))
   }
 
   onExit(child: HandlerProcess, run: PoolRun | null, error: Failure): void {
     this.#children.delete(child)
-    const wasIdle = this.#forgetIdle(child)
+    const wasIdle = this.#removeFromIdle(child)
     if (run !== null) {
-      if (run.state === 'sent') this.over(run, crashOf(run, error), null)
+      if (run.state === 'sent') this.finishRun(run, crashOutcome(run, error), null)
     } else if (wasIdle && !this.#isStopped) this.options.onIdleCrash(new Error(error.message, { cause: error }))
   }
 
@@ -134,14 +137,14 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
    */
   onExitBeforeStart(child: HandlerProcess, run: PoolRun): void {
     if (this.#isStopped || run.state !== 'sent') {
-      this.onExit(child, run, child.reason)
+      this.onExit(child, run, child.exitReason)
       return
     }
     this.#children.delete(child)
     try {
       this.#assign(run, this.#spawn())
     } catch (error) {
-      this.over(run, crashOf(run, error), null)
+      this.finishRun(run, crashOutcome(run, error), null)
     }
   }
 
@@ -151,29 +154,29 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
     return child
   }
 
-  #hasReachedMaxJobs({ jobs }: HandlerProcess): boolean {
+  #hasReachedMaxJobs({ jobCount }: HandlerProcess): boolean {
     const { maxJobs } = this.options.isolation
-    return maxJobs !== null && jobs >= maxJobs
+    return maxJobs !== null && jobCount >= maxJobs
   }
 
-  #prepare(run: PoolRun): void {
+  #spawnSuccessor(run: PoolRun): void {
     if (this.#idle.length > 0) return
     const successor = this.#spawn()
     this.#idle.push(successor)
     void successor.load(run.parts.module).then((problem) => {
-      if (problem === null) this.#arm(successor)
+      if (problem === null) this.#armIdleTimer(successor)
       else if (this.#idle.includes(successor)) this.#dismiss(successor)
     })
   }
 
   #childOf(run: PoolRun): HandlerProcess | undefined {
-    for (const child of this.#children) if (child.isAt(run)) return child
+    for (const child of this.#children) if (child.isRunning(run)) return child
     return undefined
   }
 
   #takeIdle(): HandlerProcess | undefined {
     for (let child = this.#idle.pop(); child !== undefined; child = this.#idle.pop()) {
-      this.#forgetIdle(child)
+      this.#removeFromIdle(child)
       if (!child.isEnding) return child
     }
     return undefined
@@ -181,27 +184,27 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
 
   #makeIdle(child: HandlerProcess): void {
     this.#idle.push(child)
-    this.#arm(child)
+    this.#armIdleTimer(child)
   }
 
   /** Starts the idle timeout of a process. Call it only once the process has loaded its modules. */
-  #arm(child: HandlerProcess): void {
+  #armIdleTimer(child: HandlerProcess): void {
     const { timers, isolation } = this.options
-    const isKeptWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warm
+    const isKeptWarm = isolation.idleTimeoutMs === null && this.#children.size <= this.warmCount
     if (isKeptWarm || !this.#idle.includes(child)) return
     const idleMs = isolation.idleTimeoutMs ?? IDLE_MS
     const timer = timers.set(() => this.#dismiss(child), idleMs, true)
-    this.#timers.set(child, timer)
+    this.#idleTimers.set(child, timer)
   }
 
   #dismiss(child: HandlerProcess): void {
-    this.#forgetIdle(child)
+    this.#removeFromIdle(child)
     child.end()
   }
 
-  #forgetIdle(child: HandlerProcess): boolean {
-    this.options.timers.clear(this.#timers.get(child))
-    this.#timers.delete(child)
+  #removeFromIdle(child: HandlerProcess): boolean {
+    this.options.timers.clear(this.#idleTimers.get(child))
+    this.#idleTimers.delete(child)
     const index = this.#idle.indexOf(child)
     if (index >= 0) this.#idle.splice(index, 1)
     return index >= 0

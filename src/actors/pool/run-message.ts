@@ -1,6 +1,7 @@
 /**
- * The message that starts one attempt in a handler thread or process, with its encoder and decoder. It travels as a tuple, because
- * cloning property names costs as much as cloning values. Handler threads load this file, so it must not import the rest of the engine.
+ * The message that starts one attempt in a handler thread or process, with its encoder and decoder. It travels as a
+ * tuple, because cloning property names costs as much as cloning values. Handler threads load this file, so it must not
+ * import the rest of the engine.
  */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { ErrorCode } from '../../core/errors.ts'
@@ -34,7 +35,9 @@ export interface RunRequest {
   readonly isBatch: boolean
   /** Set if the attempt was aborted before the message was sent. */
   readonly abort: AbortReason | null
-  /** Asks the thread to report when the handler begins, so that the timeout excludes thread startup and module loading. */
+  /**
+   * Asks the thread to report when the handler begins, so that the timeout excludes thread startup and module loading.
+   */
   readonly reportsStart: boolean
   /** The index in `LOG_LEVELS` of the lowest enabled level. The thread does not send lines below it. */
   readonly logFrom: number

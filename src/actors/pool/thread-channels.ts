@@ -19,16 +19,16 @@ const DRAIN_MAX = 2_000
  * The delay before log lines are acknowledged. With the window of `workers/log-window.ts`, a thread that logs endlessly
  * takes a sixth of the event loop, 10 ms at a time (November 2026).
  */
-const TAKEN_AFTER_MS = 50
+const ACKNOWLEDGE_AFTER_MS = 50
 
 /** The log lines of one thread: the shared counter of acknowledged lines, and the number not yet acknowledged. */
-interface Lines {
-  readonly taken: Int32Array | null
-  fresh: number
+interface LogCounters {
+  readonly acknowledged: Int32Array | null
+  unacknowledged: number
 }
 
 export class ThreadChannels {
-  readonly #ports = new Map<MessagePort, Lines>()
+  readonly #ports = new Map<MessagePort, LogCounters>()
   readonly #runs: ReadonlyMap<number, PoolRun>
   readonly #timers: Timers
   readonly #onPort: () => void
@@ -49,8 +49,9 @@ export class ThreadChannels {
     if (typeof message !== 'object' || message === null || !('type' in message) || !('port' in message)) return
     const { type, port } = message
     if (type !== 'holdfast.port' || !(port instanceof MessagePort)) return
-    const taken = 'taken' in message && isShared(message.taken) ? message.taken : null
-    this.#ports.set(port, { taken, fresh: 0 })
+    const acknowledged =
+      'consumedLines' in message && isSharedCounter(message.consumedLines) ? message.consumedLines : null
+    this.#ports.set(port, { acknowledged, unacknowledged: 0 })
     port.on('message', (incoming: unknown) => this.#receive(port, incoming))
     port.on('close', () => this.#ports.delete(port))
     // Only a task in flight should keep the process alive, and piscina's own port takes care of that.
@@ -74,18 +75,22 @@ export class ThreadChannels {
 
   /**
    * Handles the messages that the thread sent before its outcome. They travel on different ports, so the outcome may
-   * arrive first. `sent` is the number of messages, or null if the thread has died.
+   * arrive first. `sentMessages` is the number of messages, or null if the thread has died.
    */
-  drain(run: PoolRun, sent: number | null): void {
-    if (run.thread.received !== sent) this.#takeRest(run, sent)
+  drain(run: PoolRun, sentMessages: number | null): void {
+    if (run.thread.received !== sentMessages) this.#receiveRemaining(run, sentMessages)
     // The next attempt in this thread starts with the whole log window.
-    const lines = run.thread.port === null ? undefined : this.#ports.get(run.thread.port)
-    if (lines !== undefined && lines.fresh > 0) acknowledgeLines(lines)
+    const counters = run.thread.port === null ? undefined : this.#ports.get(run.thread.port)
+    if (counters !== undefined && counters.unacknowledged > 0) acknowledgeLines(counters)
   }
 
-  #takeRest(run: PoolRun, sent: number | null): void {
+  #receiveRemaining(run: PoolRun, sentMessages: number | null): void {
     for (const port of this.#portsOf(run)) {
-      for (let count = 0; run.thread.received !== sent && (sent !== null || count < DRAIN_MAX); count += 1) {
+      for (
+        let count = 0;
+        run.thread.received !== sentMessages && (sentMessages !== null || count < DRAIN_MAX);
+        count += 1
+      ) {
         const entry = receiveMessageOnPort(port)
         if (entry === undefined) break
         this.#receive(port, entry.message)
@@ -113,7 +118,7 @@ export class ThreadChannels {
 
   #receive(port: MessagePort, message: unknown): void {
     if (!isThreadMessage(message)) return
-    if (message.type === 'log') this.#count(port)
+    if (message.type === 'log') this.#countLogLine(port)
     const run = this.#runs.get(message.task)
     if (run === undefined) return
     run.thread.port ??= port
@@ -123,23 +128,23 @@ export class ThreadChannels {
   }
 
   /** Lines of finished runs count too, because the thread's window reopens only when they are acknowledged. */
-  #count(port: MessagePort): void {
-    const lines = this.#ports.get(port)
-    if (lines === undefined) return
-    lines.fresh += 1
-    this.#timer ??= this.#timers.set(() => this.#acknowledgeLines(), TAKEN_AFTER_MS, true)
+  #countLogLine(port: MessagePort): void {
+    const counters = this.#ports.get(port)
+    if (counters === undefined) return
+    counters.unacknowledged += 1
+    this.#timer ??= this.#timers.set(() => this.#acknowledgeLines(), ACKNOWLEDGE_AFTER_MS, true)
   }
 
   #acknowledgeLines(): void {
     this.#timer = null
-    for (const lines of this.#ports.values()) acknowledgeLines(lines)
+    for (const counters of this.#ports.values()) acknowledgeLines(counters)
   }
 }
 
-function acknowledgeLines(lines: Lines): void {
-  if (lines.taken !== null) Atomics.add(lines.taken, 0, lines.fresh)
-  lines.fresh = 0
+function acknowledgeLines(counters: LogCounters): void {
+  if (counters.acknowledged !== null) Atomics.add(counters.acknowledged, 0, counters.unacknowledged)
+  counters.unacknowledged = 0
 }
 
-const isShared = (value: unknown): value is Int32Array =>
+const isSharedCounter = (value: unknown): value is Int32Array =>
   value instanceof Int32Array && value.buffer instanceof SharedArrayBuffer && value.length > 0

@@ -26,12 +26,12 @@ import {
 import type { RunMessage } from './run-message.ts'
 import { ThreadChannels } from './thread-channels.ts'
 import { handlerEnvironment, inheritedFlags } from './thread-environment.ts'
-import { crashOf, PoolRun, runMessage, withdrawn } from './thread-run.ts'
+import { crashOutcome, PoolRun, runMessage, withdrawnOutcome } from './thread-run.ts'
 
 type Library = typeof import('piscina')
 type Balancer = NonNullable<ConstructorParameters<typeof Piscina>[0]>['loadBalancer'] & {}
 
-function limitsOf({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): object {
+function resourceLimitOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): object {
   const limits = {
     ...(maxHeapMb === null ? {} : { maxOldGenerationSizeMb: maxHeapMb }),
     ...(maxYoungHeapMb === null ? {} : { maxYoungGenerationSizeMb: maxYoungHeapMb }),
@@ -45,16 +45,16 @@ export class ThreadHost extends ModuleHost {
   /** The symbol under which piscina passes a task's own data to the load balancer. */
   readonly #queueOptions: symbol
   readonly #channels: ThreadChannels
-  readonly #threadsWarm: number
+  readonly #warmThreadCount: number
   /** The job count of each thread, tracked only with `maxJobsPerThread`, and the last run of each retiring thread. */
-  readonly #jobs = new Map<number, number>()
+  readonly #jobCounts = new Map<number, number>()
   readonly #retiring = new Map<number, PoolRun>()
   #onPort: () => void = () => undefined
 
   constructor(options: HostOptions) {
     super(options)
-    const { isolation, hrefs } = options
-    this.#threadsWarm = this.warm
+    const { isolation, moduleUrls } = options
+    this.#warmThreadCount = this.warmCount
     this.#channels = new ThreadChannels(this.runs, options.timers, () => this.#onPort())
     const { Piscina, queueOptionsSymbol } = loadPiscina()
     this.#queueOptions = queueOptionsSymbol
@@ -62,7 +62,7 @@ export class ThreadHost extends ModuleHost {
       filename: workerFile(),
       name: 'onTask',
       argv: ['handler-worker' satisfies WorkerRole],
-      minThreads: this.#threadsWarm,
+      minThreads: this.#warmThreadCount,
       maxThreads: options.slots,
       concurrentTasksPerWorker: 1,
       // 'sync' would stop the thread's event loop between tasks. It is also slower: with no-op tasks in bare piscina,
@@ -72,16 +72,16 @@ export class ThreadHost extends ModuleHost {
       recordTiming: false,
       execArgv: inheritedFlags(),
       env: handlerEnvironment(process.env),
-      workerData: { modules: hrefs } satisfies ThreadData,
-      loadBalancer: this.#choose,
-      ...limitsOf(isolation),
+      workerData: { modules: moduleUrls } satisfies ThreadData,
+      loadBalancer: this.#chooseThread,
+      ...resourceLimitOptions(isolation),
     })
     // piscina rereads its options each time, so from now on the threads that are already running can time out too.
     if (isolation.idleTimeoutMs !== null) this.#piscina.options.minThreads = 0
     this.#piscina.on('message', (message: unknown) => this.#channels.accept(message))
     this.#piscina.on('error', (error: unknown) => {
       options.onIdleCrash(error)
-      this.#rescue(error)
+      this.#failQueuedRuns(error)
     })
   }
 
@@ -91,15 +91,15 @@ export class ThreadHost extends ModuleHost {
 
   async load(): Promise<void> {
     // Ports are counted as they arrive, because the first threads may time out before the last one has started.
-    let seen = this.#channels.count
-    const ports = new Promise<void>((resolve) => {
+    let portCount = this.#channels.count
+    const allPortsArrived = new Promise<void>((resolve) => {
       this.#onPort = () => {
-        seen += 1
-        if (seen >= this.#threadsWarm) resolve()
+        portCount += 1
+        if (portCount >= this.#warmThreadCount) resolve()
       }
     })
-    for (const position of this.options.hrefs.keys()) await this.#loadInAll(position)
-    if (seen < this.#threadsWarm) await ports
+    for (const moduleIndex of this.options.moduleUrls.keys()) await this.#loadInAll(moduleIndex)
+    if (portCount < this.#warmThreadCount) await allPortsArrived
   }
 
   /** A run that is still in piscina's queue while a thread starts ends immediately, without waiting for that thread. */
@@ -109,7 +109,7 @@ export class ThreadHost extends ModuleHost {
       return
     }
     run.endTask()
-    this.over(run, withdrawn(run), 0)
+    this.finishRun(run, withdrawnOutcome(run), 0)
   }
 
   protected send(run: PoolRun): void {
@@ -118,8 +118,8 @@ export class ThreadHost extends ModuleHost {
     try {
       this.#piscina.run(message, { signal: run }).then(
         (reply: RunReply) => {
-          this.#retire(run)
-          this.replied(run, reply)
+          this.#terminateIfRetiring(run)
+          this.handleReply(run, reply)
         },
         (error: unknown) => this.#onDeath(run, error),
       )
@@ -130,7 +130,7 @@ export class ThreadHost extends ModuleHost {
     }
   }
 
-  protected end(run: PoolRun): Promise<void> | null {
+  protected terminate(run: PoolRun): Promise<void> | null {
     const thread = run.thread.id === null ? undefined : this.#threadOf(run.thread.id)
     const exited = thread && new Promise<void>((resolve) => thread.once('exit', () => resolve()))
     run.endTask()
@@ -138,8 +138,8 @@ export class ThreadHost extends ModuleHost {
   }
 
   /** Tasks and service messages use different ports, so the remaining messages are handled before the outcome. */
-  protected drain(run: PoolRun, sent: number | null): void {
-    this.#channels.drain(run, sent)
+  protected drainMessages(run: PoolRun, sentMessages: number | null): void {
+    this.#channels.drain(run, sentMessages)
     if (run.abortReason !== null) this.#channels.forget(run)
   }
 
@@ -147,33 +147,33 @@ export class ThreadHost extends ModuleHost {
   protected discard(run: PoolRun): void {
     const { id } = run.thread
     const thread = id === null ? undefined : this.#threadOf(id)
-    const isAtAnother = [...this.runs.values()].some((other) => other !== run && other.thread.id === id)
-    if (thread === undefined || isAtAnother) return
+    const hasAnotherRun = [...this.runs.values()].some((other) => other !== run && other.thread.id === id)
+    if (thread === undefined || hasAnotherRun) return
     this.#markRetiring(thread, run)
     void thread.terminate()
   }
 
-  protected resized(): void {
+  protected onResized(): void {
     const { options } = this.#piscina
     options.maxThreads = this.slots + this.#retiring.size
-    if (this.options.isolation.idleTimeoutMs === null) options.minThreads = this.warm
+    if (this.options.isolation.idleTimeoutMs === null) options.minThreads = this.warmCount
   }
 
-  protected async endAll(): Promise<void> {
+  protected async terminateAll(): Promise<void> {
     const workers = this.#piscina.threads
-    const late = new HoldfastError('INTERNAL', 'a handler thread did not exit in time')
-    await withDeadline(this.#piscina.destroy(), STOP_DEADLINE_MS, this.options.timers, () => late).catch(() => {
+    const timeoutError = new HoldfastError('INTERNAL', 'a handler thread did not exit in time')
+    await withDeadline(this.#piscina.destroy(), STOP_DEADLINE_MS, this.options.timers, () => timeoutError).catch(() => {
       for (const worker of workers) worker.unref()
     })
     this.#channels.close()
   }
 
   /** Sends one load task per warm thread. All of them are idle, so each gets exactly one. */
-  async #loadInAll(position: number): Promise<void> {
-    const path = this.pathOf(position)
+  async #loadInAll(moduleIndex: number): Promise<void> {
+    const path = this.pathOf(moduleIndex)
     const replies = await Promise.all(
-      Array.from({ length: this.#threadsWarm }, () =>
-        this.#piscina.run(position).catch((error: unknown) => {
+      Array.from({ length: this.#warmThreadCount }, () =>
+        this.#piscina.run(moduleIndex).catch((error: unknown) => {
           const { message } = toFailure(error)
           throw moduleInvalid(path, `handler module ${path}: its thread died while loading it: ${message}`, error)
         }),
@@ -188,26 +188,28 @@ export class ThreadHost extends ModuleHost {
   }
 
   /** The load balancer: returns the thread for a task, or null if no thread is free. */
-  readonly #choose: Balancer = (task, workers) => {
-    const free = workers.find((each) => each.currentUsage === 0 && !each.destroyed && !this.#retiring.has(each.id))
-    if (free === undefined) return null
+  readonly #chooseThread: Balancer = (task, workers) => {
+    const freeThread = workers.find(
+      (each) => each.currentUsage === 0 && !each.destroyed && !this.#retiring.has(each.id),
+    )
+    if (freeThread === undefined) return null
     const run: unknown = Reflect.get(task, this.#queueOptions)
     if (run instanceof PoolRun) {
-      run.thread.id = free.id
-      this.#count(free.id, run)
+      run.thread.id = freeThread.id
+      this.#countJob(freeThread.id, run)
     }
-    return free
+    return freeThread
   }
 
   /**
    * Counts a job against `maxJobsPerThread`. A thread's last job starts a replacement, which loads while that job runs,
    * so capacity never drops.
    */
-  #count(threadId: number, run: PoolRun): void {
+  #countJob(threadId: number, run: PoolRun): void {
     const { maxJobs } = this.options.isolation
     if (maxJobs === null) return
-    const jobs = (this.#jobs.get(threadId) ?? 0) + 1
-    this.#jobs.set(threadId, jobs)
+    const jobs = (this.#jobCounts.get(threadId) ?? 0) + 1
+    this.#jobCounts.set(threadId, jobs)
     const thread = jobs < maxJobs ? undefined : this.#threadOf(threadId)
     if (thread === undefined) return
     this.#markRetiring(thread, run)
@@ -218,18 +220,18 @@ export class ThreadHost extends ModuleHost {
   #markRetiring(thread: Worker, run: PoolRun): void {
     const { threadId } = thread
     this.#retiring.set(threadId, run)
-    this.resized()
+    this.onResized()
     thread.once('exit', () => {
       this.#retiring.delete(threadId)
-      this.#jobs.delete(threadId)
-      this.resized()
+      this.#jobCounts.delete(threadId)
+      this.onResized()
     })
   }
 
   /**
    * Terminates a retiring thread after its last run. piscina may assign that run before the previous one is reported.
    */
-  #retire(run: PoolRun): void {
+  #terminateIfRetiring(run: PoolRun): void {
     const { id } = run.thread
     if (this.#retiring.size === 0 || id === null || this.#retiring.get(id) !== run) return
     void this.#threadOf(id)?.terminate()
@@ -238,14 +240,14 @@ export class ThreadHost extends ModuleHost {
   /** A killed run ends when its thread has exited, not when piscina rejects its task. */
   #onDeath(run: PoolRun, error: unknown): void {
     if (run.state === 'killed' || run.state === 'lost') return
-    this.over(run, inputProblem(run, error) ?? crashOf(run, error), null)
+    this.finishRun(run, uncloneableInputOutcome(run, error) ?? crashOutcome(run, error), null)
   }
 
   /**
    * Fails the runs in piscina's queue when no thread is left and none can be created. They would otherwise wait
    * forever.
    */
-  #rescue(error: unknown): void {
+  #failQueuedRuns(error: unknown): void {
     if (this.#piscina.threads.length > 0) return
     for (const run of [...this.runs.values()]) {
       if (run.state !== 'sent') continue
@@ -272,7 +274,7 @@ function loadPiscina(): Library {
 }
 
 /** piscina also rejects a task whose input cannot be cloned. Returns the outcome for that case, and null otherwise. */
-function inputProblem(run: PoolRun, error: unknown): ReturnType<typeof unsendableInput> | null {
+function uncloneableInputOutcome(run: PoolRun, error: unknown): ReturnType<typeof unsendableInput> | null {
   if (!(error instanceof Error) || error.name !== 'DataCloneError') return null
   try {
     structuredClone(run.parts.task.input)

@@ -57,7 +57,7 @@ export interface ThreadStepServices {
   step(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
   transaction(call: number, step: ThreadStep, post: (message: MainMessage) => void): Promise<StepReply>
   /** Returns the number of the checkpoint that this transaction is about to write. */
-  number(step: number): Promise<number>
+  reserveCheckpointNumber(step: number): Promise<number>
   /** The thread has completed the event loop tick that was requested with a `tick` message. */
   ticked(): void
   /** The handler has finished without ever awaiting this step. */
@@ -106,7 +106,7 @@ export interface RunOwner {
 export interface RunParts {
   /** Identifies the run in all messages. */
   readonly number: number
-  /** The index of the handler module in `HostOptions.hrefs`. */
+  /** The index of the handler module in `HostOptions.moduleUrls`. */
   readonly module: number
   readonly task: ThreadTask
   readonly services: ThreadServices
@@ -119,13 +119,13 @@ export class PoolRun implements ThreadRun {
   abortReason: AbortReason | null = null
   /**
    * `id` is the thread that got the run. `port` is where its messages come from, and is null until the first one.
-   * `received` counts those messages. `isSecond` is true if the module has already failed to load in another thread.
+   * `received` counts those messages. `isSecondTry` is true if the module has already failed to load in another thread.
    */
-  thread: { id: number | null; port: MessagePort | null; received: number; isSecond: boolean } = {
+  thread: { id: number | null; port: MessagePort | null; received: number; isSecondTry: boolean } = {
     id: null,
     port: null,
     received: 0,
-    isSecond: false,
+    isSecondTry: false,
   }
   #settle: (outcome: ThreadOutcome) => void = () => undefined
   #endThread: (() => void) | null = null
@@ -193,12 +193,12 @@ export function runMessage(run: PoolRun): RunMessage {
 }
 
 /** Returns the outcome of a run that was withdrawn before it reached a thread or process. */
-export function withdrawn(run: PoolRun): ThreadOutcome {
-  return run.abortReason === null ? crashOf(run, null) : { kind: 'failed', failure: run.abortReason }
+export function withdrawnOutcome(run: PoolRun): ThreadOutcome {
+  return run.abortReason === null ? crashOutcome(run, null) : { kind: 'failed', failure: run.abortReason }
 }
 
 /** piscina reports the exit code of a thread only in the error message. */
-const EXITED = /^worker exited with code: (-?\d+)$/
+const EXIT_CODE_PATTERN = /^worker exited with code: (-?\d+)$/
 
 function crashMessage(run: PoolRun, error: Failure): string {
   const { kind, maxHeapMb } = run.parts.task.isolation
@@ -208,13 +208,13 @@ function crashMessage(run: PoolRun, error: Failure): string {
     const limit = maxHeapMb === null ? '' : `; maxHeapMb is ${maxHeapMb}`
     return `the handler ${kind} ran out of memory (ERR_WORKER_OUT_OF_MEMORY)${limit}`
   }
-  const code = EXITED.exec(error.message)?.[1]
+  const code = EXIT_CODE_PATTERN.exec(error.message)?.[1]
   if (code !== undefined) return `the handler ${kind} exited with code ${code}`
   return `the handler ${kind} died: ${error.message}`
 }
 
 /** Returns the outcome of a run whose thread or process has died with `error`. */
-export function crashOf(run: PoolRun, error: unknown): ThreadOutcome {
+export function crashOutcome(run: PoolRun, error: unknown): ThreadOutcome {
   const cause = toFailure(error)
   const message = crashMessage(run, cause)
   const failure: Failure = {

@@ -13,7 +13,7 @@ import { evaluate, fired, isDue } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import { type ActorServices, type BackendActor, weightOf } from '../kernel/backend-actor.ts'
-import { unfinishedOf } from './unfinished-runs.ts'
+import { findUnfinishedJobs } from './unfinished-runs.ts'
 
 export interface FiringContext extends Pick<ActorServices, 'backend' | 'warn'> {
   readonly random: Random
@@ -43,11 +43,11 @@ const SCHEDULES_PER_PAGE = 100
 /** The maximum number of ticks that one schedule fires in one call. */
 const TICKS_PER_CALL = 100
 
-/** A due schedule. `isBusy` is true if it still has unfinished jobs. */
-interface Due extends Schedule {
+/** A schedule with a tick that is due. */
+interface DueSchedule extends Schedule {
   readonly id: string
   readonly revision: string
-  readonly isBusy: boolean
+  readonly hasUnfinishedJobs: boolean
 }
 
 /** Fires one page of due schedules. */
@@ -56,22 +56,26 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
   const query = { ...(ids !== undefined && { ids }), due: ids === undefined, after: null, limit: SCHEDULES_PER_PAGE }
   const { schedules, nowMs, nextInMs } = await backend.ask('schedule.list', query)
   const now = Math.min(nowMs, until ?? nowMs)
-  const due = schedules.flatMap((stored) => dueOf(context, stored, now))
-  const busy = await withUnfinished(backend, due)
-  let left = busy
+  const due = schedules.flatMap((stored) => parseIfDue(context, stored, now))
+  const dueSchedules = await withUnfinished(backend, due)
+  let remaining = dueSchedules
   let jobs = 0
   // A rate-limited queue may reject the batch. Retry with one tick, then with none, which postpones the tick.
   for (const ticksMax of [Math.min(TICKS_PER_CALL, backend.backend.limits.enqueueJobs), 1, 0]) {
-    const { created, refused } = await fire(context, left, { now, nowMs, ticksMax })
+    const { created, refused } = await fire(context, remaining, { now, nowMs, ticksMax })
     jobs += created
-    left = refused
+    remaining = refused
   }
-  const blocked = busy.filter(({ isBusy }) => isBusy).map(({ id }) => id)
+  const blocked = dueSchedules.filter(({ hasUnfinishedJobs }) => hasUnfinishedJobs).map(({ id }) => id)
   return { jobs, due: due.length, blocked, nowMs, nextInMs }
 }
 
 /** Skips a schedule that this process cannot read. Another process may be able to fire it. */
-function dueOf({ warn }: FiringContext, stored: StoredSchedule, now: number): readonly Omit<Due, 'isBusy'>[] {
+function parseIfDue(
+  { warn }: FiringContext,
+  stored: StoredSchedule,
+  now: number,
+): readonly Omit<DueSchedule, 'hasUnfinishedJobs'>[] {
   try {
     const schedule = readRecord(stored)
     return isDue(schedule, now) ? [{ ...schedule, id: stored.id, revision: stored.revision }] : []
@@ -86,14 +90,14 @@ function dueOf({ warn }: FiringContext, stored: StoredSchedule, now: number): re
 
 async function withUnfinished(
   backend: BackendActor,
-  schedules: readonly Omit<Due, 'isBusy'>[],
-): Promise<readonly Due[]> {
+  schedules: readonly Omit<DueSchedule, 'hasUnfinishedJobs'>[],
+): Promise<readonly DueSchedule[]> {
   return Promise.all(
     schedules.map(async (schedule) => {
       const { progress } = schedule
-      if (progress.running.length === 0) return { ...schedule, isBusy: false }
-      const running = await unfinishedOf(backend, progress.running)
-      return { ...schedule, progress: { ...progress, running }, isBusy: running.length > 0 }
+      if (progress.running.length === 0) return { ...schedule, hasUnfinishedJobs: false }
+      const running = await findUnfinishedJobs(backend, progress.running)
+      return { ...schedule, progress: { ...progress, running }, hasUnfinishedJobs: running.length > 0 }
     }),
   )
 }
@@ -108,16 +112,16 @@ interface FiringState {
 
 async function fire(
   context: FiringContext,
-  schedules: readonly Due[],
+  schedules: readonly DueSchedule[],
   firing: FiringState,
-): Promise<{ readonly created: number; readonly refused: readonly Due[] }> {
-  const changes = schedules.flatMap((due) => changeOf(context, due, firing))
+): Promise<{ readonly created: number; readonly refused: readonly DueSchedule[] }> {
+  const changes = schedules.flatMap((due) => buildChange(context, due, firing))
   const refused = new Set<string>()
   let created = 0
   const weigh = ({ jobs = [] }: ScheduleChange): number => 1 + jobs.reduce((sum, job) => sum + weightOf(job), 0)
-  for (const some of chunksOf(changes, weigh, { size: context.backend.backend.limits.enqueueJobs })) {
-    const { outcomes } = await context.backend.ask('schedule.change', { changes: some })
-    some.forEach(({ id, jobs = [] }, index) => {
+  for (const batch of chunksOf(changes, weigh, { size: context.backend.backend.limits.enqueueJobs })) {
+    const { outcomes } = await context.backend.ask('schedule.change', { changes: batch })
+    batch.forEach(({ id, jobs = [] }, index) => {
       if (outcomes[index] === 'applied') created += jobs.length
       if (outcomes[index] === 'refused') refused.add(id)
     })
@@ -125,20 +129,25 @@ async function fire(
   return { created, refused: schedules.filter(({ id }) => refused.has(id)) }
 }
 
-function changeOf({ random, warn }: FiringContext, due: Due, firing: FiringState): readonly ScheduleChange[] {
-  const { id, revision: from, plan, isBusy } = due
+function buildChange(
+  { random, warn }: FiringContext,
+  due: DueSchedule,
+  firing: FiringState,
+): readonly ScheduleChange[] {
+  const { id, revision: from, plan, hasUnfinishedJobs } = due
   const { now, nowMs, ticksMax } = firing
   if (ticksMax === 0)
     warn(
       { code: 'SCHEDULE_HELD', schedule_id: id, queue: plan.job.queue, lane: plan.job.queue },
       "the queue rejected a schedule's job; the tick is postponed",
     )
-  const step = evaluate(due, { now, isBusy, ticksMax })
-  if (step === null) return []
-  const jobs = step.ticks.map((at) => occurrenceOf(plan, { scheduleId: id, at, now: nowMs }))
-  const last = step.ticks.at(-1)
+  const evaluation = evaluate(due, { now, isBusy: hasUnfinishedJobs, ticksMax })
+  if (evaluation === null) return []
+  const jobs = evaluation.ticks.map((tickAt) => occurrenceOf(plan, { scheduleId: id, at: tickAt, now: nowMs }))
+  const lastTick = evaluation.ticks.at(-1)
   const ids: readonly JobId[] = jobs.map((job) => job.id)
-  const progress = last === undefined ? step.progress : fired(plan, step.progress, { at: last, ids })
+  const progress =
+    lastTick === undefined ? evaluation.progress : fired(plan, evaluation.progress, { at: lastTick, ids })
   const to = toRecord({ plan, progress }, nonce(random), nowMs)
   const skipped = { queue: plan.job.queue, type: plan.job.type, count: progress.skipped - due.progress.skipped }
   return [{ id, from, to, jobs, ...(plan.overlap === 'skip' && { skipped }) }]

@@ -2,7 +2,7 @@
 import { readRecord, type Schedule } from '../../schedules/schedule.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 
-export interface Found {
+export interface ScheduleWithRevision {
   readonly revision: string
   readonly schedule: Schedule
 }
@@ -11,7 +11,7 @@ export interface Found {
 export async function readSchedule(
   backend: BackendActor,
   id: string,
-): Promise<{ readonly found: Found | null; readonly nowMs: number }> {
+): Promise<{ readonly found: ScheduleWithRevision | null; readonly nowMs: number }> {
   const { schedules, nowMs } = await backend.ask('schedule.list', { ids: [id], due: false, after: null, limit: 1 })
   const [stored] = schedules
   return { found: stored === undefined ? null : { revision: stored.revision, schedule: readRecord(stored) }, nowMs }

@@ -13,7 +13,7 @@ import { toRecord } from '../../schedules/schedule.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { FiringContext } from './firing.ts'
 import { readSchedule } from './read-schedule.ts'
-import { unfinishedOf } from './unfinished-runs.ts'
+import { findUnfinishedJobs } from './unfinished-runs.ts'
 
 const DELAY_MS = { min: 1_000, max: 30_000 }
 /** The delay grows to this fraction of the time that the replay has already waited. */
@@ -33,7 +33,7 @@ export function replayDelay(
   const origin = originOf(job.metadata)?.schedule
   if (origin?.replayedAt === undefined) return null
   const { id: scheduleId, replayedAt } = origin
-  return delayOf({ backend, random, warn }, job, scheduleId, replayedAt).catch((error: unknown) => {
+  return registerAndGetDelay({ backend, random, warn }, job, scheduleId, replayedAt).catch((error: unknown) => {
     // Only a later release can read this schedule, so waiting would never end.
     if (isHoldfastError(error) && error.code === 'UNSUPPORTED') return 0
     warn(
@@ -44,7 +44,7 @@ export function replayDelay(
   })
 }
 
-async function delayOf(
+async function registerAndGetDelay(
   context: FiringContext,
   job: ClaimedJob,
   scheduleId: string,
@@ -57,7 +57,10 @@ async function delayOf(
     const { plan, progress } = found.schedule
     const position = progress.running.indexOf(job.id)
     const isListed = position !== -1
-    const earlierRuns = await unfinishedOf(backend, isListed ? progress.running.slice(0, position) : progress.running)
+    const earlierRuns = await findUnfinishedJobs(
+      backend,
+      isListed ? progress.running.slice(0, position) : progress.running,
+    )
     if (!isListed) {
       const to = toRecord({ plan, progress: { ...progress, running: [...earlierRuns, job.id] } }, nonce(random), nowMs)
       const changes = [{ id: scheduleId, from: found.revision, to }]
@@ -65,11 +68,11 @@ async function delayOf(
     }
     // A partition runs one job at a time anyway. A suspended replay would block the jobs that it waits for.
     const isInTopic = plan.job.keyHash !== undefined && plan.job.queue === job.queue
-    const count = isInTopic ? 0 : await countBlocking(context, earlierRuns, job.id)
-    if (count === 0) return 0
+    const blockingCount = isInTopic ? 0 : await countBlocking(context, earlierRuns, job.id)
+    if (blockingCount === 0) return 0
     // Back off during a long wait, and spread out the checks of a bulk replay.
     const backoffMs = Math.round((nowMs - replayedAt) * BACKOFF_FRACTION)
-    return Math.min(DELAY_MS.max, Math.max(count * DELAY_MS.min, backoffMs))
+    return Math.min(DELAY_MS.max, Math.max(blockingCount * DELAY_MS.min, backoffMs))
   }
   return DELAY_MS.min
 }

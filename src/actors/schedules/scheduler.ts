@@ -22,7 +22,7 @@ export interface SchedulerOptions extends FiringContext {
   readonly clock: Clock
   readonly timers: Timers
   /** One-shot mode. The scheduler fires only in `fireAll`, and ignores ticks that become due after the first call. */
-  readonly isPassing: boolean
+  readonly isOneShot: boolean
   /** The listeners for schedules that this client creates. The scheduler is in this set while it is active. */
   readonly listeners: Set<Pick<Scheduler, 'next'>>
   /** Called after jobs were created. */
@@ -44,10 +44,10 @@ export class Scheduler extends Actor<SchedulerMessage> {
   /** Schedules with a run that just finished, which may unblock their next tick. */
   private readonly unblocked = new Set<string>()
   /** In one-shot mode, the store's time at the first call. Later ticks are not fired. */
-  private until: number | null = null
+  private fireUntil: number | null = null
   /** In one-shot mode, the schedules blocked by an unfinished run. The next `fireAll` checks them again. */
   private readonly blocked: string[] = []
-  private jobs = 0
+  private createdJobs = 0
 
   constructor(private readonly options: SchedulerOptions) {
     super('scheduler')
@@ -59,20 +59,20 @@ export class Scheduler extends Actor<SchedulerMessage> {
   }
 
   /** Reports that a run has finished, which may unblock the schedule's next tick. */
-  ended(scheduleId: string): void {
+  onRunFinished(scheduleId: string): void {
     this.tell({ type: 'ended', scheduleId })
   }
 
   /** Fires all due schedules. Returns true if jobs were created since the previous call. */
   async fireAll(): Promise<boolean> {
-    this.isDue ||= this.until === null
+    this.isDue ||= this.fireUntil === null
     // The worker is idle now, so the runs that blocked these schedules may have finished.
     for (const id of this.blocked.splice(0)) this.unblocked.add(id)
     this.fireIfDue()
     while (this.inFlight !== null) await this.inFlight
-    const { jobs } = this
-    this.jobs = 0
-    return jobs > 0
+    const { createdJobs } = this
+    this.createdJobs = 0
+    return createdJobs > 0
   }
 
   protected override onStart(): void {
@@ -86,13 +86,13 @@ export class Scheduler extends Actor<SchedulerMessage> {
   }
 
   protected override onRestart(): void {
-    this.arm(RETRY_MS)
+    this.armTimer(RETRY_MS)
   }
 
   protected override receive(message: SchedulerMessage): void {
     switch (message.type) {
       case 'next':
-        this.arm(message.inMs)
+        this.armTimer(message.inMs)
         return
       case 'ended':
         this.unblocked.add(message.scheduleId)
@@ -105,7 +105,7 @@ export class Scheduler extends Actor<SchedulerMessage> {
         return
       case 'finished':
         this.inFlight = null
-        this.arm(message.inMs)
+        this.armTimer(message.inMs)
         this.fireIfDue()
         return
       default:
@@ -116,14 +116,14 @@ export class Scheduler extends Actor<SchedulerMessage> {
   /**
    * Sets the timer unless it already fires earlier. If the tick is removed meanwhile, that costs one needless check.
    */
-  private arm(inMs: number | null): void {
-    const { clock, timers, random, isPassing } = this.options
-    if (inMs === null || isPassing || this.state !== 'active') return
+  private armTimer(inMs: number | null): void {
+    const { clock, timers, random, isOneShot } = this.options
+    if (inMs === null || isOneShot || this.state !== 'active') return
     const waitMs = Math.max(0, inMs) + SPREAD_MS * random.next()
-    const at = clock.monotonic() + waitMs
-    if (this.timer !== null && this.firesAt <= at) return
+    const dueAt = clock.monotonic() + waitMs
+    if (this.timer !== null && this.firesAt <= dueAt) return
     timers.clear(this.timer)
-    this.firesAt = at
+    this.firesAt = dueAt
     this.timer = timers.set(() => this.tell({ type: 'due' }), waitMs, true)
   }
 
@@ -147,23 +147,23 @@ export class Scheduler extends Actor<SchedulerMessage> {
     const { isDue } = this
     this.unblocked.clear()
     this.isDue = false
-    let inMs = ids.length === 0 ? null : (await this.fireSome({ ids })).nextInMs
+    let inMs = ids.length === 0 ? null : (await this.firePage({ ids })).nextInMs
     while (isDue) {
-      const { due, nextInMs } = await this.fireSome({})
+      const { due, nextInMs } = await this.firePage({})
       inMs = nextInMs === 0 ? RETRY_MS : nextInMs
       if (due === 0) break
     }
     return inMs
   }
 
-  private async fireSome(query: FiringQuery): Promise<Fired> {
-    const { options, until } = this
-    const fired = await fireDue(options, { ...query, ...(until !== null && { until }) })
-    if (options.isPassing) {
-      this.until ??= fired.nowMs
+  private async firePage(query: FiringQuery): Promise<Fired> {
+    const { options, fireUntil } = this
+    const fired = await fireDue(options, { ...query, ...(fireUntil !== null && { until: fireUntil }) })
+    if (options.isOneShot) {
+      this.fireUntil ??= fired.nowMs
       this.blocked.push(...fired.blocked)
     }
-    this.jobs += fired.jobs
+    this.createdJobs += fired.jobs
     if (fired.jobs > 0) options.onFired()
     return fired
   }

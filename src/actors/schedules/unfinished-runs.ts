@@ -10,35 +10,35 @@ import { childrenOf } from '../kernel/store-reads.ts'
 const DEPTH_MAX = 1_000
 
 /** Replaces each finished job by its unfinished descendants. Keeps the order, because replays start in this order. */
-export async function unfinishedOf(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobId[]> {
+export async function findUnfinishedJobs(backend: BackendActor, ids: readonly JobId[]): Promise<readonly JobId[]> {
   const unfinished = new Set<JobId>()
-  let all = [...new Set(ids)]
+  let candidates = [...new Set(ids)]
   for (let depth = 0; depth < DEPTH_MAX; depth += 1) {
-    const open = all.filter((id) => !unfinished.has(id))
-    if (open.length === 0) break
-    const { states } = await backend.ask('job.states', { ids: open })
-    const ended: JobId[] = []
-    open.forEach((id, index) => {
+    const unchecked = candidates.filter((id) => !unfinished.has(id))
+    if (unchecked.length === 0) break
+    const { states } = await backend.ask('job.states', { ids: unchecked })
+    const finishedIds: JobId[] = []
+    unchecked.forEach((id, index) => {
       const state = states[index] ?? null
       // A job that no longer exists has finished and has no waiting children.
       if (state === null) return
-      if (isTerminal(state)) ended.push(id)
+      if (isTerminal(state)) finishedIds.push(id)
       else unfinished.add(id)
     })
-    const children = await childrenByParent(backend, ended)
-    all = [...new Set(all.flatMap((id) => (unfinished.has(id) ? [id] : (children.get(id) ?? []))))]
+    const children = await childrenByParent(backend, finishedIds)
+    candidates = [...new Set(candidates.flatMap((id) => (unfinished.has(id) ? [id] : (children.get(id) ?? []))))]
   }
-  return all.filter((id) => unfinished.has(id))
+  return candidates.filter((id) => unfinished.has(id))
 }
 
 async function childrenByParent(
   backend: BackendActor,
-  ended: readonly JobId[],
+  finishedIds: readonly JobId[],
 ): Promise<ReadonlyMap<JobId, readonly JobId[]>> {
-  if (ended.length === 0 || !backend.backend.capabilities.continuations) return new Map()
-  const { jobs } = await backend.ask('job.get', { ids: ended })
-  const found = jobs.filter((job) => job !== null)
-  return new Map(await Promise.all(found.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))
+  if (finishedIds.length === 0 || !backend.backend.capabilities.continuations) return new Map()
+  const { jobs } = await backend.ask('job.get', { ids: finishedIds })
+  const existingJobs = jobs.filter((job) => job !== null)
+  return new Map(await Promise.all(existingJobs.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))
 }
 
 /** In the order in which jobs move, so that a job that moves between two searches is still found. */
@@ -65,15 +65,15 @@ export async function searchUnfinished(
   for (const { states, pages } of SEARCHES) {
     let cursor: string | null = null
     for (let page = 0; page === 0 || (page < pages && cursor !== null); page += 1) {
-      const found: Reply<'job.list'> = await backend.ask('job.list', { queue, type, states, cursor, ...PAGE })
-      for (const { id, state, metadata } of found.jobs) {
+      const reply: Reply<'job.list'> = await backend.ask('job.list', { queue, type, states, cursor, ...PAGE })
+      for (const { id, state, metadata } of reply.jobs) {
         const origin = originOf(metadata)?.schedule
         // A replay adds itself to the list when its next attempt starts.
         const addsItself = origin?.replayedAt !== undefined && state !== 'running' && state !== 'completed'
         if (origin?.id === scheduleId && !addsItself) ids.push(id)
       }
-      cursor = found.cursor
+      cursor = reply.cursor
     }
   }
-  return unfinishedOf(backend, ids)
+  return findUnfinishedJobs(backend, ids)
 }

@@ -11,7 +11,7 @@ import { StepObserver, type StepObserverOptions } from './step-observer.ts'
 
 export interface StepsRead {
   /** Null if the job does not exist. */
-  readonly found: JobSteps | null
+  readonly jobSteps: JobSteps | null
   readonly nowMs: number
 }
 
@@ -30,13 +30,13 @@ export interface CheckpointReaderOptions extends StepObserverOptions {
 
 export class CheckpointReader {
   readonly isStopping: () => boolean
-  readonly watch: StepObserver
+  readonly observer: StepObserver
   readonly #options: CheckpointReaderOptions
   #pending: PendingRead[] = []
 
   constructor(options: CheckpointReaderOptions) {
     this.#options = options
-    this.watch = new StepObserver(options)
+    this.observer = new StepObserver(options)
     this.isStopping = options.isStopping
   }
 
@@ -68,16 +68,16 @@ export class CheckpointReader {
   read(query: StepQuery): Promise<StepsRead> {
     return new Promise((resolve, reject) => {
       this.#pending.push({ query, resolve, reject })
-      if (this.#pending.length === 1) this.#options.timers.defer(() => this.#ask())
+      if (this.#pending.length === 1) this.#options.timers.defer(() => this.#sendPendingReads())
     })
   }
 
-  #ask(): void {
+  #sendPendingReads(): void {
     const pending = this.#pending
     this.#pending = []
     this.#options.backend.ask('job.steps', { queries: pending.map(({ query }) => query) }).then(
       ({ jobs, nowMs }) => {
-        for (const [index, { resolve }] of pending.entries()) resolve({ found: jobs[index] ?? null, nowMs })
+        for (const [index, { resolve }] of pending.entries()) resolve({ jobSteps: jobs[index] ?? null, nowMs })
       },
       (error: unknown) => {
         for (const { reject } of pending) reject(error)

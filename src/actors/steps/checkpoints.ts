@@ -16,14 +16,14 @@ import { type AttemptOwner, leaseEpochOf, leaseLost } from '../attempt/attempt-o
 import { OrderedResults } from './ordered-results.ts'
 
 /** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
-const PAUSE_MS = 250
+const RETRY_DELAY_MS = 250
 /** A warning is logged when a job has used this fraction of its checkpoint limit. */
-const WARNED_FROM = 0.8
+const WARN_AT_FULLNESS = 0.8
 
 /**
  * A checkpoint number reserved for a transaction. Results with higher numbers are not delivered until it is settled.
  */
-export interface Reserved {
+export interface ReservedNumber {
   readonly number: number
   /**
    * Call this when the database library has ended the transaction. Resolves with the checkpoint, or with undefined if
@@ -46,13 +46,13 @@ export class Checkpoints {
    */
   barrier: Promise<void> | null = null
   #signals: readonly StoredSignal[] = []
-  readonly #taken = new Set<number>()
+  readonly #consumedSignals = new Set<number>()
   #loading: Promise<void> | null = null
   /**
    * Resolves when the writes of all numbers so far have settled. Job updates and transactions can finish out of order.
    */
-  #settled: Promise<unknown> = Promise.resolve()
-  #unsettled = 0
+  #writesSettled: Promise<unknown> = Promise.resolve()
+  #unsettledWrites = 0
   readonly #leaseEpoch: number
   #hasWarned = false
 
@@ -83,41 +83,44 @@ export class Checkpoints {
 
   /** Reads the new checkpoints and the current signals. */
   async refresh(): Promise<void> {
-    for (let more = true; more; ) more = await this.#retryWhileUnavailable(() => this.#page())
+    for (let more = true; more; ) more = await this.#retryWhileUnavailable(() => this.#readNextPage())
   }
 
   /** Retries a store call for as long as the store is unavailable and the attempt is active. */
-  async #retryWhileUnavailable<T>(ask: () => Promise<T>): Promise<T> {
+  async #retryWhileUnavailable<T>(storeCall: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
-        return await ask()
+        return await storeCall()
       } catch (error) {
         this.requireActive()
         if (!isHoldfastError(error) || !error.retryable) throw error
-        await delay(PAUSE_MS, this.owner.env.timers)
+        await delay(RETRY_DELAY_MS, this.owner.env.timers)
       }
     }
   }
 
-  async #page(): Promise<boolean> {
+  async #readNextPage(): Promise<boolean> {
     const { env, job } = this.owner
-    const at = env.clock.monotonic()
-    const { found, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
-    if (found === null) throw leaseLost(job, 'the job no longer exists')
-    this.time.seen(nowMs, at, env.clock.monotonic())
-    this.cache.read(found.steps)
-    this.#signals = found.signals
-    this.signalled = found.signalled
-    return found.more
+    const sentAt = env.clock.monotonic()
+    const { jobSteps, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
+    if (jobSteps === null) throw leaseLost(job, 'the job no longer exists')
+    this.time.seen(nowMs, sentAt, env.clock.monotonic())
+    this.cache.read(jobSteps.steps)
+    this.#signals = jobSteps.signals
+    this.signalled = jobSteps.signalled
+    return jobSteps.more
   }
 
   /** Returns the oldest unconsumed signal with this name that arrived by `until`, on the store's clock. */
   findSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
-    return this.#signals.find((each) => each.name === name && each.at <= until && !this.#taken.has(each.number)) ?? null
+    return (
+      this.#signals.find((each) => each.name === name && each.at <= until && !this.#consumedSignals.has(each.number)) ??
+      null
+    )
   }
 
   takeSignal({ number }: StoredSignal): void {
-    this.#taken.add(number)
+    this.#consumedSignals.add(number)
   }
 
   /**
@@ -125,48 +128,48 @@ export class Checkpoints {
    * `barrier` meanwhile.
    */
   async afterResults(decide: () => void): Promise<void> {
-    let open = (): void => undefined
+    let liftBarrier = (): void => undefined
     this.barrier = new Promise((resolve) => {
-      open = resolve
+      liftBarrier = resolve
     })
     do {
-      await this.#settled
+      await this.#writesSettled
       await this.order.whenEmpty()
-    } while (this.#unsettled > 0 || !this.order.isEmpty)
+    } while (this.#unsettledWrites > 0 || !this.order.isEmpty)
     this.barrier = null
     decide()
-    open()
+    liftBarrier()
   }
 
   /**
    * Stores a checkpoint. Resolves in checkpoint order with the decoded value, exactly as later runs will receive it.
    */
-  async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, takes?: number): Promise<unknown> {
+  async record(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): Promise<unknown> {
     const { updates } = this.owner
-    const entry = this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, takes)
+    const entry = this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), value, consumedSignal)
     // @guard step-waits-for-checkpoint
     await this.#inOrder(updates.record(entry, true))
     await this.order.whenNext(entry.number)
-    return resultOf(head, value)
+    return decodeResult(head, value)
   }
 
   /** Settles like `write`, but not before the writes of lower numbers. */
   #inOrder<T>(write: Promise<T>): Promise<T> {
-    this.#warnOfLimit()
-    const isFirst = this.#unsettled === 0
+    this.#warnIfNearLimit()
+    const isFirst = this.#unsettledWrites === 0
     if (!isFirst) write.catch(() => undefined)
-    const settled = isFirst ? write : this.#settled.then(() => write)
-    const leave = (): void => {
-      this.#unsettled -= 1
+    const settled = isFirst ? write : this.#writesSettled.then(() => write)
+    const onSettled = (): void => {
+      this.#unsettledWrites -= 1
     }
-    this.#unsettled += 1
-    this.#settled = settled.then(leave, leave)
+    this.#unsettledWrites += 1
+    this.#writesSettled = settled.then(onSettled, onSettled)
     return settled
   }
 
-  #warnOfLimit(): void {
+  #warnIfNearLimit(): void {
     const { cache, owner } = this
-    if (this.#hasWarned || cache.fullness < WARNED_FROM) return
+    if (this.#hasWarned || cache.fullness < WARN_AT_FULLNESS) return
     this.#hasWarned = true
     owner.env.warn(
       { code: 'STEPS_NEAR_LIMIT', job_id: owner.job.id, type: owner.job.type, records: cache.last, bytes: cache.bytes },
@@ -174,30 +177,31 @@ export class Checkpoints {
     )
   }
 
-  reserve(name: string): Reserved {
+  reserve(name: string): ReservedNumber {
     const number = this.cache.nextNumber(name)
-    let ask = (): void => undefined
-    const isOver = new Promise<void>((resolve) => {
-      ask = resolve
+    let onTransactionEnded = (): void => undefined
+    const transactionEnded = new Promise<void>((resolve) => {
+      onTransactionEnded = resolve
     })
-    const known = this.#inOrder(isOver.then(() => this.#committed(number)))
+    const outcome = this.#inOrder(transactionEnded.then(() => this.#findCommitted(number)))
     return {
       number,
       settle: () => {
-        ask()
-        return known
+        onTransactionEnded()
+        return outcome
       },
     }
   }
 
-  async #committed(number: number): Promise<Stored | undefined> {
+  async #findCommitted(number: number): Promise<Stored | undefined> {
     const { env, job } = this.owner
     try {
-      const stored = await this.#own(number)
+      const stored = await this.#readOwnCheckpoint(number)
       if (stored !== undefined) return stored
       // A commit whose reply was lost may still be in progress.
       // @guard step-transaction-waits-for-commit
-      if (await this.#retryWhileUnavailable(() => env.steps.isLeaseValid(job))) return await this.#own(number)
+      if (await this.#retryWhileUnavailable(() => env.steps.isLeaseValid(job)))
+        return await this.#readOwnCheckpoint(number)
       throw leaseLost(job, 'it ended before the transaction committed')
     } catch (error) {
       // It is unknown whether the transaction committed, so this run must not retry it. The next run reads the result.
@@ -209,10 +213,10 @@ export class Checkpoints {
   /**
    * Reads the checkpoint with this number if this attempt wrote it. A later lease holder may have used the same number.
    */
-  async #own(number: number): Promise<Stored | undefined> {
+  async #readOwnCheckpoint(number: number): Promise<Stored | undefined> {
     const { env, job } = this.owner
-    const { found } = await this.#retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
-    const step = found?.steps[0]
+    const { jobSteps } = await this.#retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
+    const step = jobSteps?.steps[0]
     if (step?.number !== number) return undefined
     const head = headOf(step)
     if (head.leaseEpoch !== this.#leaseEpoch) return undefined
@@ -221,7 +225,7 @@ export class Checkpoints {
   }
 
   /** Stores the start of a wait together with the next write. */
-  begin(head: Omit<StepHead, 'leaseEpoch'>): void {
+  recordWaitStart(head: Omit<StepHead, 'leaseEpoch'>): void {
     const { updates } = this.owner
     // A failure of this write surfaces when the wait ends.
     updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), false).catch(() => undefined)
@@ -234,17 +238,17 @@ export class Checkpoints {
   }
 
   /** Delivers, in order, a result that an earlier run or a transaction has stored. */
-  async recall({ step, head }: Stored): Promise<unknown> {
+  async deliverStored({ step, head }: Stored): Promise<unknown> {
     await this.order.whenNext(step.number)
-    return resultOf(head, step.value)
+    return decodeResult(head, step.value)
   }
 }
 
 /** Decodes a stored result. For a stored failure it throws STEP_FAILED, identically in every run. */
-function resultOf({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
+function decodeResult({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
   if (outcome !== 'failed') return decodeValue(value)
-  const why = failure?.message ?? 'no reason was stored'
-  throw new HoldfastError('STEP_FAILED', failedForGood(name) + why, {
+  const reason = failure?.message ?? 'no reason was stored'
+  throw new HoldfastError('STEP_FAILED', failedForGood(name) + reason, {
     details: { step: name },
     cause: failure,
   })

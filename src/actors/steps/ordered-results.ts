@@ -4,18 +4,18 @@
  */
 import type { Timers } from '../../core/clock.ts'
 
-interface Waiting {
+interface PendingResult {
   readonly number: number
-  readonly go: () => void
+  readonly deliver: () => void
 }
 
 export class OrderedResults {
   readonly #defer: Timers['defer']
   /** Sorted in descending order, so the next result is the last element. */
-  readonly #waiting: Waiting[] = []
+  readonly #waiting: PendingResult[] = []
   #isSorted = true
-  #idle: (() => void)[] = []
-  #isDue = false
+  #emptyWaiters: (() => void)[] = []
+  #isScheduled = false
 
   constructor(defer: Timers['defer']) {
     this.#defer = defer
@@ -28,7 +28,7 @@ export class OrderedResults {
   /** Resolves when the result with this number may be delivered. */
   whenNext(number: number): Promise<void> {
     return new Promise((resolve) => {
-      this.#waiting.push({ number, go: resolve })
+      this.#waiting.push({ number, deliver: resolve })
       this.#isSorted = this.#waiting.length === 1
       this.#schedule()
     })
@@ -37,31 +37,31 @@ export class OrderedResults {
   /** Resolves when no result is left to deliver, after at least one tick. */
   whenEmpty(): Promise<void> {
     return new Promise((resolve) => {
-      this.#idle.push(resolve)
+      this.#emptyWaiters.push(resolve)
       this.#schedule()
     })
   }
 
   #schedule(): void {
-    if (this.#isDue) return
-    this.#isDue = true
+    if (this.#isScheduled) return
+    this.#isScheduled = true
     this.#defer(() => {
-      this.#isDue = false
-      this.#next()
+      this.#isScheduled = false
+      this.#deliverNext()
     })
   }
 
-  #next(): void {
-    if (!this.#isSorted) this.#waiting.sort((one, other) => other.number - one.number)
+  #deliverNext(): void {
+    if (!this.#isSorted) this.#waiting.sort((left, right) => right.number - left.number)
     this.#isSorted = true
     const first = this.#waiting.pop()
     if (first !== undefined) {
-      first.go()
-      if (this.#waiting.length > 0 || this.#idle.length > 0) this.#schedule()
+      first.deliver()
+      if (this.#waiting.length > 0 || this.#emptyWaiters.length > 0) this.#schedule()
       return
     }
-    const idle = this.#idle
-    this.#idle = []
-    for (const go of idle) go()
+    const waiters = this.#emptyWaiters
+    this.#emptyWaiters = []
+    for (const resolve of waiters) resolve()
   }
 }

@@ -27,34 +27,34 @@ export interface StepScope {
 }
 
 /** The step in whose function the current code runs. */
-const inside = new AsyncLocalStorage<StepScope>()
+const currentStep = new AsyncLocalStorage<StepScope>()
 
 /** Throws BAD_STEP if called inside another step of the same attempt. */
-export function requireFlat(owner: AttemptOwner, name: string): void {
-  const outer = inside.getStore()
+export function requireNotNested(owner: AttemptOwner, name: string): void {
+  const outer = currentStep.getStore()
   if (outer?.owner === owner) throw nested(name, outer.name)
 }
 
-export const inScope = <T>(scope: StepScope, call: () => T): T => inside.run(scope, call)
+export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.run(scope, call)
 
 /** Runs `call` as if inside the named step, or outside any step if `name` is null. */
-export const insideOf = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
+export const runInStep = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
   name === null ? call() : inScope({ owner, name }, call)
 
 /** Enqueues a job for a handler. Inside a step, the job is deduplicated against earlier calls of that step. */
 export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnType<AttemptOwner['env']['enqueue']> {
   const { job, input, options } = enqueue
   const { env } = owner
-  const scope = inside.getStore()
+  const scope = currentStep.getStore()
   if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
   scope.keys ??= new EnqueueKeys()
-  const ownKey = scope.keys.next(enqueue, env.payloadBytesMax)
-  if (ownKey === null) return env.enqueue(job, input, options)
-  const key = `${stepKey(owner.job.id, scope.name)}:${ownKey}`
+  const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)
+  if (enqueueKey === null) return env.enqueue(job, input, options)
+  const key = `${stepKey(owner.job.id, scope.name)}:${enqueueKey}`
   // A unique or debounced job cannot also have an idempotency key. Its own key and the step's receipt deduplicate it.
   const hasOwnKey = usesOption('unique', job, options) || usesOption('debounce', job, options)
-  const keyed = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? key }
-  const send = () => env.enqueue(job, input, keyed)
+  const keyedOptions = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? key }
+  const send = () => env.enqueue(job, input, keyedOptions)
   return owner.updates.steps?.enqueueOnce(scope.name, key, send) ?? send()
 }
 
@@ -66,7 +66,7 @@ export interface StepCallParts {
 }
 
 /** The outcome of a step, to be stored as its checkpoint. */
-export interface StepEnd {
+export interface StepOutcome {
   readonly value: Payload
   /** Null if the step succeeded. */
   readonly failure: Failure | null
@@ -76,7 +76,7 @@ export interface StepEnd {
 
 export class StepCall {
   readonly #parts: StepCallParts
-  readonly #own = new AbortController()
+  readonly #stopController = new AbortController()
   /** Cuts short the backoff between two tries. */
   #skipBackoff: () => void = () => undefined
 
@@ -90,32 +90,35 @@ export class StepCall {
 
   /** Aborts the step's signal and prevents further tries. Called when the attempt ends. */
   stop(reason: HoldfastError): void {
-    this.#own.abort(reason)
+    this.#stopController.abort(reason)
     this.#skipBackoff()
   }
 
   /** Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint. */
-  async end(): Promise<StepEnd> {
+  async runToOutcome(): Promise<StepOutcome> {
     const { owner, name } = this.#parts
     for (let attempt = 1; ; attempt += 1) {
       let value: unknown
       try {
-        value = await owner.env.steps.watch.call(owner, { name, attempt }, () => this.#once(attempt))
+        value = await owner.env.steps.observer.call(owner, { name, attempt }, () => this.#tryOnce(attempt))
       } catch (error) {
         const failure = failureOf(error, owner.env.clock)
         const delayMs = this.#backoffAfter(failure, attempt)
         if (delayMs === null) throw error
         if (delayMs === 'never') return { value: '', failure, tries: attempt }
         await this.#pause(delayMs)
-        if (this.#stopped !== null) throw error
+        if (this.#stopReason !== null) throw error
         continue
       }
       return { value: encodeResult(name, value, owner.env.payloadBytesMax), failure: null }
     }
   }
 
-  get #stopped(): HoldfastError | null {
-    return this.#parts.owner.abortedBy ?? (this.#own.signal.aborted ? (this.#own.signal.reason as HoldfastError) : null)
+  get #stopReason(): HoldfastError | null {
+    return (
+      this.#parts.owner.abortedBy ??
+      (this.#stopController.signal.aborted ? (this.#stopController.signal.reason as HoldfastError) : null)
+    )
   }
 
   /**
@@ -124,7 +127,7 @@ export class StepCall {
    */
   #backoffAfter(failure: Failure, attempt: number): number | 'never' | null {
     const { owner, settings } = this.#parts
-    if (settings.retry === null || this.#stopped !== null || failure.code === 'BAD_STEP') return null
+    if (settings.retry === null || this.#stopReason !== null || failure.code === 'BAD_STEP') return null
     if (failure.snoozeScope !== undefined) return null
     const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
     if (isPermanent || attempt >= settings.retry.attempts) return 'never'
@@ -144,30 +147,31 @@ export class StepCall {
     })
   }
 
-  #once(attempt: number): Promise<unknown> {
+  #tryOnce(attempt: number): Promise<unknown> {
     const { owner, name, run, settings } = this.#parts
-    const late = new AbortController()
-    const signals = (): AbortSignal => AbortSignal.any([owner.signal(), this.#own.signal, late.signal])
-    const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, signals)
-    const called = promiseOf(() => inside.run({ owner, name }, run, info))
+    const timeoutController = new AbortController()
+    const combineSignals = (): AbortSignal =>
+      AbortSignal.any([owner.signal(), this.#stopController.signal, timeoutController.signal])
+    const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, combineSignals)
+    const result = promiseOf(() => currentStep.run({ owner, name }, run, info))
     const { timeoutMs } = settings
-    return timeoutMs === null ? called : this.#withTimeout(called, timeoutMs, late)
+    return timeoutMs === null ? result : this.#withTimeout(result, timeoutMs, timeoutController)
   }
 
   /** Rejects when the timeout passes. A result that arrives later is ignored. */
-  #withTimeout(called: Promise<unknown>, timeoutMs: number, late: AbortController): Promise<unknown> {
+  #withTimeout(result: Promise<unknown>, timeoutMs: number, timeoutController: AbortController): Promise<unknown> {
     const { owner, name } = this.#parts
     const { timers } = owner.env
     let timer: TimerHandle = null
-    const isLate = new Promise<never>((_, reject) => {
+    const timedOut = new Promise<never>((_, reject) => {
       timer = timers.set(() => {
         const problem = `the step '${name}' ran longer than its timeout of ${timeoutMs} ms`
         const reason = new HoldfastError('TIMEOUT', problem, { details: { step: name, timeoutMs } })
         reject(reason)
-        late.abort(reason)
+        timeoutController.abort(reason)
       }, timeoutMs)
     })
-    return Promise.race([called, isLate]).finally(() => timers.clear(timer))
+    return Promise.race([result, timedOut]).finally(() => timers.clear(timer))
   }
 }
 

@@ -27,36 +27,36 @@ interface Attempt {
 export class StepObserver {
   readonly #options: StepObserverOptions
   /** The running steps, oldest first. */
-  readonly #running = new Set<{ readonly of: Attempt; readonly name: string; readonly startedAt: number }>()
+  readonly #running = new Set<{ readonly jobAttempt: Attempt; readonly name: string; readonly startedAt: number }>()
 
   constructor(options: StepObserverOptions) {
     this.#options = options
   }
 
-  call<T>(of: Attempt, step: StepTry, run: () => Promise<T>): Promise<T> {
+  call<T>(jobAttempt: Attempt, step: StepTry, run: () => Promise<T>): Promise<T> {
     const { clock, meter, spans } = this.#options
-    const entry = { of, name: step.name, startedAt: clock.monotonic() }
-    const called = spans.on === null ? run() : spans.on.step(of.job, step, run)
-    const ended =
+    const entry = { jobAttempt, name: step.name, startedAt: clock.monotonic() }
+    const result = spans.on === null ? run() : spans.on.step(jobAttempt.job, step, run)
+    const onSettled =
       (outcome: 'done' | 'failed') =>
-      (result: unknown): void => {
+      (settledValue: unknown): void => {
         this.#running.delete(entry)
-        if (outcome === 'failed' && snoozeScopeOf(result) !== undefined) return
-        meter.on?.stepped(of.job, outcome, clock.monotonic() - entry.startedAt)
+        if (outcome === 'failed' && snoozeScopeOf(settledValue) !== undefined) return
+        meter.on?.stepped(jobAttempt.job, outcome, clock.monotonic() - entry.startedAt)
       }
     this.#running.add(entry)
-    called.then(ended('done'), ended('failed'))
-    return called
+    result.then(onSettled('done'), onSettled('failed'))
+    return result
   }
 
   /** Lists the running steps for the worker's heartbeat, so that starting a step costs no write of its own. */
   heartbeatFields(): Pick<Heartbeat, 'steps'> {
     const now = this.#options.clock.monotonic()
     // A step's function may never finish, for example in a thread that was terminated.
-    for (const entry of this.#running) if (entry.of.isOver) this.#running.delete(entry)
+    for (const entry of this.#running) if (entry.jobAttempt.isOver) this.#running.delete(entry)
     const steps = [...this.#running]
       .slice(0, REPORTED_MAX)
-      .map(({ of, name, startedAt }) => ({ id: of.job.id, name, forMs: Math.round(now - startedAt) }))
+      .map(({ jobAttempt, name, startedAt }) => ({ id: jobAttempt.job.id, name, forMs: Math.round(now - startedAt) }))
       .filter(({ forMs }) => forMs >= REPORTED_FROM_MS)
     return steps.length === 0 ? {} : { steps }
   }

@@ -31,9 +31,9 @@ export class StepReceipts {
   }
 
   /** Calls `enqueue` unless an earlier call of the step has a receipt for this key. */
-  async once(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
-    const known = this.#checkpoints.cache.receipts.get(key)
-    if (known !== undefined) return { id: known, deduplicated: true }
+  async enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
+    const enqueuedId = this.#checkpoints.cache.receipts.get(key)
+    if (enqueuedId !== undefined) return { id: enqueuedId, deduplicated: true }
     const pending = enqueue().then((job) => {
       this.#add(step, key, job.id)
       return job
@@ -79,8 +79,8 @@ export class StepReceipts {
     const keys = [...this.#unwritten.values()].flat()
     this.clear()
     this.#flushMs = keys.length === 0 ? FLUSH_MS_MIN : Math.min(2 * this.#flushMs, FLUSH_MS_MAX)
-    for (let from = 0; from < keys.length; from += BATCH_MAX) {
-      const batch = keys.slice(from, from + BATCH_MAX).map((key) => [key, cache.receipts.get(key)])
+    for (let start = 0; start < keys.length; start += BATCH_MAX) {
+      const batch = keys.slice(start, start + BATCH_MAX).map((key) => [key, cache.receipts.get(key)])
       this.#checkpoints.writeBookkeeping(RECEIPTS_HEAD, JSON.stringify(batch))
     }
   }

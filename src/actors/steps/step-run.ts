@@ -18,7 +18,7 @@ import { abortReason } from '../attempt/abort-reason.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import type { Enqueued, RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
-import { requireFlat, StepCall, type StepFunction } from './step-call.ts'
+import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
@@ -41,11 +41,11 @@ const LOGGED_NAMES_MAX = 10
 interface Wait {
   readonly name: string
   readonly kind: Exclude<StepKind, 'step' | 'transaction'>
-  readonly over: WaitEnd
+  readonly waitEnd: WaitEnd
   readonly signal: string | null
 }
 
-const forever = (): Promise<never> => new Promise(() => undefined)
+const neverSettles = (): Promise<never> => new Promise(() => undefined)
 
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
@@ -61,9 +61,9 @@ export class StepRun implements RunningSteps {
   #activeAt = 0
   #isChecking = false
   #hasChanged = false
-  #quiet: TimerHandle = null
+  #quietTimer: TimerHandle = null
   /** Callbacks that wait until no step is running. */
-  #idle: (() => void)[] = []
+  #idleWaiters: (() => void)[] = []
   /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
   failure: Failure | null = null
   #drainTimer: TimerHandle = null
@@ -78,43 +78,45 @@ export class StepRun implements RunningSteps {
   }
 
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
-    return this.#receipts.once(step, key, enqueue)
+    return this.#receipts.enqueueOnce(step, key, enqueue)
   }
 
   step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
-    const answer = this.#answer(async () => {
+    const result = this.#trackCall(async () => {
       parseStepName(name)
       requireFunction('step', name, run)
       const settings = checked('step', name, () => parseStepOptions(name, options))
-      const known = await this.#use(name, 'step', false)
+      const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
-      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
-      return this.#call(new StepCall({ owner: this.#owner, name, run, settings }), name)
+      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      return this.#runStep(new StepCall({ owner: this.#owner, name, run, settings }), name)
     })
-    return tagWithStep(name, answer)
+    return tagWithStep(name, result)
   }
 
   transaction(name: string, commit: Commit): Promise<unknown> {
-    const answer = this.#answer(async () => {
+    const result = this.#trackCall(async () => {
       const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
-      const known = await this.#use(parseStepName(name), 'transaction', false)
-      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
+      const earlier = await this.#lookUpStep(parseStepName(name), 'transaction', false)
+      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
       if (this.#waits.size > 0) await this.#yieldToWaits()
       const transaction = new StepTransaction(this.#checkpoints, name)
       this.#running.set(name, transaction)
       try {
-        const { watch } = this.#owner.env.steps
-        const stored = await watch.call(this.#owner, { name, attempt: 1 }, () => transaction.end(write, commit))
+        const { observer } = this.#owner.env.steps
+        const stored = await observer.call(this.#owner, { name, attempt: 1 }, () =>
+          transaction.runToCommit(write, commit),
+        )
         this.#receipts.discard(name)
-        return this.#checkpoints.recall(stored)
+        return this.#checkpoints.deliverStored(stored)
       } catch (error) {
         this.#checkpoints.cache.free(name)
         throw error
       } finally {
-        this.#ended(name)
+        this.#onStepFinished(name)
       }
     })
-    return tagWithStep(name, answer)
+    return tagWithStep(name, result)
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
@@ -122,14 +124,14 @@ export class StepRun implements RunningSteps {
       name: parseStepName(name),
       kind: 'sleep',
       signal: null,
-      over: checked('sleep', name, () => parseSleep(until)),
+      waitEnd: checked('sleep', name, () => parseSleep(until)),
     }))
   }
 
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
     return this.#wait(name, () => {
-      const { end: over, signal } = checked('waitFor', name, () => parseWaitFor(parseStepName(name), options))
-      return { name, kind: 'signal', over, signal }
+      const { end: waitEnd, signal } = checked('waitFor', name, () => parseWaitFor(parseStepName(name), options))
+      return { name, kind: 'signal', waitEnd, signal }
     })
   }
 
@@ -137,20 +139,20 @@ export class StepRun implements RunningSteps {
    * Marks the name as used and returns its checkpoints, or null if it has none. A new call first waits until all
    * requested results have been delivered.
    */
-  async #use(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
+  async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
     const { cache, order } = this.#checkpoints
     this.#owner.env.steps.requireSupported()
-    requireFlat(this.#owner, name)
+    requireNotNested(this.#owner, name)
     await this.#requireRunnable()
     const loading = this.#checkpoints.load(isLoadNeeded)
     if (loading !== null) await loading
-    const known = cache.use(name, kind)
-    if (known !== null && known.end !== null) return known
+    const earlier = cache.use(name, kind)
+    if (earlier !== null && earlier.end !== null) return earlier
     try {
       // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
       // results are delivered.
-      if (known === null && (cache.isReplaying || !order.isEmpty)) await order.whenEmpty()
-      return this.#requireRunnable() ?? known
+      if (earlier === null && (cache.isReplaying || !order.isEmpty)) await order.whenEmpty()
+      return this.#requireRunnable() ?? earlier
     } catch (error) {
       cache.free(name)
       throw error
@@ -172,86 +174,86 @@ export class StepRun implements RunningSteps {
    */
   #requireRunnable(): Promise<never> | null {
     const { abortedBy, isOver, env } = this.#owner
-    if (this.failure !== null) return forever()
+    if (this.failure !== null) return neverSettles()
     const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
     if (isStopping && !isOver) return this.#release()
     this.#checkpoints.requireActive()
     return null
   }
 
-  async #call(call: StepCall, name: string): Promise<unknown> {
+  async #runStep(call: StepCall, name: string): Promise<unknown> {
     const { clock } = this.#owner.env
     const startedAt = clock.monotonic()
     this.#running.set(name, call)
     try {
-      const { value, failure, tries = 1 } = await call.end()
+      const { value, failure, tries = 1 } = await call.runToOutcome()
       const durationMs = Math.round(clock.monotonic() - startedAt)
       if (this.#checkpoints.barrier !== null) await this.#checkpoints.barrier
       const outcome = failure === null ? 'done' : 'failed'
       const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
-      const answer = this.#checkpoints.record(head, value)
+      const result = this.#checkpoints.record(head, value)
       this.#receipts.discard(name)
-      this.#ended(name)
-      return await answer
+      this.#onStepFinished(name)
+      return await result
     } catch (error) {
       if (this.#running.has(name)) {
         this.#checkpoints.cache.free(name)
-        this.#ended(name)
+        this.#onStepFinished(name)
       }
       throw error
     }
   }
 
-  #ended(name: string): void {
+  #onStepFinished(name: string): void {
     this.#running.delete(name)
-    if (this.#running.size === 0) for (const go of this.#idle.splice(0)) go()
+    if (this.#running.size === 0) for (const resolve of this.#idleWaiters.splice(0)) resolve()
     else if (!this.#owner.isOver) this.#onStepEnd?.()
   }
 
   /** Starts a sleep or a wait for a signal. The returned promise reports to the wait when the handler awaits it. */
-  #wait(name: string, read: () => Wait): Promise<unknown> {
-    let open: OpenWait | null = null
+  #wait(name: string, parseWait: () => Wait): Promise<unknown> {
+    let openWait: OpenWait | null = null
     const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
-    const answer = this.#answer(async () => {
-      const wait = read()
-      const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.over
-      const known = await this.#use(wait.name, wait.kind, isLoadNeeded)
-      if (known !== null && known.end !== null) return this.#checkpoints.recall(known.end)
-      const stored = { isResumed: known !== null, isStoredAsLost: known?.isLost === true }
-      open = { name: wait.name, signal: wait.signal, ...this.#begin(wait, known), ...stored, use }
-      return this.#openWait(wait, open)
+    const result = this.#trackCall(async () => {
+      const wait = parseWait()
+      const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.waitEnd
+      const earlier = await this.#lookUpStep(wait.name, wait.kind, isLoadNeeded)
+      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      const history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
+      openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, earlier), ...history, use }
+      return this.#openWait(wait, openWait)
     })
-    const forget = this.unawaited.add(name)
-    return Awaited.of(tagWithStep(name, answer), (interest, isNew) => {
-      forget()
+    const markAwaited = this.unawaited.add(name)
+    return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
+      markAwaited()
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
       use.interest = interest
       if (isNew) use.awaitedAt = this.#returnedCalls
-      if (open !== null) this.#waits.changed(open)
+      if (openWait !== null) this.#waits.changed(openWait)
     })
   }
 
   /** Returns when the wait ends. The first run that reaches the wait stores its start. */
-  #begin({ name, kind, over, signal }: Wait, known: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
-    const at = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
+  #beginWait({ name, kind, waitEnd, signal }: Wait, earlier: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
+    const endingAt = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
     // @guard step-wait-keeps-its-start
-    if (known !== null && known.begin !== null) return at(endOf(known.begin.step, known.begin.head))
+    if (earlier !== null && earlier.begin !== null) return endingAt(endOf(earlier.begin.step, earlier.begin.head))
     const now = this.#owner.env.clock.monotonic()
-    const named = signal === null || signal === name ? {} : { signal }
-    this.#checkpoints.begin({ name, kind, outcome: 'open', durationMs: null, ...over, ...named })
-    return 'until' in over ? at(over.until) : { endsAt: now + over.spanMs, until: null }
+    const signalField = signal === null || signal === name ? {} : { signal }
+    this.#checkpoints.recordWaitStart({ name, kind, outcome: 'open', durationMs: null, ...waitEnd, ...signalField })
+    return 'until' in waitEnd ? endingAt(waitEnd.until) : { endsAt: now + waitEnd.spanMs, until: null }
   }
 
-  #openWait({ name, kind }: Wait, open: OpenWait): Promise<unknown> {
+  #openWait({ name, kind }: Wait, openWait: OpenWait): Promise<unknown> {
     const { clock, steps } = this.#owner.env
     const startedAt = clock.monotonic()
-    return this.#waits.open(open, async (signal) => {
+    return this.#waits.open(openWait, async (signal) => {
       const { abortedBy, isOver } = this.#owner
       if (this.failure !== null || abortedBy !== null || isOver || steps.isStopping()) await this.#requireRunnable()
-      const isTimedOut = kind === 'signal' && signal?.name !== open.signal
+      const isTimedOut = kind === 'signal' && signal?.name !== openWait.signal
       // The start was stored with some later write, so the duration cannot be derived from the times of the two
       // checkpoints.
-      const durationMs = open.isResumed ? null : Math.round(clock.monotonic() - startedAt)
+      const durationMs = openWait.isResumed ? null : Math.round(clock.monotonic() - startedAt)
       const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
       return this.#checkpoints.record(head, signal?.value ?? '', signal?.number)
     })
@@ -260,7 +262,7 @@ export class StepRun implements RunningSteps {
   /**
    * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
    */
-  async #answer(call: () => Promise<unknown>): Promise<unknown> {
+  async #trackCall(call: () => Promise<unknown>): Promise<unknown> {
     this.#pendingCalls += 1
     this.#markActive()
     try {
@@ -268,7 +270,7 @@ export class StepRun implements RunningSteps {
     } catch (error) {
       const { abortedBy, isOver } = this.#owner
       const willResume = abortedBy?.code === 'SUSPENDED' || abortedBy?.code === 'SHUTTING_DOWN'
-      if (isOver && willResume) await forever()
+      if (isOver && willResume) await neverSettles()
       throw error
     } finally {
       this.#pendingCalls -= 1
@@ -318,27 +320,27 @@ export class StepRun implements RunningSteps {
 
   #recheckIn(ms: number): void {
     const { timers } = this.#owner.env
-    timers.clear(this.#quiet)
-    this.#quiet = timers.set(() => this.#suspendIfIdle(), ms, true)
+    timers.clear(this.#quietTimer)
+    this.#quietTimer = timers.set(() => this.#suspendIfIdle(), ms, true)
   }
 
   /** Releases the job as soon as no step is running. Called instead of starting a step while the worker is stopping. */
   async #release(): Promise<never> {
     if (this.#running.size > 0) {
       await new Promise<void>((resolve) => {
-        this.#idle.push(resolve)
+        this.#idleWaiters.push(resolve)
       })
     }
     const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', this.#owner.job.id)
     this.#owner.abort(reason, { kind: 'release' })
-    return forever()
+    return neverSettles()
   }
 
   /** Waits for the running steps of a failed handler, and then for the enqueues that they have started. */
   drainSteps(failure: Failure): Promise<unknown> | null {
     this.failure = failure
-    const enqueues = () => this.#receipts.settled()
-    return this.#drain()?.then(enqueues) ?? enqueues()
+    const enqueuesSettled = () => this.#receipts.settled()
+    return this.#drain()?.then(enqueuesSettled) ?? enqueuesSettled()
   }
 
   #drain(): Promise<void> | null {
@@ -348,7 +350,7 @@ export class StepRun implements RunningSteps {
     const isBounded = Boolean(job.timeoutMs) || running.every((call) => call instanceof StepCall && call.hasTimeout)
     return new Promise((resolve) => {
       if (!isBounded) this.#drainTimer = env.timers.set(resolve, DRAIN_MS)
-      this.#idle.push(resolve)
+      this.#idleWaiters.push(resolve)
       // The handler has given up on the losers of a race, so they get only the usual grace period.
       this.#onStepEnd = () => {
         if (![...this.#running.keys()].every((name) => this.unawaited.lost.has(name))) return
@@ -365,7 +367,7 @@ export class StepRun implements RunningSteps {
     if (hasReturned) this.#receipts.clear()
     else this.#receipts.flush()
     this.#waits.clear()
-    env.timers.clear(this.#quiet)
+    env.timers.clear(this.#quietTimer)
     env.timers.clear(this.#drainTimer)
     const unawaited = hasReturned ? this.unawaited.names : []
     if (unawaited.length > 0)

@@ -11,7 +11,7 @@ import type { Stored } from '../../steps/checkpoint-cache.ts'
 import { refuse } from '../../transactions/caller-transaction.ts'
 import type { CommitOrder } from '../../transactions/step-commit.ts'
 import { leaseEpochOf } from '../attempt/attempt-owner.ts'
-import type { Checkpoints, Reserved } from './checkpoints.ts'
+import type { Checkpoints, ReservedNumber } from './checkpoints.ts'
 
 /** Runs the transaction, inline or in a thread. */
 export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => Promise<unknown>
@@ -19,8 +19,8 @@ export type Commit = (order: CommitOrder, askNumber: () => Promise<number>) => P
 export class StepTransaction {
   readonly #checkpoints: Checkpoints
   readonly #name: string
-  #reserved: Reserved | null = null
-  #stopped: HoldfastError | null = null
+  #reserved: ReservedNumber | null = null
+  #stopReason: HoldfastError | null = null
 
   constructor(checkpoints: Checkpoints, name: string) {
     this.#checkpoints = checkpoints
@@ -28,37 +28,37 @@ export class StepTransaction {
   }
 
   stop(reason: HoldfastError): void {
-    this.#stopped = reason
+    this.#stopReason = reason
   }
 
   /**
    * Resolves when the transaction has committed and all earlier checkpoints are stored. Throws if it did not commit.
    */
-  async end(write: RecordWrite, commit: Commit): Promise<Stored> {
+  async runToCommit(write: RecordWrite, commit: Commit): Promise<Stored> {
     const { cache, owner } = this.#checkpoints
     // A synchronous transaction in a thread cannot request a number later. SQLite has a single writer, so no other
     // checkpoint could be stored first anyway.
-    const number = write.dialect === 'sqlite' ? this.#number() : null
+    const number = write.dialect === 'sqlite' ? this.#reserveNumber() : null
     const limits = { bytes: cache.bytes, payloadBytesMax: owner.env.payloadBytesMax }
     const order = { name: this.#name, leaseEpoch: leaseEpochOf(owner.job), write, number, ...limits }
-    const failed = await commit(order, async () => this.#number()).then(
+    const commitFailure = await commit(order, async () => this.#reserveNumber()).then(
       () => null,
       (error: unknown) => ({ error }),
     )
     const stored = await this.#reserved?.settle()
     if (stored !== undefined) return stored
-    if (failed === null)
+    if (commitFailure === null)
       throw refuse(
         `'${this.#name}' was not committed: the transaction function must await \`work\`, commit, and rethrow its errors`,
       )
     // The store has just confirmed the lease, so the transaction must have run against a different database.
-    if (this.#reserved !== null && toFailure(failed.error).code === 'LEASE_LOST')
+    if (this.#reserved !== null && toFailure(commitFailure.error).code === 'LEASE_LOST')
       throw misuse('transaction', this.#name, refuse('the transaction uses a different database than the store'))
-    throw failed.error
+    throw commitFailure.error
   }
 
-  #number(): number {
-    if (this.#stopped !== null) throw this.#stopped
+  #reserveNumber(): number {
+    if (this.#stopReason !== null) throw this.#stopReason
     this.#reserved ??= this.#checkpoints.reserve(this.#name)
     return this.#reserved.number
   }

@@ -11,7 +11,7 @@ import type { Checkpoints } from './checkpoints.ts'
 /** How often a run that is not suspended polls for signals. */
 const POLL_MS = 1_000
 /** The name of the signal that `retryNow` sends. */
-const WAKE = ''
+const WAKE_SIGNAL = ''
 
 /** How the handler uses a wait. It is tracked from the moment of the call, before the wait is open. */
 export interface WaitUse {
@@ -41,7 +41,7 @@ export interface OpenWait {
 /** Stores the end of a wait. `signal` is null if the wait timed out, and has an empty name for a wake-up. */
 type Finish = (signal: StoredSignal | null) => Promise<unknown>
 
-interface Entry {
+interface WaitState {
   readonly end: (signal: StoredSignal | null) => void
   readonly timer: TimerHandle
   /** True once the wait has expired and the signals that arrived in time have been read. */
@@ -55,7 +55,7 @@ export class StepWaits {
   isDeciding = false
   readonly #checkpoints: Checkpoints
   readonly #onChange: () => void
-  readonly #open = new Map<OpenWait, Entry>()
+  readonly #openWaits = new Map<OpenWait, WaitState>()
   #pollTimer: TimerHandle = null
   #isListening = false
   #signalsChecked = 0
@@ -66,36 +66,37 @@ export class StepWaits {
   }
 
   get size(): number {
-    return this.#open.size
+    return this.#openWaits.size
   }
 
   get list(): readonly OpenWait[] {
-    return [...this.#open.keys()]
+    return [...this.#openWaits.keys()]
   }
 
   /** Opens a wait and resolves with the result of `finish`. `finish` must take its checkpoint number synchronously. */
   open(wait: OpenWait, finish: Finish): Promise<unknown> {
     const { timers, clock } = this.#checkpoints.owner.env
-    const leftMs = wait.endsAt - clock.monotonic()
+    const remainingMs = wait.endsAt - clock.monotonic()
     // A signal wait is due only if the signals were read after it expired.
-    const isDue = leftMs <= 0 && (wait.signal === null || this.#checkpoints.time.seenMs >= this.#untilOf(wait))
-    this.#listen()
+    const isDue =
+      remainingMs <= 0 && (wait.signal === null || this.#checkpoints.time.seenMs >= this.#expiryOnStoreClock(wait))
+    this.#listenForAbort()
     return new Promise((resolve) => {
-      const timer = isDue ? null : timers.set(() => void this.#expire(wait), leftMs)
+      const timer = isDue ? null : timers.set(() => void this.#expire(wait), remainingMs)
       const end = (signal: StoredSignal | null): void => {
         timers.clear(timer)
-        this.#open.delete(wait)
+        this.#openWaits.delete(wait)
         resolve(finish(signal))
       }
-      this.#open.set(wait, { end, timer, isDue })
+      this.#openWaits.set(wait, { end, timer, isDue })
       this.changed(wait)
     })
   }
 
   /** Call this when the handler's interest in the wait has changed. */
   changed(wait: OpenWait): void {
-    if (!this.#open.has(wait)) return
-    if (this.#canEnd(wait)) void this.#decide()
+    if (!this.#openWaits.has(wait)) return
+    if (this.#canEnd(wait)) void this.#endWaitsInOrder()
     if (wait.signal !== null) this.#schedulePoll()
     this.#onChange()
   }
@@ -106,33 +107,35 @@ export class StepWaits {
    */
   async #expire(wait: OpenWait): Promise<void> {
     const isContested = wait.use.interest === 'racing' && this.#awaitsSignal
-    if (wait.signal !== null || isContested) await this.#read()
-    const entry = this.#open.get(wait)
+    if (wait.signal !== null || isContested) await this.#refreshSignals()
+    const entry = this.#openWaits.get(wait)
     if (entry !== undefined) entry.isDue = true
     this.changed(wait)
   }
 
-  async #read(): Promise<void> {
+  async #refreshSignals(): Promise<void> {
     // If the attempt is over or the store fails permanently, the next call reports the error.
     await this.#checkpoints.refresh().catch(() => undefined)
     // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
     if (this.#checkpoints.signalled === this.#signalsChecked) return
     this.#signalsChecked = this.#checkpoints.signalled
-    if (this.list.some((wait) => this.#canEnd(wait))) void this.#decide()
+    if (this.list.some((wait) => this.#canEnd(wait))) void this.#endWaitsInOrder()
   }
 
   #canEnd(wait: OpenWait): boolean {
-    const isWoken = wait.isResumed && this.#checkpoints.findSignal(WAKE) !== null
+    const isWoken = wait.isResumed && this.#checkpoints.findSignal(WAKE_SIGNAL) !== null
     return this.#endTime(wait) !== null || (isWoken && isActive(wait))
   }
 
   /** Returns the time at which the wait was over, on the store's clock, or null if it cannot end now. */
   #endTime(wait: OpenWait): number | null {
     if (!isActive(wait)) return null
-    return this.#find(wait)?.at ?? (this.#open.get(wait)?.isDue === true ? this.#untilOf(wait) : null)
+    return (
+      this.#findSignal(wait)?.at ?? (this.#openWaits.get(wait)?.isDue === true ? this.#expiryOnStoreClock(wait) : null)
+    )
   }
 
-  async #decide(): Promise<void> {
+  async #endWaitsInOrder(): Promise<void> {
     if (this.isDeciding) return
     this.isDeciding = true
     // Any earlier result may decide a race, so the handler must see all of them before a wait takes a signal.
@@ -144,39 +147,41 @@ export class StepWaits {
 
   /** Ends the waits that are over, earliest first. It stops at a racing wait that an earlier one may have beaten. */
   #endReady(): void {
-    const wake = this.#checkpoints.findSignal(WAKE)
-    const woken = wake === null ? undefined : this.#firstToExpire()
-    if (woken !== undefined) {
-      this.#end(woken, wake)
+    const wakeSignal = this.#checkpoints.findSignal(WAKE_SIGNAL)
+    const wokenWait = wakeSignal === null ? undefined : this.#firstToExpire()
+    if (wokenWait !== undefined) {
+      this.#end(wokenWait, wakeSignal)
       return
     }
     const ready = this.list.flatMap((wait) => {
-      const at = this.#endTime(wait)
-      return at === null ? [] : { wait, at, number: this.#find(wait)?.number ?? Number.MAX_SAFE_INTEGER }
+      const endedAt = this.#endTime(wait)
+      return endedAt === null
+        ? []
+        : { wait, at: endedAt, number: this.#findSignal(wait)?.number ?? Number.MAX_SAFE_INTEGER }
     })
-    ready.sort((one, other) => one.at - other.at || one.number - other.number)
+    ready.sort((left, right) => left.at - right.at || left.number - right.number)
     for (const [index, { wait }] of ready.entries()) {
       if (index > 0 && wait.use.interest === 'racing') return
       // An earlier wait for the same signal may have just taken it.
-      if (this.#endTime(wait) !== null) this.#end(wait, this.#find(wait))
+      if (this.#endTime(wait) !== null) this.#end(wait, this.#findSignal(wait))
     }
   }
 
   /** Returns the wait that a wake-up ends. */
   #firstToExpire(): OpenWait | undefined {
     let first: OpenWait | undefined
-    for (const wait of this.#open.keys())
+    for (const wait of this.#openWaits.keys())
       if (wait.isResumed && isActive(wait) && (first === undefined || wait.endsAt < first.endsAt)) first = wait
     return first
   }
 
   #end(wait: OpenWait, signal: StoredSignal | null): void {
     if (signal !== null) this.#checkpoints.takeSignal(signal)
-    this.#open.get(wait)?.end(signal)
+    this.#openWaits.get(wait)?.end(signal)
   }
 
   /** Ends the open waits when the attempt is aborted. If the attempt is already over, they stay open. */
-  #listen(): void {
+  #listenForAbort(): void {
     if (this.#isListening) return
     this.#isListening = true
     const { owner } = this.#checkpoints
@@ -185,11 +190,11 @@ export class StepWaits {
     })
   }
 
-  #find(wait: OpenWait): StoredSignal | null {
-    return wait.signal === null ? null : this.#checkpoints.findSignal(wait.signal, this.#untilOf(wait))
+  #findSignal(wait: OpenWait): StoredSignal | null {
+    return wait.signal === null ? null : this.#checkpoints.findSignal(wait.signal, this.#expiryOnStoreClock(wait))
   }
 
-  #untilOf({ until, endsAt }: OpenWait): number {
+  #expiryOnStoreClock({ until, endsAt }: OpenWait): number {
     return until ?? this.#checkpoints.time.storeAt(endsAt)
   }
 
@@ -199,16 +204,16 @@ export class StepWaits {
    */
   storeLosses(isRunOver: boolean): void {
     const now = this.#checkpoints.owner.env.clock.monotonic()
-    for (const wait of this.#open.keys()) {
+    for (const wait of this.#openWaits.keys()) {
       const { name, signal, until, endsAt, use } = wait
       const lost = use.interest === 'lost'
       const isPostponed = lost && use.isReused && !isRunOver
       if (use.interest === 'none' || lost === wait.isStoredAsLost || isPostponed) continue
       wait.isStoredAsLost = lost
       // The checkpoint repeats the start of the wait, so that a 0.2.0 worker reads it as a start.
-      const over = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
+      const waitEnd = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
       const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
-      this.#checkpoints.writeBookkeeping({ name, ...kind, outcome: 'open', durationMs: null, ...over, lost }, '')
+      this.#checkpoints.writeBookkeeping({ name, ...kind, outcome: 'open', durationMs: null, ...waitEnd, lost }, '')
     }
   }
 
@@ -216,8 +221,8 @@ export class StepWaits {
   clear(): void {
     const { timers } = this.#checkpoints.owner.env
     timers.clear(this.#pollTimer)
-    for (const { timer } of this.#open.values()) timers.clear(timer)
-    this.#open.clear()
+    for (const { timer } of this.#openWaits.values()) timers.clear(timer)
+    this.#openWaits.clear()
   }
 
   get #awaitsSignal(): boolean {
@@ -230,7 +235,7 @@ export class StepWaits {
   }
 
   async #poll(): Promise<void> {
-    await this.#read()
+    await this.#refreshSignals()
     this.#pollTimer = null
     if (!this.#checkpoints.owner.isOver) this.#schedulePoll()
   }

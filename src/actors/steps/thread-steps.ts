@@ -10,7 +10,7 @@ import { fromCloneable, toCloneable } from '../../core/values/structured-clone.t
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import type { AbortReason } from '../pool/run-message.ts'
-import { inScope, insideOf, type StepScope } from './step-call.ts'
+import { inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
 
@@ -34,7 +34,7 @@ class ThreadError extends Error {
   }
 }
 
-interface Running {
+interface RunningStep {
   readonly resolve: (value: unknown) => void
   readonly reject: (error: ThreadError) => void
   /** Set only for a transaction. */
@@ -43,8 +43,8 @@ interface Running {
 
 export class ThreadSteps {
   readonly #owner: AttemptOwner
-  readonly #run: StepRun
-  readonly #running = new Map<number, Running>()
+  readonly #stepRun: StepRun
+  readonly #running = new Map<number, RunningStep>()
   readonly #waits = new Map<number, Promise<unknown>>()
   readonly #scopes = new Map<number, StepScope>()
   #requestTick: () => void = () => undefined
@@ -54,7 +54,7 @@ export class ThreadSteps {
     this.#owner = owner
     // Results are paced by the thread's event loop, not by this one. Otherwise a later result could overtake one that
     // the handler is about to request.
-    this.#run = new StepRun(owner, (next) => {
+    this.#stepRun = new StepRun(owner, (next) => {
       this.#afterTick = next
       // Deferred so that the request follows the last result, which has not been posted yet.
       owner.env.timers.defer(this.#requestTick)
@@ -70,12 +70,12 @@ export class ThreadSteps {
     const run = (info: StepInfo): Promise<unknown> =>
       new Promise((resolve, reject) => {
         this.#running.set(call, { resolve, reject })
-        info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: reasonOf(info.signal) }))
+        info.signal.addEventListener('abort', () => post({ type: 'late', call, reason: toAbortReason(info.signal) }))
         post({ type: 'step', call, key: info.key, attempt: info.attempt })
       })
-    const given = (fromCloneable(step.options) as StepOptions | null) ?? undefined
-    const begun = this.#begin(step, post, (name) => this.#run.step(name, run, given))
-    return this.#answer(call, begun)
+    const options = (fromCloneable(step.options) as StepOptions | null) ?? undefined
+    const result = this.#begin(step, post, (name) => this.#stepRun.step(name, run, options))
+    return this.#toReply(call, result)
   }
 
   transaction(call: number, step: ThreadStep, post: Post): Promise<StepReply> {
@@ -84,11 +84,11 @@ export class ThreadSteps {
         this.#running.set(call, { resolve, reject, askNumber })
         post({ type: 'commit', call, order })
       })
-    const begun = this.#begin(step, post, (name) => this.#run.transaction(name, commit))
-    return this.#answer(call, begun)
+    const result = this.#begin(step, post, (name) => this.#stepRun.transaction(name, commit))
+    return this.#toReply(call, result)
   }
 
-  async number(step: number): Promise<number> {
+  async reserveCheckpointNumber(step: number): Promise<number> {
     const askNumber = this.#running.get(step)?.askNumber
     if (askNumber === undefined) throw leaseLost(this.#owner.job, 'the transaction has ended')
     return await askNumber()
@@ -103,22 +103,26 @@ export class ThreadSteps {
 
   /** Only the thread knows whether a step was awaited. */
   unawaited(name: string): void {
-    this.#run.unawaited.add(name)
+    this.#stepRun.unawaited.add(name)
   }
 
   async drainSteps(lost: readonly unknown[], failure: Failure): Promise<void> {
-    for (const name of lost) this.#run.unawaited.lost.add(name)
-    await this.#run.drainSteps(failure)
+    for (const name of lost) this.#stepRun.unawaited.lost.add(name)
+    await this.#stepRun.drainSteps(failure)
   }
 
-  #begin({ task, name, outer }: ThreadStep, post: Post, begin: (name: string) => Promise<unknown>): Promise<unknown> {
+  #begin(
+    { task, name, outerStep }: ThreadStep,
+    post: Post,
+    begin: (name: string) => Promise<unknown>,
+  ): Promise<unknown> {
     this.#requestTick = () => post({ type: 'tick', task })
-    return insideOf(this.#owner, outer, () => begin(name as string))
+    return runInStep(this.#owner, outerStep, () => begin(name as string))
   }
 
-  async #answer(call: number, begun: Promise<unknown>): Promise<StepReply> {
+  async #toReply(call: number, result: Promise<unknown>): Promise<StepReply> {
     try {
-      return { value: toCloneable(await begun) }
+      return { value: toCloneable(await result) }
     } catch (error) {
       if (error instanceof ThreadError) return { hasThrown: true }
       throw error
@@ -133,27 +137,29 @@ export class ThreadSteps {
     else running?.reject(new ThreadError(failure))
   }
 
-  /** The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it. */
+  /**
+   * The thread asks for the result with `awaited`, and reports with `interest` whether the handler is waiting for it.
+   */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: Post): void {
-    const given = fromCloneable(step.options)
-    const begun = this.#begin(step, post, (name) =>
-      isSleep ? this.#run.sleep(name, given) : this.#run.waitFor(name, given as WaitForOptions),
+    const options = fromCloneable(step.options)
+    const result = this.#begin(step, post, (name) =>
+      isSleep ? this.#stepRun.sleep(name, options) : this.#stepRun.waitFor(name, options as WaitForOptions),
     )
-    this.#waits.set(wait, begun)
+    this.#waits.set(wait, result)
   }
 
   async awaited(wait: number): Promise<unknown> {
-    const begun = this.#waits.get(wait)
-    return begun === undefined ? undefined : toCloneable(await outcomeOf(begun))
+    const result = this.#waits.get(wait)
+    return result === undefined ? undefined : toCloneable(await outcomeOf(result))
   }
 
   interest(wait: number, interest: Interest, isNew: boolean): void {
-    const begun = this.#waits.get(wait)
-    if (begun !== undefined) Awaited.relay(begun, interest, isNew)
+    const result = this.#waits.get(wait)
+    if (result !== undefined) Awaited.relay(result, interest, isNew)
   }
 }
 
-function reasonOf({ reason }: AbortSignal): AbortReason {
+function toAbortReason({ reason }: AbortSignal): AbortReason {
   const { code, message } = reason as HoldfastError
   return { code, message }
 }

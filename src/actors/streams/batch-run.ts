@@ -118,7 +118,7 @@ class BatchContext implements ConsumeContext {
 }
 
 /** The result of one attempt. Null means that the handler succeeded. */
-type Attempted = { readonly error: unknown } | 'interrupted' | null
+type AttemptResult = { readonly error: unknown } | 'interrupted' | null
 
 export class BatchRun {
   private context: BatchContext | null = null
@@ -154,38 +154,39 @@ export class BatchRun {
   async run(): Promise<BatchResult> {
     const { batch } = this
     for (let attempt = 1; ; attempt += 1) {
-      const thrown = await this.once(attempt)
+      const thrown = await this.runAttempt(attempt)
       if (thrown === 'interrupted') return thrown
       if (thrown === null) return 'done'
       // An error after an abort is the handler's way of stopping, not a failure.
       if (this.isAborted) return 'interrupted'
-      const failed = this.failed(thrown.error, attempt)
-      this.env.onFailed(failed)
-      if (failed.retryInMs === null) return failed
+      const batchFailure = this.describeFailure(thrown.error, attempt)
+      this.env.onFailed(batchFailure)
+      if (batchFailure.retryInMs === null) return batchFailure
       if (batch.isOver()) return 'interrupted'
-      await batch.pause(failed.retryInMs)
+      await batch.pause(batchFailure.retryInMs)
       if (batch.isOver()) return 'interrupted'
     }
   }
 
-  private async once(attempt: number): Promise<Attempted> {
+  private async runAttempt(attempt: number): Promise<AttemptResult> {
     const { slots, quarantine } = this.env
     const { isStillLeased, recordRunning } = this.batch
-    await slots.take()
+    await slots.acquire()
     // A quarantined event is suspected of crashing the process, so it runs while no other handler does.
-    const isAlone = recordRunning !== null
-    const leave = (isAlone ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isAlone, this.cancelled()))
+    const isQuarantined = recordRunning !== null
+    const leaveQuarantine =
+      (isQuarantined ? null : quarantine.tryEnter()) ?? (await quarantine.enter(isQuarantined, this.whenCancelled()))
     try {
       // Check the lease after the wait for a slot, because that wait can be long.
-      if (leave === null || !(await isStillLeased())) return 'interrupted'
-      return await (recordRunning === null ? this.call(attempt) : this.callAsSuspect(attempt, recordRunning))
+      if (leaveQuarantine === null || !(await isStillLeased())) return 'interrupted'
+      return await (recordRunning === null ? this.callHandler(attempt) : this.callAsSuspect(attempt, recordRunning))
     } finally {
-      leave?.()
+      leaveQuarantine?.()
       slots.release()
     }
   }
 
-  private cancelled(): Promise<void> {
+  private whenCancelled(): Promise<void> {
     return new Promise((resolve) => {
       this.stopWaiting = resolve
       if (this.batch.isOver()) resolve()
@@ -195,16 +196,16 @@ export class BatchRun {
   private async callAsSuspect(
     attempt: number,
     recordRunning: (isRunning: boolean) => Promise<void>,
-  ): Promise<Attempted> {
+  ): Promise<AttemptResult> {
     try {
       await recordRunning(true)
-      return this.batch.isOver() ? 'interrupted' : await this.call(attempt)
+      return this.batch.isOver() ? 'interrupted' : await this.callHandler(attempt)
     } finally {
       await recordRunning(false)
     }
   }
 
-  private async call(attempt: number): Promise<Attempted> {
+  private async callHandler(attempt: number): Promise<AttemptResult> {
     const { env, batch } = this
     try {
       const context = new BatchContext(env, batch, attempt)
@@ -258,7 +259,7 @@ export class BatchRun {
     if (isLate()) throw timeOut()
   }
 
-  private failed(thrown: unknown, attempt: number): BatchFailure {
+  private describeFailure(thrown: unknown, attempt: number): BatchFailure {
     const { clock, random, settings } = this.env
     const { events, partition } = this.batch
     const failure = toFailure(thrown, (value) => retryDelay(value, clock))

@@ -6,9 +6,9 @@ import type { EventsRead, GroupChange, GroupOutcome, Reply } from '../../backend
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { Merger } from '../kernel/merger.ts'
 
-type Changed = Reply<'stream.group'>
+type GroupReply = Reply<'stream.group'>
 
-interface Read {
+interface PartitionRead {
   readonly partition: number
   readonly after: number
 }
@@ -21,8 +21,8 @@ const CALLS_MAX = 1_000
 export class GroupCalls {
   readonly stream: string
   readonly group: string
-  private readonly changes: Merger<readonly GroupChange[], Changed>
-  private readonly reads: Merger<readonly Read[], readonly (EventsRead | null)[]>
+  private readonly changes: Merger<readonly GroupChange[], GroupReply>
+  private readonly reads: Merger<readonly PartitionRead[], readonly (EventsRead | null)[]>
 
   constructor(backend: BackendActor, { stream, group }: { readonly stream: string; readonly group: string }) {
     this.stream = stream
@@ -33,22 +33,22 @@ export class GroupCalls {
       size: ({ length }) => length,
       join: (requests) => requests.flat(),
       split: ({ outcomes, positions }, requests) =>
-        slices(outcomes, requests).map((own) => ({ outcomes: own, positions })),
+        splitByRequest(outcomes, requests).map((requestOutcomes) => ({ outcomes: requestOutcomes, positions })),
       call: (changes) => backend.ask('stream.group', { stream, group, changes }),
     })
     this.reads = new Merger({
       ...limits,
       size: ({ length }) => length,
       join: (requests) => requests.flat(),
-      split: slices,
+      split: splitByRequest,
       call: async (reads) => {
-        const wanted = reads.map((read) => ({ ...read, stream, limit: EVENTS_MAX, bytes: BYTES_MAX }))
-        return (await backend.ask('stream.read', { reads: wanted })).parts
+        const queries = reads.map((read) => ({ ...read, stream, limit: EVENTS_MAX, bytes: BYTES_MAX }))
+        return (await backend.ask('stream.read', { reads: queries })).parts
       },
     })
   }
 
-  change(changes: readonly GroupChange[]): Promise<Changed> {
+  change(changes: readonly GroupChange[]): Promise<GroupReply> {
     return this.changes.send(changes)
   }
 
@@ -58,16 +58,19 @@ export class GroupCalls {
   }
 
   /** Returns null if the partition does not exist. */
-  async read(read: Read): Promise<EventsRead | null> {
+  async read(read: PartitionRead): Promise<EventsRead | null> {
     return (await this.reads.send([read]))[0] ?? null
   }
 }
 
-/** Splits `all` into one slice per request, each as long as its request. */
-function slices<T>(all: readonly T[], requests: readonly (readonly unknown[])[]): readonly (readonly T[])[] {
-  let from = 0
+/** Splits `results` into one slice per request, each as long as its request. */
+function splitByRequest<T>(
+  results: readonly T[],
+  requests: readonly (readonly unknown[])[],
+): readonly (readonly T[])[] {
+  let sliceEnd = 0
   return requests.map(({ length }) => {
-    from += length
-    return all.slice(from - length, from)
+    sliceEnd += length
+    return results.slice(sliceEnd - length, sliceEnd)
   })
 }

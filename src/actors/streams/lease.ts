@@ -21,7 +21,7 @@ export interface LeaseInfo {
   readonly holder: string
   readonly leaseMs: number
   /** The expiry time on the monotonic clock. */
-  readonly until: number
+  readonly expiresAt: number
   /** The offset that the group had acknowledged when the lease began. */
   readonly offset: number
 }
@@ -36,30 +36,30 @@ interface LeaseOptions {
 
 export class Lease {
   isLost = false
-  private until: number
+  private expiresAt: number
   /** The slot in the lease table, or -1 if the lease is not in the table. */
   private slot: number
-  private acknowledged: number
-  private done: number
+  private acknowledgedOffset: number
+  private processedOffset: number
   private inFlight: Promise<void> | null = null
 
   constructor(
     readonly info: LeaseInfo,
     private readonly options: LeaseOptions,
   ) {
-    this.until = info.until
-    this.acknowledged = info.offset
-    this.done = info.offset
-    this.slot = options.table?.put(toLeaseRef(info), info.until - info.leaseMs) ?? -1
+    this.expiresAt = info.expiresAt
+    this.acknowledgedOffset = info.offset
+    this.processedOffset = info.offset
+    this.slot = options.table?.put(toLeaseRef(info), info.expiresAt - info.leaseMs) ?? -1
   }
 
   /** The number of processed events whose ack the store has not confirmed yet. */
   get unacknowledged(): number {
-    return this.done - this.acknowledged
+    return this.processedOffset - this.acknowledgedOffset
   }
 
   isOverAt(now: number): boolean {
-    return now >= this.until
+    return now >= this.expiresAt
   }
 
   /** Like `isOverAt`, but also counts renewals by the lease thread. */
@@ -69,12 +69,12 @@ export class Lease {
   }
 
   /** The lease thread does not renew the lease after this monotonic time. */
-  limit(until: number): void {
-    this.options.table?.limit(this.slot, until)
+  limit(renewUntil: number): void {
+    this.options.table?.limit(this.slot, renewUntil)
   }
 
   /** Stops renewals by the lease thread. */
-  unguard(): void {
+  stopBackgroundRenewal(): void {
     this.options.table?.clear(this.slot)
     this.slot = -1
   }
@@ -86,9 +86,9 @@ export class Lease {
   }
 
   /** Applies the outcome of a renewal that was sent at `sentAt`. */
-  renewed(outcome: GroupOutcome | undefined, sentAt: number): void {
+  applyRenewal(outcome: GroupOutcome | undefined, sentAt: number): void {
     if (outcome === 'done') {
-      this.until = sentAt + this.info.leaseMs
+      this.expiresAt = sentAt + this.info.leaseMs
       this.options.table?.confirm(this.slot, sentAt)
     } else this.lose()
   }
@@ -96,31 +96,31 @@ export class Lease {
   lose(): void {
     if (this.isLost) return
     this.isLost = true
-    this.unguard()
+    this.stopBackgroundRenewal()
     this.options.onLost(this)
   }
 
   /** Acknowledges the events up to `offset` in the background. */
   acknowledge(offset: number): void {
-    this.done = Math.max(this.done, offset)
+    this.processedOffset = Math.max(this.processedOffset, offset)
     void this.flush()
   }
 
   /** Resolves when all processed events are acknowledged, or when acknowledging has failed. */
   flush(): Promise<void> {
-    const hasMore = this.acknowledged < this.done && !this.isLost
-    if (hasMore) this.inFlight ??= this.send()
+    const hasMore = this.acknowledgedOffset < this.processedOffset && !this.isLost
+    if (hasMore) this.inFlight ??= this.sendAcks()
     return this.inFlight ?? Promise.resolve()
   }
 
-  private async send(): Promise<void> {
+  private async sendAcks(): Promise<void> {
     const { calls, onError } = this.options
     const { partition, epoch } = this.info
     try {
-      while (this.acknowledged < this.done && !this.isLost) {
-        const offset = this.done
+      while (this.acknowledgedOffset < this.processedOffset && !this.isLost) {
+        const offset = this.processedOffset
         const outcome = await calls.changeOne({ kind: 'ack', partition, offset, epoch })
-        if (outcome === 'done') this.acknowledged = offset
+        if (outcome === 'done') this.acknowledgedOffset = offset
         else this.lose()
       }
     } catch (error) {

@@ -53,22 +53,22 @@ export class PartitionRun {
   /** Resolves when the last handler has finished and no further handler will start. */
   readonly idle: Promise<void>
   /** Resolves when the partition is released. Never rejects. */
-  readonly over: Promise<void>
+  readonly released: Promise<void>
   private readonly pause: Pause
   private readonly buffer: StoredEvent[] = []
   /** The next read, which is in flight while the handler processes the events of the previous read. */
   private nextRead: Promise<EventsRead | null> | null = null
   /** The last offset that was read. */
-  private readTo = 0
+  private lastReadOffset = 0
   private missed = 0
   /** The oldest event of the batch that is filling, and the monotonic time at which its `maxWait` ends. */
-  private filling: { readonly oldest: StoredEvent; readonly until: number } | null = null
+  private partialBatch: { readonly oldest: StoredEvent; readonly until: number } | null = null
   private batch: BatchRun | null = null
   private isStopping = false
   /** The record that narrows down which event crashes consumers (see `crash-record.ts`). */
-  private crashes: CrashRecord = NO_CRASHES
+  private crashRecord: CrashRecord = NO_CRASHES
   /** The crash record that came with the lease. Null once this run has replaced it with its own. */
-  private inherited: CrashRecord | null = null
+  private inheritedRecord: CrashRecord | null = null
 
   constructor(
     readonly partition: number,
@@ -76,7 +76,7 @@ export class PartitionRun {
   ) {
     this.pause = new Pause(env.timers)
     this.idle = this.run()
-    this.over = this.idle.then(() => this.release()).catch(env.onError)
+    this.released = this.idle.then(() => this.release()).catch(env.onError)
   }
 
   /** Reports that new events may be available. */
@@ -107,7 +107,7 @@ export class PartitionRun {
         await this.step()
       } catch (error) {
         onError(error as HoldfastError)
-        if (!this.isStopping) await this.pause.take(settings.pollMs)
+        if (!this.isStopping) await this.pause.wait(settings.pollMs)
       }
     }
   }
@@ -115,24 +115,24 @@ export class PartitionRun {
   private async step(): Promise<void> {
     const { pollMs, batch, maxWaitMs } = this.env.settings
     let { lease } = this
-    if (lease === null && (await this.isFree())) lease = await this.hold(this.env.consumer)
+    if (lease === null && (await this.isPartitionFree())) lease = await this.acquire(this.env.consumer)
     if (this.isStopping) return
-    if (lease === null) return this.pause.take(pollMs)
+    if (lease === null) return this.pause.wait(pollMs)
     await this.countCrash(lease)
-    if (this.buffer.length < (maxWaitMs === 0 ? 1 : batch)) await this.fill(lease)
-    const [next] = this.buffer
-    if (next === undefined) {
-      if (!this.isOver(lease)) await this.pause.take(pollMs, true)
+    if (this.buffer.length < (maxWaitMs === 0 ? 1 : batch)) await this.fillBuffer(lease)
+    const [nextEvent] = this.buffer
+    if (nextEvent === undefined) {
+      if (!this.shouldStop(lease)) await this.pause.wait(pollMs, true)
       return
     }
-    const size = isQuarantined(this.crashes, next.offset) ? 1 : batch
-    if (maxWaitMs > 0 && this.buffer.length < size) {
+    const batchSize = isQuarantined(this.crashRecord, nextEvent.offset) ? 1 : batch
+    if (maxWaitMs > 0 && this.buffer.length < batchSize) {
       // The store has more events, so the batch can grow without waiting.
-      if (this.nextRead !== null || this.isOver(lease)) return
-      const waitMs = this.remainingWait(next)
-      if (waitMs > 0) return this.pause.take(Math.min(waitMs, pollMs), true)
+      if (this.nextRead !== null || this.shouldStop(lease)) return
+      const waitMs = this.remainingWait(nextEvent)
+      if (waitMs > 0) return this.pause.wait(Math.min(waitMs, pollMs), true)
     }
-    await this.deliver(lease, this.buffer.slice(0, size))
+    await this.deliver(lease, this.buffer.slice(0, batchSize))
   }
 
   /**
@@ -141,44 +141,49 @@ export class PartitionRun {
    */
   private remainingWait(oldest: StoredEvent): number {
     const { clock, settings } = this.env
-    if (this.filling?.oldest !== oldest) {
+    if (this.partialBatch?.oldest !== oldest) {
       const ageMs = Math.max(0, clock.now() - oldest.at)
-      this.filling = { oldest, until: clock.monotonic() + settings.maxWaitMs - ageMs }
+      this.partialBatch = { oldest, until: clock.monotonic() + settings.maxWaitMs - ageMs }
     }
-    return Math.ceil(this.filling.until - clock.monotonic())
+    return Math.ceil(this.partialBatch.until - clock.monotonic())
   }
 
   /** Runs once per lease, before the first event. Counts a crash of the previous holder, and records the new holder. */
   private async countCrash(lease: Lease): Promise<void> {
-    const { inherited, partition } = this
-    if (inherited === null) return
-    let record = inherited
+    const { inheritedRecord, partition } = this
+    if (inheritedRecord === null) return
+    let record = inheritedRecord
     // A run that finds its own record has only lost its lease for a while.
-    if (inherited.heldBy !== null && inherited.heldBy !== this.crashes.heldBy) {
+    if (inheritedRecord.heldBy !== null && inheritedRecord.heldBy !== this.crashRecord.heldBy) {
       const { calls, settings, onCrashed } = this.env
       const { first = 1, end = 0 } = (await calls.read({ partition, after: PAST_THE_END })) ?? {}
       const offset = Math.max(lease.info.offset, first - 1)
       const readAheadMax = UNACKNOWLEDGED_MAX + EVENTS_MAX
-      record = afterCrash(inherited, { offset, end, batchSize: settings.batch, readAheadMax })
+      record = afterCrash(inheritedRecord, { offset, end, batchSize: settings.batch, readAheadMax })
       if (offset < end) onCrashed(partition, offset)
     } else if (record.suspect !== null) record = withSuspect(record, record.suspect.offset, false)
-    await this.record(lease, { ...record, heldBy: lease.info.epoch })
-    this.inherited = null
+    await this.storeCrashRecord(lease, { ...record, heldBy: lease.info.epoch })
+    this.inheritedRecord = null
   }
 
-  private async record(lease: Lease, record: CrashRecord): Promise<void> {
+  private async storeCrashRecord(lease: Lease, storeCrashRecord: CrashRecord): Promise<void> {
     const { partition, epoch } = lease.info
-    const outcome = await this.env.calls.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
-    if (outcome === 'done') this.crashes = record
+    const outcome = await this.env.calls.changeOne({
+      kind: 'record',
+      partition,
+      epoch,
+      text: JSON.stringify(storeCrashRecord),
+    })
+    if (outcome === 'done') this.crashRecord = storeCrashRecord
     else lease.lose()
   }
 
-  private isOver(lease: Lease): boolean {
+  private shouldStop(lease: Lease): boolean {
     return this.isStopping || lease.isLost
   }
 
   /** Checks the group before acquiring the partition, because acquiring would recreate a deleted group. */
-  private async isFree(): Promise<boolean> {
+  private async isPartitionFree(): Promise<boolean> {
     const { calls, consumer, onDropped } = this.env
     const { positions } = await calls.change([])
     if (positions.length === 0) onDropped()
@@ -187,16 +192,17 @@ export class PartitionRun {
   }
 
   /** Acquires the partition. Returns null if another consumer holds it. */
-  private async hold(holder: string): Promise<Lease | null> {
+  private async acquire(holder: string): Promise<Lease | null> {
     const { calls, settings, clock, guard, onError } = this.env
     const { partition } = this
     const { leaseMs, from } = settings
-    const until = clock.monotonic() + leaseMs
+    const expiresAt = clock.monotonic() + leaseMs
     // Release this consumer's previous lease first. The new lease gets a new epoch.
-    const before = this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.info.epoch } as const]
-    const changes = [...before, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
+    const releasePrevious =
+      this.lease === null ? [] : [{ kind: 'free', partition, epoch: this.lease.info.epoch } as const]
+    const changes = [...releasePrevious, { kind: 'hold', partition, holder, leaseMs, epoch: null, from } as const]
     const { outcomes, positions } = await calls.change(changes)
-    this.lease?.unguard()
+    this.lease?.stopBackgroundRenewal()
     const { offset, epoch, crashRecord } = positions[partition] ?? {}
     const isLeased = outcomes.at(-1) === 'done' && offset !== undefined && epoch !== undefined
     if (!isLeased && outcomes.at(-1) !== 'held')
@@ -206,16 +212,16 @@ export class PartitionRun {
       this.lease = null
       return null
     }
-    this.readTo = offset
+    this.lastReadOffset = offset
     this.nextRead = null
     this.missed = 0
-    this.inherited = parseCrashRecord(crashRecord)
-    const info = { partition, epoch, holder, leaseMs, until, offset }
-    this.lease = new Lease(info, { calls, table: guard.table, onError, onLost: (lease) => this.lost(lease) })
+    this.inheritedRecord = parseCrashRecord(crashRecord)
+    const info = { partition, epoch, holder, leaseMs, expiresAt, offset }
+    this.lease = new Lease(info, { calls, table: guard.table, onError, onLost: (lease) => this.onLeaseLost(lease) })
     return this.lease
   }
 
-  private lost(lease: Lease): void {
+  private onLeaseLost(lease: Lease): void {
     if (this.lease !== lease) return
     this.lease = null
     this.buffer.length = 0
@@ -226,7 +232,7 @@ export class PartitionRun {
     this.env.onLost(this.partition)
   }
 
-  private async fill(lease: Lease): Promise<void> {
+  private async fillBuffer(lease: Lease): Promise<void> {
     if (lease.unacknowledged + this.buffer.length > UNACKNOWLEDGED_MAX) await lease.flush()
     const reading = this.nextRead ?? this.read()
     this.nextRead = null
@@ -234,14 +240,14 @@ export class PartitionRun {
     if (read === null || lease.isLost) return
     this.skipGap(read)
     this.buffer.push(...read.events)
-    this.readTo = read.events.at(-1)?.offset ?? this.readTo
+    this.lastReadOffset = read.events.at(-1)?.offset ?? this.lastReadOffset
     if (read.events.length === 0) {
       await lease.flush()
       return
     }
-    if (this.readTo < read.end) {
+    if (this.lastReadOffset < read.end) {
       this.nextRead = this.read()
-      // Avoid an unhandled rejection. The error surfaces when the next `fill` awaits this read.
+      // Avoid an unhandled rejection. The error surfaces when the next `fillBuffer` awaits this read.
       this.nextRead.catch(() => undefined)
     }
     this.env.onProgress()
@@ -251,33 +257,33 @@ export class PartitionRun {
 
   private read(): Promise<EventsRead | null> {
     this.pause.clearHint()
-    return this.env.calls.read({ partition: this.partition, after: this.readTo })
+    return this.env.calls.read({ partition: this.partition, after: this.lastReadOffset })
   }
 
   /** Skips and reports the events that retention deleted before they were read. */
   private skipGap({ first, end }: EventsRead): void {
-    const gap = first - 1 - this.readTo
+    const gap = first - 1 - this.lastReadOffset
     if (gap > 0) {
       // @guard consumer-reports-missed-events
       this.missed += gap
-      this.readTo = first - 1
+      this.lastReadOffset = first - 1
       this.env.onMissed(this.partition, gap)
     }
     // A server that lost acknowledged writes assigns the same offsets again, so rewind to its end.
-    this.readTo = Math.min(this.readTo, end)
+    this.lastReadOffset = Math.min(this.lastReadOffset, end)
   }
 
   /** Returns when all events are processed or dead-lettered, or when the lease or this run has ended. */
   private async deliver(lease: Lease, events: readonly StoredEvent[]): Promise<void> {
     const first = events[0]?.offset ?? 0
-    const outcome = this.crashLoopAt(first) ?? (await this.handle(lease, events))
+    const outcome = this.crashLoopAt(first) ?? (await this.runBatch(lease, events))
     if (lease.isLost || outcome === 'interrupted') return
     if (outcome !== 'done') {
       // @guard consumer-stops-at-failed-event
       if (!this.env.settings.skipsPoison) return this.stopAtFailure(outcome)
       // Retry the events one by one, so that only the failing ones are dead-lettered.
       if (events.length > 1) {
-        for (const event of events) if (!this.isOver(lease)) await this.deliver(lease, [event])
+        for (const event of events) if (!this.shouldStop(lease)) await this.deliver(lease, [event])
         return
       }
       for (const event of events) await this.env.deadLetter(event, outcome)
@@ -286,33 +292,33 @@ export class PartitionRun {
     this.missed = 0
     lease.acknowledge(events.at(-1)?.offset ?? 0)
     // The stored offset then shows which batch was running, should the process crash again.
-    if (mayHaveCrashed(this.crashes, first)) await lease.flush()
+    if (mayHaveCrashed(this.crashRecord, first)) await lease.flush()
   }
 
   /** Returns the final failure of an event that has reached `maxCrashes`, or null if the event may run. */
   private crashLoopAt(offset: number): BatchFailure | null {
-    const attempt = crashesOf(this.crashes, offset)
+    const attempt = crashesOf(this.crashRecord, offset)
     if (attempt < this.env.settings.maxCrashes) return null
     const message = `the consumer crashed or lost its lease ${attempt} times at this event, the last time while no other event ran`
     const failure = { code: 'CRASH_LOOP', message }
     return { partition: this.partition, first: offset, last: offset, attempt, failure, retryInMs: null }
   }
 
-  private async handle(lease: Lease, events: readonly StoredEvent[]): Promise<BatchResult> {
+  private async runBatch(lease: Lease, events: readonly StoredEvent[]): Promise<BatchResult> {
     const { partition, missed } = this
     const offset = events[0]?.offset ?? 0
     const recordRunning = (isRunning: boolean): Promise<void> =>
-      this.record(lease, withSuspect(this.crashes, offset, isRunning))
+      this.storeCrashRecord(lease, withSuspect(this.crashRecord, offset, isRunning))
     this.batch = new BatchRun(this.env, {
       events,
       partition,
       missed,
       epoch: lease.info.epoch,
-      pause: (ms) => this.pause.take(ms),
-      isOver: () => this.isOver(lease),
+      pause: (ms) => this.pause.wait(ms),
+      isOver: () => this.shouldStop(lease),
       isStillLeased: () => this.isStillLeased(lease),
       limitLease: (until) => lease.limit(until),
-      recordRunning: isQuarantined(this.crashes, offset) ? recordRunning : null,
+      recordRunning: isQuarantined(this.crashRecord, offset) ? recordRunning : null,
     })
     try {
       return await this.batch.run()
@@ -326,8 +332,8 @@ export class PartitionRun {
     const now = this.env.clock.monotonic()
     // Synchronous handlers can follow each other without a timer firing in between. `maxBlocked` applies to each.
     this.env.guard.table?.heartbeat(now)
-    if (lease.isOverAt(now) && !lease.isLost) lease.renewed(await this.env.calls.changeOne(lease.renewal), now)
-    return !this.isOver(lease)
+    if (lease.isOverAt(now) && !lease.isLost) lease.applyRenewal(await this.env.calls.changeOne(lease.renewal), now)
+    return !this.shouldStop(lease)
   }
 
   /**
@@ -337,13 +343,13 @@ export class PartitionRun {
   private async stopAtFailure(failure: BatchFailure): Promise<void> {
     await this.lease?.flush()
     if (this.lease === null) return
-    const stopped = await this.hold(stoppedHolder(this.env.consumer))
-    if (stopped === null) return
+    const stoppedLease = await this.acquire(stoppedHolder(this.env.consumer))
+    if (stoppedLease === null) return
     // Nothing runs here from now on, so the end of this process does not count against the partition.
-    await this.record(stopped, { ...(this.inherited ?? NO_CRASHES), heldBy: null })
-    this.inherited = null
+    await this.storeCrashRecord(stoppedLease, { ...(this.inheritedRecord ?? NO_CRASHES), heldBy: null })
+    this.inheritedRecord = null
     this.env.onStopped(failure)
-    while (!this.isOver(stopped)) await this.pause.take(this.env.settings.leaseMs)
+    while (!this.shouldStop(stoppedLease)) await this.pause.wait(this.env.settings.leaseMs)
   }
 
   private async release(): Promise<void> {
@@ -351,11 +357,11 @@ export class PartitionRun {
     if (lease === null) return
     const { epoch } = lease.info
     await lease.flush()
-    lease.unguard()
-    const text = this.crashes.crashes === 0 ? null : JSON.stringify({ ...this.crashes, heldBy: null })
+    lease.stopBackgroundRenewal()
+    const text = this.crashRecord.crashes === 0 ? null : JSON.stringify({ ...this.crashRecord, heldBy: null })
     // An inherited record stays as it is, so that the next consumer counts the crash.
-    const released = this.inherited === null ? [{ kind: 'record', partition, epoch, text } as const] : []
-    await this.env.calls.change([...released, { kind: 'free', partition, epoch }])
+    const recordChange = this.inheritedRecord === null ? [{ kind: 'record', partition, epoch, text } as const] : []
+    await this.env.calls.change([...recordChange, { kind: 'free', partition, epoch }])
     this.lease = null
   }
 }

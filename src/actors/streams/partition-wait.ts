@@ -7,29 +7,29 @@ import type { TimerHandle, Timers } from '../../core/clock.ts'
 export class Pause {
   private timer: TimerHandle = null
   private resolve: (() => void) | null = null
-  private isListening = false
-  private isHinted = false
+  private endsOnHint = false
+  private hasPendingHint = false
 
   constructor(private readonly timers: Timers) {}
 
-  /** Waits up to `ms`. With `isListening`, a hint ends the wait, including a hint since the last `clearHint`. */
-  take(ms: number, isListening = false): Promise<void> {
-    if (isListening && this.isHinted) return Promise.resolve()
+  /** Waits up to `ms`. With `endsOnHint`, a hint ends the wait, including a hint since the last `clearHint`. */
+  wait(ms: number, endsOnHint = false): Promise<void> {
+    if (endsOnHint && this.hasPendingHint) return Promise.resolve()
     return new Promise((resolve) => {
       this.resolve = resolve
-      this.isListening = isListening
+      this.endsOnHint = endsOnHint
       this.timer = this.timers.set(() => this.end(), ms)
     })
   }
 
   /** Call this before a read, because the read covers all earlier hints. */
   clearHint(): void {
-    this.isHinted = false
+    this.hasPendingHint = false
   }
 
   hint(): void {
-    this.isHinted = true
-    if (this.isListening) this.end()
+    this.hasPendingHint = true
+    if (this.endsOnHint) this.end()
   }
 
   end(): void {
@@ -37,7 +37,7 @@ export class Pause {
     if (resolve === null) return
     this.timers.clear(this.timer)
     this.resolve = null
-    this.isListening = false
+    this.endsOnHint = false
     resolve()
   }
 }

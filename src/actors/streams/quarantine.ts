@@ -12,7 +12,7 @@ export class Quarantine {
   private readonly drained: Pause
   private running = 0
   /** Resolves when the current quarantine ends. Null if there is no quarantine. */
-  private closed: Promise<void> | null = null
+  private quarantineEnded: Promise<void> | null = null
 
   constructor(private readonly timers: Timers) {
     this.drained = new Pause(timers)
@@ -20,28 +20,28 @@ export class Quarantine {
 
   /** The fast path of `enter` for an ordinary handler. Returns null during a quarantine. */
   tryEnter(): (() => void) | null {
-    return this.closed === null ? this.admit() : null
+    return this.quarantineEnded === null ? this.admit() : null
   }
 
   /**
    * Waits until a handler may start, and returns the function to call when it has finished. Returns null if `cancelled`
    * resolves first.
    */
-  async enter(isAlone: boolean, cancelled: Promise<void>): Promise<(() => void) | null> {
-    while (this.closed !== null) if (await isFirst(cancelled, this.closed)) return null
-    if (!isAlone) return this.admit()
-    const reopen = this.close()
-    if (this.running > 0 && (await isFirst(cancelled, this.drained.take(WAIT_MS)))) {
+  async enter(isQuarantined: boolean, cancelled: Promise<void>): Promise<(() => void) | null> {
+    while (this.quarantineEnded !== null) if (await resolvesFirst(cancelled, this.quarantineEnded)) return null
+    if (!isQuarantined) return this.admit()
+    const endQuarantine = this.beginQuarantine()
+    if (this.running > 0 && (await resolvesFirst(cancelled, this.drained.wait(WAIT_MS)))) {
       this.drained.end()
-      reopen()
+      endQuarantine()
       return null
     }
-    const timer = this.timers.set(reopen, WAIT_MS, true)
+    const timer = this.timers.set(endQuarantine, WAIT_MS, true)
     const leave = this.admit()
     return () => {
       this.timers.clear(timer)
       leave()
-      reopen()
+      endQuarantine()
     }
   }
 
@@ -56,18 +56,18 @@ export class Quarantine {
   }
 
   /** Returns the function that ends this quarantine. It may be called twice. */
-  private close(): () => void {
-    let open = (): void => {}
-    const closed = new Promise<void>((resolve) => {
-      open = resolve
+  private beginQuarantine(): () => void {
+    let resolveEnded = (): void => {}
+    const quarantineEnded = new Promise<void>((resolve) => {
+      resolveEnded = resolve
     })
-    this.closed = closed
+    this.quarantineEnded = quarantineEnded
     return () => {
-      if (this.closed === closed) this.closed = null
-      open()
+      if (this.quarantineEnded === quarantineEnded) this.quarantineEnded = null
+      resolveEnded()
     }
   }
 }
 
-const isFirst = (one: Promise<void>, other: Promise<void>): Promise<boolean> =>
-  Promise.race([one.then(() => true), other.then(() => false)])
+const resolvesFirst = (candidate: Promise<void>, other: Promise<void>): Promise<boolean> =>
+  Promise.race([candidate.then(() => true), other.then(() => false)])

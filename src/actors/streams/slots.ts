@@ -2,17 +2,17 @@
 
 export class Slots {
   private readonly waiting: (() => void)[] = []
-  private taken = 0
+  private inUse = 0
 
   constructor(private readonly count: number) {}
 
   get running(): number {
-    return this.taken
+    return this.inUse
   }
 
-  async take(): Promise<void> {
-    if (this.taken < this.count) {
-      this.taken += 1
+  async acquire(): Promise<void> {
+    if (this.inUse < this.count) {
+      this.inUse += 1
       return
     }
     await new Promise<void>((resolve) => this.waiting.push(resolve))
@@ -21,7 +21,7 @@ export class Slots {
   /** Frees a slot, or passes it directly to the next waiting caller. */
   release(): void {
     const next = this.waiting.shift()
-    if (next === undefined) this.taken -= 1
+    if (next === undefined) this.inUse -= 1
     else next()
   }
 }

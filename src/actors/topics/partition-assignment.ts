@@ -17,9 +17,9 @@ import type { ActorServices } from '../kernel/backend-actor.ts'
 export interface PartitionAssignmentOptions extends ActorServices {
   readonly queues: readonly string[]
   /** The queues that the application declares as topics. The store is asked once which other queues are topics. */
-  readonly declared: readonly string[]
+  readonly declaredTopics: readonly string[]
   /** For short-lived workers: claim from every partition, without taking ownership away from other workers. */
-  readonly takesAll: boolean
+  readonly claimsAllPartitions: boolean
   readonly status: () => Member
   /** Called when new jobs may be claimable. */
   readonly onChange: (queue?: string | null) => void
@@ -42,38 +42,38 @@ const REFRESH_MS_PER_WORKER = 50
 
 export class PartitionAssignment {
   private readonly owners = new Map<string, PartitionOwners>()
-  private choose: Choose | null = null
+  private rendezvous: Choose | null = null
   private topics: readonly string[]
   private partitions: TopicPartitions | undefined
   private refreshedAt = Number.NEGATIVE_INFINITY
-  private workers = 0
+  private workerCount = 0
   private timer: TimerHandle = null
   private inFlight: Promise<void> | null = null
-  private isKnown = false
+  private hasReadTopics = false
 
   constructor(private readonly options: PartitionAssignmentOptions) {
-    this.topics = options.declared
+    this.topics = options.declaredTopics
   }
 
   /** True if this worker takes part in the assignment, so that its partitions move to other workers when it stops. */
   get isMember(): boolean {
-    return this.topics.length > 0 && !this.options.takesAll
+    return this.topics.length > 0 && !this.options.claimsAllPartitions
   }
 
   /**
    * Returns the heartbeat field with the topics whose partitions this worker can own. It lists none while the worker is
    * not claiming.
    */
-  offered(isClaiming: boolean): { readonly topics?: readonly string[] } {
+  heartbeatFields(isClaiming: boolean): { readonly topics?: readonly string[] } {
     return this.isMember ? { topics: isClaiming ? this.topics : [] } : {}
   }
 
   /** Handles a hint, which means that a job is ready or that a worker has stopped. */
-  hinted(queue: string | null): void {
+  onHint(queue: string | null): void {
     this.options.onChange(queue)
     if (this.timer !== null || !this.isMember) return
     const { clock, timers } = this.options
-    const pauseMs = Math.max(REFRESH_MS, REFRESH_MS_PER_WORKER * this.workers)
+    const pauseMs = Math.max(REFRESH_MS, REFRESH_MS_PER_WORKER * this.workerCount)
     const refresh = (): void => {
       this.timer = null
       void this.refresh()
@@ -91,7 +91,8 @@ export class PartitionAssignment {
    */
   refresh(): Promise<void> {
     const { backend, warn } = this.options
-    if (!backend.backend.capabilities.partitions || (this.isKnown && this.topics.length === 0)) return Promise.resolve()
+    if (!backend.backend.capabilities.partitions || (this.hasReadTopics && this.topics.length === 0))
+      return Promise.resolve()
     this.inFlight ??= this.reassign()
       .catch((error: HoldfastError) => {
         if (error.code !== 'CLOSED') warn({ code: error.code }, "could not refresh the worker's topic partitions")
@@ -103,29 +104,29 @@ export class PartitionAssignment {
   }
 
   private async reassign(): Promise<void> {
-    const { backend, clock, queues, takesAll, onChange } = this.options
+    const { backend, clock, queues, claimsAllPartitions, onChange } = this.options
     this.refreshedAt = clock.monotonic()
     const { topics } = await backend.ask('topic.describe', { changes: [], lines: [] })
-    const own = topics.filter(({ topic }) => queues.includes(topic))
-    this.isKnown = true
-    this.topics = [...new Set([...this.options.declared, ...own.map(({ topic }) => topic)])]
-    if (own.length === 0) return
-    const all = Object.fromEntries(own.map((topic) => [topic.topic, numbersOf(topic)]))
-    const workers = takesAll ? [] : await this.others()
+    const workerTopics = topics.filter(({ topic }) => queues.includes(topic))
+    this.hasReadTopics = true
+    this.topics = [...new Set([...this.options.declaredTopics, ...workerTopics.map(({ topic }) => topic)])]
+    if (workerTopics.length === 0) return
+    const all = Object.fromEntries(workerTopics.map((topic) => [topic.topic, partitionNumbers(topic)]))
+    const workers = claimsAllPartitions ? [] : await this.listLiveWorkers()
     const { id } = this.options.status()
     const shared = Object.keys(all).filter((topic) => membersOf(topic, workers).some((member) => member.id !== id))
-    const partitions = { all, own: takesAll ? all : await this.ownedAmong(own, workers), shared }
+    const partitions = { all, own: claimsAllPartitions ? all : await this.ownedAmong(workerTopics, workers), shared }
     const isSame = JSON.stringify(partitions) === JSON.stringify(this.partitions)
     this.partitions = partitions
     if (!isSame) onChange()
   }
 
   /** If the worker list cannot be read, each worker assumes that it is alone, so that every partition is served. */
-  private async others(): Promise<readonly StoredWorker[]> {
+  private async listLiveWorkers(): Promise<readonly StoredWorker[]> {
     const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
     try {
       const { workers } = await this.options.backend.ask('worker.list', request)
-      this.workers = workers.length
+      this.workerCount = workers.length
       return workers
     } catch (error) {
       if ((error as HoldfastError).retryable) throw error
@@ -134,16 +135,16 @@ export class PartitionAssignment {
   }
 
   private async ownedAmong(topics: readonly Topic[], workers: readonly StoredWorker[]): Promise<Partitions> {
-    this.choose ??= await loadRendezvous()
-    const choose = this.choose
+    this.rendezvous ??= await loadRendezvous()
+    const rendezvous = this.rendezvous
     const self = this.options.status()
     return Object.fromEntries(
       topics.map((topic) => {
-        const owners = this.owners.get(topic.topic) ?? new PartitionOwners(topic.topic, choose)
+        const owners = this.owners.get(topic.topic) ?? new PartitionOwners(topic.topic, rendezvous)
         this.owners.set(topic.topic, owners)
         const members = [self, ...membersOf(topic.topic, workers).filter(({ id }) => id !== self.id)]
-        const ids = owners.among(members, countOf(topic))
-        return [topic.topic, numbersOf(topic).filter((partition) => ids[partition] === self.id)]
+        const ownerIds = owners.among(members, countOf(topic))
+        return [topic.topic, partitionNumbers(topic).filter((partition) => ownerIds[partition] === self.id)]
       }),
     )
   }
@@ -156,4 +157,5 @@ export const membersOf = (topic: string, workers: readonly StoredWorker[]): read
 /** Returns the partition count. While jobs from before a resize remain, this is the larger of the two counts. */
 export const countOf = ({ partitions, partitionsBefore }: Topic): number => Math.max(partitions, partitionsBefore ?? 0)
 
-const numbersOf = (topic: Topic): readonly number[] => Array.from({ length: countOf(topic) }, (_, number) => number)
+const partitionNumbers = (topic: Topic): readonly number[] =>
+  Array.from({ length: countOf(topic) }, (_, number) => number)

@@ -3,7 +3,7 @@
  * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
  * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
  */
-import { closed } from '../../actors/kernel/store-call.ts'
+import { closedError } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -157,13 +157,13 @@ export class ProgressFeeds {
   close(): void {
     this.isClosed = true
     this.options.timers.clear(this.timer)
-    for (const feed of [...this.waiting]) feed.fail(closed())
+    for (const feed of [...this.waiting]) feed.fail(closedError())
     this.hints.close()
   }
 
   follow(feed: Feed): void {
     if (this.isClosed) {
-      feed.fail(closed())
+      feed.fail(closedError())
       return
     }
     this.waiting.add(feed)

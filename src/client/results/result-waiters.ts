@@ -4,7 +4,7 @@
  * process or the store sends a notification. Polling with backoff is the fallback.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { closed } from '../../actors/kernel/store-call.ts'
+import { closedError } from '../../actors/kernel/store-call.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -81,7 +81,7 @@ export class ResultWaiters {
   wait(wait: Wait): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (this.isClosed) {
-        reject(closed())
+        reject(closedError())
         return
       }
       const now = this.options.clock.monotonic()
@@ -106,7 +106,7 @@ export class ResultWaiters {
   close(): void {
     this.isClosed = true
     this.options.timers.clear(this.timer)
-    for (const waiters of this.waiters.values()) for (const waiter of waiters) waiter.reject(closed())
+    for (const waiters of this.waiters.values()) for (const waiter of waiters) waiter.reject(closedError())
     this.waiters.clear()
     this.ended.clear()
     this.hints.close()

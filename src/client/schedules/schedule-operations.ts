@@ -1,6 +1,6 @@
 /** Creates, updates, lists, pauses, runs and removes schedules. Workers fire their ticks. */
 import { fireDue } from '../../actors/schedules/firing.ts'
-import { type Found, readSchedule } from '../../actors/schedules/read-schedule.ts'
+import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
@@ -101,7 +101,7 @@ export class ScheduleOperations {
   }
 
   /** Jobs from before overlap was forbidden, or from a removed schedule with this id, also have to finish before the next tick. */
-  async #withUntrackedJobs(id: string, found: Found | null, schedule: Schedule): Promise<Schedule> {
+  async #withUntrackedJobs(id: string, found: ScheduleWithRevision | null, schedule: Schedule): Promise<Schedule> {
     const { plan, progress } = schedule
     if (plan.overlap === 'allow' || (found !== null && found.schedule.plan.overlap !== 'allow')) return schedule
     const running = await searchUnfinished(this.#context.backend, id, found?.schedule ?? schedule)
@@ -222,7 +222,7 @@ export class ScheduleOperations {
   /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
   async #change<T>(
     id: string,
-    decide: (found: Found | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
+    decide: (found: ScheduleWithRevision | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
   ): Promise<ScheduleUpdate<T> & { readonly isRefused: boolean }> {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
@@ -246,7 +246,7 @@ export class ScheduleOperations {
 
 const parseId = (id: unknown): string => parseText(id, 'id', LIMITS.nameChars)
 
-function existing(found: Found | null, id: string): Schedule {
+function existing(found: ScheduleWithRevision | null, id: string): Schedule {
   if (found !== null) return found.schedule
   throw new HoldfastError('SCHEDULE_NOT_FOUND', `there is no schedule ${id}`, { details: { id } })
 }
@@ -259,7 +259,7 @@ const nextOf = ({ progress }: Schedule): number | null => (progress.isPaused ? n
  *
  * `clocks` has the current time of the store and of this process, which can differ.
  */
-function timingFrom(found: Found | null, timing: Timing, clocks: readonly number[]): Timing {
+function timingFrom(found: ScheduleWithRevision | null, timing: Timing, clocks: readonly number[]): Timing {
   if (found === null) return timing
   const { plan: before, progress } = found.schedule
   const { startAt } = timing
@@ -283,7 +283,7 @@ function firstTick(plan: Plan, now: number): number | null {
 }
 
 function registered(
-  found: Found | null,
+  found: ScheduleWithRevision | null,
   plan: Plan,
   now: number,
 ): { readonly outcome: Scheduled['outcome']; readonly schedule: Schedule } {

@@ -6,7 +6,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { closed } from '../../actors/kernel/store-call.ts'
+import { closedError } from '../../actors/kernel/store-call.ts'
 import type { BatchFailure } from '../../actors/streams/batch-run.ts'
 import { Quarantine } from '../../actors/streams/quarantine.ts'
 import { FEED, type StoredEvent } from '../../backends/protocol/index.ts'
@@ -81,16 +81,16 @@ export class StreamConsumers {
     const id = settings.id ?? defaultId(engine.random)
     const contract = settings.skipsPoison ? deadEventDefinition(log.name, group, settings) : null
     const partitions = await log.open()
-    if (this.#isClosed) throw closed()
+    if (this.#isClosed) throw closedError()
     if ([...this.#runtimes].some((each) => each.id === id && each.group === `${log.name}/${group}`))
       throw invalidArgument('id', `another consumer of the group ${group} has the id ${id}; ids must be unique`)
     const runtime = new ConsumerRuntime(engine, {
       ...{ id, stream: log.name, group, partitions, settings, handler },
       quarantine: this.#quarantine,
-      bury: async (event, failure) =>
+      deadLetter: async (event, failure) =>
         contract === null ? '' : deadLetterEvent(contract, { event, failure }, this.#context),
       onProgress: () => log.applyRetention(),
-      onMembers: () => this.#membersChanged(runtime),
+      onMembershipChanged: () => this.#membersChanged(runtime),
     })
     this.#runtimes.add(runtime)
     let replays: Worker | null = null
