@@ -4,6 +4,7 @@
  */
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 
+/** The features and guarantees of a store, as reported by `hf.capabilities`. */
 export interface Capabilities {
   /** Enqueued jobs survive a process exit. */
   readonly durableJobs: boolean
@@ -34,12 +35,17 @@ export interface Capabilities {
    * loop.
    */
   readonly leaseKeeper: 'thread' | 'main'
+  /** Recurring jobs can be registered with `hf.schedule()`. */
   readonly schedules: boolean
+  /** Jobs can depend on other jobs. */
   readonly continuations: boolean
+  /** Topics are supported: partitioned queues whose jobs run in order per key. */
   readonly partitions: boolean
+  /** Event streams and consumer groups are supported. */
   readonly streams: boolean
   /** Jobs can checkpoint steps, sleep without using a worker slot, and receive signals. */
   readonly steps: boolean
+  /** Queues can have rate limits and concurrency limits that apply across all workers. */
   readonly rateLimits: boolean
 }
 
@@ -67,32 +73,25 @@ export function requireCapabilities(available: Capabilities, required: Partial<C
     }
   }
   const missing = Object.entries(required).filter(([name, value]) => {
-    const actual: unknown = Object.hasOwn(available, name) ? available[name as CapabilityName] : undefined
+    const actual: unknown = available[name as CapabilityName]
     return Array.isArray(value) && Array.isArray(actual)
       ? !value.every((item) => actual.includes(item))
       : actual !== value
   })
   if (missing.length === 0) return
   const names = missing.map(([name]) => name)
-  throw new HoldfastError(
-    'CAPABILITY_MISSING',
-    `this store lacks the required capabilities: ${missing.map(([name, value]) => `${name}: ${String(value)}`).join(', ')}`,
-    { details: { missing: names } },
-  )
+  const list = missing.map(([name, value]) => `${name}: ${String(value)}`).join(', ')
+  const problem = `this store lacks the required capabilities: ${list}`
+  throw new HoldfastError('CAPABILITY_MISSING', problem, { details: { missing: names } })
 }
 
 /** Throws UNSUPPORTED naming the capability that a call needs. */
 export function requireFeature(
   name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue',
-  store: Store,
+  store: { readonly name: string; readonly capabilities: Capabilities },
   feature: string,
 ): void {
   if (store.capabilities[name]) return
   const problem = `the store ${store.name} does not support ${feature}`
   throw new HoldfastError('UNSUPPORTED', problem, { details: { capability: name } })
-}
-
-interface Store {
-  readonly name: string
-  readonly capabilities: Capabilities
 }

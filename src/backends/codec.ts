@@ -12,7 +12,7 @@ import { errorData, toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
 import { Inspection, limitOption, VALUE_DEPTH_MAX } from './value/inspection.ts'
-import { FORM, MARK } from './value/kind.ts'
+import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
 import { Reader } from './value/reader.ts'
 
@@ -47,29 +47,26 @@ function encode(value: unknown, root: string, limitBytes: number): Payload {
 export function encodeValue(value: unknown, root: string, limitBytes: number = LIMITS.payloadBytes): Payload {
   if (value === undefined) return ''
   const payload = encode(value, root, limitBytes)
+  // A UTF-16 code unit takes at most three bytes of UTF-8, so short text need not be measured.
   const isWithinLimit = typeof payload === 'string' && payload.length * 3 <= limitBytes
   const bytes = isWithinLimit ? 0 : sizeOf(payload)
   if (bytes > limitBytes) {
-    throw new HoldfastError(
-      'PAYLOAD_TOO_LARGE',
-      `${root}: ${bytes} bytes encoded; the limit is ${limitBytes}${limitOption(root)}`,
-      {
-        details: { field: root, bytes, limit: limitBytes },
-      },
-    )
+    const problem = `${root}: ${bytes} bytes encoded; the limit is ${limitBytes}${limitOption(root)}`
+    throw new HoldfastError('PAYLOAD_TOO_LARGE', problem, { details: { field: root, bytes, limit: limitBytes } })
   }
   return payload
 }
 
 function decode(bytes: Uint8Array): unknown {
-  const isMarked = bytes[0] === MARK
-  if (isMarked && bytes[1] !== FORM) {
+  const isMarked = bytes[0] === FORMAT_MARKER
+  if (isMarked && bytes[1] !== FORMAT_VERSION) {
     throw new HoldfastError(
       'STORE_CORRUPT',
       `a stored value has format version ${bytes[1]}, which this version of Holdfast cannot read; upgrade Holdfast`,
     )
   }
-  return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).whole()
+  // A marked value starts with two bytes: the marker and the format version.
+  return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).readAll()
 }
 
 /** Decodes a stored value. Throws STORE_CORRUPT if the value is damaged. */

@@ -19,6 +19,7 @@ export interface MigrateRequest extends BackendOptions {
 
 /** The result of a migration or a dry run. */
 export interface MigrationReport {
+  /** The kind of store, such as `postgres` or `sqlite`. */
   readonly store: string
   /**
    * The current schema version, which a dry run does not change. Null if the store has no schema or was not inspected.
@@ -35,8 +36,8 @@ const titles = (migrations: readonly Migration[]): readonly string[] => migratio
 /** Returns the pending migrations without changing the store. */
 export async function planStore(request: MigrateRequest): Promise<MigrationReport> {
   const { url } = request
-  if (isPostgresUrl(url)) return onPostgres(request, true)
-  refuseRole(request)
+  if (isPostgresUrl(url)) return migratePostgres(request, true)
+  rejectRoleOption(request)
   const location = parseStoreUrl(url)
   if (location.kind !== 'sqlite') return { store: location.kind, schemaVersion: null, migrations: [], sql: '' }
   const { planMigration } = await import('./sqlite/migration-plan.ts')
@@ -46,16 +47,16 @@ export async function planStore(request: MigrateRequest): Promise<MigrationRepor
 
 /** Applies pending migrations. Returns null, and does nothing, for a store that migrates itself when it is opened. */
 export async function migrateStore(request: MigrateRequest): Promise<MigrationReport | null> {
-  if (isPostgresUrl(request.url)) return onPostgres(request, false)
-  refuseRole(request)
+  if (isPostgresUrl(request.url)) return migratePostgres(request, false)
+  rejectRoleOption(request)
   return null
 }
 
-function refuseRole({ role }: MigrateRequest): void {
+function rejectRoleOption({ role }: MigrateRequest): void {
   if (role !== undefined) throw invalidArgument('role', 'only a PostgreSQL store has roles')
 }
 
-async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<MigrationReport> {
+async function migratePostgres(request: MigrateRequest, isDryRun: boolean): Promise<MigrationReport> {
   const [{ parsePostgresUrl }, { openDatabase }, { migrate, planMigration, resolveSchema }] = await withPg(
     Promise.all([
       import('./postgres/connection/url.ts'),
@@ -68,7 +69,7 @@ async function onPostgres(request: MigrateRequest, isPlan: boolean): Promise<Mig
   const db = await openDatabase(postgresOptions, request)
   try {
     const options = { ...request, location: await resolveSchema(db, postgresOptions) }
-    const { version, applied, sql } = isPlan
+    const { version, applied, sql } = isDryRun
       ? await planMigration(db, options)
       : { ...(await migrate(db, options)), sql: null }
     return { store: 'postgres', schemaVersion: version, migrations: titles(applied), sql }

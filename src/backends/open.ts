@@ -25,23 +25,23 @@ export type SqliteMode = 'rwc' | 'rw' | 'ro'
 const SCHEMES =
   'memory:, sqlite:PATH, sqlite::memory:, postgres://HOST/DATABASE, redis://HOST:PORT, rediss:, redis+cluster://, redis+sentinel://'
 
-function refuse(problem: string): HoldfastError {
+function invalidUrl(problem: string): HoldfastError {
   return refuseUrl(`${problem}; valid values: ${SCHEMES}`)
 }
 
 /** Parses a store URL, or throws INVALID_URL. The message never repeats the URL, because it may contain a password. */
 export function parseStoreUrl(input: unknown): StoreLocation {
   const url = input instanceof URL ? input.href : trimUrl(input)
-  if (typeof url !== 'string' || url === '') throw refuse('expected the URL of a store')
+  if (typeof url !== 'string' || url === '') throw invalidUrl('expected the URL of a store')
   if (url === 'memory' || url === 'in-memory') return { kind: 'memory', name: '' }
   if (isRedisUrl(url)) return { kind: 'redis', location: parseRedisUrl(url) }
   if (isPostgresUrl(url)) return { kind: 'postgres', location: parsePostgresUrl(url) }
   const scheme = /^([a-z][a-z\d+-]*):/i.exec(url)?.[1]?.toLowerCase()
-  if (scheme === undefined) throw refuse('missing scheme')
-  const rest = url.slice(scheme.length + 1)
-  if (scheme === 'memory') return { kind: 'memory', name: rest.replace(/^\/\//, '') }
-  if (scheme === 'sqlite') return parseSqlite(rest)
-  throw refuse(`unknown scheme '${scheme}:'`)
+  if (scheme === undefined) throw invalidUrl('missing scheme')
+  const afterScheme = url.slice(scheme.length + 1)
+  if (scheme === 'memory') return { kind: 'memory', name: afterScheme.replace(/^\/\//, '') }
+  if (scheme === 'sqlite') return parseSqlite(afterScheme)
+  throw invalidUrl(`unknown scheme '${scheme}:'`)
 }
 
 /** Strips the characters that an `.env` file can leave around a value: spaces, a Windows CR, and quotes. */
@@ -52,8 +52,8 @@ function trimUrl(input: unknown): unknown {
   return quoted?.[2]?.trim() ?? text
 }
 
-function parseSqlite(rest: string): StoreLocation {
-  const [location = '', query = ''] = splitOnce(rest, '?')
+function parseSqlite(afterScheme: string): StoreLocation {
+  const [location = '', query = ''] = afterScheme.split(/\?(.*)/s)
   const path = location.replace(/^\/\//, '')
   const parameters = new URLSearchParams(query)
   const mode = parameters.get('mode') ?? 'rwc'
@@ -63,11 +63,6 @@ function parseSqlite(rest: string): StoreLocation {
   if (path === '') throw refuseUrl('sqlite: needs a path, or sqlite::memory:')
   if (path.includes('\0')) throw refuseUrl('the path has a NUL character')
   return { kind: 'sqlite', path, mode }
-}
-
-function splitOnce(text: string, separator: string): readonly string[] {
-  const at = text.indexOf(separator)
-  return at === -1 ? [text] : [text.slice(0, at), text.slice(at + 1)]
 }
 
 /** Options for a caller's own pool or client. With a URL, the same options are query parameters. */
@@ -112,9 +107,9 @@ async function openSqlite(
 function unescapedPath(path: string): string {
   if (!/%[0-9a-f]{2}/i.test(path) || existsSync(path)) return path
   try {
-    const plain = decodeURIComponent(path)
-    const exists = existsSync(plain) || (!existsSync(dirname(path)) && existsSync(dirname(plain)))
-    return exists ? plain : path
+    const decoded = decodeURIComponent(path)
+    const exists = existsSync(decoded) || (!existsSync(dirname(path)) && existsSync(dirname(decoded)))
+    return exists ? decoded : path
   } catch {
     return path
   }
@@ -137,7 +132,7 @@ async function openClient(client: unknown, options: BackendOptions, caller: Call
     return openPostgres(locationOfPool(client, caller.pool), options)
   }
   const { isRedisClient, locationOfClient } = await import('./redis/connection/client-location.ts')
-  if (!isRedisClient(client)) throw refuse('expected a store URL, an ioredis client or a pg pool')
+  if (!isRedisClient(client)) throw invalidUrl('expected a store URL, an ioredis client or a pg pool')
   rejectOption(caller, 'pool', 'applies only to a pg pool; with an ioredis client, use the client option')
   return openRedis(locationOfClient(client, caller.client), options)
 }

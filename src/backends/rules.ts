@@ -22,10 +22,11 @@ export type FailureDecision =
  */
 export function retryDelayMs(policy: RetryPolicy, failures: number, random: Random): number {
   if (policy.kind === 'immediate' || policy.kind === 'none') return 0
-  const exact =
-    policy.kind === 'fixed' ? policy.baseMs : Math.min(policy.capMs, policy.baseMs * 2 ** Math.min(failures - 1, 1023))
-  if (policy.jitter === 0) return exact
-  const jittered = exact * (1 + policy.jitter * (2 * random.next() - 1))
+  // 2 ** 1024 is Infinity, which would make a base of 0 NaN.
+  const exponent = Math.min(failures - 1, 1023)
+  const backoffMs = policy.kind === 'fixed' ? policy.baseMs : Math.min(policy.capMs, policy.baseMs * 2 ** exponent)
+  if (policy.jitter === 0) return backoffMs
+  const jittered = backoffMs * (1 + policy.jitter * (2 * random.next() - 1))
   return Math.round(Math.min(Math.max(0, jittered), policy.capMs))
 }
 
@@ -100,13 +101,13 @@ export function nextEpochUs(previous: number, storeNowUs: number): number {
  * Caches the prefix of the last token as a flat string. The jobs of one claim share the prefix, and without the cache
  * each token would be a V8 rope of seven pieces.
  */
-let stem = { epoch: 0, workerId: '', nonce: '', text: '0::.' }
+let tokenPrefix = { epoch: 0, workerId: '', nonce: '', text: '0::.' }
 
 /** Returns the fencing token of a lease. `ordinal` distinguishes the jobs of one claim. */
 export function leaseToken(epoch: number, workerId: string, nonce: string, ordinal: number): string {
-  if (epoch !== stem.epoch || nonce !== stem.nonce || workerId !== stem.workerId)
-    stem = { epoch, workerId, nonce, text: [epoch, workerId, `${nonce}.`].join(':') }
-  return stem.text + ordinal
+  if (epoch !== tokenPrefix.epoch || nonce !== tokenPrefix.nonce || workerId !== tokenPrefix.workerId)
+    tokenPrefix = { epoch, workerId, nonce, text: [epoch, workerId, `${nonce}.`].join(':') }
+  return tokenPrefix.text + ordinal
 }
 
 /** The states that a job can be in after each kind of ack was applied. Stores use them to recognize a resent ack. */

@@ -7,6 +7,7 @@ import type { HoldfastError } from '../core/errors.ts'
 import type { JobDefinition } from '../core/job.ts'
 import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
 
+/** The SQL databases whose transactions Holdfast can join. */
 export type Dialect = 'postgres' | 'sqlite'
 
 /** The values that every library passes to the database unchanged. Bytes are supported only on SQLite. */
@@ -17,6 +18,7 @@ export type TransactionRows = readonly object[]
 
 /** An open transaction. Implement this interface to use a database library that Holdfast has no adapter for. */
 export interface TransactionHandle {
+  /** The database that the transaction runs on, which determines the SQL that Holdfast sends. */
   readonly dialect: Dialect
   /** Set this if `execute` returns synchronously and the transaction may end before an awaited promise resumes. */
   readonly isSynchronous?: boolean
@@ -127,14 +129,15 @@ const PRISMA_CODE = /^P\d{4}$/
 /** Extracts the SQLite code or PostgreSQL SQLSTATE, and its message, from a library's error. */
 export function driverErrorOf(error: unknown): { readonly code: string; readonly message: string } {
   const message = error instanceof Error ? error.message : String(error)
-  let at: unknown = error
-  for (let depth = 0; depth < CAUSES_MAX && typeof at === 'object' && at !== null; depth += 1) {
-    const code = codeOf(at)
+  let current: unknown = error
+  for (let depth = 0; depth < CAUSES_MAX && typeof current === 'object' && current !== null; depth += 1) {
+    const code = codeOf(current)
     if (code !== null) {
-      const driverMessage: unknown = Reflect.get(at, 'originalMessage') ?? Reflect.get(at, 'message')
+      const driverMessage: unknown = Reflect.get(current, 'originalMessage') ?? Reflect.get(current, 'message')
       return { code, message: typeof driverMessage === 'string' ? driverMessage : message }
     }
-    at = Reflect.get(at, 'driverAdapterError') ?? Reflect.get(at, 'meta') ?? Reflect.get(at, 'cause')
+    current =
+      Reflect.get(current, 'driverAdapterError') ?? Reflect.get(current, 'meta') ?? Reflect.get(current, 'cause')
   }
   return { code: '', message }
 }

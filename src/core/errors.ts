@@ -12,11 +12,7 @@ interface ErrorRule {
   readonly meaning: string
 }
 
-const rule = (category: ErrorCategory, retryable: boolean, meaning: string): ErrorRule => ({
-  category,
-  retryable,
-  meaning,
-})
+const rule = (category: ErrorCategory, retryable: boolean, meaning: string) => ({ category, retryable, meaning })
 
 /** Maps each code that the API throws to its `category`, `retryable` and `meaning`. See `docs/reference/errors.md`. */
 export const ERROR_CODES = {
@@ -111,15 +107,19 @@ export interface HoldfastErrorOptions {
  * involved.
  */
 export class HoldfastError extends Error {
+  /** Identifies the problem. Codes do not change between releases. */
   readonly code: ErrorCode
+  /** The kind of problem, which indicates who can fix it. */
   readonly category: ErrorCategory
+  /** True if the same call may succeed later. */
   readonly retryable: boolean
+  /** Data about the problem, such as the field, limit or id involved. */
   readonly details: Readonly<Record<string, unknown>>
   /** Marks the class across copies of the package; read by `isHoldfastError`. */
   readonly brand = BRAND
 
   constructor(code: ErrorCode, message: string, options: HoldfastErrorOptions = {}) {
-    super(message, options.cause === undefined ? undefined : { cause: options.cause })
+    super(message, causeOf(options))
     this.name = 'HoldfastError'
     this.code = code
     this.category = ERROR_CODES[code].category
@@ -135,11 +135,13 @@ export function isHoldfastError(error: unknown): error is HoldfastError {
 
 /** Throw this from a handler when a retry cannot help. The job is dead-lettered immediately. */
 export class PermanentError extends Error {
+  /** The code of the failure. Default `PERMANENT_ERROR`. */
   readonly code: string
+  /** Marks the error as not retryable. */
   readonly permanent = true
 
   constructor(message: string, options: { readonly code?: string; readonly cause?: unknown } = {}) {
-    super(message, options.cause === undefined ? undefined : { cause: options.cause })
+    super(message, causeOf(options))
     this.name = 'PermanentError'
     this.code = options.code ?? 'PERMANENT_ERROR'
   }
@@ -160,14 +162,15 @@ export class RetryAfter extends Error {
     options: { readonly message?: string; readonly cause?: unknown } = {},
   ) {
     const text = types.isDate(delay) ? dateText(delay) : (delay ?? '')
-    super(
-      options.message ?? (text === '' ? 'retry later' : `retry after ${String(text)}`),
-      options.cause === undefined ? undefined : { cause: options.cause },
-    )
+    super(options.message ?? (text === '' ? 'retry later' : `retry after ${String(text)}`), causeOf(options))
     this.name = 'RetryAfter'
     this.delay = text
   }
 }
+
+/** Returns the options for `Error`, which would create a `cause` property even for an undefined cause. */
+export const causeOf = ({ cause }: { readonly cause?: unknown }): { readonly cause: unknown } | undefined =>
+  cause === undefined ? undefined : { cause }
 
 const dateText = (date: Date): string => (Number.isNaN(date.getTime()) ? String(date) : date.toISOString())
 

@@ -33,14 +33,14 @@ const TRUSTED_GETTERS: ReadonlySet<unknown> = new Set(
 const PROTOTYPES_MAX = 32
 
 /** Reads an own or inherited data property. User-defined getters are skipped, never called. */
-function read(value: object, key: string): unknown {
+function readProperty(value: object, key: string): unknown {
   try {
-    let holder: object | null = value
-    for (let depth = 0; holder !== null && depth < PROTOTYPES_MAX; depth += 1) {
-      const property = Object.getOwnPropertyDescriptor(holder, key)
+    let owner: object | null = value
+    for (let depth = 0; owner !== null && depth < PROTOTYPES_MAX; depth += 1) {
+      const property = Object.getOwnPropertyDescriptor(owner, key)
       if (property !== undefined && 'value' in property) return property.value
-      if (property !== undefined && TRUSTED_GETTERS.has(property.get)) return Reflect.get(holder, key, value)
-      holder = Object.getPrototypeOf(holder)
+      if (property !== undefined && TRUSTED_GETTERS.has(property.get)) return Reflect.get(owner, key, value)
+      owner = Object.getPrototypeOf(owner)
     }
   } catch {
     // The value is a proxy with a trap that throws.
@@ -48,7 +48,7 @@ function read(value: object, key: string): unknown {
   return undefined
 }
 
-const text = (value: unknown, limit: number): string | undefined =>
+const boundedString = (value: unknown, limit: number): string | undefined =>
   typeof value === 'string' ? boundedBytes(value, limit) : undefined
 
 /**
@@ -63,13 +63,15 @@ function describe(value: unknown): string {
 }
 
 function codeOf(thrown: object | null, message: string): string {
-  const own = thrown === null ? undefined : read(thrown, 'code')
-  if (typeof own === 'string' && CODE.test(own)) return own.toUpperCase()
-  if (thrown !== null && read(thrown, 'permanent') === true) return 'PERMANENT_ERROR'
+  const ownCode = thrown === null ? undefined : readProperty(thrown, 'code')
+  if (typeof ownCode === 'string' && CODE.test(ownCode)) return ownCode.toUpperCase()
+  if (thrown !== null && readProperty(thrown, 'permanent') === true) return 'PERMANENT_ERROR'
   const prefix = PREFIX.exec(message)?.[1]
   if (prefix === undefined) return 'HANDLER_ERROR'
-  const folded = prefix.toUpperCase()
-  return Object.hasOwn(FAILURE_CLASSES, folded) || folded === prefix ? folded : 'HANDLER_ERROR'
+  const upperCasePrefix = prefix.toUpperCase()
+  return Object.hasOwn(FAILURE_CLASSES, upperCasePrefix) || upperCasePrefix === prefix
+    ? upperCasePrefix
+    : 'HANDLER_ERROR'
 }
 
 function isError(value: unknown): value is Error {
@@ -79,14 +81,15 @@ function isError(value: unknown): value is Error {
 /** Returns the nested errors of an AggregateError, or of any other error with an `errors` array. */
 function errorsIn(thrown: object): readonly unknown[] {
   try {
-    const errors = read(thrown, 'errors')
+    const errors = readProperty(thrown, 'errors')
     return Array.isArray(errors) ? errors.slice(0, THROWN_ERRORS_MAX).filter(isError) : []
   } catch {
     return []
   }
 }
 
-const flat = ({ code, message, name, stack }: Failure): Failure => ({
+/** Returns a nested error without its own cause and nested errors, and with a shorter stack. */
+const toNestedFailure = ({ code, message, name, stack }: Failure): Failure => ({
   code,
   message,
   ...(name === undefined ? {} : { name }),
@@ -94,8 +97,12 @@ const flat = ({ code, message, name, stack }: Failure): Failure => ({
 })
 
 /** Returns the error's message, followed by the messages of nested errors that it does not already contain. */
-function messageOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>): string {
-  const ownMessage = typeof own === 'string' ? own : ''
+function messageOf(
+  thrown: unknown,
+  rawMessage: unknown,
+  { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>,
+): string {
+  const ownMessage = typeof rawMessage === 'string' ? rawMessage : ''
   const inner = cause !== undefined && GENERIC_MESSAGES.has(ownMessage) ? [cause] : errors
   const reasons = new Set(inner.map(({ message }) => message).filter((reason) => !ownMessage.includes(reason)))
   return [ownMessage, [...reasons].join('; ')].filter((part) => part !== '').join(': ') || describe(thrown)
@@ -104,49 +111,52 @@ function messageOf(thrown: unknown, own: unknown, { cause, errors = [] }: Pick<F
 type ReadDelay = (value: unknown) => number | undefined
 
 /** Converts the cause and the nested errors of a thrown error, up to the depth limit. */
-function nestedOf(thrown: object | null, depth: number, durationOf?: ReadDelay): Pick<Failure, 'cause' | 'errors'> {
+function nestedOf(thrown: object | null, depth: number, parseDelay?: ReadDelay): Pick<Failure, 'cause' | 'errors'> {
   if (thrown === null || depth >= CAUSE_DEPTH_MAX - 1) return {}
-  const cause = read(thrown, 'cause') ?? undefined
+  const cause = readProperty(thrown, 'cause') ?? undefined
   const errors = errorsIn(thrown).map((each) => toFailure(each, undefined, depth + 1))
   return {
-    ...(cause === undefined ? {} : { cause: toFailure(cause, durationOf, depth + 1) }),
-    ...(errors.length === 0 ? {} : { errors: errors.map(flat) }),
+    ...(cause === undefined ? {} : { cause: toFailure(cause, parseDelay, depth + 1) }),
+    ...(errors.length === 0 ? {} : { errors: errors.map(toNestedFailure) }),
   }
 }
 
 /** Maps an error to the step that threw it, so that the error reaches the handler unmodified. */
-const steps = new WeakMap<object, Pick<Failure, 'step'>>()
+const stepsByError = new WeakMap<object, Pick<Failure, 'step'>>()
 
-/** Records the step name for the error that `answer` rejects with. This also marks the rejection as handled. */
-export function tagWithStep<T>(name: unknown, answer: Promise<T>): Promise<T> {
-  answer.catch((thrown: unknown) => {
+/** Records the step name for the error that `stepResult` rejects with. This also marks the rejection as handled. */
+export function tagWithStep<T>(name: unknown, stepResult: Promise<T>): Promise<T> {
+  stepResult.catch((thrown: unknown) => {
     if (typeof name === 'string' && typeof thrown === 'object' && thrown !== null)
-      steps.set(thrown, { step: boundedBytes(name, MESSAGE_BYTES_MAX) })
+      stepsByError.set(thrown, { step: boundedBytes(name, MESSAGE_BYTES_MAX) })
   })
-  return answer
+  return stepResult
 }
 
 const stepOf = (thrown: object | null): Pick<Failure, 'step'> | undefined =>
-  thrown === null ? undefined : steps.get(thrown)
+  thrown === null ? undefined : stepsByError.get(thrown)
 
 /**
  * Returns the scope of a `Snooze` or `RateLimited`, or undefined for any other value. The name of the error is not
  * enough, because applications have error classes of their own with these names.
  */
 export function snoozeScopeOf(thrown: unknown): SnoozeScope | undefined {
-  const scope = typeof thrown === 'object' && thrown !== null ? read(thrown, 'snoozeScope') : undefined
+  const scope = typeof thrown === 'object' && thrown !== null ? readProperty(thrown, 'snoozeScope') : undefined
   return scope === 'job' || scope === 'key' || scope === 'queue' ? scope : undefined
 }
 
-/** `durationOf` parses the delay of a `RetryAfter`. It is injected so that this file does not depend on the parser. */
-export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): Failure {
+/** Converts a thrown value. `parseDelay` reads the delay of a `RetryAfter`, and is injected to avoid importing the parser. */
+export function toFailure(thrown: unknown, parseDelay?: ReadDelay, depth = 0): Failure {
   const object = (typeof thrown === 'object' || typeof thrown === 'function') && thrown !== null ? thrown : null
-  const nested = nestedOf(object, depth, durationOf)
-  const full = text(messageOf(thrown, object === null ? undefined : read(object, 'message'), nested), MESSAGE_BYTES_MAX)
-  const message = full === undefined || full === '' ? 'the handler threw without a message' : full
-  const name = object === null ? undefined : text(read(object, 'name'), NAME_BYTES_MAX)
-  const stack = object === null ? undefined : text(read(object, 'stack'), STACK_BYTES_MAX)
-  const isPermanent = object !== null && read(object, 'permanent') === true
+  const nested = nestedOf(object, depth, parseDelay)
+  const fullMessage = boundedString(
+    messageOf(thrown, object === null ? undefined : readProperty(object, 'message'), nested),
+    MESSAGE_BYTES_MAX,
+  )
+  const message = fullMessage === undefined || fullMessage === '' ? 'the handler threw without a message' : fullMessage
+  const name = object === null ? undefined : boundedString(readProperty(object, 'name'), NAME_BYTES_MAX)
+  const stack = object === null ? undefined : boundedString(readProperty(object, 'stack'), STACK_BYTES_MAX)
+  const isPermanent = object !== null && readProperty(object, 'permanent') === true
   const failure: Failure = {
     code: codeOf(object, message),
     message,
@@ -156,25 +166,27 @@ export function toFailure(thrown: unknown, durationOf?: ReadDelay, depth = 0): F
     ...stepOf(object),
     ...(isPermanent ? { permanent: true as const } : {}),
   }
-  return object === null ? failure : withRequestedDelay(failure, object, durationOf)
+  return object === null ? failure : withRequestedDelay(failure, object, parseDelay)
 }
 
 /** Adds the fields of a `RetryAfter`, `Snooze` or `RateLimited`. Other failures are returned unchanged. */
-function withRequestedDelay(failure: Failure, thrown: object, durationOf?: ReadDelay): Failure {
+function withRequestedDelay(failure: Failure, thrown: object, parseDelay?: ReadDelay): Failure {
   const snoozeScope = snoozeScopeOf(thrown)
   if (snoozeScope === undefined && failure.name !== 'RetryAfter') return failure
   const scoped = snoozeScope === undefined ? failure : { ...failure, snoozeScope }
-  return durationOf === undefined ? withoutStacks(scoped) : withRetryDelay(scoped, read(thrown, 'delay'), durationOf)
+  return parseDelay === undefined
+    ? withoutStacks(scoped)
+    : withRetryDelay(scoped, readProperty(thrown, 'delay'), parseDelay)
 }
 
 /** Adds the delay of a `RetryAfter` to its failure. Without a valid delay, the retry policy chooses one. */
-function withRetryDelay(failure: Failure, delay: unknown, durationOf: ReadDelay): Failure {
-  const short = withoutStacks(failure)
-  const retryAfterMs = durationOf(delay)
-  if (retryAfterMs !== undefined) return { ...short, retryAfterMs }
+function withRetryDelay(failure: Failure, delay: unknown, parseDelay: ReadDelay): Failure {
+  const stackless = withoutStacks(failure)
+  const retryAfterMs = parseDelay(delay)
+  if (retryAfterMs !== undefined) return { ...stackless, retryAfterMs }
   return delay === ''
-    ? short
-    : { ...short, message: `${short.message} (invalid delay; using the retry policy instead)` }
+    ? stackless
+    : { ...stackless, message: `${stackless.message} (invalid delay; using the retry policy instead)` }
 }
 
 /** Drops stack traces. A job may throw `RetryAfter` repeatedly for days, and those stacks have no diagnostic value. */
@@ -195,14 +207,14 @@ export function errorData(value: unknown, depth = 0): Readonly<Record<string, un
   if (!isError(value)) return null
   const data: Record<string, unknown> = {}
   for (const key of ['name', 'message', 'stack', ...Object.keys(value)]) {
-    const item = key === 'stack' ? text(read(value, key), STACK_BYTES_MAX) : read(value, key)
+    const item = key === 'stack' ? boundedString(readProperty(value, key), STACK_BYTES_MAX) : readProperty(value, key)
     if (isScalar(item) && key !== '__proto__') data[key] = item
   }
   if (depth >= CAUSE_DEPTH_MAX - 1) return data
-  const inner = (item: unknown): unknown => errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS)
-  const [cause, errors] = [read(value, 'cause'), read(value, 'errors')]
-  if (cause !== undefined) data.cause = inner(cause)
-  if (Array.isArray(errors)) data.errors = errors.slice(0, ERRORS_MAX).map(inner)
+  const convertNested = (item: unknown): unknown => errorData(item, depth + 1) ?? toPlain(item, DESCRIBE_LIMITS)
+  const [cause, errors] = [readProperty(value, 'cause'), readProperty(value, 'errors')]
+  if (cause !== undefined) data.cause = convertNested(cause)
+  if (Array.isArray(errors)) data.errors = errors.slice(0, ERRORS_MAX).map(convertNested)
   return data
 }
 

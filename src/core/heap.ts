@@ -1,10 +1,11 @@
 /** Memory limits, derived from the heap size, for data that is encoded but not yet stored. */
 import { getHeapStatistics } from 'node:v8'
 
-/** Leaves room for the caller's own values and for requests in flight. */
-const SHARE_OF_HEAP = 4
+/** Each buffer may take a quarter of the heap, which leaves room for the caller's values and for requests in flight. */
+const HEAP_DIVISOR = 4
 
-export const UNSENT_BYTES_MAX = Math.floor(getHeapStatistics().heap_size_limit / SHARE_OF_HEAP)
+/** The maximum size of the encoded payloads that wait to be sent to the store. */
+export const UNSENT_BYTES_MAX = Math.floor(getHeapStatistics().heap_size_limit / HEAP_DIVISOR)
 
 /** `heap_size_limit` includes the young generation (48 to 192 MB), which overstates what a small heap can retain. */
 function oldSpaceBytes(): number {
@@ -17,7 +18,7 @@ function oldSpaceBytes(): number {
 export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)
 
 /** How much memory the results of `ctx.parents()` may take, for all running jobs together. */
-export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / SHARE_OF_HEAP)
+export const PARENT_OUTPUT_BYTES_MAX = Math.floor(oldSpaceBytes() / HEAP_DIVISOR)
 
 /** Upper estimates of what V8 allocates for an object and for each of its entries. */
 const OBJECT_BYTES = 96

@@ -21,13 +21,13 @@ export function sourceOf(path: string): string {
 export async function importModule(href: string): Promise<object> {
   const path = fileURLToPath(href)
   const source = sourceOf(path)
-  const from = source === path ? href : pathToFileURL(source).href
+  const sourceUrl = source === path ? href : pathToFileURL(source).href
   try {
-    return (await import(from)) as object
+    return (await import(sourceUrl)) as object
   } catch (error) {
-    if (!needsLoader(error, from)) throw isTreatedAsCommonJs(error) ? withEsModuleHint(error) : error
-    const load = await findTsx(from)
-    if (load !== null) return load(from, from)
+    if (!needsLoader(error, sourceUrl)) throw isTreatedAsCommonJs(error) ? withEsModuleHint(error) : error
+    const tsImport = await findTsx(sourceUrl)
+    if (tsImport !== null) return tsImport(sourceUrl, sourceUrl)
     const advice = `Node ${process.versions.node} cannot load this module without a loader: install tsx in the project, or build the module`
     throw new Error(`${(error as Error).message}; ${advice}`, { cause: error })
   }
@@ -52,9 +52,9 @@ function withEsModuleHint(cause: SyntaxError): SyntaxError {
   return new SyntaxError(`${cause.message}; ${advice}`, { cause })
 }
 
-type Load = (href: string, parent: string) => Promise<object>
+type TsImport = (href: string, parent: string) => Promise<object>
 
-async function findTsx(href: string): Promise<Load | null> {
+async function findTsx(href: string): Promise<TsImport | null> {
   let path: string
   try {
     path = createRequire(href).resolve('tsx/esm/api')
@@ -62,6 +62,6 @@ async function findTsx(href: string): Promise<Load | null> {
     return null
   }
   // `require.resolve` finds the CommonJS build, which Node 20 cannot use.
-  const api = (await import(pathToFileURL(path.replace(/\.cjs$/, '.mjs')).href)) as { readonly tsImport: Load }
+  const api = (await import(pathToFileURL(path.replace(/\.cjs$/, '.mjs')).href)) as { readonly tsImport: TsImport }
   return api.tsImport
 }

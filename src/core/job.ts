@@ -85,8 +85,10 @@ export const FAILURE_CLASSES = {
 
 /** Returns the class of a failure code. The lookup is case-insensitive. */
 export function failureClass(code: string): FailureClass {
-  const folded = code.toUpperCase()
-  return Object.hasOwn(FAILURE_CLASSES, folded) ? FAILURE_CLASSES[folded as keyof typeof FAILURE_CLASSES] : 'retryable'
+  const upperCaseCode = code.toUpperCase()
+  return Object.hasOwn(FAILURE_CLASSES, upperCaseCode)
+    ? FAILURE_CLASSES[upperCaseCode as keyof typeof FAILURE_CLASSES]
+    : 'retryable'
 }
 
 /** What waits after a `Snooze` or `RateLimited`: the job alone, its concurrency key or its queue. */
@@ -94,10 +96,15 @@ export type SnoozeScope = 'job' | 'key' | 'queue'
 
 /** The error of a failed attempt, as plain data. `message` has at most 2,000 characters and `stack` at most 8,000. */
 export interface Failure {
+  /** The error's code in upper case, such as `TIMEOUT`. It is `HANDLER_ERROR` if the error has none. */
   readonly code: string
+  /** The error message. */
   readonly message: string
+  /** The name of the error, such as `TypeError`. */
   readonly name?: string
+  /** The stack trace. */
   readonly stack?: string
+  /** The error's `cause`, converted in the same way. */
   readonly cause?: Failure
   /** The first few errors of an AggregateError, without their causes. */
   readonly errors?: readonly Failure[]
@@ -117,13 +124,21 @@ export type AttemptOutcome = 'running' | 'succeeded' | 'failed' | 'crashed' | 'c
 
 /** One attempt to run a job. `attempt` starts at 1. Times are epoch milliseconds on the store's clock. */
 export interface AttemptRecord {
+  /** The number of the attempt, from 1. */
   readonly attempt: number
+  /** How the attempt ended, or `running`. */
   readonly outcome: AttemptOutcome
+  /** The worker that ran the attempt. */
   readonly workerId: string
+  /** The epoch of the attempt's lease. It increases with every claim of the job. */
   readonly leaseEpoch: number
+  /** When the job was claimed for this attempt. */
   readonly startedAt: number
+  /** When the attempt ended, or null while it is running. */
   readonly finishedAt: number | null
+  /** How long the handler ran, or null if that is unknown. */
   readonly durationMs: number | null
+  /** The error of the attempt, or null if it did not fail. */
   readonly failure: Failure | null
   /** The number of attempts that were pruned from the history between the previous record and this one. */
   readonly omittedBefore?: number
@@ -134,10 +149,15 @@ export interface AttemptRecord {
  * fraction of the delay.
  */
 export interface RetryPolicy {
+  /** How the backoff changes from one attempt to the next. */
   readonly kind: 'exponential' | 'fixed' | 'immediate' | 'none'
+  /** The maximum number of attempts, including the first. */
   readonly attempts: number
+  /** The delay before the first retry. */
   readonly baseMs: number
+  /** The longest delay. */
   readonly capMs: number
+  /** The fraction by which each delay varies at random, in both directions. */
   readonly jitter: number
 }
 
@@ -230,26 +250,45 @@ export type ParentPolicy = 'cancel' | 'run' | 'wait'
 
 /** A stored job. Times are epoch milliseconds on the store's clock. */
 export interface JobRecord extends LaneAlias {
+  /** The id of the job. */
   readonly id: JobId
+  /** The job type, which selects the handler. */
   readonly type: string
+  /** The queue of the job. */
   readonly queue: string
+  /** The current state. */
   readonly state: JobState
+  /** Jobs with a higher priority are claimed first. */
   readonly priority: number
+  /** When the job was enqueued. */
   readonly createdAt: number
+  /** When the job last changed state or was edited. */
   readonly updatedAt: number
+  /** The earliest time at which the job may run. A retry or a suspension moves it. */
   readonly runAt: number
+  /** The time after which an unfinished job is dead-lettered, or null if there is no deadline. */
   readonly deadlineAt: number | null
+  /** The time limit of each attempt in milliseconds, or null if the job sets none. */
   readonly timeoutMs: number | null
   /** The number of attempts used so far, including one that is running. */
   readonly attempts: number
+  /** The maximum number of attempts, including the first. */
   readonly maxAttempts: number
+  /** The number of consecutive attempts that crashed or whose worker died. */
   readonly crashes: number
+  /** The number of consecutive crashes that dead-letters the job. */
   readonly maxCrashes: number
+  /** The retry policy. Null until the first failure, unless the job was enqueued with one. */
   readonly retry: RetryPolicy | null
+  /** The idempotency key that the job was enqueued with, or null. */
   readonly idempotencyKey: string | null
+  /** The key that groups the job for per-key limits and fairness, or null. */
   readonly concurrencyKey: string | null
+  /** The metadata that the job was enqueued with, or null. */
   readonly metadata: Readonly<Record<string, unknown>> | null
+  /** The trace id of the job, or null. */
   readonly traceId: string | null
+  /** The job that this job replays, or null if it is not a replay. */
   readonly replayOf: JobId | null
   /** The key of a job that was enqueued with `unique` or `debounce`. `throttle` means `unique` with `for`. */
   readonly deduplication?: { readonly kind: Deduplication['kind']; readonly key: string }
@@ -263,20 +302,29 @@ export interface JobRecord extends LaneAlias {
   readonly partition: number | null
   /** The worker that holds the lease, or that held it last. */
   readonly workerId: string | null
+  /** The epoch of the latest lease, which increases with every claim. Null if the job was never claimed. */
   readonly leaseEpoch: number | null
+  /** When the lease expires unless it is renewed. Null if the job is not running. */
   readonly leaseExpiresAt: number | null
+  /** When the latest attempt started, or null if the job was never claimed. */
   readonly startedAt: number | null
+  /** When the job reached a terminal state, or null if it is unfinished. */
   readonly finishedAt: number | null
+  /** True if cancellation was requested while the job was running. */
   readonly cancelRequested: boolean
+  /** The most recent failure, or null if there was none. */
   readonly lastFailure: Failure | null
   /** The reason code if the job was dead-lettered. */
   readonly dlqCode: string | null
+  /** The progress that the handler last reported. */
   readonly progress: unknown
 }
 
 /** A job with its decoded input, and its output if it has completed and the output is still retained. */
 export interface JobDetail extends JobRecord {
+  /** The input that the job was enqueued with. */
   readonly input: unknown
+  /** The value that the handler returned. Check `hasOutput` first. */
   readonly output: unknown
   /** False if the job has not completed or its output was not retained. */
   readonly hasOutput: boolean
@@ -288,7 +336,9 @@ export interface JobDetail extends JobRecord {
 
 /** A parent or child of a job. `state` is null if that job no longer exists. */
 export interface JobRelative {
+  /** The id of the parent or child. */
   readonly id: JobId
+  /** Its state, or null if it no longer exists. */
   readonly state: JobState | null
 }
 

@@ -16,16 +16,16 @@ export const withLane = <T extends { readonly queue: string }>(value: T): T & La
 /** A record as it is stored: with the key `lane` in place of `queue`. */
 export type StoredWithLane<T> = Omit<T, 'queue'> & LaneAlias
 
-export const toStored = <T extends { readonly queue: string }>({ queue, ...rest }: T): StoredWithLane<T> => ({
-  ...rest,
+export const toStored = <T extends { readonly queue: string }>({ queue, ...otherFields }: T): StoredWithLane<T> => ({
+  ...otherFields,
   lane: queue,
 })
 
 export const fromStored = <T extends LaneAlias>({
   lane,
-  ...rest
+  ...otherFields
 }: T): Omit<T, 'lane'> & { readonly queue: string } => ({
-  ...rest,
+  ...otherFields,
   queue: lane,
 })
 
@@ -34,7 +34,7 @@ const OLD_NAMES: ReadonlyMap<string, string> = new Map([
   ['queues', 'lanes'],
   ['moreQueues', 'moreLanes'],
 ])
-const NEW_NAMES: ReadonlyMap<string, string> = new Map([...OLD_NAMES].map(([name, old]) => [old, name]))
+const NEW_NAMES: ReadonlyMap<string, string> = new Map([...OLD_NAMES].map(([name, oldName]) => [oldName, name]))
 
 /** The current name of an option, command, flag, route or query parameter. */
 export const currentName = (name: string): string => NEW_NAMES.get(name) ?? name
@@ -46,10 +46,10 @@ export const withAlias = (name: string): readonly string[] => [name, OLD_NAMES.g
 export function withCurrentNames<T>(options: T): T {
   if (typeof options !== 'object' || options === null) return options
   let renamed = options as Readonly<Record<string, unknown>>
-  for (const [old, name] of NEW_NAMES) {
-    if (!(old in renamed)) continue
-    const { [old]: value, ...rest } = renamed
-    renamed = { ...rest, [name]: rest[name] ?? value }
+  for (const [oldName, name] of NEW_NAMES) {
+    if (!(oldName in renamed)) continue
+    const { [oldName]: value, ...otherFields } = renamed
+    renamed = { ...otherFields, [name]: otherFields[name] ?? value }
   }
   return renamed as T
 }

@@ -5,6 +5,10 @@
  */
 import type { JobState } from './job.ts'
 
+/**
+ * The events that change a job's state. `hold` blocks a new job on its parents, `due` makes a delayed job ready, `wait`
+ * suspends a running job, `expire` requeues a job whose lease expired, and `die` dead-letters a job.
+ */
 export type JobEvent =
   | { readonly type: 'hold' }
   | { readonly type: 'schedule' }
@@ -30,8 +34,11 @@ export interface JobStateNode
     | ('config' | 'path' | 'states' | 'history' | 'entry' | 'exit' | 'machine' | 'order' | 'tags')
     | ('definition' | 'invoke' | 'on' | 'after' | 'initial' | 'events' | 'ownEvents')
   > {
+  /** The name of the state. */
   readonly key: MachineState
+  /** The XState id of the node, such as `job.queued`. */
   readonly id: string
+  /** `final` for a terminal state, otherwise `atomic`. */
   readonly type: 'atomic' | 'final'
   /** The outgoing transitions, keyed by event name. */
   readonly transitions: Map<string, JobTransition[]>
@@ -60,7 +67,9 @@ export interface JobMachine
     | ('config' | 'schemas' | 'implementations' | 'options' | 'root' | 'events' | 'definition' | 'provide')
     | ('microstep' | 'getTransitionData' | 'getStateNodeById' | 'toJSON' | 'start')
   > {
+  /** The id of the machine, which is `job`. */
   readonly id: string
+  /** The state nodes, keyed by state name. */
   readonly states: Readonly<Record<MachineState, JobStateNode>>
   resolveState(config: { readonly value: string | object }): JobSnapshot
   transition(snapshot: JobSnapshot, event: JobEvent, scope: object): JobSnapshot

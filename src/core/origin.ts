@@ -28,15 +28,15 @@ export interface JobOrigin {
 
 type Metadata = Readonly<Record<string, unknown>>
 
-const KEY = '$holdfast'
+const ORIGIN_KEY = '$holdfast'
 
 export const withOrigin = (metadata: Metadata | null, origin: JobOrigin): Metadata => ({
   ...metadata,
-  [KEY]: { ...originOf(metadata), ...origin },
+  [ORIGIN_KEY]: { ...originOf(metadata), ...origin },
 })
 
 export const originOf = (metadata: Metadata | null): JobOrigin | null =>
-  metadata !== null && Object.hasOwn(metadata, KEY) ? (metadata[KEY] as JobOrigin) : null
+  metadata !== null && Object.hasOwn(metadata, ORIGIN_KEY) ? (metadata[ORIGIN_KEY] as JobOrigin) : null
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {
@@ -46,12 +46,12 @@ export function replayMetadata(metadata: Metadata | null, replayedAt: number): M
 
 /** Returns the user's metadata without the reserved key. */
 export function ownMetadata(metadata: Metadata | null): Metadata | null {
-  if (metadata === null || !Object.hasOwn(metadata, KEY)) return metadata
-  const { [KEY]: _origin, ...own } = metadata
-  return Object.keys(own).length === 0 ? null : own
+  if (metadata === null || !Object.hasOwn(metadata, ORIGIN_KEY)) return metadata
+  const { [ORIGIN_KEY]: _origin, ...userMetadata } = metadata
+  return Object.keys(userMetadata).length === 0 ? null : userMetadata
 }
 
 export function refuseOrigin(metadata: Metadata): void {
-  if (Object.hasOwn(metadata, KEY))
-    throw invalidArgument('metadata', `the key ${KEY} is reserved by Holdfast; use another key`)
+  if (Object.hasOwn(metadata, ORIGIN_KEY))
+    throw invalidArgument('metadata', `the key ${ORIGIN_KEY} is reserved by Holdfast; use another key`)
 }

@@ -34,8 +34,7 @@ function createSystemRandom(): Random {
     return pool.subarray(used - count, used)
   }
   const next = (): number => {
-    const [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0] = bytes(6)
-    return (((((a * 256 + b) * 256 + c) * 256 + d) * 256 + e) * 256 + f) / 2 ** 48
+    return bytes(6).reduce((value, byte) => value * 256 + byte, 0) / 2 ** 48
   }
   return { next, bytes }
 }
@@ -57,16 +56,21 @@ export function ulidOf(timeMs: number, hash: Uint8Array): string {
   const text = Buffer.alloc(TIME_CHARS + RANDOM_CHARS)
   writeTime(text, timeMs)
   for (let index = 0; index < RANDOM_CHARS; index += 1) {
+    // Each character takes the next five bits, which may span two bytes.
     const bit = index * 5
-    const pair = ((hash[bit >> 3] ?? 0) << 8) | (hash[(bit >> 3) + 1] ?? 0)
-    text[TIME_CHARS + index] = CROCKFORD[(pair >> (11 - (bit & 7))) & 31] ?? 0
+    const twoBytes = ((hash[bit >> 3] ?? 0) << 8) | (hash[(bit >> 3) + 1] ?? 0)
+    text[TIME_CHARS + index] = CROCKFORD[(twoBytes >> (11 - (bit & 7))) & 31] ?? 0
   }
   return text.toString('latin1')
 }
 
 function writeTime(text: Uint8Array, timeMs: number): void {
-  for (let index = TIME_CHARS - 1, rest = Math.max(0, timeMs); index >= 0; index -= 1, rest = Math.floor(rest / 32)) {
-    text[index] = CROCKFORD[rest % 32] ?? 0
+  for (
+    let index = TIME_CHARS - 1, remainingMs = Math.max(0, timeMs);
+    index >= 0;
+    index -= 1, remainingMs = Math.floor(remainingMs / 32)
+  ) {
+    text[index] = CROCKFORD[remainingMs % 32] ?? 0
   }
 }
 

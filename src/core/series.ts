@@ -23,12 +23,9 @@ export type SeriesSpan = keyof typeof OFFSETS
 
 export type SeriesNumbers = readonly number[]
 
-/** Adds `more` to `sum` in place. */
-export function addNumbers(sum: number[], more: SeriesNumbers): void {
-  more.forEach((number, index) => {
-    while (sum.length <= index) sum.push(0)
-    sum[index] = (sum[index] ?? 0) + number
-  })
+/** Adds `numbers` to `sum` in place. */
+export function addNumbers(sum: number[], numbers: SeriesNumbers): void {
+  for (const [index, amount] of numbers.entries()) addAt(sum, index, amount)
 }
 
 /** Counts one finished attempt. A null duration is unknown and is not counted. */
@@ -36,21 +33,21 @@ export function countAttempt(
   sum: number[],
   { outcome, runMs, waitMs }: { outcome: SeriesOutcome; runMs: number | null; waitMs: number | null },
 ): void {
-  addOne(sum, SERIES_OUTCOMES.indexOf(outcome))
-  if (runMs !== null) addOne(sum, OFFSETS.run + bucketOf(runMs))
-  if (waitMs !== null) addOne(sum, OFFSETS.wait + bucketOf(waitMs))
+  addAt(sum, SERIES_OUTCOMES.indexOf(outcome))
+  if (runMs !== null) addAt(sum, OFFSETS.run + bucketOf(runMs))
+  if (waitMs !== null) addAt(sum, OFFSETS.wait + bucketOf(waitMs))
 }
 
-function addOne(sum: number[], index: number): void {
+function addAt(sum: number[], index: number, amount = 1): void {
   while (sum.length <= index) sum.push(0)
-  sum[index] = (sum[index] ?? 0) + 1
+  sum[index] = (sum[index] ?? 0) + amount
 }
 
 /** Uses a plain loop because it runs for every finished job. */
 function bucketOf(ms: number): number {
   let index = 0
-  for (const end of BUCKET_BOUNDS_MS) {
-    if (ms <= end) return index
+  for (const upperBoundMs of BUCKET_BOUNDS_MS) {
+    if (ms <= upperBoundMs) return index
     index += 1
   }
   return index
@@ -74,14 +71,14 @@ export function quantileIn(numbers: SeriesNumbers, span: SeriesSpan, share: numb
   const counts = Array.from({ length: BUCKET_COUNT }, (_, index) => numbers[OFFSETS[span] + index] ?? 0)
   const total = counts.reduce((sum, count) => sum + count, 0)
   if (total === 0) return null
-  let before = 0
+  let countBelow = 0
   for (const [index, count] of counts.entries()) {
-    if (count > 0 && before + count >= share * total) {
+    if (count > 0 && countBelow + count >= share * total) {
       const low = BUCKET_BOUNDS_MS[index - 1] ?? 0
       const high = BUCKET_BOUNDS_MS[index] ?? low * 2
-      return low + (high - low) * Math.min(1, Math.max(0, (share * total - before) / count))
+      return low + (high - low) * Math.min(1, Math.max(0, (share * total - countBelow) / count))
     }
-    before += count
+    countBelow += count
   }
   return null
 }

@@ -1,7 +1,7 @@
 /** The errors that a handler throws to run its job again later, without failing and without using an attempt. */
 import { types } from 'node:util'
 import { systemClock } from './clock.ts'
-import { invalidArgument } from './errors.ts'
+import { causeOf, invalidArgument } from './errors.ts'
 import type { SnoozeScope } from './job.ts'
 import { show } from './options/config.ts'
 import { parseDuration } from './time/duration.ts'
@@ -16,9 +16,6 @@ function validDelay(delay: number | string | Date | null | undefined): number | 
   return retryDelay(value, systemClock) === undefined ? null : value
 }
 
-const causeOf = ({ cause }: { readonly cause?: unknown }): ErrorOptions | undefined =>
-  cause === undefined ? undefined : { cause }
-
 /**
  * Throw this from a handler to run the job again after `delay`, which is a duration or a Date. The job does not fail
  * and uses no attempt. Its deadline still applies. An invalid delay throws `INVALID_DURATION`.
@@ -30,10 +27,10 @@ export class Snooze extends Error {
   readonly snoozeScope: SnoozeScope = 'job'
 
   constructor(delay: number | string | Date, options: { readonly message?: string; readonly cause?: unknown } = {}) {
-    const valid = validDelay(delay) ?? parseDuration(delay, 'delay')
-    super(options.message ?? `snoozed: ${valid}`, causeOf(options))
+    const parsedDelay = validDelay(delay) ?? parseDuration(delay, 'delay')
+    super(options.message ?? `snoozed: ${parsedDelay}`, causeOf(options))
     this.name = 'Snooze'
-    this.delay = valid
+    this.delay = parsedDelay
   }
 }
 

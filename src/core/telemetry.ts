@@ -79,33 +79,42 @@ const WARNING_EVERY_MS = 1_000
  * suppressed.
  */
 export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn {
-  const lastOf = new Map<unknown, { readonly at: number; leftOut: number }>()
+  const lastWarnings = new Map<unknown, { readonly at: number; suppressed: number }>()
   return (fields, message) => {
     if (fields.code === undefined) {
       warn(fields, message)
       return
     }
     const now = clock.monotonic()
-    const last = lastOf.get(fields.code)
+    const last = lastWarnings.get(fields.code)
     if (last !== undefined && now - last.at < WARNING_EVERY_MS) {
-      last.leftOut += 1
+      last.suppressed += 1
       return
     }
-    lastOf.set(fields.code, { at: now, leftOut: 0 })
-    warn(last === undefined || last.leftOut === 0 ? fields : { ...fields, left_out: last.leftOut }, message)
+    lastWarnings.set(fields.code, { at: now, suppressed: 0 })
+    warn(last === undefined || last.suppressed === 0 ? fields : { ...fields, left_out: last.suppressed }, message)
   }
 }
 
 /** The fields of a job's log line and of worker events. */
 export interface JobEventFields extends LaneAlias {
+  /** The id of the job. */
   readonly jobId: string
+  /** The job type. */
   readonly type: string
+  /** The queue of the job. */
   readonly queue: string
+  /** The number of the attempt, from 1. */
   readonly attempt: number
+  /** The worker that ran the attempt. */
   readonly workerId: string
+  /** How long the attempt ran, in milliseconds. */
   readonly durationMs: number
+  /** The state of the job after the attempt. */
   readonly state: JobState
+  /** The trace id of the job, or null. */
   readonly traceId: string | null
+  /** The error of the attempt, or null if it did not fail. */
   readonly failure: Failure | null
   /** Milliseconds until the next attempt, or null if the job will not be retried. */
   readonly retryInMs: number | null
@@ -115,8 +124,8 @@ export interface JobEventFields extends LaneAlias {
 
 /** Logs a finished attempt: failures at warn level, everything else at debug level. */
 export function logAttempt(logger: Logger, fields: JobEventFields): void {
-  const isBad = fields.failure !== null && fields.state !== 'cancelled'
-  if (!logger.isLevelEnabled(isBad ? 'warn' : 'debug')) return
+  const hasFailed = fields.failure !== null && fields.state !== 'cancelled'
+  if (!logger.isLevelEnabled(hasFailed ? 'warn' : 'debug')) return
   const line = {
     job_id: fields.jobId,
     type: fields.type,
@@ -132,7 +141,7 @@ export function logAttempt(logger: Logger, fields: JobEventFields): void {
     dlq_code: fields.dlqCode,
     trace_id: fields.traceId,
   }
-  if (isBad) logger.warn(line, 'attempt failed')
+  if (hasFailed) logger.warn(line, 'attempt failed')
   else logger.debug(line, 'attempt ended')
 }
 

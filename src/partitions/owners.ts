@@ -22,7 +22,7 @@ function sharesOf({ id, concurrency }: Member): readonly string[] {
 /** The owners of the partitions of one topic. They are cached, so that a membership change needs little hashing. */
 export class PartitionOwners {
   private shares: ReadonlySet<string> = new Set()
-  private readonly best: (string | null)[] = []
+  private readonly winningShares: (string | null)[] = []
 
   constructor(
     private readonly topic: string,
@@ -34,15 +34,18 @@ export class PartitionOwners {
     const shares = new Set(members.flatMap(sharesOf))
     const added = [...shares].filter((share) => !this.shares.has(share))
     for (let partition = 0; partition < count; partition += 1) {
-      const before = this.best[partition]
+      const previousOwner = this.winningShares[partition]
       // The previous owner already outranked the existing shares, so it only competes with the new ones.
-      const isStillMember = before !== undefined && before !== null && shares.has(before)
+      const isStillMember = previousOwner !== undefined && previousOwner !== null && shares.has(previousOwner)
       if (isStillMember && added.length === 0) continue
-      this.best[partition] = this.choose(`${this.topic}/${partition}`, isStillMember ? [before, ...added] : [...shares])
+      this.winningShares[partition] = this.choose(
+        `${this.topic}/${partition}`,
+        isStillMember ? [previousOwner, ...added] : [...shares],
+      )
     }
     // Drop the cached owners beyond `count`: they were not compared with the current members.
-    this.best.length = count
+    this.winningShares.length = count
     this.shares = shares
-    return this.best.map((share) => (share === null ? null : share.slice(0, share.lastIndexOf('#'))))
+    return this.winningShares.map((share) => (share === null ? null : share.slice(0, share.lastIndexOf('#'))))
   }
 }

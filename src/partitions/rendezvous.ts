@@ -21,7 +21,7 @@ async function load(): Promise<Choose> {
   process.noDeprecation = true
   try {
     const { default: select } = await import('rendezvous-hash')
-    const choose = inOrder((key, names) => {
+    const choose = withSortedNames((key, names) => {
       const shards: Record<string, string> = Object.create(null)
       for (const name of names) shards[name] = name
       // The package returns undefined if every rank is 0.
@@ -37,12 +37,12 @@ async function load(): Promise<Choose> {
 }
 
 /** Sorts the names so that ties are broken consistently: the first name wins. */
-const inOrder =
+const withSortedNames =
   (choose: Choose): Choose =>
   (key, names) =>
     choose(key, [...names].sort())
 
-export const chooseBySha256: Choose = inOrder((key, names) => {
+export const chooseBySha256: Choose = withSortedNames((key, names) => {
   let best: string | null = null
   let bestRank = -1
   for (const name of names) {

@@ -97,19 +97,20 @@ const WEEKDAY_NUMBER = /(?<![#/\d])\d+/g
 
 /** Quartz requires `?` in the day of month when a day of week is given, and numbers the weekdays from 1 to 7. */
 function hasQuartzWeekday(fields: readonly string[]): boolean {
+  // With seconds first, field 3 is the day of month and field 5 is the day of week.
   if (fields.length < 6 || fields[3] !== '?' || fields[5] === '1-7') return false
   const numbers = fields[5]?.match(WEEKDAY_NUMBER) ?? []
   return numbers.length > 0 && numbers.every((number) => Number(number) >= 1 && Number(number) <= 7)
 }
 
-const withNames = (weekdays: string, sunday: 0 | 1): string =>
+const withDayNames = (weekdays: string, sunday: 0 | 1): string =>
   weekdays.replace(WEEKDAY_NUMBER, (number) => WEEKDAYS[(Number(number) - sunday) % 7] ?? number)
 
 function weekdayAdvice(fields: readonly string[]): string {
   const weekdays = fields[5] ?? ''
   return (
-    `the day of week '${weekdays}' means ${withNames(weekdays, 0)} in Holdfast (Sunday is 0) ` +
-    `and ${withNames(weekdays, 1)} in Quartz (Sunday is 1). Write the day names instead of numbers`
+    `the day of week '${weekdays}' means ${withDayNames(weekdays, 0)} in Holdfast (Sunday is 0) ` +
+    `and ${withDayNames(weekdays, 1)} in Quartz (Sunday is 1). Write the day names instead of numbers`
   )
 }
 
@@ -119,7 +120,7 @@ function rejectEventBridge(text: string): void {
   const fields = fieldsOf(wrapped ?? text)
   const [minute, hour, day, month, weekday = '', year = ''] = fields
   if (fields.length !== 6 || (day !== '?' && weekday !== '?') || month === '?' || year === '?') return
-  const standard = [minute, hour, day, month, withNames(weekday, 1)].join(' ').replaceAll('?', '*')
+  const standard = [minute, hour, day, month, withDayNames(weekday, 1)].join(' ').replaceAll('?', '*')
   throw ambiguous(
     text,
     'it has the form of AWS EventBridge (minute first, year last), but Holdfast reads six fields with seconds first. ' +
@@ -129,7 +130,7 @@ function rejectEventBridge(text: string): void {
 }
 
 /** Returns NaN if the text is neither a number nor a name of this field. */
-function numberOf(text: string, { min, names = [] }: Field): number {
+function parseFieldValue(text: string, { min, names = [] }: Field): number {
   const index = names.indexOf(text.toUpperCase())
   return index === -1 ? Number(/^\d+$/.exec(text)?.[0]) : min + index
 }
@@ -138,18 +139,18 @@ function numberOf(text: string, { min, names = [] }: Field): number {
 function normalizeItem(item: string, field: Field, text: string): string {
   const [, first = '', last, step] = /^(\w+)(?:-(\w+))?(?:\/(\d+))?$/.exec(item) ?? []
   const { min, max } = field
-  const start = numberOf(first, field)
+  const start = parseFieldValue(first, field)
   if (!(start >= min && start <= (field === WEEKDAY ? 7 : max))) return item
-  if (last === undefined) return step === undefined ? item : openRange(start, Number(step), field, text)
+  if (last === undefined) return step === undefined ? item : rewriteStartWithStep(start, Number(step), field, text)
   // The parser reads SUN at the end of a range as 7.
-  const end = field === WEEKDAY && last.toUpperCase() === 'SUN' ? 7 : numberOf(last, field)
+  const end = field === WEEKDAY && last.toUpperCase() === 'SUN' ? 7 : parseFieldValue(last, field)
   if (field.wraps !== true || !(end >= min && end < start)) return item
   if (step !== undefined)
     throw ambiguous(text, `schedulers disagree on a step in a range that wraps around ('${item}'). List the values`)
   return start > max ? `${min}-${end}` : `${start}-${max},${min}-${end}`
 }
 
-function openRange(start: number, step: number, field: Field, text: string): string {
+function rewriteStartWithStep(start: number, step: number, field: Field, text: string): string {
   if (field === WEEKDAY && start > 0 && (7 - start) % step === 0)
     throw ambiguous(
       text,
@@ -167,9 +168,9 @@ function parsePattern(normalized: string, text: string): CronPattern {
   } catch (cause) {
     const { message, field, value } = cause as Error & { readonly field?: string; readonly value?: string }
     const problem = message.replace(/^\w+: (Syntax error, )?/, '').replace(/^configuration entry \d+ \(.*\)/, 'it')
-    const place = field === undefined ? '' : `in the ${PARSER_FIELDS[field] ?? field} field (${show(value)}): `
+    const location = field === undefined ? '' : `in the ${PARSER_FIELDS[field] ?? field} field (${show(value)}): `
     const advice = problem.startsWith('steps cannot') ? '. For a longer interval, use the every option' : ''
-    throw invalid(text, `${place}${problem}${advice}`)
+    throw invalid(text, `${location}${problem}${advice}`)
   }
 }
 

@@ -13,23 +13,23 @@ export interface CronRule {
 }
 
 /** An expression with this many fields ends with a year. */
-const WITH_YEAR = 7
+const FIELDS_WITH_YEAR = 7
 /** Every possible date occurs in this range, because a leap day falls on each weekday once in 28 years. */
 const YEARS = { first: 2_000, last: 2_030 }
 
 /** Returns the expression as it is stored. Throws INVALID_ARGUMENT, also when no date ever matches. */
 export function parseCron(value: unknown): string {
   const text = normalizeCron(value)
-  if (!ticksEver(text)) throw invalidArgument('cron', `no date ever matches ${show(text)}`)
+  if (!matchesAnyDate(text)) throw invalidArgument('cron', `no date ever matches ${show(text)}`)
   return text
 }
 
-function ticksEver(text: string): boolean {
+function matchesAnyDate(text: string): boolean {
   if (text.startsWith('@')) return true
-  const count = text.split(' ').length
+  const fieldCount = text.split(' ').length
   // Limit the years: an unbounded search that finds nothing takes 100 ms (measured 2026-12-22).
-  const bounded = `${count === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
-  const cron = new Cron(count === WITH_YEAR ? text : bounded, { utcOffset: 0 })
+  const bounded = `${fieldCount === 5 ? '0 ' : ''}${text} ${YEARS.first}-${YEARS.last}`
+  const cron = new Cron(fieldCount === FIELDS_WITH_YEAR ? text : bounded, { utcOffset: 0 })
   return cron.nextRun(new Date(Date.UTC(YEARS.first - 1, 11, 31))) !== null
 }
 
@@ -75,10 +75,10 @@ export function cronBetween(
   [first, last]: readonly [number, number],
   max: number,
 ): number {
-  const counter = new Cron(cron, { utcOffset: offsetAt(last, timeZone) })
+  const fixedOffsetCron = new Cron(cron, { utcOffset: offsetAt(last, timeZone) })
   let at = first
   for (let count = 0; count < max; count += 1) {
-    at = counter.nextRun(new Date(at))?.getTime() ?? last
+    at = fixedOffsetCron.nextRun(new Date(at))?.getTime() ?? last
     if (at >= last) return count
   }
   return max

@@ -79,8 +79,8 @@ export function checkNames(options: unknown, enqueueOptions: Iterable<string>): 
     )
   for (const name of UNSUPPORTED_OPTIONS)
     if (name in options) throw invalidArgument(name, 'not allowed on a schedule; use startAt to delay the first job')
-  const known = [...TIMING_OPTIONS, ...enqueueOptions].filter((name) => !UNSUPPORTED_OPTIONS.includes(name))
-  refuseUnknown(options, new Set(known), 'options')
+  const allowed = [...TIMING_OPTIONS, ...enqueueOptions].filter((name) => !UNSUPPORTED_OPTIONS.includes(name))
+  refuseUnknown(options, new Set(allowed), 'options')
 }
 
 /** Returns the options that apply to each enqueued job. */
@@ -112,21 +112,21 @@ export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: 
 export function parseBehaviour(options: ScheduleOptions, timing: Timing): Omit<Plan, 'job' | keyof Timing> {
   const { overlap = 'allow', catchUp = 'last', jitter } = options
   return {
-    overlap: oneOf(OVERLAPS, overlap, 'overlap'),
-    catchUp: oneOf(CATCH_UPS, catchUp, 'catchUp'),
+    overlap: parseChoice(OVERLAPS, overlap, 'overlap'),
+    catchUp: parseChoice(CATCH_UPS, catchUp, 'catchUp'),
     jitterMs: jitter === undefined ? 0 : parseDuration(jitter, 'jitter'),
     deadlineMs: options.deadline === undefined ? null : parseDeadline(options.deadline, timing),
   }
 }
 
-function oneOf<T extends string>(known: readonly T[], value: unknown, field: string): T {
-  const found = known.find((each) => each === value)
-  if (found === undefined) throw invalidArgument(field, `expected one of ${known.join(', ')}; got ${show(value)}`)
-  return found
+function parseChoice<T extends string>(allowed: readonly T[], value: unknown, field: string): T {
+  const choice = allowed.find((each) => each === value)
+  if (choice === undefined) throw invalidArgument(field, `expected one of ${allowed.join(', ')}; got ${show(value)}`)
+  return choice
 }
 
 function parseDeadline(value: NonNullable<ScheduleOptions['deadline']>, timing: Timing): number {
-  const deadlineMs = durationOf(value)
+  const deadlineMs = tryParseDuration(value)
   if (deadlineMs !== null) return deadlineMs
   const at = parseInstant(value, 'deadline')
   const first = timing.startAt === null ? null : tickAfter(timing, timing.startAt - 1)
@@ -140,7 +140,7 @@ function parseDeadline(value: NonNullable<ScheduleOptions['deadline']>, timing: 
 }
 
 /** Returns null if the value is not a duration. It may then be an instant. */
-function durationOf(value: unknown): number | null {
+function tryParseDuration(value: unknown): number | null {
   if (typeof value === 'number' && value >= INSTANT_MIN) return null
   try {
     return parseDuration(value, 'deadline')

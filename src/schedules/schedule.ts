@@ -69,15 +69,20 @@ export const INITIAL_PROGRESS: Progress = {
 }
 
 /** The format version. Increment it when an older release would misread the stored schedule. */
-const FORM = 1
+const FORMAT_VERSION = 1
 /** The recheck interval for a blocked tick. The process that finishes the blocking job also rechecks immediately. */
 const BLOCKED_RECHECK_MS = 5_000
 
 /** `now` is the time on the store's clock. */
 export function toRecord({ plan, progress }: Schedule, revision: string, now: number): ScheduleRecord {
   const { nextAt, isPaused, isHeld } = progress
-  const checkAt = isPaused || nextAt === null ? null : isHeld ? now + BLOCKED_RECHECK_MS : nextAt
-  return { revision, checkAt, body: encode({ form: FORM, plan: { ...plan, job: toStored(plan.job) }, progress }) }
+  const dueAt = isHeld ? now + BLOCKED_RECHECK_MS : nextAt
+  const checkAt = isPaused || nextAt === null ? null : dueAt
+  return {
+    revision,
+    checkAt,
+    body: encode({ form: FORMAT_VERSION, plan: { ...plan, job: toStored(plan.job) }, progress }),
+  }
 }
 
 /** No size limit applies here, because the input was checked when the schedule was registered. */
@@ -86,10 +91,10 @@ const encode = (value: unknown): ScheduleRecord['body'] => encodeValue(value, 's
 /** Decodes a stored schedule. Throws UNSUPPORTED if a newer release wrote it in another format. */
 export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): Schedule {
   const { form, plan, progress } = decodeValue(body) as StoredBody
-  if (form === FORM) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
+  if (form === FORMAT_VERSION) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
   throw new HoldfastError('UNSUPPORTED', `schedule ${id} was created by a later release; upgrade Holdfast to run it`)
 }
 
 /** Compares two values as they would be stored, by encoding and decoding both. */
-export const isSamePart = (one: unknown, other: unknown): boolean =>
-  isDeepStrictEqual(decodeValue(encode(one)), decodeValue(encode(other)))
+export const isSamePart = (left: unknown, right: unknown): boolean =>
+  isDeepStrictEqual(decodeValue(encode(left)), decodeValue(encode(right)))

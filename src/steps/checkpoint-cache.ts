@@ -40,11 +40,11 @@ export class CheckpointCache {
   /** The jobs that steps have enqueued, by key. */
   readonly receipts = new Map<string, JobId>()
   readonly #payloadBytesMax: number
-  readonly #known = new Map<string, Known>()
-  readonly #used = new Set<string>()
+  readonly #checkpointsByName = new Map<string, Known>()
+  readonly #usedNames = new Set<string>()
   /** The number of stored results that this run has not requested yet. */
-  #unread = 0
-  #last = 0
+  #unreadResults = 0
+  #lastNumber = 0
   #bytes = 0
   /** Bookkeeping does not count against the limits of the handler. */
   readonly #bookkeeping = { records: 0, bytes: 0 }
@@ -55,7 +55,7 @@ export class CheckpointCache {
 
   /** The highest checkpoint number assigned so far. */
   get last(): number {
-    return this.#last
+    return this.#lastNumber
   }
 
   get bytes(): number {
@@ -64,7 +64,7 @@ export class CheckpointCache {
 
   /** True while there are stored results that the handler may still request. */
   get isReplaying(): boolean {
-    return this.#unread > 0
+    return this.#unreadResults > 0
   }
 
   /** Adds stored checkpoints, which must be in ascending order. */
@@ -73,26 +73,26 @@ export class CheckpointCache {
       // A poll for signals may return checkpoints that this run has written itself, after it has assigned later
       // numbers.
       // @guard step-numbers-never-decrease
-      if (step.number <= this.#last) continue
+      if (step.number <= this.#lastNumber) continue
       const head = headOf(step)
       // @guard step-numbers-continue-after-resume
-      this.#last = step.number
+      this.#lastNumber = step.number
       if (isReceipts(head)) {
         for (const [key, id] of decodeValue(step.value) as [string, JobId][]) this.receipts.set(key, id)
         this.#countBookkeeping(step.value)
         continue
       }
       const { name, kind, outcome } = head
-      const known = this.#known.get(name)
-      if (known !== undefined && head.lost !== undefined) {
-        this.#known.set(name, { ...known, isLost: head.lost })
+      const stored = this.#checkpointsByName.get(name)
+      if (stored !== undefined && head.lost !== undefined) {
+        this.#checkpointsByName.set(name, { ...stored, isLost: head.lost })
         this.#countBookkeeping(step.value)
         continue
       }
       const isOpen = outcome === 'open'
-      const begin = isOpen ? { step, head } : (known?.begin ?? null)
-      this.#known.set(name, { kind, begin, end: isOpen ? null : { step, head } })
-      if (!isOpen) this.#unread += 1
+      const begin = isOpen ? { step, head } : (stored?.begin ?? null)
+      this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head } })
+      if (!isOpen) this.#unreadResults += 1
       this.#bytes += sizeOf(step.value)
     }
   }
@@ -103,18 +103,18 @@ export class CheckpointCache {
    */
   use(name: string, kind: StepKind): Known | null {
     // @guard step-rejects-duplicate-name
-    if (this.#used.has(name)) throw nameTaken(name)
-    const known = this.#known.get(name) ?? null
-    if (known !== null && known.kind !== kind) throw otherKind(name, known.kind, kind)
-    if (known?.end == null && this.#records >= RECORDS_MAX) throw tooMany(name)
-    this.#used.add(name)
-    if (known !== null && known.end !== null) this.#unread -= 1
-    return known
+    if (this.#usedNames.has(name)) throw nameTaken(name)
+    const stored = this.#checkpointsByName.get(name) ?? null
+    if (stored !== null && stored.kind !== kind) throw otherKind(name, stored.kind, kind)
+    if (stored?.end == null && this.#records >= RECORDS_MAX) throw tooManyError(name)
+    this.#usedNames.add(name)
+    if (stored !== null && stored.end !== null) this.#unreadResults -= 1
+    return stored
   }
 
   /** Makes a name available again after its call has failed without storing a checkpoint. */
   free(name: string): void {
-    this.#used.delete(name)
+    this.#usedNames.delete(name)
   }
 
   /** Creates the next checkpoint. Throws BAD_STEP if the job would exceed the limit on their number or total size. */
@@ -131,9 +131,9 @@ export class CheckpointCache {
    */
   writeBookkeeping(head: StepHead, value: Payload): Checkpoint | null {
     if (this.bookkeepingFullness >= 1 || this.#records > RECORDS_MAX) return null
-    this.#last += 1
+    this.#lastNumber += 1
     this.#countBookkeeping(value)
-    return { number: this.#last, head: headText(head), value }
+    return { number: this.#lastNumber, head: headText(head), value }
   }
 
   #countBookkeeping(value: Payload): void {
@@ -148,13 +148,13 @@ export class CheckpointCache {
   }
 
   get #records(): number {
-    return this.#last - this.#bookkeeping.records
+    return this.#lastNumber - this.#bookkeeping.records
   }
 
   nextNumber(name: string): number {
-    if (this.#records >= RECORDS_MAX) throw tooMany(name)
-    this.#last += 1
-    return this.#last
+    if (this.#records >= RECORDS_MAX) throw tooManyError(name)
+    this.#lastNumber += 1
+    return this.#lastNumber
   }
 
   count(value: Payload): void {
@@ -169,15 +169,15 @@ export class CheckpointCache {
 
 /** Throws BAD_STEP if `bytes` exceeds the size limit for the checkpoints of one job. */
 export function requireCapacity(name: string, bytes: number, payloadBytesMax: number): void {
-  if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLarge(name, bytes)
+  if (bytes > PAYLOADS_MAX * payloadBytesMax) throw tooLargeError(name, bytes)
 }
 
 const ADVICE = 'continue in a new job and pass the state to it with `ctx.enqueue`'
 
-const tooMany = (name: string) =>
+const tooManyError = (name: string) =>
   badStep('too_many', name, `'${name}': the job has reached the limit of ${RECORDS_MAX} checkpoints; ${ADVICE}`)
 
-const tooLarge = (name: string, bytes: number) =>
+const tooLargeError = (name: string, bytes: number) =>
   badStep(
     'too_large',
     name,

@@ -62,21 +62,21 @@ export const endOf = ({ at }: Pick<StoredCheckpoint, 'at'>, { until, spanMs }: S
 
 /** Converts checkpoints to step records. A finished wait becomes a single record that includes its duration. */
 export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepRecord[] {
-  const begins = new Map<string, number>()
+  const waitStarts = new Map<string, number>()
   const records = new Map<string, StepRecord>()
   for (const step of steps) {
-    const { name, kind, outcome: stored, lost, leaseEpoch, durationMs, failure = null } = headOf(step)
-    const outcome = lost === true ? 'lost' : stored
-    const begunAt = begins.get(name)
+    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null } = headOf(step)
+    const outcome = lost === true ? 'lost' : storedOutcome
+    const waitStartedAt = waitStarts.get(name)
     const { number } = step
-    const at = lost === false ? (begunAt ?? step.at) : step.at
-    if (outcome === 'open') begins.set(name, at)
+    const at = lost === false ? (waitStartedAt ?? step.at) : step.at
+    if (outcome === 'open') waitStarts.set(name, at)
     // Deleting first moves the record to the end, after everything that was stored before it.
     records.delete(name)
-    const tookMs = durationMs ?? (begunAt === undefined ? null : at - begunAt)
+    const elapsedMs = durationMs ?? (waitStartedAt === undefined ? null : at - waitStartedAt)
     records.set(name, {
       ...{ number, name, kind, outcome, at, leaseEpoch, failure },
-      durationMs: outcome === 'open' ? null : tookMs,
+      durationMs: outcome === 'open' ? null : elapsedMs,
       value: decodeValue(step.value),
     })
   }

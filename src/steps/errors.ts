@@ -20,9 +20,9 @@ export const nested = (name: string, outer: string): HoldfastError =>
     `'${name}' was called inside the step '${outer}'; steps cannot be nested, so call it before or after that step`,
   )
 
-export const otherKind = (name: string, was: string, is: string): HoldfastError =>
+export const otherKind = (name: string, storedKind: string, currentKind: string): HoldfastError =>
   badStep(
     'kind',
     name,
-    `'${name}' was stored as a ${was} by an earlier run but is now a ${is}; rename the new call and replay the job`,
+    `'${name}' was stored as a ${storedKind} by an earlier run but is now a ${currentKind}; rename the new call and replay the job`,
   )

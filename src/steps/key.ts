@@ -49,8 +49,8 @@ function digestOf({ job, input, options }: StepEnqueue, payloadBytesMax: number)
   const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]
   const { unique, debounce } = resolveDeduplication(typeof job === 'string' ? { type } : job, input, options) ?? {}
   // The key is appended only if there is one, so that the digests of other jobs stay the same across releases.
-  const ownKey = (unique ?? debounce)?.key
-  if (ownKey !== undefined) target.push(ownKey)
+  const deduplicationKey = (unique ?? debounce)?.key
+  if (deduplicationKey !== undefined) target.push(deduplicationKey)
   const parts = [encodeValue(target, 'options'), encodeValue(metadata, 'metadata')]
   const hash = createHash('sha256')
   for (const part of [...parts, encodeValue(input, 'input', payloadBytesMax)])

@@ -5,13 +5,14 @@
  */
 export class StoreTime {
   #nowMs = 0
-  #askedAt = 0
-  #answeredAt = 0
+  #requestedAt = 0
+  #repliedAt = 0
 
-  seen(nowMs: number, askedAt: number, answeredAt: number): void {
+  /** Records the store's time from a reply, with the monotonic times of the request and the reply. */
+  seen(nowMs: number, requestedAt: number, repliedAt: number): void {
     this.#nowMs = nowMs
-    this.#askedAt = askedAt
-    this.#answeredAt = answeredAt
+    this.#requestedAt = requestedAt
+    this.#repliedAt = repliedAt
   }
 
   /** The store's time at the last read. */
@@ -21,11 +22,11 @@ export class StoreTime {
 
   /** Returns the latest monotonic time at which the store's clock can reach `storeMs`. */
   monotonicAt(storeMs: number): number {
-    return this.#answeredAt + storeMs - this.#nowMs
+    return this.#repliedAt + storeMs - this.#nowMs
   }
 
   /** Returns the highest value that the store's clock can show at `monotonicMs`. */
   storeAt(monotonicMs: number): number {
-    return this.#nowMs + monotonicMs - this.#askedAt
+    return this.#nowMs + monotonicMs - this.#requestedAt
   }
 }

@@ -27,39 +27,41 @@ export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs:
     const { at, durationMs, leaseEpoch } = step
     const isOpen = durationMs === null
     const [start, end] = isOpen ? [at, Math.max(at, nowMs)] : [at - Math.max(0, durationMs), at]
-    return { step, start, end, isHere: isOpen || leaseEpoch !== TAKEN_OVER, isWork: !isWait(step.kind) }
+    return { step, start, end, ranInThisJob: isOpen || leaseEpoch !== TAKEN_OVER, isWork: !isWait(step.kind) }
   })
-  const { places, length } = fold(spans.filter(({ isHere }) => isHere))
-  return spans.map(({ step, start, end, isHere }) => {
-    const [from, to] = [places.get(start) ?? 0, places.get(end) ?? 0]
+  const { positions, length } = compressIdleTime(spans.filter(({ ranInThisJob }) => ranInThisJob))
+  return spans.map(({ step, start, end, ranInThisJob }) => {
+    const [from, to] = [positions.get(start) ?? 0, positions.get(end) ?? 0]
     const place = { from: from / length, width: (to - from) / length, isFolded: to - from < end - start }
-    return { step, ms: end - start, place: isHere ? place : null }
+    return { step, ms: end - start, place: ranInThisJob ? place : null }
   })
 }
 
 /** Maps each start and end time to its position on the compressed timeline, in milliseconds. */
-function fold(spans: readonly { readonly start: number; readonly end: number; readonly isWork: boolean }[]) {
+function compressIdleTime(
+  spans: readonly { readonly start: number; readonly end: number; readonly isWork: boolean }[],
+) {
   const changes = new Map<number, number>()
   for (const { start, end, isWork } of spans) {
     changes.set(start, (changes.get(start) ?? 0) + Number(isWork))
     changes.set(end, (changes.get(end) ?? 0) - Number(isWork))
   }
-  let working = 0
-  const stretches = [...changes]
-    .sort(([one], [other]) => one - other)
+  let runningSteps = 0
+  const intervals = [...changes]
+    .sort(([a], [b]) => a - b)
     .map(([at, change], index, all) => {
-      working += change
-      return { at, ms: (all[index + 1]?.[0] ?? at) - at, isWork: working > 0 }
+      runningSteps += change
+      return { at, ms: (all[index + 1]?.[0] ?? at) - at, isWork: runningSteps > 0 }
     })
-  const workMs = stretches.reduce((sum, { ms, isWork }) => sum + (isWork ? ms : 0), 0)
+  const workMs = intervals.reduce((sum, { ms, isWork }) => sum + (isWork ? ms : 0), 0)
   const idleMs = Math.max(1, Math.round(workMs * IDLE_SHARE))
-  const places = new Map<number, number>()
+  const positions = new Map<number, number>()
   let length = 0
-  for (const { at, ms, isWork } of stretches) {
-    places.set(at, length)
+  for (const { at, ms, isWork } of intervals) {
+    positions.set(at, length)
     length += isWork ? ms : Math.min(ms, idleMs)
   }
-  return { places, length: Math.max(1, length) }
+  return { positions, length: Math.max(1, length) }
 }
 
 /** Numbers the runs that stored checkpoints, starting at 1. Checkpoints copied by a replay get run 0. */
@@ -78,11 +80,11 @@ export function outcomeWord({ kind, outcome }: Pick<StepRecord, 'kind' | 'outcom
   if (outcome === 'timed_out') return 'timed out'
   if (outcome === 'lost') return 'lost race'
   if (outcome === 'open' && hasJobEnded) return 'left open'
-  const [open, done] = WORDS[kind] ?? ['running', 'done']
+  const [open, done] = STATUS_LABELS[kind] ?? ['running', 'done']
   return outcome === 'open' ? open : done
 }
 
-const WORDS: Readonly<Record<string, readonly [open: string, done: string]>> = {
+const STATUS_LABELS: Readonly<Record<string, readonly [open: string, done: string]>> = {
   sleep: ['sleeping', 'slept'],
   signal: ['waiting', 'received'],
   transaction: ['running', 'committed'],

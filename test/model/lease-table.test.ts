@@ -16,9 +16,9 @@ function sides(): Sides {
 }
 
 const lease = (n: number) => ({ id: `lane/${n}`, token: `${1_764_000_000_000_000 + n}:worker-${n}:nonce.${n}` })
-const seen = ({ pages }: Sides) => pages.flatMap((page) => page.held()).map(({ id, token }) => `${id} ${token}`)
+const seen = ({ pages }: Sides) => pages.flatMap((page) => page.readLeases()).map(({ id, token }) => `${id} ${token}`)
 const only = ({ pages }: Sides) => {
-  const [first] = pages.flatMap((page) => page.held().map((each) => ({ page, lease: each })))
+  const [first] = pages.flatMap((page) => page.readLeases().map((each) => ({ page, lease: each })))
   if (first === undefined) throw new Error('nothing is held')
   return first
 }

@@ -41,7 +41,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   event_young: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_drop: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_take: 'SEARCH holdfast_part USING INDEX sqlite_autoindex_holdfast_part_1 (stream_id=? AND partition=?)',
-  group_keep: 'SEARCH held USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
+  group_keep: 'SEARCH group_row USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
   sent_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
   worker_heartbeat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
   child_poll: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',

@@ -27,27 +27,29 @@ export interface BackgroundRenewerOptions {
   readonly renewPartitions?: RenewPartitions
 }
 
-interface Watched {
+/** A worker's lease table and the state of its background renewals. */
+interface WatchedTable {
   readonly terms: LeaseTerms
+  /** Identifies the store that owns the leases, if the thread serves several stores. */
   readonly scope: number
   readonly pages: LeasePage[]
-  /** The marks of the leases that the store refused to renew, keyed by page and slot. */
+  /** The generations of the leases that the store refused to renew, keyed by page and slot. */
   readonly refused: Map<string, number>
   checkedAt: number
   isRenewing: boolean
   timer: TimerHandle
 }
 
-type Due = readonly { readonly page: LeasePage; readonly place: string; readonly lease: TableLease }[]
+type DueLeases = readonly { readonly page: LeasePage; readonly slotKey: string; readonly lease: TableLease }[]
 
 export class BackgroundRenewer {
-  private readonly tables = new Map<number, Watched>()
+  private readonly tables = new Map<number, WatchedTable>()
 
   constructor(private readonly options: BackgroundRenewerOptions) {}
 
   /** Starts watching a lease table, which may already have pages. */
   add(id: number, terms: LeaseTerms, pages: readonly SharedArrayBuffer[], scope = 0): void {
-    const watched: Watched = {
+    const table: WatchedTable = {
       terms,
       scope,
       pages: pages.map((memory) => new LeasePage(memory)),
@@ -56,8 +58,8 @@ export class BackgroundRenewer {
       isRenewing: false,
       timer: null,
     }
-    this.tables.set(id, watched)
-    this.arm(watched, checkEveryMs(terms))
+    this.tables.set(id, table)
+    this.scheduleCheck(table, checkEveryMs(terms))
   }
 
   addPage(id: number, memory: SharedArrayBuffer): void {
@@ -65,9 +67,9 @@ export class BackgroundRenewer {
   }
 
   remove(id: number): void {
-    const watched = this.tables.get(id)
+    const table = this.tables.get(id)
     this.tables.delete(id)
-    if (watched !== undefined) this.options.timers.clear(watched.timer)
+    if (table !== undefined) this.options.timers.clear(table.timer)
   }
 
   stop(): void {
@@ -78,70 +80,73 @@ export class BackgroundRenewer {
   renewIfPaused(): void {
     if (this.tables.size === 0) return
     const now = this.options.clock.monotonic()
-    for (const watched of this.tables.values()) {
-      if (isAfterGap(now - watched.checkedAt, watched.terms)) this.check(watched)
+    for (const table of this.tables.values()) {
+      if (isAfterGap(now - table.checkedAt, table.terms)) this.check(table)
     }
   }
 
-  private arm(watched: Watched, waitMs: number): void {
+  private scheduleCheck(table: WatchedTable, waitMs: number): void {
     const { timers } = this.options
-    timers.clear(watched.timer)
-    watched.timer = timers.set(() => {
-      this.arm(watched, checkEveryMs(watched.terms))
-      this.check(watched)
+    timers.clear(table.timer)
+    table.timer = timers.set(() => {
+      this.scheduleCheck(table, checkEveryMs(table.terms))
+      this.check(table)
     }, waitMs)
   }
 
-  private check(watched: Watched): void {
+  private check(table: WatchedTable): void {
     const now = this.options.clock.monotonic()
-    watched.checkedAt = now
-    const due = dueOf(watched, now)
-    if (watched.isRenewing || due.length === 0) return
-    watched.isRenewing = true
+    table.checkedAt = now
+    const due = findDueLeases(table, now)
+    if (table.isRenewing || due.length === 0) return
+    table.isRenewing = true
     const leases = due.map(({ lease: { id, token } }) => ({ id, token }))
-    this.renew(leases, watched).then(
+    this.renew(leases, table).then(
       (renewed) => {
-        watched.isRenewing = false
-        due.forEach((each, index) => {
+        table.isRenewing = false
+        due.forEach((entry, index) => {
           // The main thread learns about a lost lease or a cancellation from its own next renewal.
-          if (renewed[index] === true) each.page.recordRenewal(each.lease, now)
-          else watched.refused.set(each.place, each.lease.mark)
+          if (renewed[index] === true) entry.page.recordRenewal(entry.lease, now)
+          else table.refused.set(entry.slotKey, entry.lease.generation)
         })
-        watched.pages[0]?.countBackgroundRenewal()
+        table.pages[0]?.countBackgroundRenewal()
       },
       () => {
-        watched.isRenewing = false
-        if (this.isWatched(watched)) this.arm(watched, retryAfterMs(watched.terms))
+        table.isRenewing = false
+        if (this.isWatched(table)) this.scheduleCheck(table, retryAfterMs(table.terms))
       },
     )
   }
 
   /** Returns for each lease whether the store renewed it. */
-  private async renew(leases: readonly LeaseRef[], { terms, scope }: Watched): Promise<readonly boolean[]> {
+  private async renew(leases: readonly LeaseRef[], { terms, scope }: WatchedTable): Promise<readonly boolean[]> {
     const { renew, renewPartitions } = this.options
     const { leaseMs, group } = terms
     if (group === undefined) {
       const { outcomes } = await renew({ leases, leaseMs }, scope)
       return outcomes.map((outcome) => outcome === 'renewed' || outcome === 'cancelRequested')
     }
-    const reply = await renewPartitions?.({ ...group, changes: leases.map((each) => toRenewal(each, leaseMs)) }, scope)
+    const reply = await renewPartitions?.(
+      { ...group, changes: leases.map((entry) => toRenewal(entry, leaseMs)) },
+      scope,
+    )
     return reply?.outcomes.map((outcome) => outcome === 'done') ?? []
   }
 
-  private isWatched(watched: Watched): boolean {
-    return [...this.tables.values()].includes(watched)
+  private isWatched(table: WatchedTable): boolean {
+    return [...this.tables.values()].includes(table)
   }
 }
 
-function dueOf({ terms, pages, refused }: Watched, now: number): Due {
+function findDueLeases({ terms, pages, refused }: WatchedTable, now: number): DueLeases {
   const silentMs = now - (pages[0]?.heartbeatAt ?? now)
   // @guard blocked-worker-stops-renewing
   if (isAbandoned(silentMs, terms)) return []
-  return pages.flatMap((page, number) =>
-    page.held().flatMap((lease) => {
-      const place = `${number} ${lease.slot}`
-      const isRefused = refused.get(place) === lease.mark
-      return !isRefused && needsBackgroundRenewal(lease, { now, silentMs }, terms) ? [{ page, place, lease }] : []
+  return pages.flatMap((page, pageIndex) =>
+    page.readLeases().flatMap((lease) => {
+      const slotKey = `${pageIndex} ${lease.slot}`
+      const isRefused = refused.get(slotKey) === lease.generation
+      return !isRefused && needsBackgroundRenewal(lease, { now, silentMs }, terms) ? [{ page, slotKey, lease }] : []
     }),
   )
 }

@@ -21,56 +21,57 @@ export interface LeaseTerms {
 }
 
 /** The number of renewals by the main thread per lease duration. */
-const RENEWALS = 3
+const RENEWALS_PER_LEASE = 3
 /**
  * The fraction of the lease duration after which the lease thread renews even though the main thread is responsive.
  * This covers renewals by the main thread that do not reach the store.
  */
-const BACKGROUND_AFTER = 0.5
+const BACKGROUND_FRACTION = 0.5
 /**
  * The number of lease thread checks and main thread heartbeats per lease duration. Even the latest background renewal
  * then has a third of the lease left.
  */
-const CHECKS = 6
+const CHECKS_PER_LEASE = 6
 /** The main thread counts as blocked after this fraction of the lease duration without a heartbeat. */
-const SILENT = 0.25
+const BLOCKED_FRACTION = 0.25
 /** A pause longer than this fraction of the lease duration is a gap, in which leases may have been lost. */
-const GAP = 0.5
+const GAP_FRACTION = 0.5
 /** The worker gives up a lease that has not been renewed for this fraction of its duration. */
-const LOCAL_DEADLINE = 0.8
+const OVERDUE_FRACTION = 0.8
 
 const HEARTBEAT_MS_MAX = 500
 /**
  * The lease thread connects after a twelfth of the lease duration. That is long before the first renewal, but after the
  * first jobs, which the 0.3 s of CPU time for connecting would delay.
  */
-const OPENS = 12
-const OPEN_MS_MAX = 1_000
+const CONNECT_DELAY_DIVISOR = 12
+const CONNECT_DELAY_MS_MAX = 1_000
 
-export const renewEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / RENEWALS
+export const renewEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / RENEWALS_PER_LEASE
 
 /** How often the lease thread checks the leases. */
-export const checkEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / CHECKS
+export const checkEveryMs = ({ paceMs }: LeaseTerms): number => paceMs / CHECKS_PER_LEASE
 
 /** How long the lease thread waits before it connects to the store. */
-export const openAfterMs = (all: readonly LeaseTerms[]): number =>
-  Math.min(OPEN_MS_MAX, ...all.map(({ paceMs }) => paceMs / OPENS))
+export const openAfterMs = (allTerms: readonly LeaseTerms[]): number =>
+  Math.min(CONNECT_DELAY_MS_MAX, ...allTerms.map(({ paceMs }) => paceMs / CONNECT_DELAY_DIVISOR))
 
 /** How long the lease thread waits before it retries a failed renewal. */
 export const retryAfterMs = ({ paceMs }: LeaseTerms): number => Math.max(10, Math.min(250, paceMs / 20))
 
 /** How often the main thread writes its heartbeat to the lease table. */
-export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number => Math.min(HEARTBEAT_MS_MAX, paceMs / CHECKS)
+export const heartbeatEveryMs = ({ paceMs }: LeaseTerms): number =>
+  Math.min(HEARTBEAT_MS_MAX, paceMs / CHECKS_PER_LEASE)
 
 /** Returns true after a pause so long that all leases must be renewed before any other work. */
-export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP * paceMs
+export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean => silentMs > GAP_FRACTION * paceMs
 
 /** Returns true if the main thread has been blocked for so long that its leases are left to expire. */
 export const isAbandoned = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
 
 /** Returns true if a lease of duration `lifetimeMs` was last confirmed too long ago to be relied on. */
 export const isOverdue = (sinceConfirmedMs: number, lifetimeMs: number): boolean =>
-  sinceConfirmedMs >= LOCAL_DEADLINE * lifetimeMs
+  sinceConfirmedMs >= OVERDUE_FRACTION * lifetimeMs
 
 export interface ActiveLease {
   /** The time just before the last successful claim or renewal was sent. */
@@ -89,6 +90,6 @@ export function needsBackgroundRenewal(
   { now, silentMs }: { readonly now: number; readonly silentMs: number },
   { paceMs }: LeaseTerms,
 ): boolean {
-  const after = silentMs > SILENT * paceMs ? 1 / RENEWALS : BACKGROUND_AFTER
-  return now - lease.confirmedAt >= after * paceMs && !isExhausted(lease, now)
+  const dueFraction = silentMs > BLOCKED_FRACTION * paceMs ? 1 / RENEWALS_PER_LEASE : BACKGROUND_FRACTION
+  return now - lease.confirmedAt >= dueFraction * paceMs && !isExhausted(lease, now)
 }

@@ -28,6 +28,7 @@ const FAILED_STARTS_MAX = 5
 const CLOSE_WAIT_MS = 500
 
 export interface LeaseThreadOptions {
+  /** The connection settings of the store. */
   readonly place: LeasePlace
   readonly clock: Pick<Clock, 'monotonic'>
   readonly timers: Timers
@@ -103,7 +104,7 @@ export class LeaseThread {
       else if (message.kind === 'login') void this.sendLogin()
       else this.giveUp(message.message)
     })
-    worker.once('exit', () => this.ended(cause))
+    worker.once('exit', () => this.handleExit(cause))
   }
 
   /** Sends nothing if the credentials cannot be read. The thread asks again later. */
@@ -126,7 +127,7 @@ export class LeaseThread {
     this.options.warn(fields, 'the lease thread cannot run; leases are not renewed while the event loop is blocked')
   }
 
-  private ended(cause: unknown): void {
+  private handleExit(cause: unknown): void {
     this.worker = null
     this.isReady = false
     if (this.isClosed || this.isAbandoned) return
@@ -158,7 +159,7 @@ export function openLeaseThread(
   place: LeasePlace | null,
   options: Omit<LeaseThreadOptions, 'place'>,
 ): LeaseThread | null {
-  const cloned = place === null ? null : copyOf(place)
+  const cloned = place === null ? null : tryClone(place)
   if (cloned !== null) return new LeaseThread({ ...options, place: cloned })
   options.warn(
     { code: 'LEASE_KEEPER' },
@@ -167,7 +168,7 @@ export function openLeaseThread(
   return null
 }
 
-function copyOf(place: LeasePlace): LeasePlace | null {
+function tryClone(place: LeasePlace): LeasePlace | null {
   try {
     return structuredClone(place)
   } catch {

@@ -9,8 +9,8 @@ import type { Login } from '../shared/login.ts'
 const REPLY_TIMEOUT_MS = 250
 
 export class RemoteLogin {
-  private last: Login | null = null
-  private waiting: ((login: Login) => void)[] = []
+  private lastLogin: Login | null = null
+  private pendingReads: ((login: Login) => void)[] = []
 
   constructor(
     private readonly requestLogin: () => void,
@@ -19,18 +19,17 @@ export class RemoteLogin {
 
   async read(): Promise<Login> {
     const reply = new Promise<Login>((resolve) => {
-      this.waiting.push(resolve)
+      this.pendingReads.push(resolve)
     })
     this.requestLogin()
-    const { last } = this
-    if (last === null) return reply
-    return withDeadline(reply, REPLY_TIMEOUT_MS, this.timers, () => new Error('the main loop is blocked')).catch(
-      () => last,
-    )
+    const { lastLogin } = this
+    if (lastLogin === null) return reply
+    const timeoutError = (): Error => new Error('the main loop is blocked')
+    return withDeadline(reply, REPLY_TIMEOUT_MS, this.timers, timeoutError).catch(() => lastLogin)
   }
 
   receive(login: Login): void {
-    this.last = login
-    for (const resolve of this.waiting.splice(0)) resolve(login)
+    this.lastLogin = login
+    for (const resolve of this.pendingReads.splice(0)) resolve(login)
   }
 }

@@ -35,28 +35,27 @@ const MAKES_JOBS_READY: ReadonlySet<MessageType> = new Set<MessageType>([
   'dependency.notify',
 ])
 
-interface Shared {
+/** A store and the listeners of all clients that have opened it. */
+interface SharedStore {
   readonly store: MemoryStore
   readonly listeners: Set<HintListener>
   readonly cancelListeners: Set<CancelListener>
-  readonly ends: FinishListeners
+  readonly finishListeners: FinishListeners
 }
 
 /** The named stores of this process, by name and namespace. Like a database, they outlive their clients. */
-const named = new Map<string, Shared>()
+const namedStores = new Map<string, SharedStore>()
 
-function share(name: string, { namespace, clock }: BackendOptions): Shared {
-  const fresh = (): Shared => ({
+function openSharedStore(name: string, { namespace, clock }: BackendOptions): SharedStore {
+  const key = `${name}\n${namespace}`
+  const shared = namedStores.get(key) ?? {
     store: new MemoryStore(clock),
     listeners: new Set(),
     cancelListeners: new Set(),
-    ends: new FinishListeners(),
-  })
-  if (name === '') return fresh()
-  const key = `${name}\n${namespace}`
-  const known = named.get(key) ?? fresh()
-  named.set(key, known)
-  return known
+    finishListeners: new FinishListeners(),
+  }
+  if (name !== '') namedStores.set(key, shared)
+  return shared
 }
 
 export class MemoryBackend implements Backend {
@@ -67,24 +66,25 @@ export class MemoryBackend implements Backend {
   readonly limits = { enqueueJobs: 10_000, acksPerCall: 10_000, claimJobs: 10_000 }
   readonly onChange = neverChanges
   readonly keepLeases = noLeaseTracking
-  private readonly shared: Shared
+  private readonly shared: SharedStore
 
   constructor(name: string, options: BackendOptions) {
-    this.shared = share(name, options)
+    this.shared = openSharedStore(name, options)
   }
 
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     try {
-      const handler = this.shared.store.handlers[type] as (request: Request<T>) => Reply<T>
-      const { released } = this.shared.store.jobKeys
+      const { store, finishListeners } = this.shared
+      const handler = store.handlers[type] as (request: Request<T>) => Reply<T>
+      const releasedBefore = store.jobKeys.released
       const reply = handler(request)
-      if (this.shared.ends.isAwaited) this.shared.ends.notify(queuesWithFinishedJobs(type, request))
-      if (MAKES_JOBS_READY.has(type) || this.shared.store.jobKeys.released !== released) this.hint(null)
-      else if (type !== 'job.ackAndClaim' || this.shared.store.hasHadPolicies) {
+      if (finishListeners.isAwaited) finishListeners.notify(queuesWithFinishedJobs(type, request))
+      if (MAKES_JOBS_READY.has(type) || store.jobKeys.released !== releasedBefore) this.hint(null)
+      else if (type !== 'job.ackAndClaim' || store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
-        const isTaken = type !== 'job.ackAndClaim'
+        const wakesTopics = type !== 'job.ackAndClaim'
         for (const queue of freedQueues(type, request, reply))
-          if (this.shared.store.isLimited(queue) || (isTaken && this.shared.store.isTopic(queue))) this.hint(queue)
+          if (store.isLimited(queue) || (wakesTopics && store.isTopic(queue))) this.hint(queue)
       }
       if (type === 'job.ackAndClaim')
         for (const topic of topicsToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>))
@@ -112,7 +112,7 @@ export class MemoryBackend implements Backend {
   }
 
   onJobsFinished(queue: string, listener: () => void): () => void {
-    return this.shared.ends.add(queue, listener)
+    return this.shared.finishListeners.add(queue, listener)
   }
 
   close(): Promise<void> {

@@ -24,14 +24,14 @@ import { edit } from './deduplication/edit.ts'
 import { JobKeys } from './deduplication/job-keys.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
-import { cancel, continueSource, promote, remove, signal } from './jobs/control.ts'
-import { type ReadyRows, upTo } from './jobs/deferred-types.ts'
+import { cancel, linkReplayToSource, promote, remove, signal } from './jobs/control.ts'
+import { type ReadyRows, takeReadyJobs } from './jobs/deferred-types.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
-import { statsOf } from './jobs/stats.ts'
-import { attemptsOf, claimedOf, expiredOf, linesOf, listOf, queuePositionOf, statesOf, stepsOf } from './jobs/view.ts'
+import { countJobsByQueue } from './jobs/stats.ts'
+import * as view from './jobs/view.ts'
 import { listKeys } from './limits/key-list.ts'
-import type { Claiming, Limiter, Taken } from './limits/limiter.ts'
+import type { ClaimContext, LimitedClaim, Limiter } from './limits/limiter.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
 import { maintain, purge } from './maintenance/maintenance.ts'
 import { Series, Workers } from './maintenance/workers.ts'
@@ -45,19 +45,20 @@ export class MemoryStore {
   /** Finished jobs whose record or output has an expiry time. */
   private readonly expiring = new Set<JobRow>()
   private readonly queues = new Map<string, Queue>()
-  private readonly keys = new Map<string, JobRow>()
+  private readonly jobsByIdempotencyKey = new Map<string, JobRow>()
   private readonly workers = new Workers()
   private readonly schedules = new Schedules()
   private readonly series = new Series()
   private readonly streams = new Streams()
   private readonly dependencies = new Dependencies(this.jobs, (row) => {
-    this.queue(row.definition.queue).dropped()
+    this.queue(row.definition.queue).markStale()
     this.afterTransition(row)
   })
   private sequence = 0
   /** False until the first policy is set. Until then no queue can have limits. */
   hasHadPolicies = false
 
+  /** The parts of the store that the operations in other files use. */
   private readonly context = {
     jobs: this.jobs,
     dependencies: this.dependencies,
@@ -68,7 +69,7 @@ export class MemoryStore {
     queue: (name: string) => this.queue(name),
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
-    ended: (row: JobRow) => this.ended(row),
+    onFinished: (row: JobRow) => this.onFinished(row),
     deadLetterExpired: (queue: Queue, now: number, keepMs: number | null) => this.deadLetterExpired(queue, now, keepMs),
   }
 
@@ -82,26 +83,26 @@ export class MemoryStore {
     'lease.renew': (request) => this.renew(request),
     'lease.reap': (request) => this.reap(request),
     'job.update': (request) => updateJobs(this.jobs, request, this.clock.now()),
-    'job.logs': ({ queries }) => ({ logs: queries.map((query) => linesOf(this.jobs.get(query.id), query)) }),
+    'job.logs': ({ queries }) => ({ logs: queries.map((query) => view.readLogLines(this.jobs.get(query.id), query)) }),
     'job.cancel': (request) => this.dependencies.withFinishedParents(cancel(this.context, request, this.clock.now())),
     'job.remove': ({ ids }) => ({
       outcomes: ids.map((id) => remove(this.context, this.jobs.get(id), this.clock.now())),
     }),
     'job.promote': (request) => promote(this.context, request, this.clock.now()),
-    'job.steps': (request) => stepsOf(this.jobs, request, this.clock.now()),
+    'job.steps': (request) => view.readSteps(this.jobs, request, this.clock.now()),
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
-    'job.states': (request) => statesOf(this.jobs, request),
+    'job.states': (request) => view.readStates(this.jobs, request),
     'job.edit': (request) => edit(this.context, request, this.clock.now()),
     'job.keyHolders': (request) => ({ ids: this.jobKeys.idsOf(request, this.clock.now()) }),
     'job.get': ({ ids, childrenAfter }) => ({
-      jobs: ids.map((id) => viewOf(this.jobs.get(id), (row) => this.dependencies.view(row, childrenAfter)) ?? null),
+      jobs: ids.map((id) => this.jobs.get(id)).map((row) => (row ? this.dependencies.view(row, childrenAfter) : null)),
     }),
     'job.position': ({ ids, limit }) => ({
-      ahead: ids.map((id) => queuePositionOf(this.jobs.get(id), this.queues, limit)),
+      ahead: ids.map((id) => view.queuePositionOf(this.jobs.get(id), this.queues, limit)),
     }),
-    'job.list': (request) => listOf(this.queues, request),
-    'job.history': ({ ids }) => ({ attempts: ids.map((id) => viewOf(this.jobs.get(id), attemptsOf) ?? []) }),
-    'queue.stats': ({ queues }) => ({ queues: statsOf(queues, this.queues, this.clock.now()) }),
+    'job.list': (request) => view.listJobs(this.queues, request),
+    'job.history': ({ ids }) => ({ attempts: ids.map((id) => view.attemptsOf(this.jobs.get(id))) }),
+    'queue.stats': ({ queues }) => ({ queues: countJobsByQueue(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
     'key.change': ({ queue, changes }) => {
       this.hasHadPolicies = true
@@ -153,17 +154,18 @@ export class MemoryStore {
   private enqueue({ jobs, resend = true }: Request<'job.enqueue'>): Reply<'job.enqueue'> {
     const now = this.clock.now()
     const results = jobs.map((definition) => {
-      const same = this.jobs.get(definition.id)
+      const existing = this.jobs.get(definition.id)
       // @guard memory-enqueue-deduplicates-id
-      if (same !== undefined) return { outcome: 'created' as const, id: definition.id, state: same.state }
+      if (existing !== undefined) return { outcome: 'created' as const, id: definition.id, state: existing.state }
       const queue = this.queue(definition.queue)
       const isTopic = queue.topic !== null
       if (isTopic !== (definition.keyHash !== undefined))
         return { outcome: 'misplaced' as const, id: definition.id, isTopic }
-      const key = definition.idempotencyKey === null ? null : keyOf(definition.queue, definition.idempotencyKey)
-      const first = key === null ? undefined : this.keys.get(key)
+      const key = scopedIdempotencyKey(definition)
+      const keyOwner = key === null ? undefined : this.jobsByIdempotencyKey.get(key)
       // @guard memory-enqueue-deduplicates-key
-      if (first !== undefined) return { outcome: 'deduplicated' as const, id: first.definition.id, state: first.state }
+      if (keyOwner !== undefined)
+        return { outcome: 'deduplicated' as const, id: keyOwner.definition.id, state: keyOwner.state }
       const { deduplication } = definition
       const duplicate = deduplication === undefined ? null : this.jobKeys.merge(definition, deduplication, resend, now)
       if (duplicate !== null) return duplicate
@@ -177,10 +179,10 @@ export class MemoryStore {
       this.jobs.set(definition.id, row)
       if (deduplication !== undefined) this.jobKeys.take(row, deduplication, now)
       queue.index.add(row)
-      if (definition.steps !== undefined) continueSource(this.context, row, now)
-      if (key !== null) this.keys.set(key, row)
+      if (definition.steps !== undefined) linkReplayToSource(this.context, row, now)
+      if (key !== null) this.jobsByIdempotencyKey.set(key, row)
       queue.add(row)
-      this.dependencies.stored(row, now)
+      this.dependencies.onEnqueued(row, now)
       return { outcome: 'created' as const, id: definition.id, state: row.state }
     })
     return { results }
@@ -204,31 +206,32 @@ export class MemoryStore {
   }
 
   private afterTransition(row: JobRow): void {
-    if (isTerminal(row.state)) this.ended(row)
+    if (isTerminal(row.state)) this.onFinished(row)
     else this.queue(row.definition.queue).add(row)
   }
 
-  private ended(row: JobRow): void {
-    this.streams.ended(row)
-    this.dependencies.ended(row)
+  private onFinished(row: JobRow): void {
+    this.streams.onFinished(row)
+    this.dependencies.onFinished(row)
     if (row.definition.deduplication !== undefined) this.jobKeys.free(row, row.definition.deduplication)
-    const isOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
-    if (isOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
+    const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
+    if (isRetentionOver && !this.dependencies.isPinned(row, row.updatedAt)) this.forget(row)
     else if (row.run.keepUntil !== null || row.run.outputUntil !== null) this.expiring.add(row)
   }
 
   private forget(row: JobRow): void {
-    const { id, queue, idempotencyKey } = row.definition
+    const { id, queue } = row.definition
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
     if (this.expiring.size > 0) this.expiring.delete(row)
-    this.dependencies.removed(id)
+    this.dependencies.onRemoved(id)
     row.forget()
-    if (idempotencyKey !== null) this.keys.delete(keyOf(queue, idempotencyKey))
+    const key = scopedIdempotencyKey(row.definition)
+    if (key !== null) this.jobsByIdempotencyKey.delete(key)
   }
 
   private claim(claim: Claim, now: number, resend: boolean): ClaimResult {
-    const rows = resend ? this.claimedBefore(claim) : []
+    const rows = resend ? this.findResentClaim(claim) : []
     const limit = rows.length > 0 ? rows.length : claim.limit
     const load = new Load(claim.bytes)
     const deadlined: JobId[] = []
@@ -251,18 +254,19 @@ export class MemoryStore {
       const requested = limit - rows.length
       const ready = queue.readyFor(types, claim.partitions?.[name])
       const limiter = queue.limiter?.affectsClaims === true ? queue.limiter : null
-      const taken = limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, types, now, load })
-      for (const row of taken?.rows ?? upTo(requested, ready, load)) {
+      const limitedClaim =
+        limiter === null ? null : this.takeLimited(queue, limiter, { ready, requested, types, now, load })
+      for (const row of limitedClaim?.rows ?? takeReadyJobs(requested, ready, load)) {
         this.startLease(row, claim, now, rows.length)
         queue.topic?.start(row)
         rows.push(row)
       }
-      if (taken !== null && taken.throttle !== null) throttled.push({ queue: name, ...taken.throttle })
-      more ||= taken === null ? ready.firstReady() !== undefined : taken.more
+      if (limitedClaim?.throttle) throttled.push({ queue: name, ...limitedClaim.throttle })
+      more ||= limitedClaim === null ? ready.firstReady() !== undefined : limitedClaim.more
       dueAt = Math.min(dueAt, queue.nextDueAt() ?? dueAt)
     }
     return {
-      jobs: rows.map((row) => claimedOf(row, now)),
+      jobs: rows.map((row) => view.toClaimedJob(row, now)),
       more,
       dueInMs: Number.isFinite(dueAt) ? dueAt - now : null,
       deadlined,
@@ -274,17 +278,18 @@ export class MemoryStore {
   private takeLimited(
     queue: Queue,
     limiter: Limiter,
-    { ready, requested, ...claiming }: { ready: ReadyRows; requested: number } & Omit<Claiming, 'running'>,
-  ): Taken {
+    { ready, requested, ...claiming }: { ready: ReadyRows; requested: number } & Omit<ClaimContext, 'running'>,
+  ): LimitedClaim {
     queue.indexBacklog()
     const running = this.running.list().filter(({ definition }) => definition.queue === queue.name)
-    const taken = limiter.take(ready, requested, { running, ...claiming })
-    queue.tidy()
-    return taken
+    const limitedClaim = limiter.take(ready, requested, { running, ...claiming })
+    queue.dropIdleLimiter()
+    return limitedClaim
   }
 
   /** Returns the jobs that this claim received when it was first sent, in the same order. */
-  private claimedBefore({ workerId, nonce }: Claim): JobRow[] {
+  private findResentClaim({ workerId, nonce }: Claim): JobRow[] {
+    // A token ends with `.<ordinal>`, the job's position in its claim.
     const ordinalOf = ({ run }: JobRow): number => Number(run.token?.slice(run.token.lastIndexOf('.') + 1))
     return this.running
       .list()
@@ -302,14 +307,14 @@ export class MemoryStore {
     row.run.startedAt = now
     row.run.leaseExpiresAt = now + claim.leaseMs
     this.running.add(row)
-    this.streams.moved(row)
+    this.streams.onStateChanged(row)
   }
 
   private deadLetterExpired(queue: Queue, now: number, keepMs: number | null): JobId[] {
     return Array.from(queue.takeDeadlined(now), (row) => {
       deadLetter(row, DEADLINE_FAILURE, { now, keepMs })
-      queue.dropped()
-      this.ended(row)
+      queue.markStale()
+      this.onFinished(row)
       return row.definition.id
     })
   }
@@ -345,7 +350,7 @@ export class MemoryStore {
       .slice(0, limit)
     const reply = this.dependencies.withFinishedParents({
       ackResults,
-      expired: expired.map((row) => expiredOf(row, now)),
+      expired: expired.map((row) => view.toExpiredLease(row, now)),
     })
     return this.dependencies.isDue(now) ? { ...reply, dependenciesDue: true } : reply
   }
@@ -355,10 +360,10 @@ export class MemoryStore {
     this.hasHadPolicies ||= changes.length > 0
     for (const change of changes) changePolicy(this.queue(change.queue), change, now)
     const indexing = changes.filter(({ queue, fair }) => fair === true && this.queue(queue).indexBacklog())
-    const content = { running: this.running.list(), now }
+    const usageInput = { running: this.running.list(), now }
     return {
       policies: [...this.queues.values()].flatMap((queue) => policyOf(queue, now)),
-      usage: usage.map((name) => usageOf(name, this.queues.get(name), content)),
+      usage: usage.map((name) => usageOf(name, this.queues.get(name), usageInput)),
       ...(indexing.length > 0 && { isIndexing: true }),
     }
   }
@@ -373,7 +378,5 @@ export class MemoryStore {
   }
 }
 
-const keyOf = (queue: string, idempotencyKey: string): string => `${queue}\n${idempotencyKey}`
-
-const viewOf = <T>(row: JobRow | undefined, view: (row: JobRow) => T): T | undefined =>
-  row === undefined ? undefined : view(row)
+const scopedIdempotencyKey = ({ queue, idempotencyKey }: JobDefinition): string | null =>
+  idempotencyKey === null ? null : `${queue}\n${idempotencyKey}`

@@ -4,7 +4,7 @@
  */
 import type { JobDefinition } from '../../core/job.ts'
 
-type Name = keyof JobDefinition
+type FieldName = keyof JobDefinition
 
 /** The backend writes this field with code of its own, outside the job's row or options. */
 const SEPARATE = 'separate'
@@ -26,7 +26,7 @@ interface JobField<Value> {
   readonly isRead: boolean
 }
 
-const NULL = { default: null }
+const NULL_DEFAULT = { default: null }
 
 // Redis writes its options in this order.
 // biome-ignore format: one row per field
@@ -39,26 +39,28 @@ export const JOB_FIELDS = {
   runAt:            { sql: { param: 'run_at' },                         bulk: 'batch', redis: SEPARATE,               isRead: false },
   delayMs:          { sql: { param: 'delay_ms' },                       bulk: 'batch', redis: SEPARATE,               isRead: false },
   deadlineAt:       { sql: { param: 'deadline_at' },                    bulk: 'batch', redis: SEPARATE,               isRead: true },
-  timeoutMs:        { sql: { param: 'timeout_ms' },                     bulk: 'batch', redis: NULL,                   isRead: true },
+  timeoutMs:        { sql: { param: 'timeout_ms' },                     bulk: 'batch', redis: NULL_DEFAULT,                   isRead: true },
   maxAttempts:      { sql: { param: 'max_attempts' },                   bulk: 'batch', redis: { default: 7 },         isRead: true },
   maxAttemptsFixed: { sql: { param: 'max_attempts_fixed', as: 'flag' }, bulk: 'batch', redis: { default: false },     isRead: true },
   maxCrashes:       { sql: { param: 'max_crashes' },                    bulk: 'batch', redis: { default: 3 },         isRead: true },
-  retry:            { sql: { param: 'retry', as: 'json' },              bulk: 'unset', redis: NULL,                   isRead: true },
-  idempotencyKey:   { sql: { param: 'key' },                            bulk: 'unset', redis: NULL,                   isRead: true },
-  concurrencyKey:   { sql: { param: 'concurrency_key' },                bulk: 'unset', redis: NULL,                   isRead: true },
-  metadata:         { sql: { param: 'metadata', as: 'json' },           bulk: 'unset', redis: NULL,                   isRead: true },
-  traceId:          { sql: { param: 'trace_id' },                       bulk: 'unset', redis: NULL,                   isRead: true },
-  keepResultMs:     { sql: { param: 'keep_result_ms' },                 bulk: 'batch', redis: NULL,                   isRead: true },
-  replayOf:         { sql: { param: 'replay_of' },                      bulk: 'unset', redis: NULL,                   isRead: true },
+  retry:            { sql: { param: 'retry', as: 'json' },              bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
+  idempotencyKey:   { sql: { param: 'key' },                            bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
+  concurrencyKey:   { sql: { param: 'concurrency_key' },                bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
+  metadata:         { sql: { param: 'metadata', as: 'json' },           bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
+  traceId:          { sql: { param: 'trace_id' },                       bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
+  keepResultMs:     { sql: { param: 'keep_result_ms' },                 bulk: 'batch', redis: NULL_DEFAULT,                   isRead: true },
+  replayOf:         { sql: { param: 'replay_of' },                      bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
   keyHash:          { sql: SEPARATE,                                    bulk: 'unset', redis: { default: undefined }, isRead: true },
   deduplication:    { sql: { param: 'deduplication', as: 'json' },      bulk: 'unset', redis: SEPARATE,               isRead: false },
   after:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   children:         { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   steps:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   signals:          { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
-} as const satisfies { readonly [Field in Name]-?: JobField<JobDefinition[Field]> }
+} as const satisfies { readonly [Field in FieldName]-?: JobField<JobDefinition[Field]> }
 
 /** The names of the fields whose entry matches `Shape`. */
-export type FieldsWith<Shape> = { [Field in Name]-?: (typeof JOB_FIELDS)[Field] extends Shape ? Field : never }[Name]
+export type FieldsWith<Shape> = {
+  [Field in FieldName]-?: (typeof JOB_FIELDS)[Field] extends Shape ? Field : never
+}[FieldName]
 
-export const JOB_FIELD_LIST = Object.entries(JOB_FIELDS) as readonly (readonly [Name, JobField<unknown>])[]
+export const JOB_FIELD_LIST = Object.entries(JOB_FIELDS) as readonly (readonly [FieldName, JobField<unknown>])[]

@@ -142,6 +142,7 @@ export type ReapDecision = Exclude<Ack, { readonly kind: 'complete' | 'wait' }>
  */
 export type AckResult = 'applied' | 'alreadyApplied' | 'cancelled' | 'leaseLost' | 'gone'
 
+/** A worker's request to lease ready jobs. */
 export interface Claim extends DeadRetention {
   readonly workerId: string
   /** Unique to this claim. A claim that is resent with the same nonce returns the same jobs. */

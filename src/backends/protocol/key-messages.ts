@@ -12,7 +12,9 @@ import type { Pause, PauseChange, RateLimit } from './store-messages.ts'
 
 /** The settings of one key. Null means that the queue's setting applies. */
 export interface KeyOverride {
+  /** The maximum number of running jobs with this key, across all workers. */
   readonly maxInFlight: number | null
+  /** The rate limit for starting jobs with this key. */
   readonly rate: RateLimit | null
   /** The number of jobs that the key starts per round in a fair queue. Null means 1. */
   readonly weight: number | null
@@ -29,10 +31,13 @@ export type KeyBlocker = 'paused' | 'maxInFlight' | 'rate'
 /** A store may stop counting a key's waiting jobs at this number. */
 export const KEY_WAITING_MAX = 10_000
 
+/** The backlog of one concurrency key, and the reason why it is blocked, if it is. */
 export interface KeyUsage {
+  /** The concurrency key. */
   readonly key: string
   /** The number of ready jobs, at most `KEY_WAITING_MAX`. Delayed and retrying jobs are not counted. */
   readonly waiting: number
+  /** The number of running jobs with this key. */
   readonly running: number
   /** How long the key's next job has been ready. Null if no job is waiting. */
   readonly oldestReadyMs: number | null

@@ -1,14 +1,18 @@
 /** Protocol messages for queues and the store as a whole: counts, policies, maintenance and health. */
 import type { JobId, JobState, TerminalState } from '../../core/job.ts'
 
+/** The number of delayed jobs and pending retries whose run time has come. */
 export interface DueCounts {
   readonly scheduled: number
   readonly retry_wait: number
 }
 
 export interface QueueStats {
+  /** The name of the queue. */
   readonly queue: string
+  /** True if the queue is paused. */
   readonly paused: boolean
+  /** The number of jobs in each state. */
   readonly counts: Readonly<Record<JobState, number>>
   /**
    * How many of the `scheduled` and `retry_wait` jobs in `counts` are due. They are ready to run, but their state changes
@@ -21,8 +25,11 @@ export interface QueueStats {
 
 /** A token bucket on the store's clock. It holds at most `burst` tokens and gains `limit` tokens every `perMs`. */
 export interface RateLimit {
+  /** The number of tokens that the bucket gains in each period. */
   readonly limit: number
+  /** The length of the period, in milliseconds. */
   readonly perMs: number
+  /** The maximum number of tokens that can be used at once. */
   readonly burst: number
 }
 
@@ -47,12 +54,15 @@ export interface QueueLimits {
 
 /** Who paused a queue and why, as given by the caller. */
 export interface PauseInfo {
+  /** The user or program that paused it, or null if none was given. */
   readonly by: string | null
+  /** The reason for the pause, or null if none was given. */
   readonly reason: string | null
 }
 
 /** A pause of a queue or key. Times are epoch milliseconds on the store's clock. */
 export interface Pause extends PauseInfo {
+  /** When the pause began. */
   readonly since: number
   /** When the pause ends by itself. Absent if it lasts until it is resumed. */
   readonly until?: number
@@ -72,7 +82,9 @@ export interface PauseChange {
 }
 
 export interface QueuePolicy extends QueueLimits {
+  /** The name of the queue. */
   readonly queue: string
+  /** True if the queue is paused. */
   readonly paused: boolean
   /** Set while the queue is paused, unless an older release paused it. */
   readonly pause?: Pause
@@ -118,7 +130,9 @@ export interface ThrottleCount {
   readonly lastAt: number
 }
 
+/** How much of its limits a queue is using now. */
 export interface QueueUsage {
+  /** The name of the queue. */
   readonly queue: string
   /** The number of leased jobs in the queue. */
   readonly inFlight: number
@@ -215,9 +229,13 @@ export interface StoreProtocol {
       readonly isContinuation?: boolean
     }
     reply: {
+      /** The number of finished jobs that retention removed. */
       readonly pruned: number
+      /** The number of outputs that were removed from jobs that are still retained. */
       readonly outputsDropped: number
+      /** The number of due jobs that became `queued`. */
       readonly promoted: number
+      /** The number of jobs that were dead-lettered because their deadline had passed. */
       readonly deadlined: number
       /** The ids of the `deadlined` jobs, sorted. Absent if there are none. */
       readonly overdue?: readonly JobId[]

@@ -215,19 +215,25 @@ export const FEED = '$jobs'
 
 /** The value of an event in `FEED`. The event's type is the job's state, and its key is the job's id. */
 export interface JobChange extends LaneAlias {
+  /** The id of the job. */
   readonly id: JobId
+  /** The queue of the job. */
   readonly queue: string
+  /** The job type. */
   readonly type: string
+  /** The state that the job entered. */
   readonly state: JobState
   /** The number of attempts so far, including a running one. */
   readonly attempt: number
   /** The error code, if the job was dead-lettered. */
   readonly code?: string
+  /** When the state changed, in epoch milliseconds on the store's clock. */
   readonly at: number
 }
 
 /** The final state change of a job. */
 export interface EndedJob extends JobChange {
+  /** The state in which the job finished. */
   readonly state: TerminalState
 }
 

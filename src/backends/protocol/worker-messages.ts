@@ -6,21 +6,29 @@ import type { SeriesNumbers } from '../../core/series.ts'
 
 /** The status that a worker reports. */
 export interface Heartbeat {
+  /** The id of the worker. */
   readonly id: string
+  /** The queues that the worker claims from. */
   readonly queues: readonly string[]
   /** The job types that the worker handles. `moreTypes` counts those omitted from this list. */
   readonly types: readonly string[]
+  /** The number of job types that were omitted from `types`. */
   readonly moreTypes: number
+  /** The number of queues that were omitted from `queues`. */
   readonly moreQueues: number
+  /** The maximum number of jobs that the worker runs at once. */
   readonly concurrency: number
   /** The number of running handlers. */
   readonly running: number
   /** The worker has stopped claiming and is waiting for its running jobs to finish. */
   readonly isStopping: boolean
+  /** The host name of the worker's machine. */
   readonly host: string
+  /** The id of the worker's process. */
   readonly pid: number
   /** The worker's uptime. */
   readonly upMs: number
+  /** The version of Node. */
   readonly nodeVersion: string
   /** The version of Holdfast. */
   readonly version: string

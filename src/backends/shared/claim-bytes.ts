@@ -1,35 +1,39 @@
+/** Limits the payload bytes of one claim or one stream read. The memory and SQL backends use it. */
+
 /** Tracks the payload bytes of a claim against its limit. It is never full while empty, so one job always fits. */
 export class Load {
-  private left: number
-  private bytes = 0
+  private remainingBytes: number
+  private totalBytes = 0
   private count = 0
 
   /** Without `bytes`, there is no limit. */
   constructor(bytes = Number.POSITIVE_INFINITY) {
-    this.left = bytes
+    this.remainingBytes = bytes
   }
 
   add(bytes: number): void {
-    this.left -= bytes
-    this.bytes += bytes
+    this.remainingBytes -= bytes
+    this.totalBytes += bytes
     this.count += 1
   }
 
   get isFull(): boolean {
-    return this.count > 0 && this.left <= 0
+    return this.count > 0 && this.remainingBytes <= 0
   }
 
   /** The remaining bytes, as the `bytes` field of a claim. */
   get rest(): { readonly bytes?: number } {
-    return this.left === Number.POSITIVE_INFINITY ? {} : { bytes: Math.max(1, this.left) }
+    return this.remainingBytes === Number.POSITIVE_INFINITY ? {} : { bytes: Math.max(1, this.remainingBytes) }
   }
 
   /** Estimates how many of the `requested` jobs still fit, from the average payload size so far. */
   next(requested: number): number {
-    if (this.left === Number.POSITIVE_INFINITY) return requested
-    const likely = this.count === 0 ? FIRST_BATCH : Math.floor(this.left / (this.bytes / this.count + 1))
-    return Math.max(1, Math.min(requested, likely))
+    if (this.remainingBytes === Number.POSITIVE_INFINITY) return requested
+    const estimate =
+      this.count === 0 ? FIRST_BATCH_JOBS : Math.floor(this.remainingBytes / (this.totalBytes / this.count + 1))
+    return Math.max(1, Math.min(requested, estimate))
   }
 }
 
-const FIRST_BATCH = 4
+/** The number of jobs to read while no payload size is known yet. */
+const FIRST_BATCH_JOBS = 4

@@ -13,6 +13,7 @@ export function sequenceBefore(cursor: string | null): number {
 
 /** The position of a purge, which scans several indexes (for example, one per state) in sequence. */
 export interface Place {
+  /** The number of the index that is being scanned. */
   readonly order: number
   /** The scan continues after this sequence number. */
   readonly after: number

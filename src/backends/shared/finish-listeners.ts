@@ -7,30 +7,32 @@ import { FEED, type MessageType, type Request, streamHint } from '../protocol/in
 import { queueOf } from './retention.ts'
 
 export class FinishListeners {
-  private readonly queues = new Map<string, Set<() => void>>()
+  private readonly listenersByQueue = new Map<string, Set<() => void>>()
 
+  /** True if any queue has a listener. */
   get isAwaited(): boolean {
-    return this.queues.size > 0
+    return this.listenersByQueue.size > 0
   }
 
+  /** The queues that have a listener. */
   get awaited(): readonly string[] {
-    return [...this.queues.keys()]
+    return [...this.listenersByQueue.keys()]
   }
 
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
-    const listeners = this.queues.get(queue) ?? new Set()
-    this.queues.set(queue, listeners.add(listener))
+    const listeners = this.listenersByQueue.get(queue) ?? new Set()
+    this.listenersByQueue.set(queue, listeners.add(listener))
     return () => {
       listeners.delete(listener)
-      if (listeners.size === 0 && this.queues.get(queue) === listeners) this.queues.delete(queue)
+      if (listeners.size === 0 && this.listenersByQueue.get(queue) === listeners) this.listenersByQueue.delete(queue)
     }
   }
 
   /** Calls the listeners of these queues, or of all queues if `queues` is null. */
   notify(queues: Iterable<string> | null): void {
-    for (const queue of queues ?? [...this.queues.keys()])
-      for (const listener of this.queues.get(queue) ?? []) listener()
+    for (const queue of queues ?? [...this.listenersByQueue.keys()])
+      for (const listener of this.listenersByQueue.get(queue) ?? []) listener()
   }
 }
 

@@ -53,8 +53,8 @@ export function topicsToHandOver(
   const claimed = claimResults.flatMap(({ jobs }) => jobs)
   const countIn = (topic: string, jobs: readonly { readonly id: JobId }[]): number =>
     jobs.filter(({ id }) => queueOf(id) === topic).length
-  const shared = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
-  return [...shared].filter((topic) => countIn(topic, acks) > countIn(topic, claimed))
+  const sharedTopicNames = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
+  return [...sharedTopicNames].filter((topic) => countIn(topic, acks) > countIn(topic, claimed))
 }
 
 /** Tracks the queues that this process's claims found to have limits. */

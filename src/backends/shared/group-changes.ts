@@ -14,106 +14,112 @@ export interface StoredPosition {
   readonly crashRecord: string | null
 }
 
-interface Environment {
+/** A group's positions, indexed by partition. Null if the group does not exist. */
+type Positions = readonly StoredPosition[] | null
+
+interface StreamState {
   readonly partitions: readonly StreamPartition[]
   readonly now: number
 }
 
-interface Changed {
+interface GroupResult {
   readonly outcomes: readonly GroupOutcome[]
-  /** Indexed by partition. An unchanged position keeps its object identity. Null if the group does not exist. */
-  readonly positions: readonly StoredPosition[] | null
+  /** An unchanged position keeps its object identity. */
+  readonly positions: Positions
 }
 
-export function changeGroup(
-  before: readonly StoredPosition[] | null,
-  changes: readonly GroupChange[],
-  environment: Environment,
-): Changed {
+/** Applies the changes in order. `before` is null if the group does not exist yet. */
+export function changeGroup(before: Positions, changes: readonly GroupChange[], stream: StreamState): GroupResult {
   let positions = before
   const outcomes = changes.map((change) => {
-    const step = apply(positions, change, environment)
-    positions = step.positions
-    return step.outcome
+    const result = applyChange(positions, change, stream)
+    positions = result.positions
+    return result.outcome
   })
   return { outcomes, positions }
 }
 
-interface Step {
+interface ChangeResult {
   readonly outcome: GroupOutcome
-  readonly positions: readonly StoredPosition[] | null
+  readonly positions: Positions
 }
 
-function apply(positions: readonly StoredPosition[] | null, change: GroupChange, around: Environment): Step {
+function applyChange(positions: Positions, change: GroupChange, stream: StreamState): ChangeResult {
   if (change.kind === 'drop') return { outcome: 'done', positions: null }
-  if (change.kind === 'join') return { outcome: 'done', positions: positions ?? joined(change.from, around) }
+  if (change.kind === 'join') return { outcome: 'done', positions: positions ?? initialPositions(change.from, stream) }
   const { partition } = change
-  const part = around.partitions[partition]
-  if (part === undefined) return { outcome: 'unknown', positions }
+  const bounds = stream.partitions[partition]
+  if (bounds === undefined) return { outcome: 'unknown', positions }
   const isJoining = change.kind === 'hold' && change.epoch === null
-  const all = isJoining ? (positions ?? joined(change.from, around)) : positions
-  const position = all?.[partition]
-  if (all === null || position === undefined)
+  const current = isJoining ? (positions ?? initialPositions(change.from, stream)) : positions
+  const position = current?.[partition]
+  if (current === null || position === undefined)
     return { outcome: change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost', positions }
-  const moved = move(position, change, { part, now: around.now })
-  if (typeof moved === 'string') return { outcome: moved, positions: all }
-  return { outcome: 'done', positions: all.map((each, index) => (index === partition ? moved : each)) }
+  const updated = changePosition(position, change, { bounds, now: stream.now })
+  if (typeof updated === 'string') return { outcome: updated, positions: current }
+  return { outcome: 'done', positions: current.map((each, index) => (index === partition ? updated : each)) }
 }
 
-const placeOf = (from: number | GroupStart, { first, end }: StreamPartition): number =>
-  typeof from === 'number' ? from : from === 'end' ? end : first - 1
+/** A group's offset is that of its last acknowledged event, so `start` is one before the oldest event. */
+function resolveOffset(from: number | GroupStart, { first, end }: StreamPartition): number {
+  if (typeof from === 'number') return from
+  return from === 'end' ? end : first - 1
+}
 
-const joined = (from: GroupStart, { partitions }: Environment): readonly StoredPosition[] =>
-  partitions.map((part) => ({ offset: placeOf(from, part), epoch: 0, holder: null, until: 0, crashRecord: null }))
+const NEVER_LEASED = { epoch: 0, holder: null, until: 0, crashRecord: null }
+
+const initialPositions = (from: GroupStart, { partitions }: StreamState): readonly StoredPosition[] =>
+  partitions.map((bounds) => ({ offset: resolveOffset(from, bounds), ...NEVER_LEASED }))
 
 const isLeased = ({ holder, until }: StoredPosition, now: number): boolean => holder !== null && until > now
 
-type Move = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
+type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
 /** Returns the new position, or the outcome that explains why the change was rejected. */
-function move(
+function changePosition(
   position: StoredPosition,
-  change: Move,
-  { part, now }: { readonly part: StreamPartition; readonly now: number },
+  change: PartitionChange,
+  { bounds, now }: { readonly bounds: StreamPartition; readonly now: number },
 ): StoredPosition | GroupOutcome {
   const { epoch } = position
   switch (change.kind) {
     case 'hold':
-      return hold(position, change, now)
+      return leasePartition(position, change, now)
     case 'free':
       return epoch === change.epoch ? { ...position, holder: null } : 'lost'
     case 'record':
       return epoch === change.epoch ? { ...position, crashRecord: change.text } : 'lost'
     case 'seek': {
-      const offset = placeOf(change.offset, part)
-      if (offset < 0 || offset > part.end) return 'beyond'
+      const offset = resolveOffset(change.offset, bounds)
+      if (offset < 0 || offset > bounds.end) return 'beyond'
       return { ...position, offset, epoch: nextEpoch(epoch, now), holder: null, crashRecord: null }
     }
     case 'ack':
       // @guard stream-ack-checks-epoch
       if (change.epoch !== null && change.epoch !== epoch) return 'lost'
       if (change.epoch === null && isLeased(position, now)) return 'held'
-      if (change.offset < 0 || change.offset > part.end) return 'beyond'
+      if (change.offset < 0 || change.offset > bounds.end) return 'beyond'
       return { ...position, offset: Math.max(position.offset, change.offset) }
     default:
       return change satisfies never
   }
 }
 
-function hold(
+function leasePartition(
   position: StoredPosition,
   { holder, leaseMs, epoch }: GroupChange & { readonly kind: 'hold' },
   now: number,
 ): StoredPosition | GroupOutcome {
-  const isOwn = position.holder === holder
-  if (epoch !== null && (!isOwn || position.epoch !== epoch)) return 'lost'
-  if (!isOwn && isLeased(position, now)) return 'held'
-  return { ...position, holder, until: now + leaseMs, epoch: isOwn ? position.epoch : nextEpoch(position.epoch, now) }
+  const isHolder = position.holder === holder
+  if (epoch !== null && (!isHolder || position.epoch !== epoch)) return 'lost'
+  if (!isHolder && isLeased(position, now)) return 'held'
+  const leaseEpoch = isHolder ? position.epoch : nextEpoch(position.epoch, now)
+  return { ...position, holder, until: now + leaseMs, epoch: leaseEpoch }
 }
 
 export function positionOf(position: StoredPosition, now: number): GroupPosition {
   const { offset, epoch, holder, until, crashRecord } = position
   const leased = isLeased(position, now)
-  const shown = { offset, epoch, holder: leased ? holder : null, heldMs: leased ? until - now : null }
-  return crashRecord === null ? shown : { ...shown, crashRecord }
+  const fields = { offset, epoch, holder: leased ? holder : null, heldMs: leased ? until - now : null }
+  return crashRecord === null ? fields : { ...fields, crashRecord }
 }

@@ -25,6 +25,7 @@ export function tokensAt(rate: RateLimit, bucket: Bucket, now: number): number {
   return Math.max(0, Math.floor((burst * perMs - debtAt(rate, bucket, now)) / perMs))
 }
 
+/** Returns the bucket after `count` tokens were taken at `now`. */
 export function taken(rate: RateLimit, bucket: Bucket, now: number, count: number): Bucket {
   return { debt: debtAt(rate, bucket, now) + count * rate.perMs, at: now }
 }
@@ -82,11 +83,13 @@ export function allowanceOf(limits: QueueLimits, bucket: Bucket, inFlight: numbe
   }
 }
 
+/** The result of a claim on a queue with limits. */
 export interface Outcome {
   readonly requested: number
   readonly granted: number
   /** The queue has more ready jobs that the claim did not examine. */
   readonly hasReady: boolean
+  /** The queue has jobs that were set aside because their concurrency key is blocked. */
   readonly hasParked: boolean
 }
 

@@ -22,9 +22,9 @@ export async function passwordIn(source: unknown): Promise<string | undefined> {
 
 /** Reads the credentials, or rejects after `timeoutMs`. */
 export async function readInTime(read: ReadLogin, timeoutMs: number, timers: Timers): Promise<Login> {
-  const late = (): Error => new Error(`timed out after ${timeoutMs} ms`)
+  const timeoutError = (): Error => new Error(`timed out after ${timeoutMs} ms`)
   try {
-    return await withDeadline(Promise.resolve(read()), timeoutMs, timers, late)
+    return await withDeadline(Promise.resolve(read()), timeoutMs, timers, timeoutError)
   } catch (cause) {
     throw new Error(`the password cannot be read: ${toFailure(cause).message}`, { cause })
   }

@@ -11,7 +11,7 @@ import { MODULE_URL } from '../../worker-file.ts'
 export type PackageManager = 'npm' | 'pnpm' | 'yarn' | 'yarn 1'
 
 /** The marker file that each package manager writes to `node_modules`. */
-const MARKS: readonly (readonly [file: string, manager: PackageManager])[] = [
+const MARKER_FILES: readonly (readonly [file: string, manager: PackageManager])[] = [
   ['.modules.yaml', 'pnpm'],
   ['.yarn-state.yml', 'yarn'],
   ['.yarn-integrity', 'yarn 1'],
@@ -21,32 +21,32 @@ const MARKS: readonly (readonly [file: string, manager: PackageManager])[] = [
  * Detects the package manager that installed `file`. Defaults to npm if there is no marker, for example in a bundle.
  */
 export function packageManagerOf(file: string = fileURLToPath(MODULE_URL)): PackageManager {
-  const [project, inside] = file.split(/[\\/]node_modules[\\/]/)
-  if (project === undefined || inside === undefined) return 'npm'
-  return MARKS.find(([mark]) => existsSync(join(project, 'node_modules', mark)))?.[1] ?? 'npm'
+  const [project, pathInPackage] = file.split(/[\\/]node_modules[\\/]/)
+  if (project === undefined || pathInPackage === undefined) return 'npm'
+  return MARKER_FILES.find(([markerFile]) => existsSync(join(project, 'node_modules', markerFile)))?.[1] ?? 'npm'
 }
 
-const ADD: Readonly<Record<PackageManager, string>> = {
+const ADD_COMMANDS: Readonly<Record<PackageManager, string>> = {
   npm: 'npm install',
   pnpm: 'pnpm add',
   yarn: 'yarn add',
   'yarn 1': 'yarn add',
 }
 
-export function commandToAdd(subject: string, manager: PackageManager): string {
-  return `${ADD[manager]} ${subject}`
+export function commandToAdd(packageSpec: string, manager: PackageManager): string {
+  return `${ADD_COMMANDS[manager]} ${packageSpec}`
 }
 
 /** Returns the commands that approve a package's install script, in case it was blocked, and run it. */
 export function commandsToBuild(name: string, manager: PackageManager): string {
   if (manager === 'pnpm') return `pnpm approve-builds ${name} && pnpm rebuild ${name}`
-  if (manager === 'yarn') return `yarn rebuild ${name}, with ${permissionOf(name)} in package.json`
+  if (manager === 'yarn') return `yarn rebuild ${name}, with ${yarnBuildSetting(name)} in package.json`
   // Yarn 1 cannot rebuild a single package, but npm can do so in a folder that Yarn created.
   if (manager === 'yarn 1') return `npm rebuild ${name}`
   return `npm rebuild ${name} (npm 12 also wants: npm install-scripts approve ${name})`
 }
 
-const permissionOf = (name: string): string => `"dependenciesMeta": { "${name}": { "built": true } }`
+const yarnBuildSetting = (name: string): string => `"dependenciesMeta": { "${name}": { "built": true } }`
 
 /**
  * Returns the command that replaces the installed version with an older one that must be built from source. Modern Yarn
@@ -54,7 +54,7 @@ const permissionOf = (name: string): string => `"dependenciesMeta": { "${name}":
  */
 export function commandToReplace(name: string, version: string, manager: PackageManager): string {
   if (manager !== 'yarn') return commandToAdd(`${name}@${version}`, manager)
-  return `yarn install, with "resolutions": { "${name}": "^${version}" } and ${permissionOf(name)} in package.json`
+  return `yarn install, with "resolutions": { "${name}": "^${version}" } and ${yarnBuildSetting(name)} in package.json`
 }
 
 export interface Missing {
@@ -82,12 +82,7 @@ export async function withPg<T>(loading: Promise<T>, manager?: PackageManager): 
     const isMissing = cause instanceof Error && /Cannot find (package|module) 'pg'/.test(cause.message)
     if (!isMissing) throw cause
     const advice = `Run: ${commandToAdd('pg@8', manager ?? packageManagerOf())}`
-    throw dependencyMissing({
-      dependency: 'pg',
-      user: 'the PostgreSQL store',
-      problem: 'it is not installed',
-      advice,
-      cause,
-    })
+    const problem = 'it is not installed'
+    throw dependencyMissing({ dependency: 'pg', user: 'the PostgreSQL store', problem, advice, cause })
   }
 }

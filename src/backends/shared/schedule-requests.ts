@@ -14,14 +14,14 @@ export function batchesOf(changes: readonly ScheduleChange[]): readonly (readonl
   const batches: ScheduleChange[][] = []
   let ids = new Set<string>()
   let jobCount = 0
-  for (const one of changes) {
-    const { id, jobs = [] } = one
+  for (const change of changes) {
+    const { id, jobs = [] } = change
     if (batches.length === 0 || ids.has(id) || jobCount + jobs.length > JOBS_MAX) {
       batches.push([])
       ids = new Set()
       jobCount = 0
     }
-    batches.at(-1)?.push(one)
+    batches.at(-1)?.push(change)
     ids.add(id)
     jobCount += jobs.length
   }
@@ -32,12 +32,12 @@ const checkAtOf = ({ checkAt }: StoredSchedule): number => checkAt ?? Number.POS
 
 /** Filters, sorts and limits the schedules as the query specifies. */
 export function filterSchedules(
-  found: readonly StoredSchedule[],
+  schedules: readonly StoredSchedule[],
   { due, after, limit }: ScheduleQuery,
   nowMs: number,
 ): readonly StoredSchedule[] {
   const selected = due
-    ? found.filter((one) => checkAtOf(one) <= nowMs).sort((a, b) => checkAtOf(a) - checkAtOf(b))
-    : found.filter(({ id }) => after === null || id > after).sort((a, b) => (a.id < b.id ? -1 : 1))
+    ? schedules.filter((schedule) => checkAtOf(schedule) <= nowMs).sort((a, b) => checkAtOf(a) - checkAtOf(b))
+    : schedules.filter(({ id }) => after === null || id > after).sort((a, b) => (a.id < b.id ? -1 : 1))
   return selected.slice(0, limit)
 }

@@ -8,8 +8,8 @@ export type ChangeListener = () => Promise<void>
 
 export class Changes {
   private readonly listeners = new Set<ChangeListener>()
-  private last: Promise<unknown> = Promise.resolve()
-  private unsettled = 0
+  private allListenersDone: Promise<unknown> = Promise.resolve()
+  private pendingAnnouncements = 0
 
   constructor(private readonly timers: Timers) {}
 
@@ -21,23 +21,24 @@ export class Changes {
   /** Calls the listeners synchronously. From now on, `settled` waits for them. */
   announce(): void {
     const work = Promise.allSettled([...this.listeners].map(async (listener) => listener()))
-    this.unsettled += 1
+    this.pendingAnnouncements += 1
     const bounded = withDeadline(work, LISTENER_WAIT_MS, this.timers, () => new Error('late'))
       .catch(() => {})
       .finally(() => {
-        this.unsettled -= 1
+        this.pendingAnnouncements -= 1
       })
-    this.last = Promise.all([this.last, bounded])
+    this.allListenersDone = Promise.all([this.allListenersDone, bounded])
   }
 
   get isSettled(): boolean {
-    return this.unsettled === 0
+    return this.pendingAnnouncements === 0
   }
 
+  /** Waits for the listeners of all announcements, including those made while it waits. */
   async settled(): Promise<void> {
-    for (let seen: unknown; seen !== this.last; ) {
-      seen = this.last
-      await seen
+    for (let awaited: unknown; awaited !== this.allListenersDone; ) {
+      awaited = this.allListenersDone
+      await awaited
     }
   }
 }

@@ -4,13 +4,13 @@
  */
 import { FEED, type Reply, type StreamPartition, type StreamPrune, type StreamRetention } from '../protocol/index.ts'
 
-const FEED_STEP = 10_000
+const FEED_PRUNE_BATCH = 10_000
 
 /**
  * The prune request that maintenance runs on the feed. It is forced, so that an abandoned group cannot fill the store.
  */
 export const feedPruning = ({ ageMs, events }: StreamRetention): StreamPrune => ({
-  ...{ stream: FEED, through: null, olderThanMs: ageMs, events, force: true, limit: FEED_STEP },
+  ...{ stream: FEED, through: null, olderThanMs: ageMs, events, force: true, limit: FEED_PRUNE_BATCH },
 })
 
 export interface PrunedPart extends StreamPartition {
@@ -30,15 +30,15 @@ export class Pruning {
   /** Returns how many of the partition's oldest events to remove, and adds them to the totals. */
   take({ partition, first, end, firstYoung, groups }: PrunedPart): number {
     const { through, events, force, limit } = this.request
-    const slowest = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))
-    const unwanted = Math.max(through?.[partition] ?? 0, events === null ? 0 : end - events, firstYoung - 1)
-    const prunable = Math.max(0, Math.min(slowest, unwanted) + 1 - first)
+    const acknowledgedByAll = force ? end : Math.min(end, ...groups.map(({ offset }) => offset))
+    const lastExpired = Math.max(through?.[partition] ?? 0, events === null ? 0 : end - events, firstYoung - 1)
+    const prunable = Math.max(0, Math.min(acknowledgedByAll, lastExpired) + 1 - first)
     const count = Math.min(prunable, limit - this.removed)
     this.removed += count
     this.more ||= count < prunable
     for (const { group, offset } of groups) {
-      const lost = first + count - 1 - Math.max(offset, first - 1)
-      if (lost > 0) this.missed.set(group, (this.missed.get(group) ?? 0) + lost)
+      const unreadCount = first + count - 1 - Math.max(offset, first - 1)
+      if (unreadCount > 0) this.missed.set(group, (this.missed.get(group) ?? 0) + unreadCount)
     }
     return count
   }

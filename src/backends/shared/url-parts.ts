@@ -16,18 +16,18 @@ export interface UrlParts {
  * Splits the text after `://`. A password may contain any character except `?` and `#`. As in other lenient parsers,
  * the last `@` separates the credentials from the hosts.
  */
-export function splitUrl(rest: string): UrlParts {
-  if (rest.includes('#')) throw refuseUrl("'#' must be written %23")
-  const question = rest.indexOf('?')
-  const before = question === -1 ? rest : rest.slice(0, question)
-  const slash = before.indexOf('/', before.lastIndexOf('@') + 1)
-  const authority = slash === -1 ? before : before.slice(0, slash)
-  const at = authority.lastIndexOf('@')
+export function splitUrl(text: string): UrlParts {
+  if (text.includes('#')) throw refuseUrl("'#' must be written %23")
+  const queryIndex = text.indexOf('?')
+  const beforeQuery = queryIndex === -1 ? text : text.slice(0, queryIndex)
+  const pathIndex = beforeQuery.indexOf('/', beforeQuery.lastIndexOf('@') + 1)
+  const authority = pathIndex === -1 ? beforeQuery : beforeQuery.slice(0, pathIndex)
+  const atSignIndex = authority.lastIndexOf('@')
   return {
-    userinfo: at === -1 ? undefined : authority.slice(0, at),
-    hosts: authority.slice(at + 1),
-    path: slash === -1 ? '' : before.slice(slash + 1),
-    query: question === -1 ? '' : rest.slice(question + 1),
+    userinfo: atSignIndex === -1 ? undefined : authority.slice(0, atSignIndex),
+    hosts: authority.slice(atSignIndex + 1),
+    path: pathIndex === -1 ? '' : beforeQuery.slice(pathIndex + 1),
+    query: queryIndex === -1 ? '' : text.slice(queryIndex + 1),
   }
 }
 

@@ -6,11 +6,11 @@ export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat)
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string'
-const texts = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter(isText) : [])
-const count = (value: unknown): number => (typeof value === 'number' && Number.isFinite(value) ? value : 0)
+const stringsOrEmpty = (value: unknown): readonly string[] => (Array.isArray(value) ? value.filter(isText) : [])
+const numberOrZero = (value: unknown): number => (typeof value === 'number' && Number.isFinite(value) ? value : 0)
 
-const stepOf = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
-  isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: count(step.forMs) }] : []
+const parseStep = (step: Readonly<Record<string, unknown>> | null): NonNullable<Heartbeat['steps']> =>
+  isText(step?.id) && isText(step.name) ? [{ id: step.id, name: step.name, forMs: numberOrZero(step.forMs) }] : []
 
 /** Returns an array with the worker, or an empty array if the record is unreadable. */
 export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly StoredWorker[] {
@@ -24,23 +24,23 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
   return [
     {
       id,
-      queues: texts(info.lanes),
-      types: texts(info.types),
-      moreTypes: count(info.moreTypes),
-      moreQueues: count(info.moreLanes),
-      concurrency: count(info.concurrency),
-      running: count(info.running),
+      queues: stringsOrEmpty(info.lanes),
+      types: stringsOrEmpty(info.types),
+      moreTypes: numberOrZero(info.moreTypes),
+      moreQueues: numberOrZero(info.moreLanes),
+      concurrency: numberOrZero(info.concurrency),
+      running: numberOrZero(info.running),
       isStopping: info.isStopping === true,
       host: isText(info.host) ? info.host : '',
-      pid: count(info.pid),
-      upMs: count(info.upMs),
+      pid: numberOrZero(info.pid),
+      upMs: numberOrZero(info.upMs),
       nodeVersion: isText(info.nodeVersion) ? info.nodeVersion : '',
       version: isText(info.version) ? info.version : '',
       ...(typeof info.leaseMs === 'number' && info.leaseMs > 0 ? { leaseMs: info.leaseMs } : {}),
       ...(isText(info.release) ? { release: info.release } : {}),
-      ...(Array.isArray(info.topics) ? { topics: texts(info.topics) } : {}),
-      ...(Array.isArray(info.groups) ? { groups: texts(info.groups) } : {}),
-      ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(stepOf) } : {}),
+      ...(Array.isArray(info.topics) ? { topics: stringsOrEmpty(info.topics) } : {}),
+      ...(Array.isArray(info.groups) ? { groups: stringsOrEmpty(info.groups) } : {}),
+      ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(parseStep) } : {}),
       heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
     },
   ]

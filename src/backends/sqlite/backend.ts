@@ -60,14 +60,14 @@ export class SqliteBackend implements Backend {
   readonly transactional: SqliteTransactional | null
   readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly onChange = neverChanges
-  private readonly limited = new LimitedQueues()
+  private readonly limitedQueues = new LimitedQueues()
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
-  private readonly ends = new FinishListeners()
+  private readonly finishListeners = new FinishListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
   private readonly leaseTables = new LeaseTables({
-    post: (message) => this.thread?.tell(message),
+    post: (message) => this.thread?.post(message),
     isReady: () => this.thread !== null,
   })
   private isClosed = false
@@ -83,7 +83,7 @@ export class SqliteBackend implements Backend {
   /** Opens the file, creating and migrating it if necessary. Rejects with an error that names the path. */
   static async open(options: SqliteBackendOptions): Promise<SqliteBackend> {
     const backend = new SqliteBackend(options)
-    await backend.running().opened
+    await backend.storeThread().opened
     return backend
   }
 
@@ -94,7 +94,7 @@ export class SqliteBackend implements Backend {
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
     // The file watcher only reports commits of other connections, so notify the listeners in this process here.
-    if (this.ends.isAwaited) this.ends.notify(streamsWritten(type, request))
+    if (this.finishListeners.isAwaited) this.finishListeners.notify(streamsWritten(type, request))
     return reply
   }
 
@@ -103,11 +103,11 @@ export class SqliteBackend implements Backend {
    */
   private send(call: Call): Promise<Reply<MessageType>> {
     const read = this.longReads?.take(call) ?? null
-    if (read === null) return this.running().call(call)
-    return read.catch((error: unknown) => (this.isClosed ? Promise.reject(error) : this.running().call(call)))
+    if (read === null) return this.storeThread().call(call)
+    return read.catch((error: unknown) => (this.isClosed ? Promise.reject(error) : this.storeThread().call(call)))
   }
 
-  private running(): StoreThread {
+  private storeThread(): StoreThread {
     if (this.thread !== null) return this.thread
     const { path, namespace, readonly = false, create = true, busyDeadlineMs } = this.options
     const store = { path, namespace, readonly, create, ...(busyDeadlineMs === undefined ? {} : { busyDeadlineMs }) }
@@ -123,9 +123,9 @@ export class SqliteBackend implements Backend {
       changed: () => {
         this.hint(null)
         for (const listener of this.cancelListeners) listener()
-        this.ends.notify(null)
+        this.finishListeners.notify(null)
       },
-      logPinned: (bytes) => this.warnOfLog(bytes),
+      logPinned: (bytes) => this.warnOfLargeWal(bytes),
       ended: () => {
         if (this.thread === thread) this.thread = null
       },
@@ -133,7 +133,7 @@ export class SqliteBackend implements Backend {
     return thread
   }
 
-  private warnOfLog(bytes: number): void {
+  private warnOfLargeWal(bytes: number): void {
     const { path, warn } = this.options
     const problem = `the write-ahead log of ${path} has grown to ${Math.round(bytes / 1_048_576)} MiB and cannot be truncated`
     warn({ code: 'LOG_PINNED', path, bytes }, `${problem}: a process is keeping a read transaction open on the file`)
@@ -142,7 +142,7 @@ export class SqliteBackend implements Backend {
   private hintAfter<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): void {
     if (this.listeners.size === 0) return
     for (const queue of hintsOf(type, request, reply)) this.hint(queue)
-    for (const queue of this.limited.freedBy(type, request, reply)) this.hint(queue)
+    for (const queue of this.limitedQueues.freedBy(type, request, reply)) this.hint(queue)
   }
 
   private hint(queue: string | null): void {
@@ -150,11 +150,11 @@ export class SqliteBackend implements Backend {
   }
 
   subscribe(_queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
-    this.watchFor(() => this.listeners.add(listener))
+    this.updateListeners(() => this.listeners.add(listener))
     if (onCancel !== undefined) this.cancelListeners.add(onCancel)
     const subscription = everyHint(() => {
       if (onCancel !== undefined) this.cancelListeners.delete(onCancel)
-      this.watchFor(() => this.listeners.delete(listener))
+      this.updateListeners(() => this.listeners.delete(listener))
     })
     return { ...subscription, receivesCancels: true }
   }
@@ -164,21 +164,21 @@ export class SqliteBackend implements Backend {
    */
   onJobsFinished(queue: string, listener: () => void): () => void {
     let remove = (): void => {}
-    this.watchFor(() => {
-      remove = this.ends.add(queue, listener)
+    this.updateListeners(() => {
+      remove = this.finishListeners.add(queue, listener)
     })
-    return () => this.watchFor(remove)
+    return () => this.updateListeners(remove)
   }
 
   private get isWatching(): boolean {
-    return this.listeners.size > 0 || this.ends.isAwaited
+    return this.listeners.size > 0 || this.finishListeners.isAwaited
   }
 
   /** Applies a change to the listeners. The thread polls the file only while there is at least one listener. */
-  private watchFor(change: () => void): void {
-    const before = this.isWatching
+  private updateListeners(change: () => void): void {
+    const wasWatching = this.isWatching
     change()
-    if (this.isWatching !== before) this.thread?.watch(this.isWatching)
+    if (this.isWatching !== wasWatching) this.thread?.watch(this.isWatching)
   }
 
   keepLeases(terms: LeaseTerms): LeaseTracking | null {

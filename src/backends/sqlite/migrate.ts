@@ -40,9 +40,9 @@ function readLedger(database: Database.Database): readonly LedgerRow[] {
     .map(({ breaking, ...row }) => ({ ...row, isBreaking: breaking === 1 }))
 }
 
-const named = (path: string): StoreLabel => ({ store: `the SQLite store ${path}`, details: { path } })
+const storeLabel = (path: string): StoreLabel => ({ store: `the SQLite store ${path}`, details: { path } })
 
-export interface Migrating {
+export interface MigrationTarget {
   readonly database: Database.Database
   readonly path: string
   readonly isReadonly: boolean
@@ -52,16 +52,16 @@ export interface Migrating {
 }
 
 /** Applies the missing migrations and returns the file's schema version. */
-export function migrate(target: Migrating, migrations: readonly Migration[] = readMigrations()): number {
+export function migrate(target: MigrationTarget, migrations: readonly Migration[] = readMigrations()): number {
   const { database, path } = target
-  const before = readLedger(database)
-  const missing = missingMigrations(migrations, before, named(path))
+  const ledger = readLedger(database)
+  const missing = missingMigrations(migrations, ledger, storeLabel(path))
   if (missing.length > 0 && target.isReadonly) {
     const message = `the SQLite store ${path} needs a migration but is open read-only; run 'holdfast migrate'`
     throw new HoldfastError('STORE_READONLY', message, { details: { path, outcome: 'refused' } })
   }
   if (missing.length > 0) target.write(() => apply(target, migrations))
-  return lastVersion(migrations, before)
+  return lastVersion(migrations, ledger)
 }
 
 /** Returns the migrations that `migrate` would apply. Throws the same ledger errors. */
@@ -70,15 +70,15 @@ export function missingIn(
   path: string,
   migrations: readonly Migration[] = readMigrations(),
 ): readonly Migration[] {
-  return missingMigrations(migrations, readLedger(database), named(path))
+  return missingMigrations(migrations, readLedger(database), storeLabel(path))
 }
 
-function apply({ database, path, nowMs }: Migrating, migrations: readonly Migration[]): void {
+function apply({ database, path, nowMs }: MigrationTarget, migrations: readonly Migration[]): void {
   database.exec(LEDGER)
-  const add = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
+  const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
   // Check again: another process may have migrated the file while this one waited for the lock.
   for (const { version, name, text, checksum, isBreaking } of missingIn(database, path, migrations)) {
     database.exec(text)
-    add.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
+    insertLedgerRow.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
   }
 }

@@ -23,21 +23,21 @@ export interface Part {
   readonly arrays: boolean
 }
 
-const header = (text: string, name: string): string | null =>
+const readHeader = (text: string, name: string): string | null =>
   new RegExp(`^--! ${name}:?(.*)$`, 'm').exec(text)?.[1]?.trim() ?? null
 
 /**
  * Turns a bound LIMIT into an expression. SQLite replans a statement each time a plain LIMIT parameter is bound, but
  * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53, December 2026).
  */
-const plannedOnce = (text: string): string => text.replace(/\bLIMIT (:limit|\?)/g, 'LIMIT $1 + 0')
+const avoidReplanning = (text: string): string => text.replace(/\bLIMIT (:limit|\?)/g, 'LIMIT $1 + 0')
 
 function parseStatements(file: string): readonly Part[] {
   return file.split(/;[ \t]*\n/).map((text) => ({
-    text: plannedOnce(text.trim()),
-    bind: header(text, 'bind')?.split(/,\s*/) ?? null,
-    when: header(text, 'when')?.split(/\s+/) ?? [],
-    arrays: header(text, 'arrays') !== null,
+    text: avoidReplanning(text.trim()),
+    bind: readHeader(text, 'bind')?.split(/,\s*/) ?? null,
+    when: readHeader(text, 'when')?.split(/\s+/) ?? [],
+    arrays: readHeader(text, 'arrays') !== null,
   }))
 }
 
@@ -80,7 +80,7 @@ export class Statements {
     if (step.kind === 'atomic') return { value: this.run(step.plan(), scope) }
     const { kind, name, rows } = step
     if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
-    const writesFeed = FINISHING_STATEMENTS.has(name) && this.isFed(scope)
+    const writesFeed = FINISHING_STATEMENTS.has(name) && this.isFeedEnabled(scope)
     // Only `job_finish` writes feed events. Reporting nothing as written makes the caller fall back to it.
     if (writesFeed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
     const parts = writesFeed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
@@ -88,7 +88,7 @@ export class Statements {
       if (rows.length === 1) return select(parts, rows[0] ?? {}, scope)
       return rows.flatMap((row) => select(parts, row, scope))
     }
-    const changes = changesOf(parts, rows, scope)
+    const changes = countChanges(parts, rows, scope)
     if (name === 'job_enqueue') this.indexFairJobs(rows, changes, scope)
     if (kind === 'write') return { written: changes.map((count) => count > 0), now: scope.now }
     return changes.reduce((total, count) => total + count, 0)
@@ -96,15 +96,15 @@ export class Statements {
 
   /** Parks the new jobs of fair queues by key. As a separate statement, it costs other queues one lookup per step. */
   private indexFairJobs(rows: readonly Row[], changes: readonly number[], scope: Scope): void {
-    const fair = select(this.prepare('fair_queues'), {}, scope)
-    if (fair.length === 0) return
-    const queues = new Set(fair.map(({ lane }) => lane))
+    const fairQueues = select(this.prepare('fair_queues'), {}, scope)
+    if (fairQueues.length === 0) return
+    const queues = new Set(fairQueues.map(({ lane }) => lane))
     const added = rows.filter(({ queue }, index) => changes[index] !== 0 && queues.has(queue))
-    changesOf(this.prepare('job_index'), added, scope)
+    countChanges(this.prepare('job_index'), added, scope)
   }
 
   /** Checked once per step, because another process may have enabled the feed since the last transaction. */
-  private isFed({ ns }: Scope): boolean {
+  private isFeedEnabled({ ns }: Scope): boolean {
     return this.prepare('feed_find')[0]?.statement.get([ns]) !== undefined
   }
 
@@ -122,12 +122,12 @@ export class Statements {
 }
 
 /** Returns, per row, the change count of the last statement that ran. This is a hot path, so it avoids closures. */
-function changesOf(parts: readonly Prepared[], rows: readonly Row[], scope: Scope): number[] {
+function countChanges(parts: readonly Prepared[], rows: readonly Row[], scope: Scope): number[] {
   const changes: number[] = []
   for (const row of rows) {
     let changed = 0
     for (const { part, statement } of parts)
-      if (matches(part, row)) changed = statement.run(valuesFor(part, row, scope)).changes
+      if (appliesToRow(part, row)) changed = statement.run(valuesFor(part, row, scope)).changes
     changes.push(changed)
   }
   return changes
@@ -136,7 +136,7 @@ function changesOf(parts: readonly Prepared[], rows: readonly Row[], scope: Scop
 function select(parts: readonly Prepared[], row: Row, scope: Scope): readonly Row[] {
   let rows: readonly Row[] = []
   for (const { part, statement, isReading } of parts) {
-    if (!matches(part, row)) continue
+    if (!appliesToRow(part, row)) continue
     const values = valuesFor(part, row, scope)
     if (isReading) rows = statement.all(values) as Row[]
     else statement.run(values)
@@ -144,7 +144,7 @@ function select(parts: readonly Prepared[], row: Row, scope: Scope): readonly Ro
   return rows
 }
 
-const matches = ({ when }: Part, row: Row): boolean =>
+const appliesToRow = ({ when }: Part, row: Row): boolean =>
   when.length === 0 || when.every((name) => row[name] !== null && row[name] !== 0)
 
 function valuesFor({ bind }: Part, row: Row, { ns, now }: Scope): unknown {

@@ -22,7 +22,7 @@ export class SqliteStore {
   private readonly ns: number
   private readonly clock: Clock
   /** Once set, every call fails with this error. */
-  private refusal: HoldfastError | null = null
+  private fatalError: HoldfastError | null = null
   /** The store's time for the current message. */
   private now = 0
   private readonly plans = plansOf({
@@ -36,7 +36,7 @@ export class SqliteStore {
     this.connection = new Connection(options, environment)
     this.clock = environment.clock
     try {
-      this.ns = this.namespaceOf(options.namespace)
+      this.ns = this.findOrCreateNamespace(options.namespace)
     } catch (error) {
       this.connection.close()
       throw error
@@ -48,7 +48,7 @@ export class SqliteStore {
   handle(type: MessageType, request: unknown, nowMs: number | null = null): unknown {
     this.now = Math.floor(nowMs ?? this.clock.now())
     if (type === 'store.maintain') this.checkSchemaVersion()
-    if (this.refusal !== null) throw this.refusal
+    if (this.fatalError !== null) throw this.fatalError
     if (type === 'store.health') return this.health(request as Request<'store.health'>)
     return this.run(this.planOf(type, request))
   }
@@ -59,7 +59,7 @@ export class SqliteStore {
     try {
       missingIn(database, path)
     } catch (error) {
-      if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.refusal = error
+      if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.fatalError = error
       throw error
     }
   }
@@ -80,13 +80,13 @@ export class SqliteStore {
     return isRead(type, request) ? this.connection.read(run) : this.connection.write(run)
   }
 
-  private namespaceOf(name: string): number {
+  private findOrCreateNamespace(name: string): number {
     const { connection } = this
     const scope = { ns: -1, now: 0 }
     const find = (): number | undefined =>
       connection.read(() => connection.sql.run(read<{ ns: number }>('namespace_find', [{ name }]), scope)[0]?.ns)
-    const known = find()
-    if (known !== undefined) return known
+    const existing = find()
+    if (existing !== undefined) return existing
     // The namespace has no data and this connection cannot create it, so use an id that matches no row.
     if (connection.isReadonly) return -1
     connection.write(() => connection.sql.run(change('namespace_add', [{ name }]), scope))

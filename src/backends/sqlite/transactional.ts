@@ -35,8 +35,8 @@ export interface SqliteTransactionalOptions {
 }
 
 /** Not every library reports the number of changed rows, but all of them return the rows of a RETURNING clause. */
-const WRITTEN = '\nRETURNING 1 AS written'
-const MAIN_FILE = "SELECT file FROM pragma_database_list WHERE name = 'main'"
+const RETURNING_CLAUSE = '\nRETURNING 1 AS written'
+const SELECT_MAIN_FILE = "SELECT file FROM pragma_database_list WHERE name = 'main'"
 
 export class SqliteTransactional implements TransactionalEnqueue {
   readonly dialect = 'sqlite'
@@ -48,7 +48,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
     const scope = yield* this.scope()
-    const { results } = yield* through(enqueue({ jobs: [job], resend: false }, true), scope)
+    const { results } = yield* runPlan(enqueue({ jobs: [job], resend: false }, true), scope)
     const [result] = results
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result
@@ -56,13 +56,13 @@ export class SqliteTransactional implements TransactionalEnqueue {
 
   *publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null> {
     const scope = yield* this.scope()
-    const placed: TransactionalPublished[] = []
+    const published: TransactionalPublished[] = []
     for (const event of events) {
-      const place = firstValue(yield* run('event_write', { trace: null, ...event, ...scope }))
-      if (place === undefined) return null
-      placed.push(parsePublished(String(place)))
+      const position = firstValue(yield* run('event_write', { trace: null, ...event, ...scope }))
+      if (position === undefined) return null
+      published.push(parsePublished(String(position)))
     }
-    return placed
+    return published
   }
 
   recordWrite({ id, token }: LeaseRef): RecordWrite {
@@ -79,7 +79,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
       throw new HoldfastError('STORE_READONLY', `the SQLite store ${path} is open read-only`, { details })
     }
     // @guard sqlite-transaction-checks-database
-    this.requireSameFile(firstValue(yield { text: MAIN_FILE, values: [] }))
+    this.requireSameFile(firstValue(yield { text: SELECT_MAIN_FILE, values: [] }))
     // The namespace id is not cached, because the transaction that created the namespace may be rolled back.
     return { ns: yield* this.namespace(), now: Math.floor(this.options.clock.now()) }
   }
@@ -87,16 +87,16 @@ export class SqliteTransactional implements TransactionalEnqueue {
   private requireSameFile(file: unknown): void {
     const { path } = this
     if (typeof file === 'string' && file !== '' && isSameFile(file, path)) return
-    const where = typeof file === 'string' && file !== '' ? file : 'no file'
-    const problem = `it uses ${where}, but the jobs are stored in ${path}`
+    const actualFile = typeof file === 'string' && file !== '' ? file : 'no file'
+    const problem = `it uses ${actualFile}, but the jobs are stored in ${path}`
     throw invalidArgument('transaction', problem, { path, outcome: 'refused' })
   }
 
   private *namespace(): TransactionSteps<number> {
     const row = { name: this.options.namespace }
-    const known = firstValue(yield* run('namespace_find', row))
-    if (known !== undefined) return Number(known)
-    yield* run('namespace_add', row, WRITTEN)
+    const existing = firstValue(yield* run('namespace_find', row))
+    if (existing !== undefined) return Number(existing)
+    yield* run('namespace_add', row, RETURNING_CLAUSE)
     return Number(firstValue(yield* run('namespace_find', row)))
   }
 
@@ -106,25 +106,25 @@ export class SqliteTransactional implements TransactionalEnqueue {
   }
 }
 
-function isSameFile(one: string, other: string): boolean {
-  if (one === other) return true
-  const [a, b] = [one, other].map((path) => statSync(path, { throwIfNoEntry: false }))
+function isSameFile(left: string, right: string): boolean {
+  if (left === right) return true
+  const [a, b] = [left, right].map((path) => statSync(path, { throwIfNoEntry: false }))
   return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino
 }
 
 /** Runs a plan in the caller's transaction, row by row. */
-function* through<T>(plan: Plan<T>, scope: Scope): TransactionSteps<T> {
+function* runPlan<T>(plan: Plan<T>, scope: Scope): TransactionSteps<T> {
   let next = plan.next()
   while (next.done !== true) next = plan.next(yield* runStep(next.value, scope))
   return next.value
 }
 
 function* runStep(step: Step | AtomicStep, scope: Scope): TransactionSteps<StepResult> {
-  if (step.kind === 'atomic') return { value: yield* through(step.plan(), scope) }
+  if (step.kind === 'atomic') return { value: yield* runPlan(step.plan(), scope) }
   const { kind, name, rows } = step
   const isRead = kind === 'read'
   const results: TransactionRows[] = []
-  for (const row of rows) results.push(yield* run(name, { ...row, ...scope }, isRead ? '' : WRITTEN))
+  for (const row of rows) results.push(yield* run(name, { ...row, ...scope }, isRead ? '' : RETURNING_CLAUSE))
   if (isRead) return results.flat() as readonly Row[]
   if (kind === 'change') return results.flat().length
   return { written: results.map(({ length }) => length > 0), now: scope.now }
@@ -141,10 +141,10 @@ function* run(name: StatementName, row: Row, suffix = ''): TransactionSteps<Tran
 
 /** Converts named parameters to `?`, which every library supports. Strips comments, which a library might misparse. */
 function positional({ text, bind }: Part): { readonly text: string; readonly names: readonly string[] } {
-  const bare = text.replaceAll(/^--.*\n/gm, '')
-  if (bind !== null) return { text: bare, names: bind }
+  const withoutComments = text.replaceAll(/^--.*\n/gm, '')
+  if (bind !== null) return { text: withoutComments, names: bind }
   const names: string[] = []
-  const replaced = bare.replaceAll(/:(\w+)/g, (_, name: string) => {
+  const replaced = withoutComments.replaceAll(/:(\w+)/g, (_, name: string) => {
     names.push(name)
     return '?'
   })

@@ -5,17 +5,18 @@
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
-import { markedLeaf } from './kind.ts'
+import { classNameOf } from '../../core/values/plain-data.ts'
+import { markedExtensionOf } from './kind.ts'
 
 export const VALUE_DEPTH_MAX = 64
 export const OBJECT_KEYS_MAX = 10_000
 
-function refuse(path: string, problem: string): never {
+function rejectValue(path: string, problem: string): never {
   throw new HoldfastError('INVALID_PAYLOAD', `${path}: ${problem}`, { details: { path } })
 }
 
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/
-const join = (path: string, key: string): string =>
+const propertyPath = (path: string, key: string): string =>
   IDENTIFIER.test(key) ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`
 
 const isPlain = (value: object): boolean => {
@@ -34,7 +35,7 @@ export class Inspection {
   isMarked = false
   /** True if the value contains errors, which are stored as plain data. */
   hasErrors = false
-  private left: number
+  private partsLeft: number
   /**
    * The remaining characters, each at least one byte. The allowance is twice the limit, so that a moderately oversized
    * value is still encoded and the error can report its exact size.
@@ -45,15 +46,15 @@ export class Inspection {
     private readonly root: string,
     private readonly limitBytes: number,
   ) {
-    this.left = limitBytes
+    this.partsLeft = limitBytes
     this.textLeft = limitBytes * 2
   }
 
   visit(value: unknown, path: string, depth: number): void {
-    this.spend(1)
+    this.countParts(1)
     switch (typeof value) {
       case 'string':
-        this.spendText(value.length)
+        this.countText(value.length)
         return
       case 'boolean':
         return
@@ -68,21 +69,21 @@ export class Inspection {
         if (value !== null) this.visitObject(value, path, depth)
         return
       default:
-        refuse(path, `a ${typeof value} cannot be serialized`)
+        rejectValue(path, `a ${typeof value} cannot be serialized`)
     }
   }
 
-  private spend(count: number): void {
-    this.left -= count
-    if (this.left < 0) this.refuseSize()
+  private countParts(count: number): void {
+    this.partsLeft -= count
+    if (this.partsLeft < 0) this.rejectAsTooLarge()
   }
 
-  private spendText(characters: number): void {
+  private countText(characters: number): void {
     this.textLeft -= characters
-    if (this.textLeft < 0) this.refuseSize()
+    if (this.textLeft < 0) this.rejectAsTooLarge()
   }
 
-  private refuseSize(): never {
+  private rejectAsTooLarge(): never {
     const { root, limitBytes } = this
     throw new HoldfastError(
       'PAYLOAD_TOO_LARGE',
@@ -92,55 +93,55 @@ export class Inspection {
   }
 
   private visitObject(value: object, path: string, depth: number): void {
-    if (depth >= VALUE_DEPTH_MAX) refuse(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
+    if (depth >= VALUE_DEPTH_MAX) rejectValue(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) this.visitArray(value, path, depth)
     else if (isPlain(value)) this.visitPlain(value, path, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     else if (types.isDate(value)) {
-      if (Number.isNaN(value.getTime())) refuse(path, 'an invalid Date cannot be serialized')
+      if (Number.isNaN(value.getTime())) rejectValue(path, 'an invalid Date cannot be serialized')
       this.isJson = false
     } else if (types.isUint8Array(value)) this.visitBytes(value, path)
     else this.visitOther(value, path, depth)
   }
 
   private visitArray(value: readonly unknown[], path: string, depth: number): void {
-    this.spend(value.length)
+    this.countParts(value.length)
     let characters = 0
     for (let index = 0; index < value.length; index += 1) {
       const item = value[index]
       if (item === undefined && !(index in value))
-        refuse(`${path}[${index}]`, 'a hole in an array cannot be serialized')
+        rejectValue(`${path}[${index}]`, 'a hole in an array cannot be serialized')
       // Large arrays mostly hold numbers and strings. Checking them inline avoids building a path for each item.
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'number' || item === 0 || !Number.isFinite(item))
         this.visit(item, `${path}[${index}]`, depth + 1)
     }
-    this.spendText(characters)
+    this.countText(characters)
   }
 
   private visitPlain(value: object, path: string, depth: number): void {
     const keys = Object.keys(value)
-    if (keys.length > OBJECT_KEYS_MAX) refuse(path, `more than ${OBJECT_KEYS_MAX} keys`)
-    this.spend(keys.length)
+    if (keys.length > OBJECT_KEYS_MAX) rejectValue(path, `more than ${OBJECT_KEYS_MAX} keys`)
+    this.countParts(keys.length)
     let characters = 0
     for (const key of keys) {
       const item: unknown = Reflect.get(value, key)
-      if (key === '__proto__') refuse(path, 'the key __proto__ cannot be serialized')
+      if (key === '__proto__') rejectValue(path, 'the key __proto__ cannot be serialized')
       characters += key.length
       if (typeof item === 'string') characters += item.length
       else if (typeof item !== 'boolean' && (typeof item !== 'number' || item === 0 || !Number.isFinite(item)))
-        this.visit(item, join(path, key), depth + 1)
+        this.visit(item, propertyPath(path, key), depth + 1)
     }
-    this.spendText(characters)
-    if (Object.getOwnPropertySymbols(value).length > 0) refuse(path, 'symbol keys cannot be serialized')
+    this.countText(characters)
+    if (Object.getOwnPropertySymbols(value).length > 0) rejectValue(path, 'symbol keys cannot be serialized')
   }
 
   /** Views that share a buffer are each encoded, and counted, separately. */
   private visitBytes(value: ArrayBuffer | ArrayBufferView, path: string): void {
     if (value.byteLength === 0 && isDetached(value)) {
-      refuse(path, `${article(nameOf(value))} whose buffer was transferred cannot be serialized`)
+      rejectValue(path, `${withArticle(classNameOf(value))} whose buffer was transferred cannot be serialized`)
     }
-    this.spend(value.byteLength)
+    this.countParts(value.byteLength)
     this.isJson = false
   }
 
@@ -156,15 +157,15 @@ export class Inspection {
     if (types.isMap(value)) this.visitMap(value, path, depth)
     else if (types.isSet(value)) this.visitArray([...value], `[...${path}]`, depth)
     else if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) this.visitBytes(value, path)
-    else if (value instanceof URL) this.spendText(value.href.length)
-    else if (markedLeaf(value) === null) {
+    else if (value instanceof URL) this.countText(value.href.length)
+    else if (markedExtensionOf(value) === null) {
       const kinds = 'plain objects, arrays, Map, Set, Date, bigint, URL, typed arrays or errors'
-      refuse(path, `an instance of ${nameOf(value)} cannot be serialized; use ${kinds}`)
+      rejectValue(path, `an instance of ${classNameOf(value)} cannot be serialized; use ${kinds}`)
     }
   }
 
   private visitMap(value: ReadonlyMap<unknown, unknown>, path: string, depth: number): void {
-    this.spend(value.size)
+    this.countParts(value.size)
     let index = 0
     for (const [key, item] of value) {
       const isNamed = typeof key === 'string' || typeof key === 'number'
@@ -185,12 +186,7 @@ function isDetached(value: ArrayBuffer | ArrayBufferView): boolean {
   }
 }
 
-const article = (name: string): string => (/^[AEIO]/.test(name) ? `an ${name}` : `a ${name}`)
-
-function nameOf(value: object): string {
-  const ctor: unknown = Reflect.get(value, 'constructor')
-  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
-}
+const withArticle = (name: string): string => (/^[AEIO]/.test(name) ? `an ${name}` : `a ${name}`)
 
 /** Names the option that raises the size limit of a value. The limit of metadata is fixed. */
 export const limitOption = (root: string): string => (root === 'metadata' ? '' : ' (payloadBytesMax)')

@@ -1,18 +1,18 @@
 /**
  * MessagePack extension types for values that MessagePack lacks or would alter. The type numbers are stored and must
  * never change. Version 0.1 reads only the first seven. A value that contains any other type is "marked": it starts
- * with `MARK` and the format number. No valid MessagePack starts that way, so an older reader rejects the whole value
- * instead of misreading it.
+ * with `FORMAT_MARKER` and `FORMAT_VERSION`. No valid MessagePack starts that way, so an older reader rejects the whole
+ * value instead of misreading it.
  */
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 
-export const MARK = 0xc1
-export const FORM = 1
+export const FORMAT_MARKER = 0xc1
+export const FORMAT_VERSION = 1
 
 /** The types that every release can read. */
 export const KIND = { undefined: 1, date: 2, bigint: 3, bytes: 4, buffer: 5, number: 6, utf16: 7 } as const
-export const LAST_OLD_KIND = 7
+export const LAST_UNMARKED_KIND = 7
 
 /** The types that only marked values contain. The content of a Map or Set is a MessagePack array. */
 export const MARKED_KIND = { map: 16, set: 17, url: 18, arrayBuffer: 19 } as const
@@ -35,13 +35,13 @@ const VIEW_KINDS: Readonly<Record<string, number>> = {
 const VIEW_NAMES = new Map(Object.entries(VIEW_KINDS).map(([name, kind]) => [kind, name]))
 
 /** A value encoded as a MessagePack extension. */
-export interface Leaf {
+export interface Extension {
   readonly kind: number
   /** Bytes or ASCII text. */
   readonly data: Uint8Array | string
 }
 
-export const UNDEFINED: Leaf = { kind: KIND.undefined, data: '' }
+export const UNDEFINED: Extension = { kind: KIND.undefined, data: '' }
 
 const typedArrayName = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uint8Array.prototype), Symbol.toStringTag)
   ?.get as (this: unknown) => string | undefined
@@ -49,7 +49,7 @@ const typedArrayName = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uin
 const kindOfView = (view: ArrayBufferView): number | undefined => VIEW_KINDS[typedArrayName.call(view) ?? 'DataView']
 
 /** Returns the extension for a view, an ArrayBuffer or a URL, or null for any other object. */
-export function markedLeaf(value: object): Leaf | null {
+export function markedExtensionOf(value: object): Extension | null {
   if (ArrayBuffer.isView(value)) {
     const kind = kindOfView(value)
     return kind === undefined ? null : { kind, data: new Uint8Array(value.buffer, value.byteOffset, value.byteLength) }

@@ -7,7 +7,15 @@ import { types } from 'node:util'
 import { Packr } from 'msgpackr/pack'
 import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
-import { FORM, KIND, type Leaf, MARK, MARKED_KIND, markedLeaf, UNDEFINED } from './kind.ts'
+import {
+  type Extension,
+  FORMAT_MARKER,
+  FORMAT_VERSION,
+  KIND,
+  MARKED_KIND,
+  markedExtensionOf,
+  UNDEFINED,
+} from './kind.ts'
 
 const packr = new Packr({ useRecords: false, variableMapSize: true, useToJSON: false })
 
@@ -20,21 +28,23 @@ const PLACEHOLDER_BYTES = Buffer.from('cfc1c1c1c1c1c1c1c1', 'hex')
 
 /** Builds a copy of a value with placeholders for msgpackr, and collects the extensions in order. */
 class Skeleton {
-  readonly leaves: Leaf[] = []
+  readonly extensions: Extension[] = []
 
-  of(value: unknown): unknown {
+  copy(value: unknown): unknown {
     switch (typeof value) {
       case 'string':
-        return value.isWellFormed() ? value : this.put({ kind: KIND.utf16, data: Buffer.from(value, 'utf16le') })
+        return value.isWellFormed()
+          ? value
+          : this.addExtension({ kind: KIND.utf16, data: Buffer.from(value, 'utf16le') })
       case 'number':
-        if (Object.is(value, -0)) return this.put({ kind: KIND.number, data: '-0' })
-        return Number.isFinite(value) ? value : this.put({ kind: KIND.number, data: String(value) })
+        if (Object.is(value, -0)) return this.addExtension({ kind: KIND.number, data: '-0' })
+        return Number.isFinite(value) ? value : this.addExtension({ kind: KIND.number, data: String(value) })
       case 'undefined':
-        return this.put(UNDEFINED)
+        return this.addExtension(UNDEFINED)
       case 'bigint':
-        return this.put({ kind: KIND.bigint, data: String(value) })
+        return this.addExtension({ kind: KIND.bigint, data: String(value) })
       case 'object':
-        return value === null ? null : this.ofObject(value)
+        return value === null ? null : this.copyObject(value)
       case 'boolean':
         return value
       default:
@@ -42,39 +52,39 @@ class Skeleton {
     }
   }
 
-  private ofObject(value: object): unknown {
-    if (Array.isArray(value)) return this.ofArray(value)
-    if (types.isDate(value)) return this.put({ kind: KIND.date, data: String(value.getTime()) })
+  private copyObject(value: object): unknown {
+    if (Array.isArray(value)) return this.copyArray(value)
+    if (types.isDate(value)) return this.addExtension({ kind: KIND.date, data: String(value.getTime()) })
     if (types.isUint8Array(value))
-      return this.put({ kind: Buffer.isBuffer(value) ? KIND.buffer : KIND.bytes, data: value })
-    if (types.isMap(value)) return this.put({ kind: MARKED_KIND.map, data: packTree([...value].flat(1), 0) })
-    if (types.isSet(value)) return this.put({ kind: MARKED_KIND.set, data: packTree([...value], 0) })
-    const leaf = markedLeaf(value)
-    if (leaf !== null) return this.put(leaf)
-    return this.ofPlain(errorData(value) ?? value)
+      return this.addExtension({ kind: Buffer.isBuffer(value) ? KIND.buffer : KIND.bytes, data: value })
+    if (types.isMap(value)) return this.addExtension({ kind: MARKED_KIND.map, data: packTree([...value].flat(1), 0) })
+    if (types.isSet(value)) return this.addExtension({ kind: MARKED_KIND.set, data: packTree([...value], 0) })
+    const extension = markedExtensionOf(value)
+    if (extension !== null) return this.addExtension(extension)
+    return this.copyPlain(errorData(value) ?? value)
   }
 
-  private ofArray(value: readonly unknown[]): unknown[] {
+  private copyArray(value: readonly unknown[]): unknown[] {
     const copy: unknown[] = []
-    for (const item of value) copy.push(this.of(item))
+    for (const item of value) copy.push(this.copy(item))
     return copy
   }
 
-  private ofPlain(value: object): object {
+  private copyPlain(value: object): object {
     const copy: Record<string, unknown> = {}
     for (const [key, item] of Object.entries(value)) {
       if (!key.isWellFormed()) {
         const problem = 'a key with a lone surrogate cannot be serialized together with non-JSON values'
         throw new HoldfastError('INVALID_PAYLOAD', problem)
       }
-      copy[key] = this.of(item)
+      copy[key] = this.copy(item)
     }
     // msgpackr detects plain objects by their `constructor` property. A Map packs to the same bytes.
     return Object.hasOwn(copy, 'constructor') ? new Map(Object.entries(copy)) : copy
   }
 
-  private put(leaf: Leaf): bigint {
-    this.leaves.push(leaf)
+  private addExtension(extension: Extension): bigint {
+    this.extensions.push(extension)
     return PLACEHOLDER
   }
 }
@@ -82,10 +92,11 @@ class Skeleton {
 /** The MessagePack `fixext` tokens, keyed by data length. */
 const FIXEXT_TOKENS: Readonly<Record<number, number>> = { 1: 0xd4, 2: 0xd5, 4: 0xd6, 8: 0xd7, 16: 0xd8 }
 
-/** Returns the size of an extension's header in bytes. */
-function headSize(length: number): number {
+/** Returns the size of an extension's header: the token, then 0, 1, 2 or 4 length bytes, then the extension type. */
+function headerSize(length: number): number {
   if (FIXEXT_TOKENS[length] !== undefined) return 2
-  return length < 0x1_00 ? 3 : length < 0x1_00_00 ? 4 : 6
+  if (length < 0x1_00) return 3
+  return length < 0x1_00_00 ? 4 : 6
 }
 
 /** Below this many bytes, a JavaScript loop copies and searches faster than a native call. */
@@ -93,79 +104,79 @@ const SHORT_RUN_BYTES = 48
 
 /** Builds the final bytes by replacing each placeholder in the packed skeleton with its extension. */
 class Assembly {
-  readonly whole: Uint8Array
-  private from = 0
-  private to: number
+  readonly bytes: Uint8Array
+  private readOffset = 0
+  private writeOffset: number
 
   constructor(
     private readonly packed: Buffer,
-    leaves: readonly Leaf[],
+    extensions: readonly Extension[],
     reservedBytes: number,
   ) {
-    let size = reservedBytes + packed.length - leaves.length * PLACEHOLDER_BYTES.length
-    for (const { data } of leaves) size += headSize(data.length) + data.length
-    this.whole = new Uint8Array(size)
-    this.to = reservedBytes
-    for (const leaf of leaves) {
+    let size = reservedBytes + packed.length - extensions.length * PLACEHOLDER_BYTES.length
+    for (const { data } of extensions) size += headerSize(data.length) + data.length
+    this.bytes = new Uint8Array(size)
+    this.writeOffset = reservedBytes
+    for (const extension of extensions) {
       const offset = this.nextPlaceholder()
-      this.put(packed, this.from, offset)
-      this.putHead(leaf)
-      if (typeof leaf.data === 'string') this.putText(leaf.data)
-      else this.put(leaf.data, 0, leaf.data.length)
-      this.from = offset + PLACEHOLDER_BYTES.length
+      this.writeBytes(packed, this.readOffset, offset)
+      this.writeHeader(extension)
+      if (typeof extension.data === 'string') this.writeText(extension.data)
+      else this.writeBytes(extension.data, 0, extension.data.length)
+      this.readOffset = offset + PLACEHOLDER_BYTES.length
     }
-    this.put(packed, this.from, packed.length)
+    this.writeBytes(packed, this.readOffset, packed.length)
   }
 
   private nextPlaceholder(): number {
-    const { packed, from } = this
-    for (let at = from; at < from + SHORT_RUN_BYTES; at += 1) {
-      if (packed[at] === PLACEHOLDER_BYTES[0] && packed.readBigUint64BE(at + 1) === PLACEHOLDER) return at
+    const { packed, readOffset: from } = this
+    for (let index = from; index < from + SHORT_RUN_BYTES; index += 1) {
+      if (packed[index] === PLACEHOLDER_BYTES[0] && packed.readBigUint64BE(index + 1) === PLACEHOLDER) return index
     }
     return packed.indexOf(PLACEHOLDER_BYTES, from + SHORT_RUN_BYTES)
   }
 
-  private put(source: Uint8Array, from: number, end: number): void {
+  private writeBytes(source: Uint8Array, from: number, end: number): void {
     if (end - from < SHORT_RUN_BYTES) {
-      for (let at = from; at < end; at += 1) this.putByte(source[at] ?? 0)
+      for (let index = from; index < end; index += 1) this.writeByte(source[index] ?? 0)
       return
     }
-    this.whole.set(source.subarray(from, end), this.to)
-    this.to += end - from
+    this.bytes.set(source.subarray(from, end), this.writeOffset)
+    this.writeOffset += end - from
   }
 
-  private putHead({ kind, data: { length } }: Leaf): void {
-    const fixed = FIXEXT_TOKENS[length]
-    if (fixed !== undefined) this.putByte(fixed)
+  private writeHeader({ kind, data: { length } }: Extension): void {
+    const fixextToken = FIXEXT_TOKENS[length]
+    if (fixextToken !== undefined) this.writeByte(fixextToken)
     else {
-      const width = headSize(length) - 2
-      this.putByte(width === 1 ? 0xc7 : width === 2 ? 0xc8 : 0xc9)
-      for (let shift = (width - 1) * 8; shift >= 0; shift -= 8) this.putByte(length >>> shift)
+      const lengthBytes = headerSize(length) - 2
+      this.writeByte(0xc7 + Math.log2(lengthBytes)) // ext 8, ext 16 or ext 32
+      for (let shift = (lengthBytes - 1) * 8; shift >= 0; shift -= 8) this.writeByte(length >>> shift)
     }
-    this.putByte(kind)
+    this.writeByte(kind)
   }
 
-  private putText(text: string): void {
-    for (let index = 0; index < text.length; index += 1) this.putByte(text.charCodeAt(index))
+  private writeText(text: string): void {
+    for (let index = 0; index < text.length; index += 1) this.writeByte(text.charCodeAt(index))
   }
 
-  private putByte(byte: number): void {
-    this.whole[this.to] = byte
-    this.to += 1
+  private writeByte(byte: number): void {
+    this.bytes[this.writeOffset] = byte
+    this.writeOffset += 1
   }
 }
 
 /** Packs one value and leaves `reservedBytes` free bytes at the start. */
 function packTree(value: unknown, reservedBytes: number): Uint8Array {
   const skeleton = new Skeleton()
-  const packed = packr.encode(skeleton.of(value))
-  return new Assembly(packed, skeleton.leaves, reservedBytes).whole
+  const packed = packr.encode(skeleton.copy(value))
+  return new Assembly(packed, skeleton.extensions, reservedBytes).bytes
 }
 
 /** `isMarked` must be true if the value contains a type that needs the marked format. */
 export function packValue(value: unknown, isMarked: boolean): Uint8Array {
   if (!isMarked) return packTree(value, 0)
   const packed = packTree(value, 2)
-  packed.set([MARK, FORM])
+  packed.set([FORMAT_MARKER, FORMAT_VERSION])
   return packed
 }

@@ -57,8 +57,8 @@ export const DEFAULTS = {
   /** How long a killed thread or process has to exit before its slot counts as lost. */
   lostAfterMs: 1_000,
   /**
-   * How long a previously responsive process has to accept its next job. It accepts immediately unless a handler left
-   * it busy or unresponsive.
+   * How long a previously responsive handler process has to accept its next job. It accepts immediately unless a
+   * handler left it busy or unresponsive.
    */
   takeDeadlineMs: 5_000,
   /** The interval between worker heartbeats. */
@@ -74,6 +74,7 @@ export const DEFAULTS = {
   unknownTypeMs: 86_400_000,
   /** The `unknownTypeMs` wait restarts after this long without a check, because all workers may have been down. */
   unknownTypeGapMs: 600_000,
+  /** The timeout of one store call. */
   callDeadlineMs: 10_000,
   /** The longest time that `health()` waits for the store. */
   healthDeadlineMs: 2_000,
@@ -83,6 +84,7 @@ export const DEFAULTS = {
   stopSilenceMs: 400,
   closeDeadlineMs: 5_000,
   listLimit: 100,
+  /** The number of log lines that are retained per job. */
   keepLogs: 100,
 } as const
 
@@ -141,17 +143,17 @@ export function parseNumber(value: unknown, field: string, min: number, max: num
   throw invalidArgument(field, `expected a number from ${min} to ${max}; got ${show(value)}`, { min, max })
 }
 
-const namesOf = (known: ReadonlySet<string>): string => [...known].sort().join(', ')
+const formatNames = (known: ReadonlySet<string>): string => [...known].sort().join(', ')
 
 /** Throws unless `options` is an object with only known keys, so that a misspelled option is never silently ignored. */
 export function refuseUnknown(options: unknown, known: ReadonlySet<string>, field: string): void {
   if (typeof options !== 'object' || options === null)
-    throw invalidArgument(field, `expected an object; valid options: ${namesOf(known)}`)
+    throw invalidArgument(field, `expected an object; valid options: ${formatNames(known)}`)
   for (const key of Object.keys(options)) {
     if (known.has(key)) continue
     throw invalidArgument(
       `${field}.${key}`,
-      `unknown option; ${insteadOf(key, known, field)}valid options: ${namesOf(known)}`,
+      `unknown option; ${insteadOf(key, known, field)}valid options: ${formatNames(known)}`,
     )
   }
 }

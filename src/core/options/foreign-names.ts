@@ -10,18 +10,18 @@ interface Equivalent {
   readonly difference?: string
 }
 
-const ATTEMPTS = ['maxAttempts', 'retry']
-const START = ['runAt', 'startAt']
+const ATTEMPT_OPTIONS = ['maxAttempts', 'retry']
+const START_OPTIONS = ['runAt', 'startAt']
 const IN_MILLISECONDS = "A number is milliseconds; write seconds as a duration such as '30s'"
-const BURST = 'It is a token bucket that allows limit starts at once, unless you set a lower burst'
-const IDEMPOTENCY =
+const BURST_NOTE = 'It is a token bucket that allows limit starts at once, unless you set a lower burst'
+const IDEMPOTENCY_NOTE =
   'It drops every later job with the same key for as long as the first job is retained, even after that job has finished (by default 7 days, and forever for a dead letter)'
 
-const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equivalent])[] = [
-  [['attempts', 'tries'], { names: ATTEMPTS }],
+const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equivalent])[] = [
+  [['attempts', 'tries'], { names: ATTEMPT_OPTIONS }],
   [
     ['maxRetries', 'retries', 'retryLimit'],
-    { names: ATTEMPTS, difference: 'It counts the first attempt too, so add 1' },
+    { names: ATTEMPT_OPTIONS, difference: 'It counts the first attempt too, so add 1' },
   ],
   [['backoff', 'retryBackoff'], { names: ['retry'] }],
   [['retryDelay'], { names: ['retry'], difference: "It takes a policy such as retry.fixed(3, '5s')" }],
@@ -29,7 +29,7 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
     ['jobId'],
     {
       names: ['idempotencyKey'],
-      difference: `${IDEMPOTENCY}. To drop duplicates only until the job has finished, use unique. Holdfast always generates the job id`,
+      difference: `${IDEMPOTENCY_NOTE}. To drop duplicates only until the job has finished, use unique. Holdfast always generates the job id`,
     },
   ],
   [
@@ -76,8 +76,11 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
         'It names the jobs that must finish before this one. A BullMQ parent runs last, so set after on the parent',
     },
   ],
-  [['scheduledAt'], { names: START }],
-  [['startAfter'], { names: START, difference: "It is a point in time; for a number of seconds use delay: '30s'" }],
+  [['scheduledAt'], { names: START_OPTIONS }],
+  [
+    ['startAfter'],
+    { names: START_OPTIONS, difference: "It is a point in time; for a number of seconds use delay: '30s'" },
+  ],
   [['startDate'], { names: ['startAt'] }],
   [['endDate'], { names: ['endAt'] }],
   [['pattern'], { names: ['cron'] }],
@@ -90,7 +93,7 @@ const GROUPS: readonly (readonly [foreign: readonly string[], equivalent: Equiva
         'It has no effect until hf.setPolicy(queue, { fair, maxPerKey, ratePerKey }) is set; for strict order per key, use a topic',
     },
   ],
-  [['limiter', 'rateLimit'], { names: ['rate'], difference: `It takes { limit, per }. ${BURST}` }],
+  [['limiter', 'rateLimit'], { names: ['rate'], difference: `It takes { limit, per }. ${BURST_NOTE}` }],
   [['groupConcurrency'], { names: ['maxPerKey'] }],
   [['max'], { names: ['limit'] }],
   [['duration', 'period'], { names: ['per', 'for'] }],
@@ -156,8 +159,8 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
 const byName = <T>(groups: readonly (readonly [readonly string[], T])[]): ReadonlyMap<string, T> =>
   new Map(groups.flatMap(([names, value]) => names.map((name) => [name, value] as const)))
 
-const EQUIVALENTS = byName(GROUPS)
-const IN_DEDUPLICATION = byName<Equivalent>([
+const EQUIVALENTS = byName(EQUIVALENT_GROUPS)
+const DEDUPLICATION_EQUIVALENTS = byName<Equivalent>([
   [['id'], { names: ['key'] }],
   [['ttl', 'period', 'delay'], { names: ['for', 'wait'] }],
 ])
@@ -167,12 +170,12 @@ const ADVICE = byName(ADVICE_GROUPS)
 export function insteadOf(name: string, known: ReadonlySet<string>, field = ''): string {
   // Inside `unique` and `debounce`, the names of BullMQ's deduplication options have other equivalents.
   const { names = [], difference } =
-    (field === 'unique' || field === 'debounce' ? IN_DEDUPLICATION : EQUIVALENTS).get(name) ?? {}
+    (field === 'unique' || field === 'debounce' ? DEDUPLICATION_EQUIVALENTS : EQUIVALENTS).get(name) ?? {}
   const suggestion = names.find((each) => known.has(each))
   if (suggestion !== undefined)
     return `did you mean ${suggestion}? ${difference === undefined ? '' : `${difference}; `}`
   const advice = ADVICE.get(name)
   if (advice !== undefined) return `${advice}; `
-  const near = nearest(name, [...known])
-  return near === null ? '' : `did you mean ${near}? `
+  const similarName = nearest(name, [...known])
+  return similarName === null ? '' : `did you mean ${similarName}? `
 }

@@ -12,20 +12,20 @@ export function nearest(typed: string, names: readonly string[]): string | null 
 /** The edit distance: insertions, deletions, substitutions and adjacent swaps (optimal string alignment). */
 function editDistance(from: string, to: string): number {
   const rows: number[][] = [Array.from({ length: to.length + 1 }, (_, column) => column)]
-  const at = (row: number, column: number): number => rows[row]?.[column] ?? Number.POSITIVE_INFINITY
+  const cell = (row: number, column: number): number => rows[row]?.[column] ?? Number.POSITIVE_INFINITY
   for (let row = 1; row <= from.length; row += 1) {
     rows.push([row])
     for (let column = 1; column <= to.length; column += 1) {
       const isSame = from[row - 1] === to[column - 1]
       const isSwapped = from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1]
       const distance = Math.min(
-        at(row - 1, column - 1) + (isSame ? 0 : 1),
-        at(row - 1, column) + 1,
-        at(row, column - 1) + 1,
-        isSwapped ? at(row - 2, column - 2) + 1 : Number.POSITIVE_INFINITY,
+        cell(row - 1, column - 1) + (isSame ? 0 : 1),
+        cell(row - 1, column) + 1,
+        cell(row, column - 1) + 1,
+        isSwapped ? cell(row - 2, column - 2) + 1 : Number.POSITIVE_INFINITY,
       )
       rows[row]?.push(distance)
     }
   }
-  return at(from.length, to.length)
+  return cell(from.length, to.length)
 }

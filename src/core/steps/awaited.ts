@@ -1,12 +1,16 @@
 /**
- * A promise that reports whether the handler is waiting for it, and whether it has lost a race. A wait may take a signal only while the handler
- * is waiting for it. Otherwise the signal would be consumed and never read.
+ * A promise that reports whether the handler is waiting for it, and whether it has lost a race. Steps, sleeps and
+ * signal waits return it. A wait may consume a signal only while the handler is waiting for it, because the signal
+ * would otherwise never be read.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { invalidArgument } from '../errors.ts'
 import { misuse } from './misuse.ts'
 
-/** `none`: not awaited yet. `racing`: awaited only in races that are undecided. `lost`: awaited only in races that are decided. */
+/**
+ * How much the handler wants a promise's value, from least to most. `none`: not awaited yet. `lost`: awaited only in
+ * races that are decided. `racing`: awaited only in races that are undecided. `awaited`: awaited directly.
+ */
 export const INTERESTS = ['none', 'lost', 'racing', 'awaited'] as const
 export type Interest = (typeof INTERESTS)[number]
 
@@ -14,50 +18,50 @@ export type Interest = (typeof INTERESTS)[number]
 export type InterestListener = (interest: Interest, isNew: boolean) => void
 
 /** A `Promise.race` or `Promise.any`, or one branch of a `ctx.race`. */
-class Contest {
-  isOver = false
-  /** Called when the contest is over. */
-  readonly members: (() => void)[] = []
+class Race {
+  isDecided = false
+  /** Called when the race is decided. */
+  readonly listeners: (() => void)[] = []
 
   end(): void {
-    this.isOver = true
-    for (const notify of this.members.splice(0)) notify()
+    this.isDecided = true
+    for (const notify of this.listeners.splice(0)) notify()
   }
 }
 
 /** A whole `ctx.race`, which can itself lose an outer race. It is open again if the handler awaits it again. */
-class OuterContest extends Contest {
+class OuterRace extends Race {
   setLost(hasLost: boolean): void {
-    if (hasLost === this.isOver) return
-    this.isOver = hasLost
-    for (const notify of [...this.members]) notify()
+    if (hasLost === this.isDecided) return
+    this.isDecided = hasLost
+    for (const notify of [...this.listeners]) notify()
   }
 }
 
 /** One `await` or `then`. */
 interface Subscription {
-  /** The subscription is abandoned as soon as one of these is over. */
-  readonly contests: Contest[]
+  /** The subscription is abandoned as soon as one of these races is decided. */
+  readonly races: Race[]
   /** The promise that `then` returned. Its subscribers decide the interest, once it has any. */
   readonly derived?: Awaited<unknown>
   /** A `catch` alone does not wait for the value. */
   readonly wantsValue: boolean
 }
 
-/** The promises that were given one resolve function. */
-interface Group {
-  readonly contest: Contest
+/** The members of one `Promise.race` or `Promise.any`, recognized by the resolve function that they share. */
+interface RaceGroup {
+  readonly race: Race
   readonly reject: unknown
-  /** Adds the first promise to the contest. Called when a second one joins, because one promise alone is no race. */
+  /** Adds the first promise to the race. Called when a second one joins, because one promise alone is no race. */
   addFirst: (() => void) | null
   /** True for `Promise.race`. `Promise.any` gives each member its own reject function and continues after a rejection. */
   endsOnRejection: boolean
 }
 
 const RESOLVED = Promise.resolve()
-const groups = new WeakMap<object, Group>()
+const groupsByResolver = new WeakMap<object, RaceGroup>()
 /** The `ctx.race` branches that the current code runs in, outermost first. */
-const branches = new AsyncLocalStorage<readonly Contest[]>()
+const branches = new AsyncLocalStorage<readonly Race[]>()
 
 /** True for the functions that the engine creates to settle a promise. Application callbacks may be shared without being a race. */
 const isResolver = (callback: unknown): callback is (value: unknown) => never =>
@@ -122,10 +126,10 @@ export class Awaited<T> extends Promise<T> {
   #provisional: Subscription | null = null
 
   // biome-ignore lint/suspicious/noThenProperty: this is a promise
-  override then<Kept = T, Caught = never>(
-    onFulfilled?: ((value: T) => Kept | PromiseLike<Kept>) | null,
+  override then<Result = T, Caught = never>(
+    onFulfilled?: ((value: T) => Result | PromiseLike<Result>) | null,
     onRejected?: ((reason: unknown) => Caught | PromiseLike<Caught>) | null,
-  ): Promise<Kept | Caught> {
+  ): Promise<Result | Caught> {
     if (isResolver(onFulfilled)) return this.#join(onFulfilled, onRejected)
     const next = unobserved(() => super.then(onFulfilled, onRejected))
     return this.#derive(next, typeof onFulfilled === 'function')
@@ -136,7 +140,7 @@ export class Awaited<T> extends Promise<T> {
   }
 
   #noteAwait(): void {
-    this.#provisional = { contests: [], wantsValue: true }
+    this.#provisional = { races: [], wantsValue: true }
     this.#subscribe(this.#provisional)
     // Cheaper than `queueMicrotask`, which creates an async resource.
     void RESOLVED.then(() => {
@@ -147,7 +151,7 @@ export class Awaited<T> extends Promise<T> {
   #derive<Next>(next: Promise<Next>, wantsValue: boolean): Promise<Next> {
     const derived = new Awaited<Next>((resolve, reject) => void next.then(resolve, reject))
     derived.#listener = (_, isNew) => this.#report(isNew)
-    this.#subscribe({ contests: [], derived, wantsValue })
+    this.#subscribe({ races: [], derived, wantsValue })
     return derived
   }
 
@@ -156,38 +160,38 @@ export class Awaited<T> extends Promise<T> {
     resolve: (value: unknown) => never,
     reject: ((reason: unknown) => Caught | PromiseLike<Caught>) | null | undefined,
   ): Promise<Caught> {
-    const subscription: Subscription = { contests: [], wantsValue: true }
-    const known = groups.get(resolve)
-    const group = known ?? { contest: new Contest(), reject, addFirst: null, endsOnRejection: Boolean(reject) }
-    if (known === undefined) {
-      groups.set(resolve, group)
+    const subscription: Subscription = { races: [], wantsValue: true }
+    const existingGroup = groupsByResolver.get(resolve)
+    const group = existingGroup ?? { race: new Race(), reject, addFirst: null, endsOnRejection: Boolean(reject) }
+    if (existingGroup === undefined) {
+      groupsByResolver.set(resolve, group)
       group.addFirst = () => {
-        this.#enter(subscription, group.contest)
+        this.#enter(subscription, group.race)
         this.#report(false)
       }
     } else {
       group.endsOnRejection &&= reject === group.reject
       group.addFirst?.()
       group.addFirst = null
-      this.#enter(subscription, group.contest)
+      this.#enter(subscription, group.race)
     }
-    this.#subscriptions = this.#subscriptions.filter((each) => each !== this.#provisional)
+    this.#subscriptions = this.#subscriptions.filter((item) => item !== this.#provisional)
     this.#subscribe(subscription)
     const fulfilled = (value: T): never => {
-      group.contest.end()
+      group.race.end()
       return resolve(value)
     }
     const rejected = (reason: unknown): Caught | PromiseLike<Caught> => {
-      if (group.endsOnRejection) group.contest.end()
+      if (group.endsOnRejection) group.race.end()
       if (typeof reject !== 'function') throw reason
       return reject(reason)
     }
     return unobserved(() => super.then(fulfilled, rejected))
   }
 
-  #enter(subscription: Subscription, contest: Contest): void {
-    subscription.contests.push(contest)
-    contest.members.push(() => this.#report(!contest.isOver))
+  #enter(subscription: Subscription, joinedRace: Race): void {
+    subscription.races.push(joinedRace)
+    joinedRace.listeners.push(() => this.#report(!joinedRace.isDecided))
   }
 
   #subscribe(subscription: Subscription): void {
@@ -203,13 +207,13 @@ export class Awaited<T> extends Promise<T> {
   /** The strongest interest of any subscription. */
   #interest(): Interest {
     let rank = this.#hasLost ? INTERESTS.indexOf('lost') : 0
-    this.#subscriptions = this.#subscriptions.filter(({ contests, derived, wantsValue }) => {
+    this.#subscriptions = this.#subscriptions.filter(({ races, derived, wantsValue }) => {
       let interest = derived === undefined ? 'none' : derived.#interest()
-      if (interest === 'none' && contests.some(({ isOver }) => isOver)) interest = 'lost'
-      if (interest === 'none' && wantsValue) interest = contests.length > 0 ? 'racing' : 'awaited'
+      if (interest === 'none' && races.some(({ isDecided }) => isDecided)) interest = 'lost'
+      if (interest === 'none' && wantsValue) interest = races.length > 0 ? 'racing' : 'awaited'
       rank = Math.max(rank, INTERESTS.indexOf(interest))
       // A wait can lose a race in every round of a loop, so lost subscriptions are dropped. A derived promise can be awaited again.
-      const isDropped = derived === undefined && contests.some((each) => each.isOver && !(each instanceof OuterContest))
+      const isDropped = derived === undefined && races.some((item) => item.isDecided && !(item instanceof OuterRace))
       this.#hasLost ||= isDropped
       return !isDropped
     })
@@ -218,16 +222,16 @@ export class Awaited<T> extends Promise<T> {
 }
 
 /** Settles like the first branch that settles. Whatever the other branches await, now or later, counts as lost. */
-function raceBranches(runs: readonly (() => unknown)[], whole: Contest): Promise<unknown> {
-  const outer = [...(branches.getStore() ?? []), whole]
-  const contests: Contest[] = []
-  const outcomes = runs.map((run) => {
-    const own = new Contest()
-    contests.push(own)
+function raceBranches(callbacks: readonly (() => unknown)[], outerRace: Race): Promise<unknown> {
+  const outer = [...(branches.getStore() ?? []), outerRace]
+  const races: Race[] = []
+  const outcomes = callbacks.map((run) => {
+    const branchRace = new Race()
+    races.push(branchRace)
     return branches
-      .run([...outer, own], async () => await run())
+      .run([...outer, branchRace], async () => await run())
       .finally(() => {
-        if (!own.isOver) for (const other of contests) if (other !== own) other.end()
+        if (!branchRace.isDecided) for (const other of races) if (other !== branchRace) other.end()
       })
   })
   return Promise.race(outcomes)
@@ -236,12 +240,13 @@ function raceBranches(runs: readonly (() => unknown)[], whole: Contest): Promise
 const RACE_EXAMPLE = "ctx.race([() => ctx.waitFor('paid', { timeout: '7d' }), () => ctx.sleep('pause', '1d')])"
 
 /** `ctx.race`. It keeps no state of its own, so inline handlers and threads share it. */
-export function race(runs: unknown): Promise<never> {
-  const isValid = Array.isArray(runs) && runs.length > 0 && [...runs].every((run) => typeof run === 'function')
+export function race(callbacks: unknown): Promise<never> {
+  const isValid =
+    Array.isArray(callbacks) && callbacks.length > 0 && [...callbacks].every((run) => typeof run === 'function')
   const problem = `expected an array of one or more functions, such as ${RACE_EXAMPLE}`
-  const whole = new OuterContest()
+  const outerRace = new OuterRace()
   const outcome = isValid
-    ? raceBranches(runs, whole)
+    ? raceBranches(callbacks, outerRace)
     : Promise.reject(misuse('race', null, invalidArgument('branches', problem)))
-  return Awaited.of(outcome as Promise<never>, (interest) => whole.setLost(interest === 'lost'))
+  return Awaited.of(outcome as Promise<never>, (interest) => outerRace.setLost(interest === 'lost'))
 }

@@ -23,13 +23,13 @@ export class Unawaited {
   }
 
   /** Tracks a step until it is awaited or succeeds. A successful step loses nothing by not being awaited. */
-  step<T>(name: unknown, answer: Promise<T>): Promise<T> {
-    const forget = this.add(name)
+  step<T>(name: unknown, stepResult: Promise<T>): Promise<T> {
+    const stopTracking = this.add(name)
     const listener: InterestListener = (interest) => {
-      forget()
+      stopTracking()
       if (interest === 'lost') this.lost.add(name)
       else this.lost.delete(name)
     }
-    return Awaited.of(answer, listener, forget)
+    return Awaited.of(stepResult, listener, stopTracking)
   }
 }

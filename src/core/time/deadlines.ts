@@ -24,7 +24,7 @@ export class Deadlines {
   add(timeoutMs: number, expire: () => void): Deadline {
     const deadline = { at: this.clock.monotonic() + timeoutMs, expire, place: -1 }
     this.pending.add(deadline)
-    if (deadline.at < this.firesAt) this.arm(deadline.at)
+    if (deadline.at < this.firesAt) this.startTimer(deadline.at)
     return deadline
   }
 
@@ -35,32 +35,32 @@ export class Deadlines {
   /** Cancels all deadlines. */
   clear(): void {
     this.pending.clear()
-    this.disarm()
+    this.stopTimer()
   }
 
-  private disarm(): void {
+  private stopTimer(): void {
     this.timers.clear(this.timer)
     this.timer = null
     this.firesAt = Number.POSITIVE_INFINITY
   }
 
   /** Uses a background timer, because each pending call has a socket or thread that keeps the process alive. */
-  private arm(at: number): void {
-    this.disarm()
+  private startTimer(at: number): void {
+    this.stopTimer()
     this.firesAt = at
     this.timer = this.timers.set(() => this.fire(), Math.max(0, at - this.clock.monotonic()), true)
   }
 
   private fire(): void {
-    this.disarm()
+    this.stopTimer()
     const now = this.clock.monotonic()
-    let next = Number.POSITIVE_INFINITY
+    let nextDeadlineAt = Number.POSITIVE_INFINITY
     for (const deadline of this.pending.list()) {
       if (deadline.at <= now) {
         this.pending.delete(deadline)
         deadline.expire()
-      } else next = Math.min(next, deadline.at)
+      } else nextDeadlineAt = Math.min(nextDeadlineAt, deadline.at)
     }
-    if (next !== Number.POSITIVE_INFINITY && next < this.firesAt) this.arm(next)
+    if (nextDeadlineAt !== Number.POSITIVE_INFINITY && nextDeadlineAt < this.firesAt) this.startTimer(nextDeadlineAt)
   }
 }

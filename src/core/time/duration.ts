@@ -40,7 +40,7 @@ const SEPARATOR = /(?<=[a-z])(?:,\s*(?:and\s+)?|\s+and\s+)(?=\.?\d)/gi
 const WITHOUT_UNIT = /^\d{1,16}(?:\.\d{1,16})?$/
 
 /** Returns NaN if the text is not a duration. */
-function readText(text: string): number {
+function parseDurationText(text: string): number {
   const match = CAPITAL_M.test(text) ? null : (ISO.exec(text) ?? HUMAN_READABLE.exec(text.replace(SEPARATOR, ' ')))
   const counts = match?.slice(1) ?? []
   if (counts.every((count) => count === undefined)) return Number.NaN
@@ -49,26 +49,27 @@ function readText(text: string): number {
 
 /**
  * Parses a duration into milliseconds, from 0 to 100 years. Throws INVALID_DURATION naming `field`. If the option also
- * accepts a keyword, pass it as `word` to include it in the error message.
+ * accepts a keyword, pass it as `keyword` to include it in the error message.
  */
-export function parseDuration(value: unknown, field = 'duration', word?: string): number {
-  return parseSpan(value, field, LIMITS.durationMs, word)
+export function parseDuration(value: unknown, field = 'duration', keyword?: string): number {
+  return parseSpan(value, field, LIMITS.durationMs, keyword)
 }
 
 const YEAR_MS = 365 * 86_400_000
 
 /** Like `parseDuration`, but the error message names a lower limit, in whole years. The caller enforces that limit. */
-export function parseSpan(value: unknown, field: string, limitMs: number, word?: string): number {
-  const written = writtenForm(value)
-  const ms = typeof written === 'string' ? readText(written) : written
+export function parseSpan(value: unknown, field: string, limitMs: number, keyword?: string): number {
+  const rawValue = writtenForm(value)
+  const ms = typeof rawValue === 'string' ? parseDurationText(rawValue) : rawValue
+  // A positive duration never rounds down to 0, which some options read as "no limit".
   if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)
-  const count = typeof written === 'string' ? written.trim() : ''
-  const expected = WITHOUT_UNIT.test(count)
-    ? `a unit, such as '${count}s' or '${count}ms'`
+  const digits = typeof rawValue === 'string' ? rawValue.trim() : ''
+  const expected = WITHOUT_UNIT.test(digits)
+    ? `a unit, such as '${digits}s' or '${digits}ms'`
     : `milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'`
   throw new HoldfastError(
     'INVALID_DURATION',
-    `${field}: expected ${expected}${word === undefined ? '' : `, or '${word}'`}; got ${show(written)}`,
+    `${field}: expected ${expected}${keyword === undefined ? '' : `, or '${keyword}'`}; got ${show(rawValue)}`,
     { details: { field, limitMs } },
   )
 }

@@ -40,7 +40,7 @@ function isOnCalendar(isoText: string): boolean {
   return !Number.isNaN(ms) && new Date(ms).toISOString().startsWith(day)
 }
 
-function readText(text: string): number {
+function parseIsoText(text: string): number {
   const iso = text.replace(ZONE_NAME, '')
   return ZONED_ISO.test(iso) && isOnCalendar(iso) ? Date.parse(iso) : Number.NaN
 }
@@ -53,9 +53,9 @@ const isInSeconds = (epoch: number): boolean => epoch >= 1e9 && epoch < 1e10
 
 function toMs(value: unknown): unknown {
   if (types.isDate(value)) return Date.prototype.getTime.call(value)
-  const written = writtenForm(value)
-  if (typeof written === 'string') return readText(written)
-  return typeof written === 'number' && isInSeconds(written) ? written * 1_000 : written
+  const rawValue = writtenForm(value)
+  if (typeof rawValue === 'string') return parseIsoText(rawValue)
+  return typeof rawValue === 'number' && isInSeconds(rawValue) ? rawValue * 1_000 : rawValue
 }
 
 /** Parses an instant into epoch milliseconds. Throws INVALID_INSTANT naming `field`. */

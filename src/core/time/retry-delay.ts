@@ -10,22 +10,16 @@ const HTTP_DATE = /^\s*[A-Z][a-z]{2}, \d{2} [A-Z][a-z]{2} \d{4} \d{2}:\d{2}:\d{2
 
 /** Returns the delay in milliseconds from now, or undefined if the value cannot be parsed. */
 export function retryDelay(value: unknown, clock: Clock): number | undefined {
-  const isText = typeof value === 'string'
-  if (isText && SECONDS.test(value)) return attempt(() => parseDuration(`${value}s`))
-  return (
-    attempt(() => parseDuration(value)) ??
-    (isText
-      ? attempt(() => {
-          const at = HTTP_DATE.test(value) ? Date.parse(value) : value
-          return parseDuration(Math.max(0, parseInstant(at, 'delay') - clock.now()))
-        })
-      : undefined)
-  )
+  if (typeof value !== 'string') return tryParse(() => parseDuration(value))
+  if (SECONDS.test(value)) return tryParse(() => parseDuration(`${value}s`))
+  const instant = HTTP_DATE.test(value) ? Date.parse(value) : value
+  const timeUntilInstant = (): number => parseDuration(Math.max(0, parseInstant(instant, 'delay') - clock.now()))
+  return tryParse(() => parseDuration(value)) ?? tryParse(timeUntilInstant)
 }
 
-function attempt(read: () => number): number | undefined {
+function tryParse(parse: () => number): number | undefined {
   try {
-    return read()
+    return parse()
   } catch {
     return undefined
   }

@@ -8,16 +8,16 @@ export function chunksOf<T>(
 ): readonly (readonly T[])[] {
   const chunks: T[][] = []
   let current: T[] = []
-  let taken = 0
+  let chunkSize = 0
   for (const item of items) {
-    const own = sizeOf(item)
-    if (current.length > 0 && (current.length >= count || taken + own > size)) {
+    const itemSize = sizeOf(item)
+    if (current.length > 0 && (current.length >= count || chunkSize + itemSize > size)) {
       chunks.push(current)
       current = []
-      taken = 0
+      chunkSize = 0
     }
     current.push(item)
-    taken += own
+    chunkSize += itemSize
   }
   if (current.length > 0) chunks.push(current)
   return chunks

@@ -25,11 +25,11 @@ export function jsonable(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Date) return value
   if (value instanceof Uint8Array) return { $bytes: base64(value) }
   if (Array.isArray(value)) return value.map(jsonable)
-  return jsonableKind(value) ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, jsonable(item)]))
+  return tagBuiltIn(value) ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, jsonable(item)]))
 }
 
 /** Returns the tagged form of a built-in type, or null for a plain object. */
-function jsonableKind(value: object): object | null {
+function tagBuiltIn(value: object): object | null {
   if (value instanceof Map) return { $map: [...value].map((entry) => entry.map(jsonable)) }
   if (value instanceof Set) return { $set: [...value].map(jsonable) }
   if (value instanceof URL) return { $url: value.href }
@@ -44,7 +44,7 @@ const base64 = ({ buffer, byteOffset, byteLength }: ArrayBufferView): string =>
   Buffer.from(buffer, byteOffset, byteLength).toString('base64')
 
 /** The typed array classes, keyed by their `toJson` tag. */
-const VIEWS = new Map(
+const TYPED_ARRAYS = new Map(
   Object.getOwnPropertyNames(globalThis)
     .filter((name) => /^(?!Uint8Array)\w+\d+(?:Clamped)?Array$/.test(name))
     .map((name) => [`$${name.toLowerCase()}`, Reflect.get(globalThis, name) as typeof Float64Array]),
@@ -57,7 +57,7 @@ const NON_FINITE_NUMBERS: Readonly<Record<string, number>> = {
   Infinity: Number.POSITIVE_INFINITY,
   '-Infinity': Number.NEGATIVE_INFINITY,
 }
-const BYTES = new Set(['$bytes', '$arraybuffer', '$dataview'])
+const BINARY_TAGS = new Set(['$bytes', '$arraybuffer', '$dataview'])
 
 /** Restores a value from the tag and content that `jsonable` wrote. Returns undefined if they are not a valid pair. */
 export function reviveKind(name: string, content: unknown): unknown {
@@ -66,7 +66,7 @@ export function reviveKind(name: string, content: unknown): unknown {
   if (name === '$set') return new Set(content)
   if (name === '$map')
     return content.every((entry) => Array.isArray(entry) && entry.length === 2) ? new Map(content) : undefined
-  const view = VIEWS.get(name)
+  const view = TYPED_ARRAYS.get(name)
   try {
     return view?.from(content)
   } catch {
@@ -78,7 +78,7 @@ function reviveText(name: string, text: string): unknown {
   if (name === '$bigint' && /^-?\d+$/.test(text)) return BigInt(text)
   if (name === '$number') return NON_FINITE_NUMBERS[text]
   if (name === '$url' && URL.canParse(text)) return new URL(text)
-  if (!BYTES.has(name) || !BASE64.test(text)) return undefined
+  if (!BINARY_TAGS.has(name) || !BASE64.test(text)) return undefined
   const bytes = Buffer.from(text, 'base64')
   if (name === '$bytes') return bytes
   const { buffer } = new Uint8Array(bytes)
@@ -91,7 +91,7 @@ export const toDate = (value: unknown): unknown =>
 export const isPlain = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value))
 
-type Shown = Readonly<Record<string, unknown>>
+type PlainObject = Readonly<Record<string, unknown>>
 
 /**
  * Converts JSON that a user edited back into a value. `source` is the original value and `shown` is the JSON that was
@@ -107,8 +107,11 @@ export function reviveEdited(edited: unknown, shown: unknown, source: unknown): 
   if (!isPlain(edited)) return edited
   const entries = Object.entries(edited)
   const [[name, content] = ['', null]] = entries
-  const kind = entries.length === 1 ? reviveKind(name, content) : undefined
-  if (kind !== undefined) return kind
-  const [shownParts, parts]: readonly [Shown, Shown] = isPlain(shown) && isPlain(source) ? [shown, source] : [{}, {}]
-  return Object.fromEntries(entries.map(([key, item]) => [key, reviveEdited(item, shownParts[key], parts[key])]))
+  const revived = entries.length === 1 ? reviveKind(name, content) : undefined
+  if (revived !== undefined) return revived
+  const [shownFields, sourceFields]: readonly [PlainObject, PlainObject] =
+    isPlain(shown) && isPlain(source) ? [shown, source] : [{}, {}]
+  return Object.fromEntries(
+    entries.map(([key, item]) => [key, reviveEdited(item, shownFields[key], sourceFields[key])]),
+  )
 }

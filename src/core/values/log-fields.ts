@@ -28,10 +28,11 @@ export function isError(value: unknown): value is Error {
 /** Parses the two arguments of a `ctx.log` method. If the first is text or an error, it also provides the message. */
 export function loggedLine(first: unknown, second: unknown): LoggedLine {
   const isText = typeof first !== 'object'
-  const own = isError(first) ? { err: first } : isText ? undefined : first
-  const { plain, size } = measuredPlain(own, LOG_LIMITS, formatError)
+  const rawFields = isError(first) ? { err: first } : first
+  const { plain, size } = measuredPlain(isText ? undefined : rawFields, LOG_LIMITS, formatError)
   const fields = asRecord(plain)
-  const rawMessage = second ?? (isText ? first : isError(first) ? messageOf(fields.err) : undefined)
+  const errorMessage = isError(first) ? messageOf(fields.err) : undefined
+  const rawMessage = second ?? (isText ? first : errorMessage)
   const message = rawMessage === undefined ? undefined : loggedText(rawMessage)
   return { fields, message, size: size + (message?.length ?? 0) }
 }
@@ -56,8 +57,8 @@ export function asRecord(plain: unknown): Readonly<Record<string, unknown>> {
   return typeof plain === 'object' && !Array.isArray(plain) ? { ...plain } : { value: plain }
 }
 
-const messageOf = (shown: unknown): unknown =>
-  typeof shown === 'object' && shown !== null && 'message' in shown ? shown.message : undefined
+const messageOf = (formatted: unknown): unknown =>
+  typeof formatted === 'object' && formatted !== null && 'message' in formatted ? formatted.message : undefined
 
 /**
  * Formats an error as loggers do: the standard fields first, then its other properties. The result has no prototype,
@@ -65,11 +66,11 @@ const messageOf = (shown: unknown): unknown =>
  */
 function formatError(error: Error): object {
   const { name, message, code, stack, cause, errors } = toFailure(error)
-  const shown: Record<string, unknown> = Object.assign(Object.create(null), { name, message, stack, cause, errors })
+  const formatted: Record<string, unknown> = Object.assign(Object.create(null), { name, message, stack, cause, errors })
   for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(error))) {
-    if (property.enumerable !== true || key in shown) continue
-    shown[key] = 'value' in property ? property.value : '[getter]'
+    if (property.enumerable !== true || key in formatted) continue
+    formatted[key] = 'value' in property ? property.value : '[getter]'
   }
-  shown.code ??= code
-  return shown
+  formatted.code ??= code
+  return formatted
 }

@@ -18,19 +18,20 @@ export interface PlainLimits {
 
 /** Returns well-formed text of at most `chars` code units. Truncated text ends with an ellipsis. */
 function boundedText(text: string, chars: number): string {
-  const cut = text.length > chars ? `${text.slice(0, chars - 1)}…` : text
-  return cut.toWellFormed()
+  const truncated = text.length > chars ? `${text.slice(0, chars - 1)}…` : text
+  return truncated.toWellFormed()
 }
 
 const ELLIPSIS_BYTES = 3
 
 /** Like `boundedText`, but the limit is in bytes of UTF-8. */
 export function boundedBytes(text: string, bytes: number): string {
+  // A UTF-16 code unit takes at most three bytes of UTF-8.
   if (text.length * 3 <= bytes) return text.toWellFormed()
   const encoded = Buffer.from(text.slice(0, bytes + 1))
   if (encoded.byteLength <= bytes) return text.toWellFormed()
   let end = bytes - ELLIPSIS_BYTES
-  // Move back to a character boundary.
+  // Move back to a character boundary. UTF-8 continuation bytes have the form 10xxxxxx.
   while (end > 0 && ((encoded[end] ?? 0) & 0xc0) === 0x80) end -= 1
   return `${encoded.toString('utf8', 0, end)}…`
 }
@@ -44,19 +45,22 @@ function ownData(value: object, key: string): unknown {
   }
 }
 
+/** Returns the name of an object's class, for error messages. */
+export function classNameOf(value: object): string {
+  const ctor: unknown = Reflect.get(value, 'constructor')
+  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
+}
+
 const dateText = (date: Date): string => {
   const ms = Date.prototype.getTime.call(date)
   return Number.isNaN(ms) ? 'Invalid Date' : new Date(ms).toISOString()
 }
 
-/** `errors` converts the errors inside the value. Without it, they are copied like any other object. */
-export function toPlain(
-  value: unknown,
-  limits: PlainLimits,
-  errors: ((error: Error) => unknown) | null = null,
-): unknown {
-  return new Copy(limits, errors).of(value, 0)
-}
+type FormatError = (error: Error) => unknown
+
+/** `formatError` converts the errors inside the value. Without it, they are copied like any other object. */
+export const toPlain = (value: unknown, limits: PlainLimits, formatError: FormatError | null = null): unknown =>
+  new PlainCopier(limits, formatError).copy(value, 0)
 
 /** The approximate size of one value, excluding its text. */
 const PART_BYTES = 16
@@ -65,46 +69,44 @@ const PART_BYTES = 16
 export function measuredPlain(
   value: unknown,
   limits: PlainLimits,
-  errors: (error: Error) => unknown,
+  formatError: FormatError,
 ): { readonly plain: unknown; readonly size: number } {
-  const copy = new Copy(limits, errors)
-  const plain = copy.of(value, 0)
-  return { plain, size: copy.chars + copy.parts * PART_BYTES }
+  const copier = new PlainCopier(limits, formatError)
+  const plain = copier.copy(value, 0)
+  return { plain, size: copier.chars + copier.parts * PART_BYTES }
 }
 
-class Copy {
-  private left: number
+class PlainCopier {
+  private partsLeft: number
   /** UTF-16 units copied so far. */
   chars = 0
 
   constructor(
     private readonly limits: PlainLimits,
-    private readonly errors: ((error: Error) => unknown) | null,
+    private readonly formatError: FormatError | null,
   ) {
-    this.left = limits.parts
+    this.partsLeft = limits.parts
   }
 
   get parts(): number {
-    return this.limits.parts - this.left
+    return this.limits.parts - this.partsLeft
   }
 
-  private text(value: string): string {
+  private copyText(value: string): string {
     const { chars, allChars } = this.limits
-    const text = boundedText(
-      value,
-      allChars === undefined ? chars : Math.max(1, Math.min(chars, allChars - this.chars)),
-    )
+    const charsMax = allChars === undefined ? chars : Math.max(1, Math.min(chars, allChars - this.chars))
+    const text = boundedText(value, charsMax)
     this.chars += text.length
     // Stop the traversal.
-    if (allChars !== undefined && this.chars >= allChars) this.left = Math.min(this.left, 0)
+    if (allChars !== undefined && this.chars >= allChars) this.partsLeft = Math.min(this.partsLeft, 0)
     return text
   }
 
-  of(value: unknown, depth: number): unknown {
-    this.left -= 1
+  copy(value: unknown, depth: number): unknown {
+    this.partsLeft -= 1
     switch (typeof value) {
       case 'string':
-        return this.text(value)
+        return this.copyText(value)
       case 'number':
         return Number.isFinite(value) ? value : String(value)
       case 'boolean':
@@ -112,50 +114,50 @@ class Copy {
       case 'undefined':
         return undefined
       case 'object':
-        return value === null ? null : this.guarded(value, depth)
+        return value === null ? null : this.tryCopyObject(value, depth)
       case 'bigint':
-        return this.text(String(value))
+        return this.copyText(String(value))
       default:
         return `[${typeof value}]`
     }
   }
 
   /** A proxy may be revoked or have a trap that throws. It is then replaced by a placeholder. */
-  private guarded(value: object, depth: number): unknown {
+  private tryCopyObject(value: object, depth: number): unknown {
     try {
-      return this.ofObject(value, depth)
+      return this.copyObject(value, depth)
     } catch {
       return '[unreadable]'
     }
   }
 
-  private ofObject(value: object, depth: number): unknown {
+  private copyObject(value: object, depth: number): unknown {
     if (types.isDate(value)) return dateText(value)
     if (ArrayBuffer.isView(value)) return `[${value.byteLength} bytes]`
-    if (this.errors !== null && value instanceof Error) return this.of(this.errors(value), depth)
+    if (this.formatError !== null && value instanceof Error) return this.copy(this.formatError(value), depth)
     if (depth >= this.limits.depth) return Array.isArray(value) ? '[array]' : '[object]'
-    if (Array.isArray(value)) return this.ofArray(value, depth)
+    if (Array.isArray(value)) return this.copyArray(value, depth)
     const copy: Record<string, unknown> = Object.create(null)
     for (const key of Object.keys(value)) {
-      if (this.left <= 0) {
+      if (this.partsLeft <= 0) {
         copy['…'] = '[more]'
         break
       }
       const property = Object.getOwnPropertyDescriptor(value, key)
-      copy[this.text(key)] =
-        property !== undefined && 'value' in property ? this.of(property.value, depth + 1) : '[getter]'
+      copy[this.copyText(key)] =
+        property !== undefined && 'value' in property ? this.copy(property.value, depth + 1) : '[getter]'
     }
     return copy
   }
 
-  private ofArray(value: readonly unknown[], depth: number): unknown {
+  private copyArray(value: readonly unknown[], depth: number): unknown {
     const copy: unknown[] = []
     for (let index = 0; index < value.length; index += 1) {
-      if (this.left <= 0) {
+      if (this.partsLeft <= 0) {
         copy.push('[more]')
         break
       }
-      copy.push(this.of(ownData(value, String(index)), depth + 1) ?? null)
+      copy.push(this.copy(ownData(value, String(index)), depth + 1) ?? null)
     }
     return copy
   }

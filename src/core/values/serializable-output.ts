@@ -6,6 +6,7 @@
  */
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
+import { classNameOf } from './plain-data.ts'
 
 /** Describes the omitted parts of an output. `isAll` is true if the whole output was omitted. */
 export interface LeftOut {
@@ -35,27 +36,22 @@ const isPlain = (value: object): boolean => {
   return prototype === Object.prototype || prototype === null
 }
 
-function nameOf(value: object): string {
-  const ctor: unknown = Reflect.get(value, 'constructor')
-  return typeof ctor === 'function' && ctor.name !== '' ? ctor.name : 'an unnamed class'
-}
-
-class Salvage {
+class SerializableCopier {
   readonly problems: string[] = []
   private parts = 0
   private readonly copies = new Map<object, unknown>()
 
-  of(value: unknown, path: string, key = '', depth = 0): unknown {
+  copy(value: unknown, path: string, key = '', depth = 0): unknown {
     if (typeof value === 'function' || typeof value === 'symbol') return this.omit(path, `a ${typeof value}`)
     if (typeof value !== 'object' || value === null) return value
-    const known = this.copies.get(value)
-    if (known === IN_PROGRESS) return this.omit(path, 'it refers to itself')
-    if (known !== undefined) return known
+    const earlierCopy = this.copies.get(value)
+    if (earlierCopy === IN_PROGRESS) return this.omit(path, 'it refers to itself')
+    if (earlierCopy !== undefined) return earlierCopy
     if (depth >= DEPTH_MAX) return this.omit(path, `nested deeper than ${DEPTH_MAX} levels`)
     this.copies.set(value, IN_PROGRESS)
     let copy: unknown
     try {
-      copy = this.ofObject(value, { path, key, depth: depth + 1 })
+      copy = this.copyObject(value, { path, key, depth: depth + 1 })
     } catch (error) {
       copy = this.omit(path, toFailure(error).message)
     }
@@ -68,61 +64,63 @@ class Salvage {
     return OMITTED
   }
 
-  private ofObject(value: object, at: Location): unknown {
-    if (types.isDate(value)) return Number.isNaN(value.getTime()) ? this.omit(at.path, 'an invalid Date') : value
+  private copyObject(value: object, location: Location): unknown {
+    if (types.isDate(value)) return Number.isNaN(value.getTime()) ? this.omit(location.path, 'an invalid Date') : value
     if (ArrayBuffer.isView(value) || types.isArrayBuffer(value)) {
       // This throws if the buffer was transferred.
       new Uint8Array(ArrayBuffer.isView(value) ? value.buffer : value)
       return value
     }
     if (value instanceof URL || types.isNativeError(value)) return value
-    if (Array.isArray(value)) return this.ofItems(value, at)
-    if (types.isSet(value)) return new Set(this.ofItems([...value], { ...at, path: `[...${at.path}]` }))
-    if (types.isMap(value)) return this.ofMap(value, at)
+    if (Array.isArray(value)) return this.copyItems(value, location)
+    if (types.isSet(value)) return new Set(this.copyItems([...value], { ...location, path: `[...${location.path}]` }))
+    if (types.isMap(value)) return this.copyMap(value, location)
     if (types.isBoxedPrimitive(value)) return value.valueOf()
     const toJSON: unknown = Reflect.get(value, 'toJSON')
-    const shown: unknown = typeof toJSON === 'function' ? Reflect.apply(toJSON, value, [at.key]) : value
-    return shown === value ? this.ofData(value, at) : this.of(shown, at.path, at.key, at.depth)
+    const jsonValue: unknown = typeof toJSON === 'function' ? Reflect.apply(toJSON, value, [location.key]) : value
+    return jsonValue === value
+      ? this.copyProperties(value, location)
+      : this.copy(jsonValue, location.path, location.key, location.depth)
   }
 
-  private spend(count: number): void {
+  private countParts(count: number): void {
     this.parts += count
     if (this.parts > PARTS_MAX) throw new RangeError(`more than ${PARTS_MAX} values`)
   }
 
   /** Omitted items become null, so that the other items keep their indexes. */
-  private ofItems(items: readonly unknown[], { path, depth }: Location): unknown[] {
-    this.spend(items.length)
+  private copyItems(items: readonly unknown[], { path, depth }: Location): unknown[] {
+    this.countParts(items.length)
     return Array.from(items, (item, index) => {
-      const copy = this.of(item, `${path}[${index}]`, String(index), depth)
+      const copy = this.copy(item, `${path}[${index}]`, String(index), depth)
       return copy === OMITTED ? null : copy
     })
   }
 
-  private ofMap(value: ReadonlyMap<unknown, unknown>, at: Location): Map<unknown, unknown> {
-    const items = this.ofItems([...value.values()], { ...at, path: `[...${at.path}.values()]` })
-    const keys = this.ofItems([...value.keys()], { ...at, path: `[...${at.path}.keys()]` })
+  private copyMap(value: ReadonlyMap<unknown, unknown>, location: Location): Map<unknown, unknown> {
+    const items = this.copyItems([...value.values()], { ...location, path: `[...${location.path}.values()]` })
+    const keys = this.copyItems([...value.keys()], { ...location, path: `[...${location.path}.keys()]` })
     return new Map(keys.map((key, index) => [key, items[index]]))
   }
 
   /** Copies own properties. The function properties of a class instance are methods and are skipped silently. */
-  private ofData(value: object, { path, depth }: Location): object {
+  private copyProperties(value: object, { path, depth }: Location): object {
     const copy: Record<string, unknown> = {}
     const keys = Object.keys(value)
-    this.spend(keys.length)
+    this.countParts(keys.length)
     for (const key of keys) {
-      const item = this.read(value, key, path)
+      const item = this.readProperty(value, key, path)
       if (item === OMITTED || (typeof item === 'function' && !isPlain(value))) continue
-      const itemCopy = this.of(item, `${path}.${key}`, key, depth)
+      const itemCopy = this.copy(item, `${path}.${key}`, key, depth)
       if (itemCopy !== OMITTED) copy[key] = itemCopy
     }
     if (isPlain(value)) {
       if (Object.getOwnPropertySymbols(value).length > 0) this.omit(path, 'properties with symbol keys')
-    } else if (keys.length === 0) this.omit(path, `an instance of ${nameOf(value)} has no enumerable properties`)
+    } else if (keys.length === 0) this.omit(path, `an instance of ${classNameOf(value)} has no enumerable properties`)
     return copy
   }
 
-  private read(value: object, key: string, path: string): unknown {
+  private readProperty(value: object, key: string, path: string): unknown {
     if (key === '__proto__') return this.omit(path, 'the key __proto__')
     try {
       return Reflect.get(value, key)
@@ -140,13 +138,13 @@ interface Location {
 
 /** Returns the serializable part of a value. Never throws. */
 export function salvage(value: unknown): Salvaged {
-  const salvaging = new Salvage()
-  const copy = salvaging.of(value, 'output')
-  const { problems } = salvaging
+  const copier = new SerializableCopier()
+  const copy = copier.copy(value, 'output')
+  const { problems } = copier
   if (problems.length === 0) return { value: copy, leftOut: null }
-  const more = problems.length - REPORTED_PATHS_MAX
-  const reason = problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (more > 0 ? `; and ${more} more` : '')
-  return copy === OMITTED
-    ? { value: undefined, leftOut: { why: reason, isAll: true } }
-    : { value: copy, leftOut: { why: reason, isAll: false } }
+  const unlistedCount = problems.length - REPORTED_PATHS_MAX
+  const reason =
+    problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (unlistedCount > 0 ? `; and ${unlistedCount} more` : '')
+  const isAll = copy === OMITTED
+  return { value: isAll ? undefined : copy, leftOut: { why: reason, isAll } }
 }

@@ -1,21 +1,24 @@
 /** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
-import type { Controlled } from '../jobs/control.ts'
+import type { JobAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { redefine } from './edit.ts'
 
 type Debounce = Extract<Deduplication, { readonly kind: 'debounce' }>
 
-/** The unfinished jobs of a `unique` or `debounce` key. */
-interface Holders {
+/**
+ * The unfinished jobs of a `unique` or `debounce` key. The owner runs first. The follow-up is a debounced job that was
+ * enqueued after the owner was claimed, and it waits for the owner to finish.
+ */
+interface KeyHolders {
   owner: JobRow
   followUp: JobRow | null
   /** The greatest applied job id of each sender, least recent sender first. */
   readonly senders: Map<string, JobId>
 }
 
-const nameOf = ({ queue, type }: Pick<JobDefinition, 'queue' | 'type'>, key: string): string =>
+const scopedKey = ({ queue, type }: Pick<JobDefinition, 'queue' | 'type'>, key: string): string =>
   `${queue}\n${type}\n${key}`
 
 const duplicateOf = ({ definition, state }: JobRow): EnqueueResult => ({
@@ -25,21 +28,21 @@ const duplicateOf = ({ definition, state }: JobRow): EnqueueResult => ({
 })
 
 export class JobKeys {
-  private readonly holders = new Map<string, Holders>()
-  private readonly throttles = new Map<string, { readonly id: JobId; readonly until: number }>()
+  private readonly holders = new Map<string, KeyHolders>()
+  private readonly throttles = new Map<string, { readonly id: JobId; readonly expiresAt: number }>()
   /** The number of follow-ups that have become owners. The backend wakes workers when it changes. */
   released = 0
 
-  constructor(private readonly store: Pick<Controlled, 'jobs' | 'queue'>) {}
+  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue'>) {}
 
   /** Merges a job into the job that holds its key. Returns null if the job must be created. */
   merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {
-    const name = nameOf(job, rule.key)
+    const keyName = scopedKey(job, rule.key)
     if (rule.kind === 'throttle') {
-      const id = this.throttledBy(name, now)
+      const id = this.throttlingJobId(keyName, now)
       return id === null ? null : { outcome: 'deduplicated', id, state: this.store.jobs.get(id)?.state ?? 'completed' }
     }
-    const holders = this.holders.get(name)
+    const holders = this.holders.get(keyName)
     if (holders === undefined) return null
     const newest = holders.followUp ?? holders.owner
     if (rule.kind === 'unique') return duplicateOf(newest)
@@ -51,35 +54,35 @@ export class JobKeys {
     const runAt = Math.min(now + rule.waitMs, newest.createdAt + (rule.maxWaitMs ?? Number.POSITIVE_INFINITY))
     const definition = { ...job, id: newest.definition.id }
     redefine(newest, this.store.queue(job.queue), { definition, runAt, now })
-    remember(holders, rule, job.id)
+    rememberSender(holders, rule, job.id)
     return duplicateOf(newest)
   }
 
   /** Gives the key to a new row. Call it before the row is added to its queue, because a follow-up becomes `waiting`. */
   take(row: JobRow, rule: Deduplication, now: number): void {
     const { id } = row.definition
-    const name = nameOf(row.definition, rule.key)
+    const keyName = scopedKey(row.definition, rule.key)
     if (rule.kind === 'throttle') {
-      this.throttles.set(name, { id, until: now + rule.forMs })
+      this.throttles.set(keyName, { id, expiresAt: now + rule.forMs })
       return
     }
-    const holders = this.holders.get(name) ?? { owner: row, followUp: null, senders: new Map() }
-    this.holders.set(name, holders)
+    const holders = this.holders.get(keyName) ?? { owner: row, followUp: null, senders: new Map() }
+    this.holders.set(keyName, holders)
     if (rule.kind !== 'debounce') return
     if (holders.owner !== row) holders.followUp = row
     row.debounce(now + rule.waitMs, holders.owner === row ? null : holders.owner.definition.id)
-    remember(holders, rule, id)
+    rememberSender(holders, rule, id)
   }
 
   /** Frees the key of a row that has finished, or passes it to the follow-up. */
   free(row: JobRow, { key }: Deduplication): void {
-    const name = nameOf(row.definition, key)
-    const holders = this.holders.get(name)
+    const keyName = scopedKey(row.definition, key)
+    const holders = this.holders.get(keyName)
     if (holders?.followUp === row) holders.followUp = null
     if (holders?.owner !== row) return
     const { followUp } = holders
     if (followUp === null) {
-      this.holders.delete(name)
+      this.holders.delete(keyName)
       return
     }
     holders.owner = followUp
@@ -93,26 +96,26 @@ export class JobKeys {
   }
 
   idsOf(key: DeduplicationKey, now: number): readonly JobId[] {
-    const name = nameOf(key, key.key)
-    const { owner, followUp } = this.holders.get(name) ?? {}
-    return [owner?.definition.id, followUp?.definition.id, this.throttledBy(name, now)].flatMap((id) => id ?? [])
+    const keyName = scopedKey(key, key.key)
+    const { owner, followUp } = this.holders.get(keyName) ?? {}
+    return [owner?.definition.id, followUp?.definition.id, this.throttlingJobId(keyName, now)].flatMap((id) => id ?? [])
   }
 
   /** Removes the `throttle` keys whose period has ended. */
   prune(now: number): void {
-    for (const [name, { until }] of this.throttles) if (until <= now) this.throttles.delete(name)
+    for (const [keyName, { expiresAt }] of this.throttles) if (expiresAt <= now) this.throttles.delete(keyName)
   }
 
-  private throttledBy(name: string, now: number): JobId | null {
-    const throttle = this.throttles.get(name)
-    return throttle !== undefined && throttle.until > now ? throttle.id : null
+  private throttlingJobId(keyName: string, now: number): JobId | null {
+    const throttle = this.throttles.get(keyName)
+    return throttle !== undefined && throttle.expiresAt > now ? throttle.id : null
   }
 }
 
-function remember({ senders }: Holders, { sender }: Debounce, id: JobId): void {
-  const last = senders.get(sender) ?? id
+function rememberSender({ senders }: KeyHolders, { sender }: Debounce, id: JobId): void {
+  const lastId = senders.get(sender) ?? id
   senders.delete(sender)
-  senders.set(sender, last > id ? last : id)
-  const [oldest] = senders.keys()
-  if (oldest !== undefined && senders.size > DEBOUNCE_SENDERS_MAX) senders.delete(oldest)
+  senders.set(sender, lastId > id ? lastId : id)
+  const [oldestSender] = senders.keys()
+  if (oldestSender !== undefined && senders.size > DEBOUNCE_SENDERS_MAX) senders.delete(oldestSender)
 }

@@ -1,19 +1,22 @@
-/** Schedules repeated checks of jobs with exponential backoff. */
+/**
+ * Schedules repeated checks of jobs with exponential backoff: children that poll their parents, and expired parents
+ * that wait for their children.
+ */
 import type { JobId } from '../../../core/job.ts'
 import { POLL_BACKOFF } from '../../protocol/index.ts'
 
 interface Check {
-  readonly at: number
+  readonly dueAt: number
   /** The delay from this check to the next. */
-  readonly waitMs: number
+  readonly nextDelayMs: number
 }
 
 export class BackoffSchedule {
   private readonly checks = new Map<JobId, Check>()
 
-  /** Schedules the first check at `at`. A job that is already scheduled is unchanged. */
-  add(id: JobId, at: number, waitMs: number = POLL_BACKOFF.firstMs): void {
-    if (!this.checks.has(id)) this.checks.set(id, { at, waitMs })
+  /** Schedules the first check at `dueAt`. A job that is already scheduled is unchanged. */
+  add(id: JobId, dueAt: number, nextDelayMs: number = POLL_BACKOFF.firstMs): void {
+    if (!this.checks.has(id)) this.checks.set(id, { dueAt, nextDelayMs })
   }
 
   /** Schedules the first check after the initial delay. */
@@ -26,15 +29,15 @@ export class BackoffSchedule {
   }
 
   isDue(now: number): boolean {
-    for (const { at } of this.checks.values()) if (at <= now) return true
+    for (const { dueAt } of this.checks.values()) if (dueAt <= now) return true
     return false
   }
 
   /** Returns up to `limit` due jobs, earliest first, and postpones their next check. */
   take(now: number, limit: number): readonly JobId[] {
-    const due = [...this.checks].filter(([, { at }]) => at <= now).sort(([, a], [, b]) => a.at - b.at)
-    return due.slice(0, limit).map(([id, { waitMs }]) => {
-      this.checks.set(id, { at: now + waitMs, waitMs: Math.min(2 * waitMs, POLL_BACKOFF.longestMs) })
+    const due = [...this.checks].filter(([, { dueAt }]) => dueAt <= now).sort(([, a], [, b]) => a.dueAt - b.dueAt)
+    return due.slice(0, limit).map(([id, { nextDelayMs }]) => {
+      this.checks.set(id, { dueAt: now + nextDelayMs, nextDelayMs: Math.min(2 * nextDelayMs, POLL_BACKOFF.longestMs) })
       return id
     })
   }

@@ -7,9 +7,10 @@ import { BackoffSchedule } from './backoff-schedule.ts'
 
 interface BlockedJob {
   readonly row: JobRow
-  readonly open: Set<JobId>
+  /** The parents that still block the job. */
+  readonly openParents: Set<JobId>
   /** When a parent was first reported missing, or null if none was. */
-  unknownSince: number | null
+  parentMissingSince: number | null
 }
 
 export class BlockedJobs {
@@ -20,7 +21,7 @@ export class BlockedJobs {
 
   add(row: JobRow, now: number): void {
     const { id, after } = row.definition
-    this.blocked.set(id, { row, open: new Set(after?.parents), unknownSince: null })
+    this.blocked.set(id, { row, openParents: new Set(after?.parents), parentMissingSince: null })
     this.polls.addLater(id, now)
   }
 
@@ -31,7 +32,7 @@ export class BlockedJobs {
   }
 
   openParentsOf(id: JobId): readonly JobId[] {
-    return [...(this.blocked.get(id)?.open ?? [])]
+    return [...(this.blocked.get(id)?.openParents ?? [])]
   }
 
   notify({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
@@ -41,12 +42,12 @@ export class BlockedJobs {
   private notifyChild(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
     const blocked = this.blocked.get(notification.child)
     if (blocked === undefined) return 'gone'
-    const { row, open } = blocked
+    const { row, openParents } = blocked
     const policy = row.definition.after?.onFailure
-    if (!open.has(notification.parent)) return 'waits'
+    if (!openParents.has(notification.parent)) return 'waits'
     if (notification.ended === 'unknown') {
-      blocked.unknownSince ??= now
-      if (now - blocked.unknownSince < lostAfterMs) return 'waits'
+      blocked.parentMissingSince ??= now
+      if (now - blocked.parentMissingSince < lostAfterMs) return 'waits'
       deadLetter(row, notification.failure, { now, keepMs: notification.keepDeadMs })
       this.onMoved(row)
       return 'dead'
@@ -56,9 +57,9 @@ export class BlockedJobs {
       this.cancel(row, notification.failure, { now, keepMs: notification.keepCancelledMs })
       return 'cancelled'
     }
-    open.delete(notification.parent)
+    openParents.delete(notification.parent)
     // @guard memory-child-waits-for-all-parents
-    if (open.size > 0) return 'waits'
+    if (openParents.size > 0) return 'waits'
     this.delete(notification.child)
     // The job's delay starts when it is released.
     row.runAt = row.definition.runAt ?? now + row.definition.delayMs
@@ -70,8 +71,7 @@ export class BlockedJobs {
   private cancel(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
     row.move('cancel', now)
     row.run.lastFailure = failure
-    row.run.finishedAt = now
-    row.run.keepUntil = keepMs === null ? null : now + keepMs
+    row.markFinished(now, keepMs)
     this.onMoved(row)
   }
 

@@ -2,7 +2,7 @@
 import type { JobId } from '../../../core/job.ts'
 import type { Reply, Request, StoredJob, WithFinishedParents } from '../../protocol/index.ts'
 import type { JobRow } from '../jobs/row.ts'
-import { storedOf } from '../jobs/view.ts'
+import { toStoredJob } from '../jobs/view.ts'
 import { BlockedJobs } from './blocked-jobs.ts'
 import { ParentIndex } from './parent-index.ts'
 
@@ -17,16 +17,16 @@ export class Dependencies {
   }
 
   /** Called for every new job. */
-  stored(row: JobRow, now: number): void {
+  onEnqueued(row: JobRow, now: number): void {
     if (row.definition.after !== undefined) this.blocked.add(row, now)
     const { id, children } = row.definition
     if (children !== undefined) this.parents.add(id, children)
   }
 
   /** Called for every job that finishes. */
-  ended(row: JobRow): void {
+  onFinished(row: JobRow): void {
     if (row.definition.after !== undefined) this.blocked.delete(row.definition.id)
-    this.parents.ended(row)
+    this.parents.onFinished(row)
     // With keepResult: 0 the output is stored only for children to read.
     if (row.run.outputUntil === row.updatedAt && !this.isPinned(row, row.updatedAt)) {
       row.run.output = null
@@ -42,8 +42,8 @@ export class Dependencies {
   }
 
   /** Called for every job that is removed. */
-  removed(id: JobId): void {
-    this.parents.removed(id)
+  onRemoved(id: JobId): void {
+    this.parents.onRemoved(id)
   }
 
   create(request: Request<'dependency.create'>): Reply<'dependency.create'> {
@@ -74,7 +74,7 @@ export class Dependencies {
     const { id } = row.definition
     const children = this.parents.childrenOf(id, childrenAfter)
     return {
-      ...storedOf(row, true),
+      ...toStoredJob(row, true),
       ...(row.state === 'waiting' &&
         row.definition.after !== undefined && { openParents: this.blocked.openParentsOf(id) }),
       ...(children !== null && { children }),

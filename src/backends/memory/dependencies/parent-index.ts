@@ -12,7 +12,7 @@ interface ParentEntry {
   readonly pending: Set<JobId>
   readonly notified: Set<JobId>
   /** The parent's terminal state, or null if it is unfinished. */
-  ended: TerminalState | null
+  finalState: TerminalState | null
 }
 
 const NO_PARENTS: readonly FinishedParent[] = []
@@ -50,30 +50,30 @@ export class ParentIndex {
     return { parents }
   }
 
-  private register(parent: JobId, child: JobId, ended: TerminalState | null): void {
-    const entry = this.entries.get(parent) ?? { pending: new Set(), notified: new Set(), ended }
+  private register(parent: JobId, child: JobId, finalState: TerminalState | null): void {
+    const entry = this.entries.get(parent) ?? { pending: new Set(), notified: new Set(), finalState }
     this.entries.set(parent, entry)
     // If the parent has already finished, the caller learns that from the reply, so the child counts as notified.
     if (!entry.pending.has(child) && !entry.notified.has(child))
-      (ended === null ? entry.pending : entry.notified).add(child)
+      (finalState === null ? entry.pending : entry.notified).add(child)
   }
 
   /** Called for every job that finishes. */
-  ended({ definition, state }: JobRow): void {
+  onFinished({ definition, state }: JobRow): void {
     const { id, replayOf } = definition
     if (replayOf !== null && state === 'completed') this.resolveByReplay(replayOf, definition)
     const entry = this.entries.size === 0 ? undefined : this.entries.get(id)
     if (entry === undefined) return
-    entry.ended = state as TerminalState
+    entry.finalState = state as TerminalState
     if (entry.pending.size > 0) this.markPending(id)
   }
 
   /** Resolves every failed job in the replay chain, and notifies all their children again. */
-  private resolveByReplay(replayed: JobId, { id: by, queue }: JobDefinition): void {
-    for (let id: JobId | null = replayed; id !== null && queueOf(id) === queue; ) {
+  private resolveByReplay(replayedId: JobId, { id: replayId, queue }: JobDefinition): void {
+    for (let id: JobId | null = replayedId; id !== null && queueOf(id) === queue; ) {
       const source = this.jobs.get(id)
       if (source === undefined || (source.state !== 'dlq' && source.state !== 'cancelled')) return
-      this.resolvingReplays.set(id, by)
+      this.resolvingReplays.set(id, replayId)
       const entry = this.entries.get(id)
       if (entry !== undefined) {
         for (const child of entry.notified) entry.pending.add(child)
@@ -92,16 +92,16 @@ export class ParentIndex {
   /** Returns and clears the parents to report in the next reply. */
   takeFinished(): readonly FinishedParent[] {
     if (this.unreported.length === 0) return NO_PARENTS
-    const ended = this.unreported.flatMap((id) => this.entryOf(id))
+    const parents = this.unreported.flatMap((id) => this.pendingNotificationsOf(id))
     this.unreported = []
-    return ended
+    return parents
   }
 
-  private entryOf(parent: JobId): readonly FinishedParent[] {
+  private pendingNotificationsOf(parent: JobId): readonly FinishedParent[] {
     const entry = this.entries.get(parent)
-    if (entry === undefined || entry.ended === null || entry.pending.size === 0) return []
-    const children = firstOf(entry.pending, CHILDREN_MAX)
-    return [{ parent, state: entry.ended, isResolvedByReplay: this.resolvingReplays.has(parent), children }]
+    if (entry === undefined || entry.finalState === null || entry.pending.size === 0) return []
+    const children = takeFirst(entry.pending, CHILDREN_MAX)
+    return [{ parent, state: entry.finalState, isResolvedByReplay: this.resolvingReplays.has(parent), children }]
   }
 
   /**
@@ -114,7 +114,7 @@ export class ParentIndex {
   }
 
   /** Called for every job that is removed. */
-  removed(id: JobId): void {
+  onRemoved(id: JobId): void {
     if (this.resolvingReplays.size > 0) this.resolvingReplays.delete(id)
     this.expiring.delete(id)
     if (this.entries.size > 0 && this.entries.get(id)?.pending.size === 0) this.entries.delete(id)
@@ -139,7 +139,7 @@ export class ParentIndex {
       finishedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
       children: this.childIdsOf(parent).slice(0, CHILDREN_MAX),
     }))
-    return { ended: firstOf(this.pendingParents, limit).flatMap((id) => this.entryOf(id)), expiring }
+    return { ended: takeFirst(this.pendingParents, limit).flatMap((id) => this.pendingNotificationsOf(id)), expiring }
   }
 
   private markNotified(parent: JobId, children: readonly JobId[]): void {
@@ -174,7 +174,7 @@ export class ParentIndex {
   }
 }
 
-function firstOf(ids: Iterable<JobId>, limit: number): readonly JobId[] {
+function takeFirst(ids: Iterable<JobId>, limit: number): readonly JobId[] {
   const first: JobId[] = []
   for (const id of ids) {
     if (first.length >= limit) break

@@ -3,7 +3,7 @@ import type { Failure, JobId } from '../../../core/job.ts'
 import type { Ack, AckResult, Checkpoint, JobUpdate, Reply, Request } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
-import { type JobRow, record } from './row.ts'
+import { type JobRow, recordAttempt } from './row.ts'
 
 function storeCheckpoints({ run }: JobRow, steps: readonly Checkpoint[], now: number): void {
   run.steps ??= new CheckpointStore()
@@ -17,10 +17,10 @@ function applyUpdate(row: JobRow, { progress, lines, keepLines, steps }: JobUpda
   if (progress !== null) run.progress = progress
   if (lines.length === 0) return
   const { leaseEpoch } = run
-  const last = run.log?.at(-1)
-  const known = last?.leaseEpoch === leaseEpoch ? last.number : 0
-  const fresh = lines.filter(({ number }) => number > known).map((line) => ({ leaseEpoch, ...line }))
-  run.log = keepLines === 0 ? null : [...(run.log ?? []), ...fresh].slice(-keepLines)
+  const lastLine = run.log?.at(-1)
+  const lastStoredNumber = lastLine?.leaseEpoch === leaseEpoch ? lastLine.number : 0
+  const newLines = lines.filter(({ number }) => number > lastStoredNumber).map((line) => ({ leaseEpoch, ...line }))
+  run.log = keepLines === 0 ? null : [...(run.log ?? []), ...newLines].slice(-keepLines)
 }
 
 export function updateJobs(
@@ -28,11 +28,11 @@ export function updateJobs(
   { updates }: Request<'job.update'>,
   now: number,
 ): Reply<'job.update'> {
-  const ackResults = updates.map(({ id, token, ...each }) => {
+  const ackResults = updates.map(({ id, token, ...update }) => {
     const row = jobs.get(id)
     if (row === undefined) return 'gone' as const
     if (!row.isLeasedWith(token)) return 'leaseLost' as const
-    applyUpdate(row, each, now)
+    applyUpdate(row, update, now)
     return 'applied' as const
   })
   return { ackResults }
@@ -47,21 +47,21 @@ export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
   // This includes a requeue that a reaper decided on before the cancellation was requested.
   if (row.run.cancelRequested && kind !== 'complete' && kind !== 'dead' && kind !== 'cancel') {
     const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
-    end(row, { ...ack, kind: 'cancel', failure }, now)
+    finish(row, { ...ack, kind: 'cancel', failure }, now)
     return 'cancelled'
   }
   if (ack.kind === 'release') release(row, ack, now)
   else if (ack.kind === 'retry') scheduleRetry(row, ack, now)
   else if (ack.kind === 'requeue') requeue(row, ack, now)
   else if (ack.kind === 'wait') suspend(row, ack, now)
-  else end(row, ack, now)
+  else finish(row, ack, now)
   return 'applied'
 }
 
-type Kind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
+type AckOfKind<K extends Ack['kind']> = Extract<Ack, { kind: K }>
 
-function release(row: JobRow, ack: Kind<'release'>, now: number): void {
-  if (ack.started) record(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
+function release(row: JobRow, ack: AckOfKind<'release'>, now: number): void {
+  if (ack.started) recordAttempt(row, now, { outcome: 'released', durationMs: ack.durationMs, failure: null })
   row.move(ack.delayMs === undefined ? 'release' : 'wait', now)
   // @guard memory-release-refunds-attempt
   row.run.attempts -= 1
@@ -71,8 +71,8 @@ function release(row: JobRow, ack: Kind<'release'>, now: number): void {
   if (row.run.steps) row.run.steps.awaits = []
 }
 
-function scheduleRetry(row: JobRow, ack: Kind<'retry'>, now: number): void {
-  record(row, now, {
+function scheduleRetry(row: JobRow, ack: AckOfKind<'retry'>, now: number): void {
+  recordAttempt(row, now, {
     outcome: ack.failure.code === 'PANIC' ? 'crashed' : 'failed',
     durationMs: ack.durationMs,
     failure: ack.failure,
@@ -85,14 +85,14 @@ function scheduleRetry(row: JobRow, ack: Kind<'retry'>, now: number): void {
   row.run.maxAttempts = ack.maxAttempts
 }
 
-function requeue(row: JobRow, ack: Kind<'requeue'>, now: number): void {
-  record(row, now, { outcome: 'crashed', durationMs: null, failure: ack.failure })
+function requeue(row: JobRow, ack: AckOfKind<'requeue'>, now: number): void {
+  recordAttempt(row, now, { outcome: 'crashed', durationMs: null, failure: ack.failure })
   row.move('expire', now)
   row.run.lastFailure = ack.failure
   row.run.crashes = ack.crashes
 }
 
-function suspend(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: number): void {
+function suspend(row: JobRow, { delayMs, awaits, seen }: AckOfKind<'wait'>, now: number): void {
   const { run } = row
   run.steps ??= new CheckpointStore()
   run.steps.awaits = awaits
@@ -107,7 +107,7 @@ function suspend(row: JobRow, { delayMs, awaits, seen }: Kind<'wait'>, now: numb
   row.move('due', now)
 }
 
-function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number): void {
+function finish(row: JobRow, ack: AckOfKind<'complete' | 'dead' | 'cancel'>, now: number): void {
   if (ack.kind === 'complete') {
     row.move('complete', now)
     row.run.output = ack.output
@@ -117,11 +117,8 @@ function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number
     const isDead = ack.kind === 'dead'
     const { failure } = ack
     const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
-    record(row, now, {
-      outcome: isDead ? (hasCrashed ? 'crashed' : 'failed') : 'cancelled',
-      durationMs: ack.durationMs,
-      failure,
-    })
+    const deadOutcome = hasCrashed ? 'crashed' : 'failed'
+    recordAttempt(row, now, { outcome: isDead ? deadOutcome : 'cancelled', durationMs: ack.durationMs, failure })
     row.move(isDead ? 'die' : 'cancel', now)
     row.run.lastFailure = failure
     if (isDead) {
@@ -129,8 +126,7 @@ function end(row: JobRow, ack: Kind<'complete' | 'dead' | 'cancel'>, now: number
       row.run.crashes = ack.crashes
     }
   }
-  row.run.finishedAt = now
-  row.run.keepUntil = ack.keepMs === null ? null : now + ack.keepMs
+  row.markFinished(now, ack.keepMs)
 }
 
 /** Dead-letters a job without an ack. If the job failed before, that failure remains its `lastFailure`. */
@@ -142,6 +138,5 @@ export function deadLetter(
   row.move('die', now)
   row.run.dlqCode = failure.code
   row.run.lastFailure ??= failure
-  row.run.finishedAt = now
-  row.run.keepUntil = keepMs === null ? null : now + keepMs
+  row.markFinished(now, keepMs)
 }

@@ -9,15 +9,15 @@ import type { NewSignal, RemoveOutcome, Reply, Request, SignalOutcome } from '..
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import { deadLetter } from './ack.ts'
 import type { Queue } from './queue.ts'
-import { type JobRow, record } from './row.ts'
+import { type JobRow, recordAttempt } from './row.ts'
 
 /** The parts of the store that these operations use. */
-export interface Controlled {
+export interface JobAccess {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
   queue(name: string): Queue
   forget(row: JobRow): void
-  ended(row: JobRow): void
+  onFinished(row: JobRow): void
 }
 
 interface FinishDetails {
@@ -28,7 +28,7 @@ interface FinishDetails {
 }
 
 export function cancel(
-  store: Controlled,
+  store: JobAccess,
   { ids, force, keepMs, dead }: Request<'job.cancel'>,
   now: number,
 ): Reply<'job.cancel'> {
@@ -41,49 +41,48 @@ export function cancel(
       row.run.cancelRequested = true
       return 'requested' as const
     }
-    endNow(store, row, { now, keepMs, dead })
+    finishWithoutAck(store, row, { now, keepMs, dead })
     return 'cancelled' as const
   })
   return { outcomes }
 }
 
-function endNow(store: Controlled, row: JobRow, { now, keepMs, dead }: FinishDetails): void {
+function finishWithoutAck(store: JobAccess, row: JobRow, { now, keepMs, dead }: FinishDetails): void {
   const wasRunning = row.state === 'running'
   if (dead === undefined) {
     row.move('cancel', now)
     if (wasRunning)
-      record(row, now, {
+      recordAttempt(row, now, {
         outcome: 'cancelled',
         durationMs: null,
         failure: { code: 'CANCELLED', message: 'cancelled by force while it ran' },
       })
-    row.run.finishedAt = now
-    row.run.keepUntil = keepMs === null ? null : now + keepMs
+    row.markFinished(now, keepMs)
   } else {
-    if (wasRunning) record(row, now, { outcome: 'failed', durationMs: null, failure: dead })
+    if (wasRunning) recordAttempt(row, now, { outcome: 'failed', durationMs: null, failure: dead })
     deadLetter(row, dead, { now, keepMs })
     row.run.lastFailure = dead
   }
   // @guard memory-force-cancel-clears-token
   row.run.token = null
   if (wasRunning) store.running.delete(row)
-  else store.queue(row.definition.queue).dropped()
-  store.ended(row)
+  else store.queue(row.definition.queue).markStale()
+  store.onFinished(row)
 }
 
-export function remove(store: Controlled, row: JobRow | undefined, now: number): RemoveOutcome {
+export function remove(store: JobAccess, row: JobRow | undefined, now: number): RemoveOutcome {
   if (row === undefined) return 'not_found'
   if (row.state === 'running') return 'running'
   if (isTerminal(row.state)) store.forget(row)
   else {
-    endNow(store, row, { now, keepMs: 0 })
+    finishWithoutAck(store, row, { now, keepMs: 0 })
     // Children protect a parent from retention, but not from an explicit removal.
     if (store.jobs.has(row.definition.id)) store.forget(row)
   }
   return 'removed'
 }
 
-export function promote(store: Controlled, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
+export function promote(store: JobAccess, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
   const outcomes = ids.map((id) => {
     const row = store.jobs.get(id)
     if (row === undefined) return 'not_found' as const
@@ -96,20 +95,20 @@ export function promote(store: Controlled, { ids }: Request<'job.promote'>, now:
   return { outcomes }
 }
 
-function makeDue(store: Controlled, row: JobRow, now: number): void {
+function makeDue(store: JobAccess, row: JobRow, now: number): void {
   row.runAt = now
   row.move('due', now)
   const queue = store.queue(row.definition.queue)
-  queue.dropped()
+  queue.markStale()
   queue.add(row)
 }
 
-export function signal(store: Controlled, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {
-  return { outcomes: signals.map((each) => signalOne(store, each, now)) }
+export function signal(store: JobAccess, { signals }: Request<'job.signal'>, now: number): Reply<'job.signal'> {
+  return { outcomes: signals.map((each) => deliverSignal(store, each, now)) }
 }
 
 /** Gives a new replay the checkpoints and signals of its source, and records the replay under the source. */
-export function continueSource(store: Controlled, row: JobRow, now: number): void {
+export function linkReplayToSource(store: JobAccess, row: JobRow, now: number): void {
   const { id, replayOf, steps = [], signals = [] } = row.definition
   row.run.steps = new CheckpointStore()
   row.run.steps.store(steps, now)
@@ -120,7 +119,7 @@ export function continueSource(store: Controlled, row: JobRow, now: number): voi
   source.run.steps.replays.push(id)
 }
 
-function signalOne(store: Controlled, signal: NewSignal, now: number): SignalOutcome {
+function deliverSignal(store: JobAccess, signal: NewSignal, now: number): SignalOutcome {
   const row = store.jobs.get(signal.id)
   if (row === undefined) return 'not_found'
   if (isTerminal(row.state)) return row.view.steps?.outcomeWhenFinished(signal.key) ?? 'already_terminal'

@@ -17,14 +17,14 @@ export interface ReadyRows {
   readonly preservesOrder?: boolean
 }
 
-interface Unknown {
+interface UnhandledPeriod {
   readonly since: number
   readonly reportedAt: number
 }
 
 export class DeferredTypes {
   private readonly queues = new Map<string, RowQueue>()
-  private readonly unknown = new Map<string, Unknown>()
+  private readonly unhandled = new Map<string, UnhandledPeriod>()
 
   get isEmpty(): boolean {
     return this.queues.size === 0
@@ -34,7 +34,7 @@ export class DeferredTypes {
     const { type } = row.definition
     const queue = this.queues.get(type) ?? new RowQueue(byReadiness, isCurrent)
     queue.push(row)
-    row.parkedTicket = row.ticket
+    row.parkedVersion = row.version
     this.queues.set(type, queue)
   }
 
@@ -55,7 +55,7 @@ export class DeferredTypes {
   }
 
   /** Called when a waiting job changes state other than through `take`. */
-  dropped(): void {
+  markStale(): void {
     for (const queue of this.queues.values()) queue.markStale()
   }
 
@@ -64,7 +64,7 @@ export class DeferredTypes {
   }
 
   types(): readonly string[] {
-    this.first(null)
+    this.first(null) // Removes the types that have no jobs left.
     return [...this.queues.keys()]
   }
 
@@ -73,8 +73,9 @@ export class DeferredTypes {
     return [...this.queues.values()].flatMap((queue) => queue.sample(max))
   }
 
-  known(type: string): void {
-    this.unknown.delete(type)
+  /** Records that a live worker handles the type. */
+  markHandled(type: string): void {
+    this.unhandled.delete(type)
   }
 
   rowsOf(type: string): readonly JobRow[] {
@@ -82,10 +83,10 @@ export class DeferredTypes {
   }
 
   /** Records that no live worker handles the type, and returns whether that has been so for too long. */
-  stillUnknown(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): boolean {
-    const before = this.unknown.get(type)
-    const since = before === undefined || now - before.reportedAt > gapMs ? now : before.since
-    this.unknown.set(type, { since, reportedAt: now })
+  reportUnhandled(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): boolean {
+    const previous = this.unhandled.get(type)
+    const since = previous === undefined || now - previous.reportedAt > gapMs ? now : previous.since
+    this.unhandled.set(type, { since, reportedAt: now })
     return now - since >= deadAfterMs
   }
 }
@@ -93,31 +94,32 @@ export class DeferredTypes {
 /** Returns the queue's ready jobs of the given types, or of all types if `types` is null. */
 export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: ReadonlySet<string> | null): ReadyRows {
   // Most jobs have the same type as the previous one, and a comparison is cheaper than a set lookup.
-  let last: string | null = null
-  const isFor = ({ definition: { type } }: JobRow): boolean => {
-    if (type === last || types === null) return true
+  let lastAcceptedType: string | null = null
+  const isAccepted = ({ definition: { type } }: JobRow): boolean => {
+    if (type === lastAcceptedType || types === null) return true
     if (!types.has(type)) return false
-    last = type
+    lastAcceptedType = type
     return true
   }
   const firstReady = (): JobRow | undefined => {
     let first = ready.peek()
-    for (; first !== undefined && !isFor(first); first = ready.peek()) {
+    for (; first !== undefined && !isAccepted(first); first = ready.peek()) {
       ready.pop()
       deferred.add(first)
     }
-    const own = deferred.isEmpty ? undefined : deferred.first(types)
-    return own !== undefined && (first === undefined || isBefore(own, first)) ? own : first
+    const firstDeferred = deferred.isEmpty ? undefined : deferred.first(types)
+    if (firstDeferred === undefined) return first
+    return first === undefined || isBefore(firstDeferred, first) ? firstDeferred : first
   }
   const takeReady = (): JobRow | undefined => {
     if (deferred.isEmpty) {
       const next = ready.pop()
-      if (next === undefined || isFor(next)) return next
+      if (next === undefined || isAccepted(next)) return next
       deferred.add(next)
     }
     const first = firstReady()
     if (first === undefined) return undefined
-    if (first.parkedTicket === first.ticket) deferred.take(first)
+    if (first.parkedVersion === first.version) deferred.take(first)
     else ready.pop()
     return first
   }
@@ -125,7 +127,7 @@ export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: Readon
 }
 
 /** Takes up to `requested` jobs, stopping early at the byte limit. */
-export function upTo(requested: number, ready: ReadyRows, load: Load): readonly JobRow[] {
+export function takeReadyJobs(requested: number, ready: ReadyRows, load: Load): readonly JobRow[] {
   const rows: JobRow[] = []
   while (rows.length < requested && !load.isFull) {
     const row = ready.takeReady()
@@ -136,4 +138,5 @@ export function upTo(requested: number, ready: ReadyRows, load: Load): readonly 
   return rows
 }
 
+/** True if job `a` is claimed before job `b`. */
 export const isBefore = (a: JobRow, b: JobRow): boolean => byReadiness(entryOf(a), entryOf(b)) < 0

@@ -5,7 +5,7 @@
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 
 /** The fields of a row that the index uses. */
-export interface Listed {
+export interface IndexedRow {
   readonly definition: { readonly type: string }
   readonly sequence: number
   readonly state: JobState
@@ -24,7 +24,7 @@ export interface JobFilter {
 
 const PAGE_ROWS = 512
 
-export const noJobs = (): Record<JobState, number> => ({
+export const zeroCounts = (): Record<JobState, number> => ({
   waiting: 0,
   scheduled: 0,
   queued: 0,
@@ -35,11 +35,11 @@ export const noJobs = (): Record<JobState, number> => ({
   dlq: 0,
 })
 
-export class Page<Row extends Listed> {
+export class Page<Row extends IndexedRow> {
   /** Up to half of these may be removed rows that have not been compacted yet. */
   rows: Row[] = []
   size = 0
-  readonly counts = noJobs()
+  readonly counts = zeroCounts()
   /** Includes the types of removed rows. */
   readonly types = new Set<string>()
   /** A lower bound on the `runAt` of the queued rows. */
@@ -57,42 +57,42 @@ export class Page<Row extends Listed> {
     else counts[state] += change
   }
 
-  mayHave({ states, type, before }: JobFilter): boolean {
+  mayMatch({ states, type, before }: JobFilter): boolean {
     if (states?.some((state) => this.counts[state] > 0) === false) return false
     return (type === null || this.types.has(type)) && (this.rows[0]?.sequence ?? before) < before
   }
 }
 
-const isStored = (row: Listed): boolean => row.page !== null
-const isQueued = (row: Listed): boolean => row.state === 'queued' && isStored(row)
+const isStored = (row: IndexedRow): boolean => row.page !== null
+const isQueued = (row: IndexedRow): boolean => row.state === 'queued' && isStored(row)
 
-const fits = (row: Listed, { states, type, before }: JobFilter): boolean =>
+const matchesFilter = (row: IndexedRow, { states, type, before }: JobFilter): boolean =>
   (states === null || states.includes(row.state)) &&
   row.sequence < before &&
   isStored(row) &&
   (type === null || row.definition.type === type)
 
-export class JobIndex<Row extends Listed> {
-  private last = new Page<Row>()
-  private readonly pages = [this.last]
+export class JobIndex<Row extends IndexedRow> {
+  private lastPage = new Page<Row>()
+  private readonly pages = [this.lastPage]
   /** A type that the last page is known to have. Most jobs have the same type as the previous one. */
   private lastType: string | null = null
 
   add(row: Row): void {
-    if (this.last.rows.length >= PAGE_ROWS) {
-      this.last = new Page()
-      this.pages.push(this.last)
+    if (this.lastPage.rows.length >= PAGE_ROWS) {
+      this.lastPage = new Page()
+      this.pages.push(this.lastPage)
       this.lastType = null
     }
-    const { last } = this
+    const { lastPage } = this
     if (row.definition.type !== this.lastType) {
       this.lastType = row.definition.type
-      last.types.add(this.lastType)
+      lastPage.types.add(this.lastType)
     }
-    row.page = last
-    last.rows.push(row)
-    last.size += 1
-    last.count(row, 1)
+    row.page = lastPage
+    lastPage.rows.push(row)
+    lastPage.size += 1
+    lastPage.count(row, 1)
   }
 
   remove(row: Row): void {
@@ -102,13 +102,13 @@ export class JobIndex<Row extends Listed> {
     page.count(row, -1)
     page.size -= 1
     if (page.size * 2 < page.rows.length) page.rows = page.rows.filter(isStored)
-    if (page.size === 0 && page !== this.last) this.pages.splice(this.pages.indexOf(page), 1)
+    if (page.size === 0 && page !== this.lastPage) this.pages.splice(this.pages.indexOf(page), 1)
   }
 
   counts(): Record<JobState, number> {
-    const sums = noJobs()
-    for (const state of JOB_STATES) sums[state] = this.pages.reduce((sum, { counts }) => sum + counts[state], 0)
-    return sums
+    const totals = zeroCounts()
+    for (const state of JOB_STATES) totals[state] = this.pages.reduce((sum, { counts }) => sum + counts[state], 0)
+    return totals
   }
 
   /** Returns the earliest `runAt` of the queued rows, or Infinity if there are none. */
@@ -128,12 +128,12 @@ export class JobIndex<Row extends Listed> {
   }
 
   *newest(filter: JobFilter): Generator<Row, undefined> {
-    for (let at = this.pages.length - 1; at >= 0; at -= 1) {
-      const page = this.pages[at] as Page<Row>
-      if (!page.mayHave(filter)) continue
+    for (let pageIndex = this.pages.length - 1; pageIndex >= 0; pageIndex -= 1) {
+      const page = this.pages[pageIndex] as Page<Row>
+      if (!page.mayMatch(filter)) continue
       for (let index = page.rows.length - 1; index >= 0; index -= 1) {
         const row = page.rows[index] as Row
-        if (fits(row, filter)) yield row
+        if (matchesFilter(row, filter)) yield row
       }
     }
   }

@@ -4,7 +4,7 @@
  */
 import type { JobDefinition, JobState } from '../../../core/job.ts'
 import type { KeyChange, Pause, QueueLimits } from '../../protocol/index.ts'
-import { bucketUnder, isLimited, NO_LIMITS } from '../../shared/limits.ts'
+import { isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import { Limiter } from '../limits/limiter.ts'
 import type { Streams } from '../streams/streams.ts'
 import type { TopicPartitions } from '../topics/topic.ts'
@@ -26,7 +26,7 @@ export class Queue {
   /** Null unless the queue is a topic. */
   topic: TopicPartitions | null = null
   private readonly ready = new RowQueue(byReadiness, isCurrent)
-  private readonly due = new RowQueue(byRunAt, isCurrent)
+  private readonly delayed = new RowQueue(byRunAt, isCurrent)
   private readonly deadlines = new RowQueue(
     byDeadline,
     ({ row, deadlineAt }) =>
@@ -36,28 +36,28 @@ export class Queue {
 
   constructor(
     readonly name: string,
-    private readonly feed: Pick<Streams, 'moved'>,
+    private readonly feed: Pick<Streams, 'onStateChanged'>,
   ) {}
 
   /** Adds a row that has just entered a waiting state to the matching order. */
   add(row: JobRow): void {
-    this.feed.moved(row)
-    this.order(row)
+    this.feed.onStateChanged(row)
+    this.insertInOrder(row)
     if (row.definition.deadlineAt !== null) this.deadlines.push(row)
   }
 
   /** Moves a row that was changed before its start to its new position. */
   reorder(row: JobRow, before: { readonly state: JobState; readonly deadlineAt: number | null }): void {
     const { deadlineAt } = row.definition
-    this.dropped()
-    if (row.state !== before.state) this.feed.moved(row)
-    this.order(row)
+    this.markStale()
+    if (row.state !== before.state) this.feed.onStateChanged(row)
+    this.insertInOrder(row)
     if (deadlineAt !== null && deadlineAt !== before.deadlineAt) this.deadlines.push(row)
   }
 
-  private order(row: JobRow): void {
+  private insertInOrder(row: JobRow): void {
     if (row.state === 'queued') this.addReady(row)
-    else if (row.state !== 'waiting') this.due.push(row)
+    else if (row.state !== 'waiting') this.delayed.push(row)
   }
 
   private addReady(row: JobRow): void {
@@ -93,13 +93,13 @@ export class Queue {
   }
 
   /** Called when a waiting job changes state other than through a claim. */
-  dropped(): void {
+  markStale(): void {
     this.ready.markStale()
-    this.due.markStale()
+    this.delayed.markStale()
     this.deadlines.markStale()
-    this.deferred.dropped()
-    this.limiter?.index.dropped()
-    this.topic?.dropped()
+    this.deferred.markStale()
+    this.limiter?.index.markStale()
+    this.topic?.markStale()
   }
 
   /** Returns the ready jobs of the given types (null means all). For a topic, only `partitions` are considered. */
@@ -111,10 +111,10 @@ export class Queue {
   /** Promotes due jobs to `queued` and returns their number. */
   promoteDue(now: number): number {
     let count = 0
-    for (let row = this.due.peek(); row !== undefined && row.runAt <= now; row = this.due.peek()) {
-      this.due.pop()
+    for (let row = this.delayed.peek(); row !== undefined && row.runAt <= now; row = this.delayed.peek()) {
+      this.delayed.pop()
       row.move('due', now)
-      this.feed.moved(row)
+      this.feed.onStateChanged(row)
       this.addReady(row)
       count += 1
     }
@@ -123,52 +123,49 @@ export class Queue {
 
   /** The rows that `promoteDue` would move. */
   dueRows(now: number): Iterable<JobRow> {
-    return this.due.dueBy(now)
+    return this.delayed.dueBy(now)
   }
 
   nextDueAt(): number | null {
-    return this.due.peek()?.runAt ?? null
+    return this.delayed.peek()?.runAt ?? null
   }
 
   /** Returns whether the queue would accept all of these jobs that are addressed to it. */
   hasCapacityFor(jobs: readonly JobDefinition[], now: number): boolean {
-    const own = jobs.filter(({ queue }) => queue === this.name)
-    if (own.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
-    return own.length <= (this.limiter?.capacityAt(now) ?? own.length)
+    const queueJobs = jobs.filter(({ queue }) => queue === this.name)
+    if (queueJobs.some(({ keyHash }) => (keyHash !== undefined) !== (this.topic !== null))) return false
+    return queueJobs.length <= (this.limiter?.capacityAt(now) ?? queueJobs.length)
   }
 
   /** Replaces all limits. */
-  limit(limits: QueueLimits): void {
-    if (this.limiter !== null) this.limiter.change(limits, bucketUnder)
+  setLimits(limits: QueueLimits): void {
+    if (this.limiter !== null) this.limiter.change(limits)
     else if (isLimited(limits)) this.limiter = new Limiter(limits)
-    this.tidy()
+    this.dropIdleLimiter()
   }
 
   changeKeys(changes: readonly KeyChange[], now: number): void {
     this.limiter ??= new Limiter(NO_LIMITS)
     for (const change of changes) this.limiter.changeKey(change, now)
-    this.tidy()
+    this.dropIdleLimiter()
   }
 
   /** Removes the state of idle keys. */
   pruneKeys(now: number): void {
     this.limiter?.prune(now)
-    this.tidy()
+    this.dropIdleLimiter()
   }
 
   /** Discards the limiter once it has no limits, paused keys or indexed jobs. */
-  tidy(): void {
+  dropIdleLimiter(): void {
     if (this.limiter !== null && !isLimited(this.limiter.limits) && !this.limiter.affectsClaims) this.limiter = null
   }
 
   /** Removes and returns the waiting jobs whose deadline has passed. */
   takeDeadlined(now: number): Set<JobRow> {
     const rows = new Set<JobRow>()
-    for (
-      let row = this.deadlines.peek();
-      row !== undefined && (row.definition.deadlineAt ?? now + 1) <= now;
-      row = this.deadlines.peek()
-    ) {
+    for (let row = this.deadlines.peek(); row !== undefined; row = this.deadlines.peek()) {
+      if ((row.definition.deadlineAt ?? Number.POSITIVE_INFINITY) > now) break
       this.deadlines.pop()
       rows.add(row)
     }

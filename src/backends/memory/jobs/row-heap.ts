@@ -1,5 +1,5 @@
 /**
- * A priority queue of rows with lazy deletion. An entry is valid only while its row has the ticket that it was inserted
+ * A priority queue of rows with lazy deletion. An entry is valid only while its row has the version that it was inserted
  * with, and stale entries are skipped when they reach the front. The structure is rebuilt when more than half of it is
  * stale, so cancelling millions of jobs does not leak memory.
  */
@@ -8,10 +8,14 @@ import type { JobRow } from './row.ts'
 
 export { TinyQueue as Heap }
 
+/** Smaller amounts of garbage are not worth a copy. */
+const POPPED_ENTRIES_MAX = 1_024
+export const STALE_ENTRIES_MAX = 1_000
+
 /** The sort keys are copies from the time of insertion, so that a later change to the row cannot corrupt the order. */
 export interface Entry {
   readonly row: JobRow
-  readonly ticket: number
+  readonly version: number
   readonly runAt: number
   readonly priority: number
   readonly deadlineAt: number | null
@@ -19,7 +23,7 @@ export interface Entry {
 
 export function entryOf(row: JobRow): Entry {
   const { priority, deadlineAt } = row.definition
-  return { row, ticket: row.ticket, runAt: row.runAt, priority, deadlineAt }
+  return { row, version: row.version, runAt: row.runAt, priority, deadlineAt }
 }
 
 export type Order = (a: Entry, b: Entry) => number
@@ -34,10 +38,11 @@ export const byDeadline: Order = (a, b) => (a.deadlineAt ?? 0) - (b.deadlineAt ?
  * 200,000 jobs ran at 174 k ack-and-claim calls per second (measured 2026-11-29).
  */
 export class RowQueue {
-  private run: (Entry | undefined)[] = []
+  /** The entries that arrived in order. Those before `head` have been removed. */
+  private inOrder: (Entry | undefined)[] = []
   private head = 0
   private heap: TinyQueue<Entry>
-  private staleHint = 0
+  private staleCount = 0
 
   constructor(
     private readonly order: Order,
@@ -48,8 +53,8 @@ export class RowQueue {
 
   push(row: JobRow): void {
     const entry = entryOf(row)
-    const last = this.run[this.run.length - 1]
-    if (last === undefined || this.order(last, entry) <= 0) this.run.push(entry)
+    const last = this.inOrder[this.inOrder.length - 1]
+    if (last === undefined || this.order(last, entry) <= 0) this.inOrder.push(entry)
     else this.heap.push(entry)
   }
 
@@ -58,7 +63,7 @@ export class RowQueue {
     for (let entry = this.first(); entry !== undefined; entry = this.first()) {
       if (this.isLive(entry)) return entry.row
       this.drop(entry)
-      this.staleHint = Math.max(0, this.staleHint - 1)
+      this.staleCount = Math.max(0, this.staleCount - 1)
     }
     return undefined
   }
@@ -71,28 +76,28 @@ export class RowQueue {
   }
 
   private first(): Entry | undefined {
-    const sorted = this.run[this.head]
+    const sorted = this.inOrder[this.head]
     const heapTop = this.heap.peek()
     if (sorted === undefined || heapTop === undefined) return sorted ?? heapTop
     return this.order(sorted, heapTop) <= 0 ? sorted : heapTop
   }
 
   private drop(entry: Entry): void {
-    if (this.run[this.head] !== entry) {
+    if (this.inOrder[this.head] !== entry) {
       this.heap.pop()
       return
     }
-    this.run[this.head] = undefined
+    this.inOrder[this.head] = undefined
     this.head += 1
-    if (this.head === this.run.length || (this.head > 1_024 && this.head * 2 > this.run.length)) {
-      this.run = this.run.slice(this.head)
+    if (this.head === this.inOrder.length || (this.head > POPPED_ENTRIES_MAX && this.head * 2 > this.inOrder.length)) {
+      this.inOrder = this.inOrder.slice(this.head)
       this.head = 0
     }
   }
 
   /** Returns the live rows in no particular order. Takes linear time. */
   rows(): readonly JobRow[] {
-    const entries = [...this.run.slice(this.head), ...this.heap.data]
+    const entries = [...this.inOrder.slice(this.head), ...this.heap.data]
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
   }
 
@@ -105,18 +110,19 @@ export class RowQueue {
         if (entry !== undefined && this.isLive(entry)) rows.push(entry.row)
       }
     }
-    collect(this.run, this.head)
+    collect(this.inOrder, this.head)
     collect(this.heap.data, 0)
     return rows
   }
 
   /** Live rows with a `runAt` up to `time`, in no order. The queue must be ordered by `runAt`. Later rows are not visited. */
   *dueBy(time: number): Generator<JobRow, undefined> {
-    for (let index = this.head; index < this.run.length; index += 1) {
-      const entry = this.run[index]
+    for (let index = this.head; index < this.inOrder.length; index += 1) {
+      const entry = this.inOrder[index]
       if (entry === undefined || entry.runAt > time) break
       if (this.isLive(entry)) yield entry.row
     }
+    // Walk the binary heap from its root, and skip each subtree whose top is too late.
     const pending = [0]
     for (let index = pending.pop(); index !== undefined; index = pending.pop()) {
       const entry = this.heap.data[index]
@@ -129,42 +135,42 @@ export class RowQueue {
   /** The number of live rows. Takes linear time. */
   get size(): number {
     const add = (sum: number, entry?: Entry): number => (entry !== undefined && this.isLive(entry) ? sum + 1 : sum)
-    return this.run.reduce(add, 0) + this.heap.data.reduce(add, 0)
+    return this.inOrder.reduce(add, 0) + this.heap.data.reduce(add, 0)
   }
 
   /** Called when a row leaves other than through `pop`. */
   markStale(): void {
-    this.staleHint += 1
-    if (this.staleHint <= 1_000 || this.staleHint * 2 <= this.heap.length + this.run.length - this.head) return
-    this.compact()
+    this.staleCount += 1
+    const entryCount = this.heap.length + this.inOrder.length - this.head
+    if (this.staleCount > STALE_ENTRIES_MAX && this.staleCount * 2 > entryCount) this.compact()
   }
 
   /** Removes the stale entries. */
   compact(): void {
-    this.run = this.run.slice(this.head).filter((entry) => entry !== undefined && this.isLive(entry))
+    this.inOrder = this.inOrder.slice(this.head).filter((entry) => entry !== undefined && this.isLive(entry))
     this.head = 0
     this.heap = new TinyQueue<Entry>(this.heap.data.filter(this.isLive), this.order)
-    this.staleHint = 0
+    this.staleCount = 0
   }
 }
 
 /** True if the row has not changed state since the entry was inserted. */
-export const isCurrent = (entry: Entry): boolean => entry.row.ticket === entry.ticket
+export const isCurrent = (entry: Entry): boolean => entry.row.version === entry.version
 
 type Rows = Iterator<JobRow, undefined>
 
 /** Merges lists that are sorted newest first, and returns the newest `count` rows. */
 export function newestOf(lists: readonly Rows[], count: number): readonly JobRow[] {
-  const fronts = new TinyQueue<{ row: JobRow; older: Rows }>([], (a, b) => b.row.sequence - a.row.sequence)
-  const readOn = (older: Rows): void => {
-    const row = older.next().value
-    if (row !== undefined) fronts.push({ row, older })
+  const fronts = new TinyQueue<{ row: JobRow; olderRows: Rows }>([], (a, b) => b.row.sequence - a.row.sequence)
+  const pushNextRow = (olderRows: Rows): void => {
+    const row = olderRows.next().value
+    if (row !== undefined) fronts.push({ row, olderRows })
   }
-  for (const list of lists) readOn(list)
+  for (const list of lists) pushNextRow(list)
   const rows: JobRow[] = []
   for (let front = fronts.pop(); front !== undefined && rows.length < count; front = fronts.pop()) {
     rows.push(front.row)
-    readOn(front.older)
+    pushNextRow(front.olderRows)
   }
   return rows
 }

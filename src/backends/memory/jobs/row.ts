@@ -27,7 +27,7 @@ import type { Page } from './job-index.ts'
  * waiting job uses little memory. `token` outlives the lease so that a resent ack is recognized, and is cleared when
  * the job is taken from its worker.
  */
-class Run {
+class RunData {
   attempts = 0
   maxAttempts: number
   crashes = 0
@@ -43,7 +43,9 @@ class Run {
   lastFailure: Failure | null = null
   dlqCode: string | null = null
   output: Payload | null = null
+  /** When retention removes the output. Null means together with the job. */
   outputUntil: number | null = null
+  /** When retention removes the job. Null means never. */
   keepUntil: number | null = null
   progress: Payload | null = null
   log: StoredLine[] | null = null
@@ -78,12 +80,17 @@ export class JobRow implements Member {
   updatedAt: number
   runAt: number
   /** Incremented on every state change, which invalidates the row's earlier entries in the queue's orders. */
-  ticket = 0
-  /** The row's ticket when a claim last parked or deferred it. */
-  parkedTicket = -1
+  version = 0
+  /**
+   * The row's version when a claim last set it aside, because its concurrency key was blocked (parked) or the worker
+   * had no handler for it (deferred). The row is still set aside while this equals `version`.
+   */
+  parkedVersion = -1
+  /** The row's index in the store's set of running jobs, or -1. */
   place = -1
+  /** The page of the queue's `JobIndex` that lists the row. */
   page: Page<this> | null = null
-  private ran: Run | null = null
+  private runData: RunData | null = null
 
   constructor(
     public definition: JobDefinition,
@@ -95,13 +102,13 @@ export class JobRow implements Member {
     this.createdAt = now
     this.updatedAt = now
     this.runAt = definition.runAt ?? now + definition.delayMs
-    const event = definition.after !== undefined ? 'hold' : this.runAt > now ? 'schedule' : 'queue'
-    this.state = nextState('new', event) ?? 'queued'
+    const timingEvent = this.runAt > now ? 'schedule' : 'queue'
+    this.state = nextState('new', definition.after === undefined ? timingEvent : 'hold') ?? 'queued'
   }
 
-  get run(): Run {
-    this.ran ??= new Run(this.definition)
-    return this.ran
+  get run(): RunData {
+    this.runData ??= new RunData(this.definition)
+    return this.runData
   }
 
   /**
@@ -109,12 +116,12 @@ export class JobRow implements Member {
    * garbage collector copy it, until the next full collection.
    */
   forget(): void {
-    this.ran = null
+    this.runData = null
   }
 
   /** Read-only access to `run` that does not attach run data to the row. */
-  get view(): Readonly<Run> {
-    return this.ran ?? new Run(this.definition)
+  get view(): Readonly<RunData> {
+    return this.runData ?? new RunData(this.definition)
   }
 
   /** Changes the state. If the row becomes `queued`, set `runAt` first. */
@@ -129,14 +136,22 @@ export class JobRow implements Member {
     this.state = next
     this.page?.count(this, 1)
     this.updatedAt = now
-    this.ticket += 1
+    this.version += 1
+  }
+
+  /** Records the finish time and starts the retention period. A null `keepMs` retains the job forever. */
+  markFinished(now: number, keepMs: number | null): void {
+    this.run.finishedAt = now
+    this.run.keepUntil = keepMs === null ? null : now + keepMs
   }
 
   /** Sets the initial state of a new debounced row. A follow-up is `waiting` for the job `followUpOf`. */
   debounce(runAt: number, followUpOf: JobId | null): void {
     this.runAt = runAt
-    this.state = followUpOf !== null ? 'waiting' : runAt > this.createdAt ? 'scheduled' : 'queued'
-    if (followUpOf !== null) this.run.followUpOf = followUpOf
+    this.state = runAt > this.createdAt ? 'scheduled' : 'queued'
+    if (followUpOf === null) return
+    this.state = 'waiting'
+    this.run.followUpOf = followUpOf
   }
 
   /** Changes a row that has not started. This invalidates its entries in the queue's orders. */
@@ -146,10 +161,10 @@ export class JobRow implements Member {
     this.runAt = runAt
     this.page?.count(this, 1)
     this.updatedAt = now
-    this.ticket += 1
-    if (this.ran === null) return
-    this.ran.maxAttempts = definition.maxAttempts
-    this.ran.retry = definition.retry
+    this.version += 1
+    if (this.runData === null) return
+    this.runData.maxAttempts = definition.maxAttempts
+    this.runData.retry = definition.retry
   }
 
   /** True while `token` is the current lease. An expired lease stays valid until the job is reaped or claimed again. */
@@ -161,7 +176,7 @@ export class JobRow implements Member {
 type FinishDetails = Pick<AttemptRecord, 'outcome' | 'durationMs' | 'failure'>
 
 /** Appends the finishing attempt to the history. */
-export function record({ run }: JobRow, now: number, { outcome, durationMs, failure }: FinishDetails): void {
+export function recordAttempt({ run }: JobRow, now: number, { outcome, durationMs, failure }: FinishDetails): void {
   run.history ??= []
   run.history.push({
     attempt: run.attempts,

@@ -17,21 +17,23 @@ import type {
 import { sequenceBefore } from '../../shared/cursor.ts'
 import { abridged } from '../../shared/retention.ts'
 import { TopicRow } from '../topics/topic.ts'
+import { isBefore } from './deferred-types.ts'
 import type { Queue } from './queue.ts'
 import type { JobRow } from './row.ts'
 import { newestOf } from './row-heap.ts'
 
 /** Readers get their own copy, as they do from every other store. */
-const copied = <T>(value: T): T => (value === null ? value : structuredClone(value))
+const deepCopy = <T>(value: T): T => (value === null ? value : structuredClone(value))
 
 /**
  * Returns the attempts in order. The running or successful attempt is not in the history, so it is built from the row.
  */
-export function attemptsOf(row: JobRow): readonly AttemptRecord[] {
+export function attemptsOf(row: JobRow | undefined): readonly AttemptRecord[] {
+  if (row === undefined) return []
   const { view } = row
-  const past = abridged(copied(view.history) ?? [], view.leftOut)
-  if (row.state !== 'running' && row.state !== 'completed') return past
-  const last: AttemptRecord = {
+  const pastAttempts = abridged(deepCopy(view.history) ?? [], view.leftOut)
+  if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
+  const lastAttempt: AttemptRecord = {
     attempt: view.attempts,
     outcome: row.state === 'running' ? 'running' : 'succeeded',
     workerId: view.workerId ?? '',
@@ -41,10 +43,10 @@ export function attemptsOf(row: JobRow): readonly AttemptRecord[] {
     durationMs: view.durationMs,
     failure: null,
   }
-  return [...past, last]
+  return [...pastAttempts, lastAttempt]
 }
 
-export function statesOf(
+export function readStates(
   jobs: ReadonlyMap<string, JobRow>,
   { ids, withProgress }: Request<'job.states'>,
 ): Reply<'job.states'> {
@@ -53,7 +55,7 @@ export function statesOf(
 }
 
 /** Converts a row to a claimed job. */
-export function claimedOf(row: JobRow, now: number): ClaimedJob {
+export function toClaimedJob(row: JobRow, now: number): ClaimedJob {
   const { definition, run } = row
   return {
     id: definition.id,
@@ -70,7 +72,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
     timeoutMs: definition.timeoutMs,
     deadlineAt: definition.deadlineAt,
     deadlineInMs: definition.deadlineAt === null ? null : definition.deadlineAt - now,
-    metadata: copied(definition.metadata),
+    metadata: deepCopy(definition.metadata),
     traceId: definition.traceId,
     keepResultMs: definition.keepResultMs,
     waitedMs: Math.max(0, (run.startedAt ?? now) - row.runAt),
@@ -80,7 +82,7 @@ export function claimedOf(row: JobRow, now: number): ClaimedJob {
 }
 
 /** Converts a row to a job record. Lists pass `withValues: false` to omit the payload and output. */
-export function storedOf(row: JobRow, withValues: boolean): StoredJob {
+export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
   const { definition, view } = row
   const { deduplication } = definition
   const isRunning = row.state === 'running'
@@ -103,12 +105,12 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
     retry: view.retry,
     idempotencyKey: definition.idempotencyKey,
     concurrencyKey: definition.concurrencyKey,
-    metadata: copied(definition.metadata),
+    metadata: deepCopy(definition.metadata),
     traceId: definition.traceId,
     replayOf: definition.replayOf,
     ...(deduplication !== undefined && { deduplication: { kind: deduplication.kind, key: deduplication.key } }),
     ...(row.state === 'waiting' && view.followUpOf !== null && { followUpOf: view.followUpOf }),
-    partition: row instanceof TopicRow ? row.line.partition : null,
+    partition: row instanceof TopicRow ? row.partitionQueue.partition : null,
     ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
     workerId: view.workerId,
     leaseEpoch: view.leaseEpoch === 0 ? null : view.leaseEpoch,
@@ -116,7 +118,7 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
     startedAt: view.startedAt,
     finishedAt: view.finishedAt,
     cancelRequested: view.cancelRequested,
-    lastFailure: copied(view.lastFailure),
+    lastFailure: deepCopy(view.lastFailure),
     dlqCode: view.dlqCode,
     keepResultMs: definition.keepResultMs,
     payload: withValues ? definition.payload : '',
@@ -126,7 +128,7 @@ export function storedOf(row: JobRow, withValues: boolean): StoredJob {
 }
 
 /** Returns the job's log lines that match the query. */
-export function linesOf(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
+export function readLogLines(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
   const log = row?.view.log ?? []
   if (after === null) return log.slice(0, limit)
   const isAfter = ({ leaseEpoch, number }: StoredLine): boolean =>
@@ -136,7 +138,7 @@ export function linesOf(row: JobRow | undefined, { after, limit }: LogQuery): re
 
 const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalled: 0 }
 
-export function stepsOf(
+export function readSteps(
   jobs: ReadonlyMap<string, JobRow>,
   { queries }: Request<'job.steps'>,
   nowMs: number,
@@ -149,7 +151,7 @@ export function stepsOf(
 }
 
 /** Converts a row to an expired lease for the reaper. */
-export function expiredOf({ definition, run }: JobRow, now: number): ExpiredLease {
+export function toExpiredLease({ definition, run }: JobRow, now: number): ExpiredLease {
   return {
     id: definition.id,
     token: run.token ?? '',
@@ -170,24 +172,20 @@ export function queuePositionOf(
   queues: ReadonlyMap<string, Queue>,
   limit: number,
 ): number | null {
-  if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedTicket === row.ticket) return null
+  if (row?.state !== 'queued' || row.definition.concurrencyKey !== null || row.parkedVersion === row.version)
+    return null
   const queue = queues.get(row.definition.queue)
   if (row instanceof TopicRow || queue?.limiter?.isFair === true) return null
   let count = 0
   for (const other of queue?.index.queued() ?? []) {
     if (count >= limit) break
-    if (other.parkedTicket !== other.ticket && isBefore(other, row)) count += 1
+    if (other.parkedVersion !== other.version && isBefore(other, row)) count += 1
   }
   return count
 }
 
-function isBefore(a: JobRow, b: JobRow): boolean {
-  const byPriority = b.definition.priority - a.definition.priority
-  return (byPriority || a.runAt - b.runAt || a.sequence - b.sequence) < 0
-}
-
 /** Returns one page of matching jobs, newest first. */
-export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
+export function listJobs(queues: ReadonlyMap<string, Queue>, query: Request<'job.list'>): Reply<'job.list'> {
   const filter = { states: query.states, type: query.type, before: sequenceBefore(query.cursor) }
   const selected = query.queue === null ? [...queues.values()] : [queues.get(query.queue)]
   const lists = selected.flatMap((queue) => queue?.index.newest(filter) ?? [])
@@ -196,7 +194,7 @@ export function listOf(queues: ReadonlyMap<string, Queue>, query: Request<'job.l
   const page = newest.slice(0, query.limit)
   const last = page.at(-1)
   return {
-    jobs: page.map((row) => storedOf(row, false)),
+    jobs: page.map((row) => toStoredJob(row, false)),
     cursor: last === undefined || newest.length <= query.limit ? null : String(last.sequence),
   }
 }

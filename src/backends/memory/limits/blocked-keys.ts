@@ -4,35 +4,35 @@ import type { KeyBlock } from './key-limits.ts'
 
 interface Timer {
   readonly key: string
-  readonly at: number
+  readonly dueAt: number
 }
 
 export class BlockedKeys {
   /** The keys at their concurrency limit. There are at most as many as there are running jobs. */
-  private readonly full = new Set<string>()
-  private readonly timers = new Heap<Timer>([], (a, b) => a.at - b.at)
-  private readonly timerOf = new Map<string, Timer>()
+  private readonly keysAtLimit = new Set<string>()
+  private readonly timers = new Heap<Timer>([], (a, b) => a.dueAt - b.dueAt)
+  private readonly timersByKey = new Map<string, Timer>()
 
   /** A key that is paused without an end needs no entry, because only a change to the key unblocks it. */
   add(key: string, { blockedBy, blockedForMs }: KeyBlock, now: number): void {
-    if (blockedBy === 'maxInFlight') this.full.add(key)
-    if (blockedForMs === null || this.timerOf.get(key)?.at === now + blockedForMs) return
-    const timer = { key, at: now + blockedForMs }
-    this.timerOf.set(key, timer)
+    if (blockedBy === 'maxInFlight') this.keysAtLimit.add(key)
+    if (blockedForMs === null || this.timersByKey.get(key)?.dueAt === now + blockedForMs) return
+    const timer = { key, dueAt: now + blockedForMs }
+    this.timersByKey.set(key, timer)
     this.timers.push(timer)
   }
 
   delete(key: string): void {
-    this.full.delete(key)
-    this.timerOf.delete(key)
+    this.keysAtLimit.delete(key)
+    this.timersByKey.delete(key)
   }
 
   /** Removes and returns the keys that may be able to start a job again. */
   takeFreed(now: number, isFull: (key: string) => boolean): readonly string[] {
-    const freed = [...this.full].filter((key) => !isFull(key))
-    for (const key of freed) this.full.delete(key)
-    for (let timer = this.next(); timer !== undefined && timer.at <= now; timer = this.next()) {
-      this.timerOf.delete(timer.key)
+    const freed = [...this.keysAtLimit].filter((key) => !isFull(key))
+    for (const key of freed) this.keysAtLimit.delete(key)
+    for (let timer = this.nextTimer(); timer !== undefined && timer.dueAt <= now; timer = this.nextTimer()) {
+      this.timersByKey.delete(timer.key)
       freed.push(timer.key)
     }
     return freed
@@ -40,13 +40,14 @@ export class BlockedKeys {
 
   /** Returns the time until the first rate limit or timed pause ends, or null if there is none. */
   nextInMs(now: number): number | null {
-    const timer = this.next()
-    return timer === undefined ? null : timer.at - now
+    const timer = this.nextTimer()
+    return timer === undefined ? null : timer.dueAt - now
   }
 
-  private next(): Timer | undefined {
+  private nextTimer(): Timer | undefined {
     let timer = this.timers.peek()
-    for (; timer !== undefined && this.timerOf.get(timer.key) !== timer; timer = this.timers.peek()) this.timers.pop()
+    for (; timer !== undefined && this.timersByKey.get(timer.key) !== timer; timer = this.timers.peek())
+      this.timers.pop()
     return timer
   }
 }

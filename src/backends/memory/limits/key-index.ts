@@ -7,7 +7,7 @@
  * visits neither blocked keys nor keys that have only jobs of other types.
  */
 import type { JobRow } from '../jobs/row.ts'
-import { byReadiness, Heap, isCurrent, RowQueue } from '../jobs/row-heap.ts'
+import { byReadiness, Heap, isCurrent, RowQueue, STALE_ENTRIES_MAX } from '../jobs/row-heap.ts'
 
 /** Stands for the jobs without a key. A real key is never empty. */
 export const NO_KEY = ''
@@ -32,7 +32,7 @@ class Group {
   /** The group's valid heap entry. Null while the group is blocked, and after it was removed. */
   rank: Rank | null = null
   /** The number of jobs that the key has started in its current turn. */
-  served = 0
+  startsInTurn = 0
   isBlocked = false
   isInBlockedList = false
 
@@ -62,8 +62,8 @@ export class KeyIndex {
   private isFair = false
   private lastTurn = 0
   /** Estimates of the stored and the stale entries, which decide when to compact. */
-  private entries = 0
-  private stale = 0
+  private entryCount = 0
+  private staleCount = 0
 
   get keyCount(): number {
     return this.groups.size
@@ -91,17 +91,17 @@ export class KeyIndex {
     }
     for (const group of [...this.groups.values()].flat()) {
       group.isInBlockedList = false
-      this.list(group)
+      this.pushToHeap(group)
     }
   }
 
   add(row: JobRow): void {
     const group = this.groupFor(row)
     group.rows.push(row)
-    row.parkedTicket = row.ticket
-    this.entries += 1
+    row.parkedVersion = row.version
+    this.entryCount += 1
     const isNewFront = !this.isFair && group.rows.peek() === row
-    if (!group.isBlocked && (group.rank === null || isNewFront)) this.list(group)
+    if (!group.isBlocked && (group.rank === null || isNewFront)) this.pushToHeap(group)
   }
 
   /** Returns the next job of these types, ignoring blocked keys. */
@@ -128,13 +128,13 @@ export class KeyIndex {
    */
   take(row: JobRow, types: Types, weight: number): void {
     const groups = this.groupsOf(keyOf(row), types)
-    const served = Math.max(...groups.map((group) => group.served)) + 1
-    if (served >= weight) this.lastTurn += 1
-    this.entries -= 1
+    const startsInTurn = Math.max(...groups.map((group) => group.startsInTurn)) + 1
+    if (startsInTurn >= weight) this.lastTurn += 1
+    this.entryCount -= 1
     for (const group of groups) {
       if (group.type.name === row.definition.type) group.rows.pop()
-      group.served = served >= weight ? 0 : served
-      if (served >= weight) group.turn = this.lastTurn
+      group.startsInTurn = startsInTurn >= weight ? 0 : startsInTurn
+      if (startsInTurn >= weight) group.turn = this.lastTurn
       if (group.rows.peek() === undefined) this.remove(group)
     }
   }
@@ -149,7 +149,7 @@ export class KeyIndex {
   }
 
   unblock(key: string): void {
-    for (const group of this.groupsOf(key, null)) if (group.isBlocked) this.list(group)
+    for (const group of this.groupsOf(key, null)) if (group.isBlocked) this.pushToHeap(group)
   }
 
   /** Returns whether a blocked key has a job of these types. */
@@ -189,14 +189,14 @@ export class KeyIndex {
   }
 
   /** Called when a waiting job changes state other than through `take`. */
-  dropped(): void {
-    this.stale += 1
-    if (this.stale <= 1_000 || this.stale * 2 <= this.entries) return
-    this.stale = 0
-    this.entries = 0
+  markStale(): void {
+    this.staleCount += 1
+    if (this.staleCount <= STALE_ENTRIES_MAX || this.staleCount * 2 <= this.entryCount) return
+    this.staleCount = 0
+    this.entryCount = 0
     for (const { rows } of [...this.groups.values()].flat()) {
       rows.compact()
-      this.entries += rows.size
+      this.entryCount += rows.size
     }
   }
 
@@ -208,8 +208,8 @@ export class KeyIndex {
   private groupFor(row: JobRow): Group {
     const [key, name] = [keyOf(row), row.definition.type]
     const siblings = this.groupsOf(key, null)
-    const known = siblings.find(({ type }) => type.name === name)
-    if (known !== undefined) return known
+    const existing = siblings.find(({ type }) => type.name === name)
+    if (existing !== undefined) return existing
     const type = this.types.get(name) ?? new TypeGroups(name)
     this.types.set(name, type)
     type.size += 1
@@ -238,7 +238,7 @@ export class KeyIndex {
       const current = isValid ? this.rankOf(group) : null
       if (current !== null && byRank(current, rank) === 0) return rank
       heap.pop()
-      if (isValid) this.list(group)
+      if (isValid) this.pushToHeap(group)
     }
     return undefined
   }
@@ -251,7 +251,7 @@ export class KeyIndex {
   }
 
   /** Puts a group into its heap, or removes it if it has no jobs left. */
-  private list(group: Group): void {
+  private pushToHeap(group: Group): void {
     group.isBlocked = false
     group.rank = this.rankOf(group)
     if (group.rank === null) this.remove(group)

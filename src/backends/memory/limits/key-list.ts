@@ -6,7 +6,7 @@ import { isBefore } from '../jobs/deferred-types.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { keyOf, NO_KEY } from './key-index.ts'
-import { Limiter, tally } from './limiter.ts'
+import { countRunning, Limiter } from './limiter.ts'
 
 const CURSOR_PREFIX = 'k.'
 /** The number of jobs outside the key index that one call examines. */
@@ -18,43 +18,43 @@ export function listKeys(
   { running, now }: { readonly running: readonly JobRow[]; readonly now: number },
 ): Reply<'key.list'> {
   const { index, keys: limits } = queue?.limiter ?? new Limiter(NO_LIMITS)
-  const runningOf = tally(running.filter(({ definition }) => definition.queue === query.queue)).keys
+  const runningByKey = countRunning(running.filter(({ definition }) => definition.queue === query.queue)).keys
   const scanned = queue?.unindexedRows(SCAN_MAX + 1) ?? []
-  const unindexed = byKey(scanned)
+  const unindexed = groupByKey(scanned)
   const usageOf = (key: string): KeyUsage => {
     const rows = unindexed.get(key) ?? []
-    const next = rows.reduce<JobRow | undefined>(
+    const nextJob = rows.reduce<JobRow | undefined>(
       (best, row) => (best === undefined || isBefore(row, best) ? row : best),
       index.firstOf(key, null),
     )
-    const count = runningOf.get(key) ?? 0
+    const runningCount = runningByKey.get(key) ?? 0
     return {
       key,
       waiting: Math.min(KEY_WAITING_MAX, rows.length + index.count(key, KEY_WAITING_MAX)),
-      running: count,
-      oldestReadyMs: next === undefined ? null : Math.max(0, now - next.runAt),
-      ...limits.blockOf(key, count, now),
+      running: runningCount,
+      oldestReadyMs: nextJob === undefined ? null : Math.max(0, now - nextJob.runAt),
+      ...limits.blockOf(key, runningCount, now),
       ...limits.settingsOf(key, now),
     }
   }
   const isPartial = scanned.length > SCAN_MAX
   if (query.keys !== null) return { keys: query.keys.map(usageOf), cursor: null, isPartial }
-  const after = keyAfter(query.cursor)
+  const after = parseCursor(query.cursor)
   const indexed = [...index.keys()].filter((key) => key > after && index.firstOf(key, null) !== undefined)
-  const all = new Set([...indexed, ...unindexed.keys(), ...runningOf.keys(), ...limits.configuredKeys(now)])
-  const remaining = [...all].filter((key) => key > after).sort()
+  const allKeys = new Set([...indexed, ...unindexed.keys(), ...runningByKey.keys(), ...limits.configuredKeys(now)])
+  const remaining = [...allKeys].filter((key) => key > after).sort()
   const page = remaining.slice(0, query.limit)
   const cursor = remaining.length > page.length ? `${CURSOR_PREFIX}${page.at(-1)}` : null
   return { keys: page.map(usageOf), cursor, isPartial }
 }
 
-function keyAfter(cursor: string | null): string {
+function parseCursor(cursor: string | null): string {
   if (cursor === null) return NO_KEY
   if (cursor.startsWith(CURSOR_PREFIX)) return cursor.slice(CURSOR_PREFIX.length)
   throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
 }
 
-function byKey(rows: readonly JobRow[]): ReadonlyMap<string, readonly JobRow[]> {
+function groupByKey(rows: readonly JobRow[]): ReadonlyMap<string, readonly JobRow[]> {
   const groups = new Map<string, JobRow[]>()
   for (const row of rows) {
     const group = groups.get(keyOf(row)) ?? []

@@ -7,7 +7,6 @@ import type {
   KeyChange,
   QueueLimits,
   QueueUsage,
-  RateLimit,
   Throttle,
   ThrottleCount,
   ThrottleReason,
@@ -17,6 +16,7 @@ import type { Load } from '../../shared/claim-bytes.ts'
 import {
   allowanceOf,
   type Bucket,
+  bucketUnder,
   FULL_BUCKET,
   limitsClaims,
   mayClaimMore,
@@ -31,13 +31,13 @@ import { BlockedKeys } from './blocked-keys.ts'
 import { KeyIndex, keyOf, NO_KEY, type Types } from './key-index.ts'
 import { KeyLimits } from './key-limits.ts'
 
-export interface Taken {
+export interface LimitedClaim {
   readonly rows: readonly JobRow[]
   readonly more: boolean
   readonly throttle: Omit<Throttle, 'queue'> | null
 }
 
-export interface Claiming {
+export interface ClaimContext {
   readonly running: Iterable<JobRow>
   readonly types: Types
   readonly now: number
@@ -45,16 +45,16 @@ export interface Claiming {
 }
 
 /** The state of one claim while it chooses jobs. */
-interface Picking extends Pick<Claiming, 'types' | 'now'> {
+interface ClaimState extends Pick<ClaimContext, 'types' | 'now'> {
   readonly ready: ReadyRows
   /** The running jobs per key, including those that the claim has chosen. */
-  readonly counts: Map<string, number>
+  readonly runningByKey: Map<string, number>
   /** True if a job was skipped in place because its key was blocked. */
   hasSkipped: boolean
 }
 
 /** Counts the running jobs, in total and per concurrency key. */
-export function tally(running: Iterable<JobRow>): { readonly inFlight: number; readonly keys: Map<string, number> } {
+export function countRunning(running: Iterable<JobRow>) {
   const keys = new Map<string, number>()
   let inFlight = 0
   for (const row of running) {
@@ -66,23 +66,20 @@ export function tally(running: Iterable<JobRow>): { readonly inFlight: number; r
 }
 
 export class Limiter {
-  private starts: Bucket = FULL_BUCKET
-  private arrivals: Bucket = FULL_BUCKET
+  private startBucket: Bucket = FULL_BUCKET
+  private enqueueBucket: Bucket = FULL_BUCKET
   readonly keys: KeyLimits = new KeyLimits(this)
   readonly index = new KeyIndex()
   private blocked = new BlockedKeys()
-  private readonly counts = new Map<ThrottleReason, ThrottleCount>()
+  private readonly throttleCounts = new Map<ThrottleReason, ThrottleCount>()
 
   constructor(public limits: QueueLimits) {
     this.recheckKeys()
   }
 
-  change(
-    limits: QueueLimits,
-    buckets: (before: RateLimit | null, after: RateLimit | null, bucket: Bucket) => Bucket,
-  ): void {
-    this.starts = buckets(this.limits.rate, limits.rate, this.starts)
-    this.arrivals = buckets(this.limits.enqueueRate, limits.enqueueRate, this.arrivals)
+  change(limits: QueueLimits): void {
+    this.startBucket = bucketUnder(this.limits.rate, limits.rate, this.startBucket)
+    this.enqueueBucket = bucketUnder(this.limits.enqueueRate, limits.enqueueRate, this.enqueueBucket)
     const isSame = JSON.stringify(this.limits) === JSON.stringify(limits)
     this.limits = limits
     if (!isSame) this.recheckKeys()
@@ -124,63 +121,63 @@ export class Limiter {
   admit(now: number): number {
     const { enqueueRate } = this.limits
     if (enqueueRate === null) return 0
-    const waitMs = nextTokenInMs(enqueueRate, this.arrivals, now)
-    if (waitMs === 0) this.arrivals = taken(enqueueRate, this.arrivals, now, 1)
-    else this.count('ENQUEUE_RATE_EXCEEDED', now)
+    const waitMs = nextTokenInMs(enqueueRate, this.enqueueBucket, now)
+    if (waitMs === 0) this.enqueueBucket = taken(enqueueRate, this.enqueueBucket, now, 1)
+    else this.countThrottle('ENQUEUE_RATE_EXCEEDED', now)
     return waitMs
   }
 
   /** Returns the number of jobs that `admit` would accept. */
   capacityAt(now: number): number {
     const { enqueueRate } = this.limits
-    return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.arrivals, now)
+    return enqueueRate === null ? Number.POSITIVE_INFINITY : tokensAt(enqueueRate, this.enqueueBucket, now)
   }
 
   /** Takes up to `requested` jobs, as far as the limits allow. */
-  take(ready: ReadyRows, requested: number, { running, types, now, load }: Claiming): Taken {
-    const { inFlight, keys: counts } = tally(running)
-    const isFull = (key: string): boolean => this.keys.isFull(key, counts.get(key) ?? 0)
+  take(ready: ReadyRows, requested: number, { running, types, now, load }: ClaimContext): LimitedClaim {
+    const { inFlight, keys: runningByKey } = countRunning(running)
+    const isFull = (key: string): boolean => this.keys.isFull(key, runningByKey.get(key) ?? 0)
     for (const key of this.blocked.takeFreed(now, isFull)) this.index.unblock(key)
-    const allowance = allowanceOf(this.limits, this.starts, inFlight, now)
-    const picking = { ready, types, now, counts, hasSkipped: false }
-    const rows = this.pick(picking, Math.min(requested, allowance.slots, allowance.tokens), load)
+    const allowance = allowanceOf(this.limits, this.startBucket, inFlight, now)
+    const claim = { ready, types, now, runningByKey, hasSkipped: false }
+    const rows = this.pick(claim, Math.min(requested, allowance.slots, allowance.tokens), load)
     const { rate } = this.limits
-    if (rate !== null && rows.length > 0) this.starts = taken(rate, this.starts, now, rows.length)
-    const hasReady = ready.firstReady() !== undefined || this.firstIndexed(picking) !== undefined
-    const hasParked = picking.hasSkipped || this.index.hasBlocked(types)
+    if (rate !== null && rows.length > 0) this.startBucket = taken(rate, this.startBucket, now, rows.length)
+    const hasReady = ready.firstReady() !== undefined || this.firstIndexed(claim) !== undefined
+    const hasParked = claim.hasSkipped || this.index.hasBlocked(types)
     const outcome = { requested, granted: rows.length, hasReady, hasParked }
     const reason = throttleOf(allowance, outcome)
-    if (reason !== null) this.count(reason, now)
-    const throttle = reason === null ? null : { reason, inMs: this.waitFor(reason, now) }
+    if (reason !== null) this.countThrottle(reason, now)
+    const throttle = reason === null ? null : { reason, inMs: this.throttleDelayMs(reason, now) }
     return { rows, more: mayClaimMore(allowance, outcome), throttle }
   }
 
-  private waitFor(reason: ThrottleReason, now: number): number | null {
+  private throttleDelayMs(reason: ThrottleReason, now: number): number | null {
     const { rate } = this.limits
     if (reason === 'KEY_LIMIT_EXCEEDED') return this.blocked.nextInMs(now)
-    return reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.starts, now) : null
+    return reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.startBucket, now) : null
   }
 
-  private pick(picking: Picking, allowed: number, load: Load): readonly JobRow[] {
+  private pick(claim: ClaimState, allowed: number, load: Load): readonly JobRow[] {
     const rows: JobRow[] = []
     while (rows.length < allowed && !load.isFull) {
-      const row = this.takeNext(picking)
+      const row = this.takeNext(claim)
       if (row === undefined) break
       rows.push(row)
       load.add(row.definition.payload.length)
       const key = keyOf(row)
       if (key === NO_KEY) continue
-      picking.counts.set(key, (picking.counts.get(key) ?? 0) + 1)
-      this.keys.started(key, picking.now)
+      claim.runningByKey.set(key, (claim.runningByKey.get(key) ?? 0) + 1)
+      this.keys.started(key, claim.now)
     }
     return rows
   }
 
   /** Takes the next job that may start, from the key index or from `ready`. Parks the blocked jobs that it passes. */
-  private takeNext(picking: Picking): JobRow | undefined {
-    const { ready, types } = picking
+  private takeNext(claim: ClaimState): JobRow | undefined {
+    const { ready, types } = claim
     for (;;) {
-      const indexed = this.firstIndexed(picking)
+      const indexed = this.firstIndexed(claim)
       const first = ready.firstReady()
       if (indexed !== undefined && (first === undefined || this.isFair || isBefore(indexed, first))) {
         this.index.take(indexed, types, this.keys.weightOf(keyOf(indexed)))
@@ -188,47 +185,47 @@ export class Limiter {
       }
       if (first === undefined) return undefined
       ready.takeReady()
-      if (this.mayStart(first, picking)) return first
-      if (ready.preservesOrder === true) picking.hasSkipped = true
+      if (this.mayStart(first, claim)) return first
+      if (ready.preservesOrder === true) claim.hasSkipped = true
       else this.index.add(first)
     }
   }
 
-  private firstIndexed(picking: Picking): JobRow | undefined {
+  private firstIndexed(claim: ClaimState): JobRow | undefined {
     for (;;) {
-      const row = this.index.first(picking.types)
+      const row = this.index.first(claim.types)
       // @guard memory-claim-checks-indexed-key
-      if (row === undefined || this.mayStart(row, picking)) return row
+      if (row === undefined || this.mayStart(row, claim)) return row
       this.index.block(keyOf(row))
     }
   }
 
   /** If the job's key is blocked, this also records when to check the key again. */
-  private mayStart(row: JobRow, { counts, now }: Picking): boolean {
+  private mayStart(row: JobRow, { runningByKey, now }: ClaimState): boolean {
     const key = keyOf(row)
     if (key === NO_KEY) return true
-    const block = this.keys.blockOf(key, counts.get(key) ?? 0, now)
+    const block = this.keys.blockOf(key, runningByKey.get(key) ?? 0, now)
     if (block.blockedBy !== null) this.blocked.add(key, block, now)
     return block.blockedBy === null
   }
 
-  private count(reason: ThrottleReason, now: number): void {
-    const { count = 0, firstAt = now } = this.counts.get(reason) ?? {}
-    this.counts.set(reason, { reason, count: count + 1, firstAt, lastAt: now })
+  private countThrottle(reason: ThrottleReason, now: number): void {
+    const { count = 0, firstAt = now } = this.throttleCounts.get(reason) ?? {}
+    this.throttleCounts.set(reason, { reason, count: count + 1, firstAt, lastAt: now })
   }
 
   usage(queue: string, running: Iterable<JobRow>, now: number): QueueUsage {
     const { rate, enqueueRate } = this.limits
-    const { inFlight, keys } = tally(running)
+    const { inFlight, keys } = countRunning(running)
     const full = [...keys].filter(([key, keyCount]) => this.keys.isFull(key, keyCount)).map(([key]) => key)
     return {
       queue,
       inFlight,
-      tokens: rate === null ? null : tokensAt(rate, this.starts, now),
-      enqueueTokens: enqueueRate === null ? null : tokensAt(enqueueRate, this.arrivals, now),
+      tokens: rate === null ? null : tokensAt(rate, this.startBucket, now),
+      enqueueTokens: enqueueRate === null ? null : tokensAt(enqueueRate, this.enqueueBucket, now),
       fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
       parked: this.index.parked,
-      throttles: [...this.counts.values()].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
+      throttles: [...this.throttleCounts.values()].sort((a, b) => (a.reason < b.reason ? -1 : 1)),
     }
   }
 }

@@ -10,7 +10,7 @@ import { Limiter } from './limiter.ts'
 /** Omitted fields are unchanged. */
 export function changePolicy(queue: Queue, change: PolicyChange, now: number): void {
   queue.pause = pauseAfter(activePause(queue.pause, now), change, now)
-  queue.limit(changed(queue.limiter?.limits ?? NO_LIMITS, change))
+  queue.setLimits(changed(queue.limiter?.limits ?? NO_LIMITS, change))
 }
 
 /** Returns an empty array if the queue has no policy. */
@@ -24,9 +24,9 @@ export function policyOf(queue: Queue, now: number): QueuePolicy[] {
 export function usageOf(
   name: string,
   queue: Queue | undefined,
-  content: { running: readonly JobRow[]; now: number },
+  { running, now }: { running: readonly JobRow[]; now: number },
 ): QueueUsage {
-  const running = content.running.filter(({ definition }) => definition.queue === name)
-  const usage = (queue?.limiter ?? new Limiter(NO_LIMITS)).usage(name, running, content.now)
+  const runningInQueue = running.filter(({ definition }) => definition.queue === name)
+  const usage = (queue?.limiter ?? new Limiter(NO_LIMITS)).usage(name, runningInQueue, now)
   return { ...usage, parked: usage.parked + (queue?.deferred.size ?? 0) }
 }

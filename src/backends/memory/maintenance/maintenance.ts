@@ -27,7 +27,7 @@ export interface MaintainedStore {
   readonly streams: Streams
   readonly queues: ReadonlyMap<string, Queue>
   forget(row: JobRow): void
-  ended(row: JobRow): void
+  onFinished(row: JobRow): void
   deadLetterExpired(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
 }
 
@@ -80,7 +80,7 @@ function prune(
       outputsDropped += 1
     }
   }
-  for (const row of keepCounts === undefined ? [] : surplusOf(jobs.values(), keepCounts)) {
+  for (const row of keepCounts === undefined ? [] : findExcessJobs(jobs.values(), keepCounts)) {
     if (pruned + outputsDropped >= limit) break
     if (dependencies.isPinned(row, now)) continue
     forget(row)
@@ -92,40 +92,41 @@ function prune(
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
 function deadLetterUnknown(
-  { queues, ended }: MaintainedStore,
+  { queues, onFinished }: MaintainedStore,
   request: Request<'store.maintain'>,
   now: number,
 ): readonly JobId[] {
   const { types, limit } = request
   if (types === undefined) return []
-  for (const { queue, type } of types.known) queues.get(queue)?.deferred.known(type)
+  for (const { queue, type } of types.known) queues.get(queue)?.deferred.markHandled(type)
   const dead: JobId[] = []
   for (const { queue: name, type } of types.unknown) {
     const queue = queues.get(name)
-    if (queue === undefined || !queue.deferred.stillUnknown(type, types, now)) continue
+    if (queue === undefined || !queue.deferred.reportUnhandled(type, types, now)) continue
     const overdue = queue.skippedRows(type).filter(({ updatedAt }) => now - updatedAt >= types.deadAfterMs)
     for (const row of overdue.slice(0, limit - dead.length)) {
       deadLetter(row, unknownTypeFailure(type), { now, keepMs: deadRetentionIn(request, name) })
-      ended(row)
+      onFinished(row)
       dead.push(row.definition.id)
     }
-    queue.dropped()
+    queue.markStale()
   }
   return dead
 }
 
-// Removes old jobs from a queue in bounded batches. It scans every row, which is acceptable for a store meant for
-// tests and small workloads.
-
-interface Purging {
+interface PurgeContext {
   readonly now: number
   readonly remove: (row: JobRow) => unknown
 }
 
+/**
+ * Removes old jobs from a queue in bounded batches. It scans every row, which is acceptable for a store meant for tests
+ * and small workloads.
+ */
 export function purge(
   rows: Iterable<JobRow>,
   { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
-  { now, remove }: Purging,
+  { now, remove }: PurgeContext,
 ): Reply<'queue.purge'> {
   const { after } = placeAt(cursor)
   const isOld = ({ state, updatedAt, createdAt }: JobRow): boolean =>
@@ -142,11 +143,8 @@ export function purge(
   return { removed, cursor: null }
 }
 
-// Finds the finished jobs that exceed the retention count for their queue and state. It scans every row, which is
-// acceptable for a store meant for tests and small workloads.
-
-/** Returns the excess rows, which are the oldest of each queue and state. */
-function surplusOf(rows: Iterable<JobRow>, counts: RetentionCounts): readonly JobRow[] {
+/** Returns the oldest finished jobs that exceed the retention count for their queue and state. Scans every row. */
+function findExcessJobs(rows: Iterable<JobRow>, counts: RetentionCounts): readonly JobRow[] {
   const groups = new Map<string, JobRow[]>()
   for (const row of rows) {
     if (!isTerminal(row.state)) continue
@@ -157,11 +155,11 @@ function surplusOf(rows: Iterable<JobRow>, counts: RetentionCounts): readonly Jo
   }
   return [...groups.values()].flatMap((group) => {
     const [first] = group
-    const most = first === undefined ? null : mostOf(first, counts)
-    if (most === null) return []
-    return group.sort((a, b) => a.sequence - b.sequence).slice(0, Math.max(0, group.length - most))
+    const maxJobs = first === undefined ? null : retentionCountOf(first, counts)
+    if (maxJobs === null) return []
+    return group.sort((a, b) => a.sequence - b.sequence).slice(0, Math.max(0, group.length - maxJobs))
   })
 }
 
-const mostOf = ({ state, definition }: JobRow, counts: RetentionCounts): number | null =>
+const retentionCountOf = ({ state, definition }: JobRow, counts: RetentionCounts): number | null =>
   countsIn(counts, definition.queue)?.[state as TerminalState] ?? null

@@ -6,7 +6,7 @@ import type { Schedules } from '../schedules/schedules.ts'
 
 interface LastHeartbeat {
   readonly worker: Heartbeat
-  readonly at: number
+  readonly receivedAt: number
 }
 
 export class Workers {
@@ -18,11 +18,12 @@ export class Workers {
     now: number,
     schedules: Pick<Schedules, 'nextInMs'>,
   ): Reply<'worker.heartbeat'> {
-    for (const [id, { at }] of this.heartbeats) if (Math.abs(now - at) > forgetAfterMs) this.heartbeats.delete(id)
+    for (const [id, { receivedAt }] of this.heartbeats)
+      if (Math.abs(now - receivedAt) > forgetAfterMs) this.heartbeats.delete(id)
     for (const id of gone) this.heartbeats.delete(id)
     for (const worker of workers) {
       this.heartbeats.delete(worker.id)
-      this.heartbeats.set(worker.id, { worker, at: now })
+      this.heartbeats.set(worker.id, { worker, receivedAt: now })
     }
     const scheduleInMs = schedules.nextInMs(now)
     return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
@@ -30,44 +31,46 @@ export class Workers {
 
   list({ forgetAfterMs, limit }: Request<'worker.list'>, now: number): Reply<'worker.list'> {
     const workers = [...this.heartbeats.values()]
-      .map(({ worker, at }) => ({ ...worker, heartbeatAgoMs: Math.max(0, now - at) }))
+      .map(({ worker, receivedAt }) => ({ ...worker, heartbeatAgoMs: Math.max(0, now - receivedAt) }))
       .filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= forgetAfterMs)
       .sort((a, b) => a.heartbeatAgoMs - b.heartbeatAgoMs)
     return { workers: workers.slice(0, limit), nowMs: now }
   }
 }
 
-interface Summed {
+interface PointTotal {
   readonly queue: string
   readonly type: string
   readonly numbers: number[]
 }
 
+/** The totals of one time interval, keyed by queue and job type. */
+type Bucket = Map<string, PointTotal>
+
 export class Series {
   /** The retained buckets of each size, keyed by their start time. */
-  private readonly kinds = SERIES_BUCKETS.map((kind) => ({ ...kind, buckets: new Map<number, Map<string, Summed>>() }))
+  private readonly resolutions = SERIES_BUCKETS.map((size) => ({ ...size, buckets: new Map<number, Bucket>() }))
 
   add(points: readonly SeriesPoint[], now: number): void {
-    for (const { everyMs, keepMs, buckets } of this.kinds) {
-      for (const at of buckets.keys()) if (at < now - keepMs) buckets.delete(at)
-      const at = now - (now % everyMs)
-      const bucket = buckets.get(at) ?? new Map<string, Summed>()
-      buckets.set(at, bucket)
+    for (const { everyMs, keepMs, buckets } of this.resolutions) {
+      for (const bucketStart of buckets.keys()) if (bucketStart < now - keepMs) buckets.delete(bucketStart)
+      const bucketStart = now - (now % everyMs)
+      const bucket = buckets.get(bucketStart) ?? new Map<string, PointTotal>()
+      buckets.set(bucketStart, bucket)
       for (const { queue, type, numbers } of points) {
         const name = `${queue}\n${type}`
-        const sum = bucket.get(name) ?? { queue, type, numbers: [] }
-        bucket.set(name, sum)
-        addNumbers(sum.numbers, numbers)
+        const total = bucket.get(name) ?? { queue, type, numbers: [] }
+        bucket.set(name, total)
+        addNumbers(total.numbers, numbers)
       }
     }
   }
 
   read({ everyMs, since }: Request<'store.series'>, now: number): Reply<'store.series'> {
-    const buckets =
-      this.kinds.find((kind) => kind.everyMs === everyMs)?.buckets ?? new Map<number, Map<string, Summed>>()
-    const found = [...buckets].filter(([at]) => at >= since).sort(([a], [b]) => a - b)
+    const buckets = this.resolutions.find((resolution) => resolution.everyMs === everyMs)?.buckets ?? []
+    const matching = [...buckets].filter(([at]) => at >= since).sort(([a], [b]) => a - b)
     return {
-      buckets: found.map(([at, points]) => ({
+      buckets: matching.map(([at, points]) => ({
         at,
         points: [...points.values()].map((point) => ({ ...point, numbers: [...point.numbers] })),
       })),

@@ -24,27 +24,28 @@ export class CheckpointStore {
   readonly replays: JobId[] = []
   private readonly steps: StoredCheckpoint[] = []
   private signals: StoredSignal[] = []
-  private readonly keys = new Set<string>()
+  private readonly signalKeys = new Set<string>()
 
   store(entries: readonly Checkpoint[], at: number): void {
-    for (const { number, head, value, takes } of entries) {
+    for (const { number, head, value, takes: consumedSignal } of entries) {
       if (number <= (this.steps.at(-1)?.number ?? 0)) continue
       this.steps.push({ number, at, head, value })
       // @guard memory-step-consumes-signal
-      if (takes !== undefined) this.signals = this.signals.filter((signal) => signal.number !== takes)
+      if (consumedSignal !== undefined) this.signals = this.signals.filter((signal) => signal.number !== consumedSignal)
     }
   }
 
+  /** Stores a signal, unless its key is a duplicate or the job has too many pending signals. */
   accept({ name, key, value }: Omit<NewSignal, 'id'>, at: number): 'new' | 'known' | 'full' {
-    if (this.keys.has(key)) return 'known'
+    if (this.signalKeys.has(key)) return 'known'
     if (this.signals.length >= SIGNALS_MAX) return 'full'
-    this.keys.add(key)
+    this.signalKeys.add(key)
     this.wake(at, name, value)
     return 'new'
   }
 
   outcomeWhenFinished(key: string): SignalOutcome {
-    return outcomeWhenFinished([...this.replays], this.keys.has(key))
+    return outcomeWhenFinished([...this.replays], this.signalKeys.has(key))
   }
 
   /** Adds a signal. An unnamed signal ends the wait with the earliest deadline. */

@@ -26,28 +26,30 @@ interface Partition {
    * The number of pruned events at the front of `events`. They are cut off only when they make up an eighth of the
    * array, so that a small prune does not copy it.
    */
-  pruned: number
+  prunedCount: number
+  /** The last assigned offset, or 0 if there is none. */
   end: number
 }
 
-interface Log {
+interface StreamLog {
   readonly partitions: readonly Partition[]
   keep: StreamRetention
   readonly groups: Map<string, readonly StoredPosition[]>
   /** Recent publishes by nonce, oldest first, for deduplicating a resend. */
-  readonly sent: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
+  readonly recentPublishes: Map<string, { readonly at: number; readonly offsets: readonly number[] }>
 }
 
 const KEEP_FOREVER: StreamRetention = { ageMs: null, events: null }
-const firstOf = ({ events, pruned, end }: Partition): number => events[pruned]?.offset ?? end + 1
-const boundsOf = (part: Partition): StreamPartition => ({ first: firstOf(part), end: part.end })
+const firstOffsetOf = ({ events, prunedCount, end }: Partition): number => events[prunedCount]?.offset ?? end + 1
+const boundsOf = (part: Partition): StreamPartition => ({ first: firstOffsetOf(part), end: part.end })
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 export class Streams {
-  private readonly logs = new Map<string, Log>()
+  private readonly logs = new Map<string, StreamLog>()
   /** The job event feed, or null if it is disabled. */
-  private feed: Log | null = null
-  private hasMoves = false
+  private feed: StreamLog | null = null
+  /** True if the feed also reports state changes that do not finish a job. */
+  private reportsAllChanges = false
 
   describe({ changes, names }: Request<'stream.describe'>, now: number): Reply<'stream.describe'> {
     for (const change of changes) this.change(change)
@@ -55,34 +57,34 @@ export class Streams {
     return {
       streams: selected.flatMap((stream) => {
         const log = this.logs.get(stream)
-        return log === undefined ? [] : viewOf(stream, log, now)
+        return log === undefined ? [] : describeStream(stream, log, now)
       }),
       nowMs: now,
     }
   }
 
   private change({ stream, partitions, keep, isFed, hasMoves }: StreamChange): void {
-    const known = this.logs.get(stream)
-    if (known !== undefined) known.keep = keep ?? known.keep
+    const existing = this.logs.get(stream)
+    if (existing !== undefined) existing.keep = keep ?? existing.keep
     else
       this.logs.set(stream, {
-        partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], pruned: 0, end: 0 })),
+        partitions: Array.from({ length: partitions ?? 1 }, () => ({ events: [], prunedCount: 0, end: 0 })),
         keep: keep ?? KEEP_FOREVER,
         groups: new Map(),
-        sent: new Map(),
+        recentPublishes: new Map(),
       })
     if (isFed === undefined) return
     this.feed = isFed ? (this.logs.get(stream) ?? null) : null
-    this.hasMoves = isFed && (hasMoves ?? this.hasMoves)
+    this.reportsAllChanges = isFed && (hasMoves ?? this.reportsAllChanges)
   }
 
   /** Called for every new job and every non-terminal state change. */
-  moved(row: JobRow): void {
-    if (this.hasMoves && this.feed !== null) appendJobEvent(this.feed, row)
+  onStateChanged(row: JobRow): void {
+    if (this.reportsAllChanges && this.feed !== null) appendJobEvent(this.feed, row)
   }
 
   /** Called for every job that finishes. */
-  ended(row: JobRow): void {
+  onFinished(row: JobRow): void {
     if (this.feed !== null) appendJobEvent(this.feed, row)
   }
 
@@ -96,14 +98,14 @@ export class Streams {
     const log = this.logs.get(stream)
     if (log === undefined || events.some(({ partition }) => log.partitions[partition] === undefined))
       return { offsets: null }
-    const before = resend ? log.sent.get(nonce) : undefined
-    if (before !== undefined) return { offsets: before.offsets }
+    const earlierPublish = resend ? log.recentPublishes.get(nonce) : undefined
+    if (earlierPublish !== undefined) return { offsets: earlierPublish.offsets }
     const offsets = events.map((event) => append(log, event, now))
-    for (const [old, { at }] of log.sent) {
+    for (const [oldNonce, { at }] of log.recentPublishes) {
       if (Math.abs(now - at) <= PUBLISH_DEDUP_MS) break
-      log.sent.delete(old)
+      log.recentPublishes.delete(oldNonce)
     }
-    log.sent.set(nonce, { at: now, offsets })
+    log.recentPublishes.set(nonce, { at: now, offsets })
     return { offsets }
   }
 
@@ -112,11 +114,11 @@ export class Streams {
       parts: reads.map(({ stream, partition, after, limit, bytes }): EventsRead | null => {
         const part = this.logs.get(stream)?.partitions[partition]
         if (part === undefined) return null
-        const first = firstOf(part)
-        const from = part.pruned + Math.max(0, after + 1 - first)
+        const first = firstOffsetOf(part)
+        const startIndex = part.prunedCount + Math.max(0, after + 1 - first)
         const load = new Load(bytes)
         const events: StoredEvent[] = []
-        for (const event of part.events.slice(from, from + limit)) {
+        for (const event of part.events.slice(startIndex, startIndex + limit)) {
           if (load.isFull) break
           events.push(event)
           load.add(event.payload.length)
@@ -140,18 +142,21 @@ export class Streams {
     const log = this.logs.get(request.stream)
     const pruning = new Pruning(request)
     for (const [partition, part] of log?.partitions.entries() ?? []) {
-      const groups = [...(log?.groups ?? [])].map(([group, all]) => ({ group, offset: all[partition]?.offset ?? 0 }))
-      const firstYoung = firstYoungOf(part, request.olderThanMs, now)
-      part.pruned += pruning.take({ partition, ...boundsOf(part), firstYoung, groups })
-      if (part.pruned * 8 < part.events.length) continue
-      part.events = part.events.slice(part.pruned)
-      part.pruned = 0
+      const groups = [...(log?.groups ?? [])].map(([group, stored]) => ({
+        group,
+        offset: stored[partition]?.offset ?? 0,
+      }))
+      const firstYoung = firstRecentOffset(part, request.olderThanMs, now)
+      part.prunedCount += pruning.take({ partition, ...boundsOf(part), firstYoung, groups })
+      if (part.prunedCount * 8 < part.events.length) continue
+      part.events = part.events.slice(part.prunedCount)
+      part.prunedCount = 0
     }
     return pruning.reply
   }
 }
 
-function append({ partitions }: Log, event: NewEvent, at: number): number {
+function append({ partitions }: StreamLog, event: NewEvent, at: number): number {
   const part = partitions[event.partition]
   if (part === undefined) return 0
   part.end += 1
@@ -159,12 +164,13 @@ function append({ partitions }: Log, event: NewEvent, at: number): number {
   return part.end
 }
 
-function firstYoungOf(part: Partition, olderThanMs: number | null, now: number): number {
-  if (olderThanMs === null) return firstOf(part)
-  return part.events.find(({ at }, index) => index >= part.pruned && now - at < olderThanMs)?.offset ?? part.end + 1
+function firstRecentOffset(part: Partition, olderThanMs: number | null, now: number): number {
+  if (olderThanMs === null) return firstOffsetOf(part)
+  const firstRecent = part.events.find(({ at }, index) => index >= part.prunedCount && now - at < olderThanMs)
+  return firstRecent?.offset ?? part.end + 1
 }
 
-function viewOf(stream: string, { partitions, keep, groups }: Log, now: number): Stream {
+function describeStream(stream: string, { partitions, keep, groups }: StreamLog, now: number): Stream {
   return {
     stream,
     keep,
@@ -175,13 +181,10 @@ function viewOf(stream: string, { partitions, keep, groups }: Log, now: number):
   }
 }
 
-function appendJobEvent(feed: Log, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
+function appendJobEvent(feed: StreamLog, { definition, sequence, state, view, updatedAt: at }: JobRow): void {
   const { id, queue, type } = definition
   const code = view.dlqCode === null ? {} : { code: view.dlqCode }
   const job: Omit<JobChange, 'lane'> = { id, queue, type, state, attempt: view.attempts, ...code, at }
-  append(
-    feed,
-    { partition: sequence % feed.partitions.length, type: state, key: id, payload: JSON.stringify(toStored(job)) },
-    at,
-  )
+  const payload = JSON.stringify(toStored(job))
+  append(feed, { partition: sequence % feed.partitions.length, type: state, key: id, payload }, at)
 }

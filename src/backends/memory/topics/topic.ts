@@ -1,6 +1,6 @@
 /**
- * One topic of the memory store, with a queue for each partition. Only the head of a partition can start, and no other
- * job in the partition can start until it has finished.
+ * One topic of the memory store, with a queue for each partition. Only the head of a partition, its first unfinished
+ * job, can start. No other job in the partition can start until the head has finished.
  */
 import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
@@ -13,28 +13,28 @@ import { type Order, RowQueue } from '../jobs/row-heap.ts'
 interface Placement {
   readonly sequence: number
   readonly now: number
-  readonly line: PartitionQueue
-  readonly at: number
+  readonly partitionQueue: PartitionQueue
+  readonly position: number
 }
 
 /** A job in a topic, with its partition and its position there. */
 export class TopicRow extends JobRow {
-  readonly line: PartitionQueue
-  readonly at: number
+  readonly partitionQueue: PartitionQueue
+  readonly position: number
 
-  constructor(definition: JobDefinition, { sequence, now, line, at }: Placement) {
+  constructor(definition: JobDefinition, { sequence, now, partitionQueue, position }: Placement) {
     super(definition, sequence, now)
-    this.line = line
-    this.at = at
+    this.partitionQueue = partitionQueue
+    this.position = position
   }
 }
 
-const placeOf = (row: JobRow): number => (row instanceof TopicRow ? row.at : row.sequence)
-const byPlace: Order = (a, b) => placeOf(a.row) - placeOf(b.row) || a.row.sequence - b.row.sequence
+const positionOf = (row: JobRow): number => (row instanceof TopicRow ? row.position : row.sequence)
+const byPosition: Order = (a, b) => positionOf(a.row) - positionOf(b.row) || a.row.sequence - b.row.sequence
 
 /** The unfinished jobs of one partition, in order. */
 class PartitionQueue {
-  private readonly rows = new RowQueue(byPlace, ({ row }) => !isTerminal(row.state))
+  private readonly rows = new RowQueue(byPosition, ({ row }) => !isTerminal(row.state))
   /** A job that has been claimed remains the head until it finishes, even if a replay is inserted before it. */
   private started: JobRow | null = null
 
@@ -54,7 +54,7 @@ class PartitionQueue {
     this.started = row
   }
 
-  dropped(): void {
+  markStale(): void {
     this.rows.markStale()
   }
 
@@ -70,31 +70,31 @@ interface Arrival {
 }
 
 export class TopicPartitions {
-  private lines: readonly PartitionQueue[]
+  private currentPartitions: readonly PartitionQueue[]
   /**
    * The partitions from before a repartition. A new partition opens once the old ones that can have its keys are empty.
    */
-  private oldLines: readonly PartitionQueue[] = []
+  private oldPartitions: readonly PartitionQueue[] = []
 
   constructor(
     private readonly topic: string,
     partitions: number,
   ) {
-    this.lines = linesOf(partitions)
+    this.currentPartitions = createPartitions(partitions)
   }
 
   /** Returns false, and changes nothing, while an earlier repartition is still draining. */
   repartition(partitions: number): boolean {
-    if (partitions === this.lines.length) return true
+    if (partitions === this.currentPartitions.length) return true
     if (this.isDraining) return false
-    this.oldLines = this.lines
-    this.lines = linesOf(partitions)
+    this.oldPartitions = this.currentPartitions
+    this.currentPartitions = createPartitions(partitions)
     return true
   }
 
   private get isDraining(): boolean {
-    if (this.oldLines.some(({ head }) => head !== undefined)) return true
-    this.oldLines = []
+    if (this.oldPartitions.some(({ head }) => head !== undefined)) return true
+    this.oldPartitions = []
     return false
   }
 
@@ -103,38 +103,42 @@ export class TopicPartitions {
     const { keyHash = 0, replayOf } = definition
     const source = replayOf === null ? undefined : jobs.get(replayOf)
     const original = source instanceof TopicRow ? source : null
-    const old = this.oldLines.find((each) => each === original?.line && each.head !== undefined)
-    const line = old ?? (this.lines[partitionOf(keyHash, this.lines.length)] as PartitionQueue)
+    const drainingPartition = this.oldPartitions.find(
+      (each) => each === original?.partitionQueue && each.head !== undefined,
+    )
+    const partitionQueue =
+      drainingPartition ??
+      (this.currentPartitions[partitionOf(keyHash, this.currentPartitions.length)] as PartitionQueue)
     // The original may have been removed by retention. It preceded all waiting jobs, so the replay then goes first.
-    const at = replayOf !== null && queueOf(replayOf) === this.topic ? (original?.at ?? 0) : sequence
-    const row = new TopicRow(definition, { sequence, now, line, at })
-    line.push(row)
+    const position = replayOf !== null && queueOf(replayOf) === this.topic ? (original?.position ?? 0) : sequence
+    const row = new TopicRow(definition, { sequence, now, partitionQueue, position })
+    partitionQueue.push(row)
     return row
   }
 
   /** Returns the earliest `runAt` of the queued heads, or Infinity if there are none. */
   readyFrom(): number {
-    const lines = [...this.oldLines, ...this.lines]
-    return Math.min(...lines.flatMap(({ head }) => (head?.state === 'queued' ? head.runAt : [])))
+    const partitionQueues = [...this.oldPartitions, ...this.currentPartitions]
+    return Math.min(...partitionQueues.flatMap(({ head }) => (head?.state === 'queued' ? head.runAt : [])))
   }
 
   /** Called when a job is claimed. */
   start(row: JobRow): void {
-    if (row instanceof TopicRow) row.line.start(row)
+    if (row instanceof TopicRow) row.partitionQueue.start(row)
   }
 
-  dropped(): void {
-    for (const line of [...this.oldLines, ...this.lines]) line.dropped()
+  markStale(): void {
+    for (const partitionQueue of [...this.oldPartitions, ...this.currentPartitions]) partitionQueue.markStale()
   }
 
   /** Returns the heads that can start, in the order in which they became ready. */
   readyFor(partitions: readonly number[], types: ReadonlySet<string> | null, deferred: DeferredTypes): ReadyRows {
-    const isFor = ({ definition }: JobRow): boolean => types === null || types.has(definition.type)
+    const isAccepted = ({ definition }: JobRow): boolean => types === null || types.has(definition.type)
     const heads: JobRow[] = []
-    for (const { head } of this.open(new Set(partitions))) {
+    for (const { head } of this.openPartitions(new Set(partitions))) {
       if (head?.state !== 'queued') continue
-      if (isFor(head)) heads.push(head)
-      else if (head.parkedTicket !== head.ticket) deferred.add(head)
+      if (isAccepted(head)) heads.push(head)
+      else if (head.parkedVersion !== head.version) deferred.add(head)
     }
     heads.sort((a, b) => (isBefore(a, b) ? -1 : 1))
     let next = 0
@@ -148,43 +152,37 @@ export class TopicPartitions {
     }
   }
 
-  private open(partitionNumbers: ReadonlySet<number>): readonly PartitionQueue[] {
+  private openPartitions(partitionNumbers: ReadonlySet<number>): readonly PartitionQueue[] {
     const isRequested = ({ partition }: PartitionQueue): boolean => partitionNumbers.has(partition)
-    if (!this.isDraining) return this.lines.filter(isRequested)
-    const counts = { before: this.oldLines.length, count: this.lines.length }
+    if (!this.isDraining) return this.currentPartitions.filter(isRequested)
+    const counts = { before: this.oldPartitions.length, count: this.currentPartitions.length }
     const isOpen = ({ partition }: PartitionQueue): boolean =>
-      partitionsBefore(partition, counts).every((old) => this.oldLines[old]?.head === undefined)
-    return [...this.oldLines.filter(isRequested), ...this.lines.filter(isRequested).filter(isOpen)]
+      partitionsBefore(partition, counts).every((old) => this.oldPartitions[old]?.head === undefined)
+    return [...this.oldPartitions.filter(isRequested), ...this.currentPartitions.filter(isRequested).filter(isOpen)]
   }
 
   describe(now: number, isRequested: boolean): Topic {
     const { topic, isDraining } = this
-    const counts = { partitions: this.lines.length, partitionsBefore: isDraining ? this.oldLines.length : null }
+    const counts = {
+      partitions: this.currentPartitions.length,
+      partitionsBefore: isDraining ? this.oldPartitions.length : null,
+    }
     if (!isRequested) return { topic, ...counts }
-    const lines = [...this.oldLines, ...this.lines].flatMap((line) => lineOf(line, this.oldLines.includes(line), now))
+    const lines = [...this.oldPartitions, ...this.currentPartitions].flatMap((partitionQueue) =>
+      describeBacklog(partitionQueue, this.oldPartitions.includes(partitionQueue), now),
+    )
     return { topic, ...counts, lines }
   }
 }
 
-const linesOf = (partitions: number): readonly PartitionQueue[] =>
+const createPartitions = (partitions: number): readonly PartitionQueue[] =>
   Array.from({ length: partitions }, (_, partition) => new PartitionQueue(partition))
 
-function lineOf(line: PartitionQueue, isOld: boolean, now: number): readonly PartitionBacklog[] {
-  const { partition, head } = line
+function describeBacklog(partitionQueue: PartitionQueue, isOld: boolean, now: number): readonly PartitionBacklog[] {
+  const { partition, head } = partitionQueue
   if (head === undefined) return []
   const { workerId, leaseEpoch } = head.view
-  return [
-    {
-      partition,
-      isOld,
-      depth: line.depth,
-      head: {
-        id: head.definition.id,
-        state: head.state,
-        ageMs: now - head.createdAt,
-        workerId,
-        leaseEpoch: leaseEpoch === 0 ? null : leaseEpoch,
-      },
-    },
-  ]
+  const lease = { workerId, leaseEpoch: leaseEpoch === 0 ? null : leaseEpoch }
+  const headStatus = { id: head.definition.id, state: head.state, ageMs: now - head.createdAt, ...lease }
+  return [{ partition, isOld, depth: partitionQueue.depth, head: headStatus }]
 }

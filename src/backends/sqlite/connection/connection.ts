@@ -82,15 +82,15 @@ export class Connection {
     this.busyDeadlineMs = busyOption === undefined ? BUSY_DEADLINE_MS : { open: busyOption, begin: busyOption }
     const driver = loadDriver()
     if (!this.isMemory) checkPath(this.path, { isReadonly: this.isReadonly, mayCreate: options.create !== false })
-    const opening = { readonly: this.isReadonly, fileMustExist: !this.isMemory, timeout: BUSY_TIMEOUT_MS }
-    this.database = this.attempt('open', () => new driver(this.path, opening))
+    const driverOptions = { readonly: this.isReadonly, fileMustExist: !this.isMemory, timeout: BUSY_TIMEOUT_MS }
+    this.database = this.retryWhileBusy('open', () => new driver(this.path, driverOptions))
     try {
       // Preparing any statement reads the schema, so even this query can be blocked by another process that is
       // starting.
-      const version = this.attempt('open', () => this.database.prepare('SELECT sqlite_version()').pluck().get())
+      const version = this.retryWhileBusy('open', () => this.database.prepare('SELECT sqlite_version()').pluck().get())
       const sqlite = String(version)
       checkSqliteVersion(sqlite)
-      this.attempt('open', () => this.configure())
+      this.retryWhileBusy('open', () => this.configure())
       this.sql = new Statements(this.database)
       this.begin = { read: this.database.prepare('BEGIN'), write: this.database.prepare('BEGIN IMMEDIATE') }
       this.end = { commit: this.database.prepare('COMMIT'), rollback: this.database.prepare('ROLLBACK') }
@@ -129,7 +129,9 @@ export class Connection {
   private migrate(): number {
     const { database, path, isReadonly, environment } = this
     const write = (run: () => void): void => this.write(run)
-    return this.attempt('open', () => migrate({ database, path, isReadonly, nowMs: environment.clock.now(), write }))
+    return this.retryWhileBusy('open', () =>
+      migrate({ database, path, isReadonly, nowMs: environment.clock.now(), write }),
+    )
   }
 
   /**
@@ -138,17 +140,17 @@ export class Connection {
    */
   write<T>(run: () => T): T {
     this.requireSameFile()
-    this.attempt('begin', () => this.begin.write.run())
-    return this.finish(run)
+    this.retryWhileBusy('begin', () => this.begin.write.run())
+    return this.runAndCommit(run)
   }
 
   /** Runs `run` on a consistent snapshot of the database. */
   read<T>(run: () => T): T {
     this.requireSameFile()
     // The first read may find the file locked briefly. Repeating a read is safe.
-    return this.attempt('begin', () => {
+    return this.retryWhileBusy('begin', () => {
       this.begin.read.run()
-      return this.finish(run)
+      return this.runAndCommit(run)
     })
   }
 
@@ -166,7 +168,7 @@ export class Connection {
     throw new HoldfastError('STORE_UNAVAILABLE', problem, { details: { path: this.path, outcome: 'notDone' } })
   }
 
-  private finish<T>(run: () => T): T {
+  private runAndCommit<T>(run: () => T): T {
     let value: T
     try {
       value = run()
@@ -194,17 +196,17 @@ export class Connection {
   }
 
   /** Retries `run` while another connection holds the lock, until the deadline. */
-  private attempt<T>(stage: 'open' | 'begin', run: () => T): T {
+  private retryWhileBusy<T>(stage: 'open' | 'begin', run: () => T): T {
     const { clock, random, pause } = this.environment
     const startedAt = clock.monotonic()
-    for (let longest = PAUSE_MS_MIN; ; longest = Math.min(longest * 2, PAUSE_MS_MAX)) {
+    for (let maxPauseMs = PAUSE_MS_MIN; ; maxPauseMs = Math.min(maxPauseMs * 2, PAUSE_MS_MAX)) {
       try {
         return run()
       } catch (error) {
-        const isOver = clock.monotonic() - startedAt >= this.busyDeadlineMs[stage]
-        if (!isBusy(error) || isOver) throw storeError(error, this.path, stage)
+        const isPastDeadline = clock.monotonic() - startedAt >= this.busyDeadlineMs[stage]
+        if (!isBusy(error) || isPastDeadline) throw storeError(error, this.path, stage)
       }
-      pause(random.next() * longest)
+      pause(random.next() * maxPauseMs)
     }
   }
 
@@ -226,8 +228,8 @@ export class Connection {
     } catch {
       // The file is locked or the disk is full. The following calls hit the same problem and report it.
     }
-    const left = logBytes(this)
-    return left > LOG_BYTES_MAX ? left : null
+    const walBytes = logBytes(this)
+    return walBytes > LOG_BYTES_MAX ? walBytes : null
   }
 
   /** Checkpoints the WAL as far as other connections allow, and closes the connection. */

@@ -20,7 +20,7 @@ import {
 
 export type Driver = typeof Database
 
-const NAME = 'better-sqlite3'
+const DRIVER = 'better-sqlite3'
 /** Older versions of SQLite have a WAL-reset bug that can lose data: https://www.sqlite.org/releaselog/3_51_3.html */
 const SQLITE_VERSION_MIN = '3.51.3'
 /**
@@ -69,39 +69,39 @@ const majorOf = (version: string): number => Number.parseInt(version.replace(/^v
 /** The major version that is installed but fails to load. Null if none is installed or the version is unsupported. */
 type Unloadable = number | null
 
-function adviceOn({ nodeVersion, manager, isCompilerMissing }: Machine, unloadable: Unloadable): string {
-  const node = majorOf(nodeVersion)
-  const hasBinaries = node >= NODE_WITH_BINARIES
+function installAdvice({ nodeVersion, manager, isCompilerMissing }: Machine, unloadable: Unloadable): string {
+  const nodeMajor = majorOf(nodeVersion)
+  const hasBinaries = nodeMajor >= NODE_WITH_BINARIES
   if (hasBinaries && unloadable !== 13)
-    return `Run: ${commandToAdd(`${NAME}@13`, manager)} (it ships prebuilt binaries for Node ${node})`
-  const command = unloadable === 12 ? commandsToBuild(NAME, manager) : commandToReplace(NAME, '12', manager)
-  if (!isCompilerMissing) return `Run: ${command} (it is compiled for Node ${node}, which takes a minute or two)`
-  const newer = hasBinaries
+    return `Run: ${commandToAdd(`${DRIVER}@13`, manager)} (it ships prebuilt binaries for Node ${nodeMajor})`
+  const command = unloadable === 12 ? commandsToBuild(DRIVER, manager) : commandToReplace(DRIVER, '12', manager)
+  if (!isCompilerMissing) return `Run: ${command} (it is compiled for Node ${nodeMajor}, which takes a minute or two)`
+  const upgradeAdvice = hasBinaries
     ? ''
     : `Use Node ${NODE_WITH_BINARIES} or later, for which version 13 ships prebuilt binaries. Or `
-  const install = `${newer === '' ? 'Install' : 'install'} them (Debian: apt-get install build-essential python3)`
-  return `On Node ${node} it must be compiled, but this machine lacks make, a C++ compiler or Python 3. ${newer}${install} and run: ${command}`
+  const install = `${upgradeAdvice === '' ? 'Install' : 'install'} them (Debian: apt-get install build-essential python3)`
+  return `On Node ${nodeMajor} it must be compiled, but this machine lacks make, a C++ compiler or Python 3. ${upgradeAdvice}${install} and run: ${command}`
 }
 
-function missing(problem: string, machine: Machine, unloadable: Unloadable, cause?: unknown): HoldfastError {
-  const advice = adviceOn(machine, unloadable)
-  return dependencyMissing({ dependency: NAME, user: 'the SQLite store', problem, advice, cause })
+function driverError(problem: string, machine: Machine, unloadable: Unloadable, cause?: unknown): HoldfastError {
+  const advice = installAdvice(machine, unloadable)
+  return dependencyMissing({ dependency: DRIVER, user: 'the SQLite store', problem, advice, cause })
 }
 
 function checkDriverVersion(version: string, machine: Machine): void {
   const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10))
   const isInRange = major === 13 || (major === 12 && (minor > 11 || (minor === 11 && patch >= 1)))
-  if (!isInRange) throw missing(`version ${version} is installed; ^12.11.1 or ^13 is needed`, machine, null)
-  const node = majorOf(machine.nodeVersion)
-  if (major === 13 && node < NODE_WITH_BINARIES)
-    throw missing(`version ${version} is installed, which crashes Node ${node}`, machine, null)
+  if (!isInRange) throw driverError(`version ${version} is installed; ^12.11.1 or ^13 is needed`, machine, null)
+  const nodeMajor = majorOf(machine.nodeVersion)
+  if (major === 13 && nodeMajor < NODE_WITH_BINARIES)
+    throw driverError(`version ${version} is installed, which crashes Node ${nodeMajor}`, machine, null)
 }
 
 /** Throws DEPENDENCY_MISSING if the driver's bundled SQLite is too old. */
 export function checkSqliteVersion(version: string): void {
   const order = version.localeCompare(SQLITE_VERSION_MIN, 'en', { numeric: true })
   if (order >= 0) return
-  throw missing(`it bundles SQLite ${version}; ${SQLITE_VERSION_MIN} or later is needed`, THIS_MACHINE, null)
+  throw driverError(`it bundles SQLite ${version}; ${SQLITE_VERSION_MIN} or later is needed`, THIS_MACHINE, null)
 }
 
 /** Explains an error of the native module loader in plain words. */
@@ -123,18 +123,17 @@ export function loadDriver(
 ): Driver {
   let manifest: unknown
   try {
-    manifest = load(`${NAME}/package.json`)
+    manifest = load(`${DRIVER}/package.json`)
   } catch (cause) {
-    throw missing('it is not installed', machine, null, cause)
+    throw driverError('it is not installed', machine, null, cause)
   }
-  const found = typeof manifest === 'object' && manifest !== null && 'version' in manifest ? manifest.version : ''
-  const version = String(found)
+  const version = String((manifest as { readonly version?: unknown } | null)?.version ?? '')
   checkDriverVersion(version, machine)
   try {
-    const driver = load(NAME) as Driver
+    const driver = load(DRIVER) as Driver
     new driver(':memory:').close()
     return driver
   } catch (cause) {
-    throw missing(loadProblem(cause), machine, majorOf(version), cause)
+    throw driverError(loadProblem(cause), machine, majorOf(version), cause)
   }
 }

@@ -17,9 +17,9 @@ export type CallResult = { readonly reply: Reply<MessageType> } | { readonly err
 export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly CallResult[] {
   const [first] = calls
   if (first === undefined) return []
-  if (calls.length === 1) return [runSingly(store, first)]
+  if (calls.length === 1) return [runAlone(store, first)]
   const isReading = calls.every(({ type, request }) => isRead(type, request))
-  if (isReading) return calls.map((call) => runSingly(store, call))
+  if (isReading) return calls.map((call) => runAlone(store, call))
   try {
     return store.connection.write(() =>
       calls.map(({ type, request, nowMs }) => ({ reply: store.handle(type, request, nowMs) })),
@@ -27,12 +27,12 @@ export function runGroup(store: SqliteStore, calls: readonly Call[]): readonly C
   } catch (thrown) {
     const error = storeError(thrown, store.connection.path, 'run')
     // Do not retry separately if the lock is unavailable, or if the transaction may have been committed.
-    const isForAll = error.code === 'STORE_BUSY' || error.details.outcome === 'unknown'
-    return calls.map((call) => (isForAll ? { error } : runSingly(store, call)))
+    const failsAllCalls = error.code === 'STORE_BUSY' || error.details.outcome === 'unknown'
+    return calls.map((call) => (failsAllCalls ? { error } : runAlone(store, call)))
   }
 }
 
-function runSingly(store: SqliteStore, { type, request, nowMs }: Call): CallResult {
+function runAlone(store: SqliteStore, { type, request, nowMs }: Call): CallResult {
   try {
     return { reply: store.call(type, request, nowMs) }
   } catch (error) {

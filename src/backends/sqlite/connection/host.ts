@@ -15,7 +15,7 @@ export type NumberedCall = Call & { readonly id: number }
 
 export class StoreHost {
   private store: SqliteStore | null
-  private seenVersion: unknown = null
+  private lastDataVersion: unknown = null
   private isLogPinned = false
 
   /** Throws if the store cannot be opened. */
@@ -34,8 +34,8 @@ export class StoreHost {
       store = this.store ?? new SqliteStore(this.options, this.environment)
       this.store = store
     } catch (error) {
-      const wire = toWire(storeError(error, this.options.path, 'open'))
-      for (const { id } of calls) this.post({ kind: 'error', id, error: wire })
+      const wireError = toWire(storeError(error, this.options.path, 'open'))
+      for (const { id } of calls) this.post({ kind: 'error', id, error: wireError })
       return
     }
     const results = runGroup(store, calls)
@@ -80,8 +80,8 @@ export class StoreHost {
     if (this.store === null) return
     const version = this.versionOf(this.store)
     if (version === null) return
-    const hasChanged = this.seenVersion !== null && version !== this.seenVersion
-    this.seenVersion = version
+    const hasChanged = this.lastDataVersion !== null && version !== this.lastDataVersion
+    this.lastDataVersion = version
     if (hasChanged) this.post({ kind: 'changed' })
   }
 

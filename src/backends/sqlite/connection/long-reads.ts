@@ -17,15 +17,15 @@ const LARGE_BYTES = 32 * 1024 * 1024
 /**
  * Thresholds for a count's `atMost`. A short count is negligible, and a medium one is faster than starting a thread.
  */
-const AT_MOST = { short: 1_000, medium: 10_000 } as const
+const COUNT_LIMITS = { short: 1_000, medium: 10_000 } as const
 
-type Length = 'short' | 'medium' | 'long'
+type ReadCost = 'short' | 'medium' | 'long'
 
-function lengthOf({ type, request }: Call): Length {
+function estimateCost({ type, request }: Call): ReadCost {
   switch (type) {
     case 'queue.stats':
-      if (request.atMost === undefined || request.atMost > AT_MOST.medium) return 'long'
-      return request.atMost > AT_MOST.short ? 'medium' : 'short'
+      if (request.atMost === undefined || request.atMost > COUNT_LIMITS.medium) return 'long'
+      return request.atMost > COUNT_LIMITS.short ? 'medium' : 'short'
     case 'job.list':
       return maySearch(request) ? 'medium' : 'short'
     case 'topic.describe':
@@ -51,8 +51,8 @@ export class LongReads {
   /** Must be called for every call. Returns null if the store thread should run it. */
   take(call: Call): Promise<Reply<MessageType>> | null {
     this.isWriter ||= !isRead(call.type, call.request)
-    const length = lengthOf(call)
-    if (length === 'short' || (length === 'medium' && !this.isWriter) || !this.isLarge()) return null
+    const cost = estimateCost(call)
+    if (cost === 'short' || (cost === 'medium' && !this.isWriter) || !this.isLarge()) return null
     return this.read(call)
   }
 

@@ -10,7 +10,7 @@ import { storeError } from './errors.ts'
 const HEADER = 'SQLite format 3\0'
 const PAGE_BYTES_MIN = 512
 
-function refuse(code: ErrorCode, path: string, problem: string): HoldfastError {
+function pathError(code: ErrorCode, path: string, problem: string): HoldfastError {
   return new HoldfastError(code, `the SQLite store ${path} ${problem}`, { details: { path, outcome: 'refused' } })
 }
 
@@ -33,30 +33,36 @@ export interface PathOptions {
 export function checkPath(path: string, { isReadonly, mayCreate }: PathOptions): void {
   const folder = dirname(path)
   const folderStats = statOrNull(folder)
-  if (folderStats === null) throw refuse('STORE_UNAVAILABLE', path, `cannot be opened: the folder ${folder} is missing`)
-  if (!folderStats.isDirectory()) throw refuse('STORE_UNAVAILABLE', path, `cannot be opened: ${folder} is not a folder`)
-  refuseNetwork(path, folder)
+  if (folderStats === null)
+    throw pathError('STORE_UNAVAILABLE', path, `cannot be opened: the folder ${folder} is missing`)
+  if (!folderStats.isDirectory())
+    throw pathError('STORE_UNAVAILABLE', path, `cannot be opened: ${folder} is not a folder`)
+  rejectNetworkFileSystem(path, folder)
   const stats = statOrNull(path)
-  if (stats === null && (isReadonly || !mayCreate)) throw refuse('STORE_UNAVAILABLE', path, 'does not exist')
+  if (stats === null && (isReadonly || !mayCreate)) throw pathError('STORE_UNAVAILABLE', path, 'does not exist')
   // SQLite creates the WAL file in the same folder. A folder without any write permission is rejected even for root.
   if (!isReadonly && (folderStats.mode & 0o222) === 0)
-    throw refuse('STORE_READONLY', path, `cannot be written: the folder ${folder} has no write permission`)
-  if (stats === null) create(path)
+    throw pathError('STORE_READONLY', path, `cannot be written: the folder ${folder} has no write permission`)
+  if (stats === null) createFile(path)
   else checkFile(path, stats, isReadonly)
 }
 
 function checkFile(path: string, stats: Stats, isReadonly: boolean): void {
   if (!stats.isFile())
-    throw refuse('STORE_UNAVAILABLE', path, stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file')
+    throw pathError(
+      'STORE_UNAVAILABLE',
+      path,
+      stats.isDirectory() ? 'is a folder, not a file' : 'is not a regular file',
+    )
   if (process.platform !== 'win32' && (stats.mode & 0o444) === 0)
-    throw refuse('STORE_READONLY', path, 'has no read permission')
-  if (!isReadonly && (stats.mode & 0o222) === 0) throw refuse('STORE_READONLY', path, 'has no write permission')
+    throw pathError('STORE_READONLY', path, 'has no read permission')
+  if (!isReadonly && (stats.mode & 0o222) === 0) throw pathError('STORE_READONLY', path, 'has no write permission')
   checkAccess(path, isReadonly)
   // Closing a file releases all of the process's locks on it, including those of its other connections. Another program
   // could then delete the WAL that they write to. A file that consists of whole pages is therefore not opened here, and
   // SQLite validates it. See section 2.2 of https://www.sqlite.org/howtocorrupt.html
   if (stats.size % PAGE_BYTES_MIN === 0) return
-  if (readHeader(path) !== HEADER) throw refuse('STORE_CORRUPT', path, 'is not a SQLite database')
+  if (readHeader(path) !== HEADER) throw pathError('STORE_CORRUPT', path, 'is not a SQLite database')
 }
 
 /** Without this check, SQLite would silently open an unwritable file as read-only. */
@@ -84,7 +90,7 @@ function readHeader(path: string): string {
   }
 }
 
-function create(path: string): void {
+function createFile(path: string): void {
   try {
     closeSync(openSync(path, 'wx', 0o600))
   } catch (error) {
@@ -96,7 +102,7 @@ function create(path: string): void {
 /** NFS, SMB, CIFS and SMB2, whose locks are not reliable enough. See "same host" in https://www.sqlite.org/wal.html */
 const NETWORK_FILE_SYSTEMS: ReadonlySet<number> = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42])
 
-function refuseNetwork(path: string, folder: string): void {
+function rejectNetworkFileSystem(path: string, folder: string): void {
   let type: number
   try {
     type = statfsSync(folder).type
@@ -104,6 +110,6 @@ function refuseNetwork(path: string, folder: string): void {
     return // The file system type is unknown, so rely on SQLite's own checks.
   }
   if (NETWORK_FILE_SYSTEMS.has(type)) {
-    throw refuse('STORE_UNAVAILABLE', path, 'is on a network file system, where SQLite cannot be shared safely')
+    throw pathError('STORE_UNAVAILABLE', path, 'is on a network file system, where SQLite cannot be shared safely')
   }
 }

@@ -5,13 +5,12 @@
 import { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../../core/errors.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../../worker-file.ts'
-import type { RenewerMessage } from '../../lease/lease-thread-messages.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import { fromWire } from './errors.ts'
 import type { Call } from './group-commit.ts'
 import type { FromThread, ThreadData, ToThread } from './thread-messages.ts'
 
-interface Pending {
+interface PendingCall {
   resolve(reply: Reply<MessageType>): void
   reject(error: Error): void
 }
@@ -30,7 +29,7 @@ export class StoreThread {
   readonly opened: Promise<void>
   private readonly worker: Worker
   private readonly path: string
-  private readonly pending = new Map<number, Pending>()
+  private readonly pending = new Map<number, PendingCall>()
   private readonly opening: { resolve(): void; reject(error: Error): void }
   private readonly exited: Promise<void>
   private lastId = 0
@@ -55,10 +54,10 @@ export class StoreThread {
       workerData: data,
     })
     this.worker.on('message', (message: FromThread) => this.receive(message))
-    this.worker.on('error', (error) => this.fail(this.died(error)))
+    this.worker.on('error', (error) => this.fail(this.exitError(error)))
     this.exited = new Promise((resolve) => {
       this.worker.once('exit', () => {
-        this.end()
+        this.fail(this.exitError())
         resolve()
       })
     })
@@ -88,11 +87,6 @@ export class StoreThread {
     this.post({ kind: 'watch', isWatching })
   }
 
-  /** Updates the leases that the thread renews while the main thread is blocked. */
-  tell(message: RenewerMessage): void {
-    this.post(message)
-  }
-
   /** Stops the thread after it has finished all calls sent so far. */
   close(): Promise<void> {
     this.isClosing = true
@@ -101,7 +95,7 @@ export class StoreThread {
     return this.exited
   }
 
-  private post(message: ToThread): void {
+  post(message: ToThread): void {
     this.worker.postMessage(message)
   }
 
@@ -115,10 +109,10 @@ export class StoreThread {
         this.fail(fromWire(message.error))
         break
       case 'reply':
-        this.take(message.id)?.resolve(message.reply)
+        this.takePending(message.id)?.resolve(message.reply)
         break
       case 'error':
-        this.take(message.id)?.reject(fromWire(message.error))
+        this.takePending(message.id)?.reject(fromWire(message.error))
         break
       case 'changed':
         this.events.changed()
@@ -131,14 +125,14 @@ export class StoreThread {
     }
   }
 
-  private take(id: number): Pending | undefined {
+  private takePending(id: number): PendingCall | undefined {
     const pending = this.pending.get(id)
     this.pending.delete(id)
     if (this.pending.size === 0 && !this.isClosing) this.worker.unref()
     return pending
   }
 
-  private died(cause?: unknown): HoldfastError {
+  private exitError(cause?: unknown): HoldfastError {
     return new HoldfastError('STORE_UNAVAILABLE', `the thread of the SQLite store ${this.path} exited`, {
       details: { path: this.path, outcome: 'unknown' },
       cause,
@@ -151,9 +145,5 @@ export class StoreThread {
     for (const { reject } of this.pending.values()) reject(this.endError)
     this.pending.clear()
     this.events.ended()
-  }
-
-  private end(): void {
-    this.fail(this.died())
   }
 }

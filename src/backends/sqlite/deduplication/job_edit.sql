@@ -1,6 +1,7 @@
 -- Changes a job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and so does
--- `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic. The state has its own statement, because
--- setting it to `waiting` again would fire a feed trigger.
+-- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
+-- key (`own_key`), unless it belongs to a topic (`line`). The state has its own statement, because setting it to
+-- `waiting` again would fire a feed trigger.
 UPDATE holdfast_job SET state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'), updated_at = :now
 WHERE seq = :seq AND state <> 'waiting' AND coalesce(:run_at, :delay_ms) IS NOT NULL;
 

@@ -3,28 +3,29 @@
  * these events, so other namespaces pay nothing. They fire on every connection, including a caller's transaction.
  */
 
-const PART = `(
+const FEED_PARTITION = `(
   SELECT part.part FROM holdfast_stream AS stream JOIN holdfast_part AS part USING (stream_id)
   WHERE stream.ns = NEW.ns AND stream.stream = '$jobs' AND stream.is_fed = 1 AND part.partition = NEW.seq % stream.partitions
 )`
-const VALUE = `json_object(
+const EVENT_JSON = `json_object(
   'id', NEW.id, 'lane', NEW.lane, 'type', NEW.type, 'state', NEW.state, 'attempt', NEW.attempts, 'at', NEW.updated_at
 )`
-const APPEND = `UPDATE holdfast_part SET last = last + 1 WHERE part = ${PART};
+/** An event's key is the partition's id (`part`) shifted left by 40 bits, plus its offset. */
+const APPEND_EVENT = `UPDATE holdfast_part SET last = last + 1 WHERE part = ${FEED_PARTITION};
 INSERT INTO holdfast_event (seq, at, type, key, payload)
-SELECT (part << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${VALUE} FROM holdfast_part WHERE part = ${PART};`
+SELECT (part << 40) | last, NEW.updated_at, NEW.state, NEW.id, ${EVENT_JSON} FROM holdfast_part WHERE part = ${FEED_PARTITION};`
 /**
  * A job with parents is inserted like any other and set to `waiting` in the same transaction. Its first state was never
  * visible, so this statement overwrites that event.
  */
-const CORRECT = `UPDATE holdfast_event SET type = NEW.state, payload = ${VALUE} WHERE seq = (
-  SELECT seq FROM holdfast_event WHERE seq > ${PART} << 40 AND seq < (${PART} + 1) << 40 AND key = NEW.id ORDER BY seq DESC LIMIT 1
+const OVERWRITE_EVENT = `UPDATE holdfast_event SET type = NEW.state, payload = ${EVENT_JSON} WHERE seq = (
+  SELECT seq FROM holdfast_event WHERE seq > ${FEED_PARTITION} << 40 AND seq < (${FEED_PARTITION} + 1) << 40 AND key = NEW.id ORDER BY seq DESC LIMIT 1
 );`
 
 const TRIGGERS = [
-  { name: 'new', after: 'INSERT', when: '1', body: APPEND },
-  { name: 'move', after: 'UPDATE OF state', when: "NEW.state NOT IN (OLD.state, 'waiting')", body: APPEND },
-  { name: 'hold', after: 'UPDATE OF state', when: "NEW.state = 'waiting'", body: CORRECT },
+  { name: 'new', after: 'INSERT', when: '1', body: APPEND_EVENT },
+  { name: 'move', after: 'UPDATE OF state', when: "NEW.state NOT IN (OLD.state, 'waiting')", body: APPEND_EVENT },
+  { name: 'hold', after: 'UPDATE OF state', when: "NEW.state = 'waiting'", body: OVERWRITE_EVENT },
 ] as const
 
 /** Returns the statements that create or drop the triggers of a namespace. */

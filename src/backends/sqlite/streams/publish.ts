@@ -6,11 +6,12 @@ import type { StreamRow } from '../../sql/streams/partition.ts'
 import { type FirstOffsets, offsetsFrom, parseFirstOffsets } from '../../sql/streams/publish-receipts.ts'
 
 export function* publish({ stream, nonce, resend, events }: Request<'stream.publish'>): Plan<Reply<'stream.publish'>> {
-  const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
-  if (found === undefined || events.some(({ partition }) => partition >= found.partitions)) return { offsets: null }
-  const { stream_id } = found
-  const [sent] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
-  if (sent !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(sent.firsts, stream), events) }
+  const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream }])
+  if (streamRow === undefined || events.some(({ partition }) => partition >= streamRow.partitions))
+    return { offsets: null }
+  const { stream_id } = streamRow
+  const [receipt] = resend ? yield* read<{ firsts: string }>('sent_find', [{ stream_id, nonce }]) : []
+  if (receipt !== undefined) return { offsets: offsetsFrom(parseFirstOffsets(receipt.firsts, stream), events) }
   const firstOffsets = yield* append(stream_id, events)
   yield* change('sent_add', [
     { stream_id, nonce, firsts: JSON.stringify([...firstOffsets]), keep_ms: PUBLISH_DEDUP_MS },
@@ -21,22 +22,15 @@ export function* publish({ stream, nonce, resend, events }: Request<'stream.publ
 /** Appends events. Their partitions must exist. */
 export function* append(stream_id: number, events: readonly NewEvent[]): Plan<FirstOffsets> {
   const firstOffsets = new Map<number, number>()
-  for (const [partition, some] of groupBy(events, (event) => event.partition)) {
-    const parameters = { stream_id, partition, events: some.length }
-    const [taken] = yield* read<{ part: number; before: number }>('event_take', [parameters])
-    const { part, before } = taken ?? { part: 0, before: 0 }
-    firstOffsets.set(partition, before + 1)
-    yield* change(
-      'event_add',
-      some.map(({ type, key, payload, trace = null }, index) => ({
-        part,
-        place: before + 1 + index,
-        type,
-        key,
-        payload,
-        trace,
-      })),
-    )
+  for (const [partition, batch] of groupBy(events, (event) => event.partition)) {
+    const parameters = { stream_id, partition, events: batch.length }
+    const [reserved] = yield* read<{ part: number; before: number }>('event_take', [parameters])
+    const { part, before: lastOffset } = reserved ?? { part: 0, before: 0 }
+    firstOffsets.set(partition, lastOffset + 1)
+    const rows = batch.map(({ type, key, payload, trace = null }, index) => {
+      return { part, place: lastOffset + 1 + index, type, key, payload, trace }
+    })
+    yield* change('event_add', rows)
   }
   return firstOffsets
 }

@@ -7,11 +7,11 @@ INSERT INTO holdfast_job (
   attempts, crashes, lease_epoch, cancel_requested, recorded, deduplication, linked, parked, key_hash, place, line
 )
 SELECT
-  eligible.seq, :ns, :id, :queue, :key, CASE WHEN eligible.run_at > :now THEN 'scheduled' ELSE 'queued' END, :type, :priority,
-  :now, :now, eligible.run_at, :deadline_at, :timeout_ms,
+  new_job.seq, :ns, :id, :queue, :key, CASE WHEN new_job.run_at > :now THEN 'scheduled' ELSE 'queued' END, :type, :priority,
+  :now, :now, new_job.run_at, :deadline_at, :timeout_ms,
   :max_attempts, :max_attempts_fixed, :max_crashes, :retry, :metadata, :trace_id, :replay_of, :keep_result_ms, :concurrency_key, :payload,
   0, 0, 0, 0, 0, :deduplication, iif(:deduplication IS NULL, NULL, 1), 1, :key_hash,
-  CASE WHEN :source IS NULL THEN eligible.seq ELSE coalesce(source.place, source.seq, 0) END,
+  CASE WHEN :source IS NULL THEN new_job.seq ELSE coalesce(source.place, source.seq, 0) END,
   CASE
     WHEN source.line < topic.first_line AND EXISTS (
       SELECT 1 FROM holdfast_job AS other WHERE other.ns = :ns AND other.lane = :queue AND other.line = source.line
@@ -23,7 +23,7 @@ FROM (
     coalesce((SELECT max(seq) FROM holdfast_job), 0),
     coalesce((SELECT max(seq) FROM holdfast_archive), 0)
   ) + 1 AS seq
-) AS eligible
+) AS new_job
 JOIN holdfast_topic AS topic ON topic.ns = :ns AND topic.lane = :queue
 LEFT JOIN holdfast_archive AS source ON source.ns = :ns AND source.id = :source
 WHERE (:admitted <> 0 OR topic.rate_limit = 0)

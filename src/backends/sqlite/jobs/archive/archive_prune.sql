@@ -21,8 +21,8 @@ DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
     SELECT seq, recorded FROM holdfast_archive INDEXED BY holdfast_archive_keep
     WHERE ns = :ns AND keep_until <= :now ORDER BY keep_until LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
-  ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
-  WHERE old.recorded = 1
+  ) AS archived CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
+  WHERE archived.recorded = 1
 );
 
 DELETE FROM holdfast_job_signal WHERE job_seq IN (

@@ -22,7 +22,7 @@ DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM (
 --@include surplus_jobs
     ORDER BY seq LIMIT iif((SELECT max(seq) FROM holdfast_job_step) IS NULL, 0, :limit)
-  ) AS old CROSS JOIN holdfast_job_step AS step ON step.seq > old.seq << 14 AND step.seq < (old.seq + 1) << 14
+  ) AS archived CROSS JOIN holdfast_job_step AS step ON step.seq > archived.seq << 14 AND step.seq < (archived.seq + 1) << 14
 );
 
 DELETE FROM holdfast_job_signal WHERE job_seq IN (

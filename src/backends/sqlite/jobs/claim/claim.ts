@@ -25,6 +25,9 @@ import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
 const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
 
+/** The positions of the columns in a row of `ready_list` or `ready_one`. */
+const COLUMN = { seq: 0, id: 1, type: 2, payload: 4, attempts: 5, leaseEpoch: 16, token: 17 } as const
+
 /** `now` returns the store's time for the current message. */
 export function ackAndClaimAt(
   now: () => number,
@@ -46,14 +49,15 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
   let more = false
   const limited: string[] = []
   const throttled: Throttle[] = []
-  const isMany = claim.queues.length > FEW_QUEUES
+  const leaseCandidates = (picked: readonly Candidate[], queueClaim: QueueClaim) => leasePicked(picked, queueClaim, now)
+  const hasManyQueues = claim.queues.length > FEW_QUEUES
   let occupied: ReadonlySet<string> | null = null
   for (const [index, queue] of claim.queues.entries()) {
-    if (load.isFull || (isMany && jobs.length >= limit)) {
+    if (load.isFull || (hasManyQueues && jobs.length >= limit)) {
       more = true
       break
     }
-    if (isMany && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
+    if (hasManyQueues && index === FIRST_QUEUES) occupied = yield* occupiedQueues(claim)
     if (occupied?.has(queue) === false) continue
     const [policy] = yield* read<Pick<QueueRow, 'paused' | 'pause_until' | 'limited'>>('queue_find', [{ queue }])
     if (policy?.paused === 1) {
@@ -71,16 +75,17 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
     deadlined.push(...(yield* deadLetterExpired(expiry)))
     if (partitionsOf(claim, queue) !== null) {
       const queueClaim = { claim, queue, requested: limit - jobs.length, ordinal: jobs.length, load }
-      const claimed = yield* claimHeads(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      const claimed = yield* claimHeads(queueClaim, leaseCandidates)
       jobs.push(...claimed.jobs)
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
       more ||= claimed.more
     }
     const isLimited = policy?.limited === 1
+    // The plain claim gives up if it meets a job type that the worker cannot handle. `claimMixed` then takes over.
     if (isLimited || !(yield* claimReady({ claim, queue, now, limit, load }, jobs))) {
       const queueClaim = { claim, queue, requested: limit - jobs.length, ordinal: jobs.length, load }
       const claimQueue = isLimited ? claimLimited : claimMixed
-      const claimed = yield* claimQueue(queueClaim, (picked, of) => leasePicked(picked, of, now))
+      const claimed = yield* claimQueue(queueClaim, leaseCandidates)
       jobs.push(...claimed.jobs)
       if (claimed.isLimited) limited.push(queue)
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
@@ -113,7 +118,7 @@ function* nextDueAt(queue: string): Plan<number | null> {
   return (yield* read<{ run_at: number }>('due_next', [{ queue }]))[0]?.run_at ?? null
 }
 
-interface QueueReady {
+interface ReadyClaim {
   readonly claim: Claim
   readonly queue: string
   readonly now: number
@@ -125,14 +130,14 @@ interface QueueReady {
  * Adds ready jobs to `jobs`, up to `limit`. Returns false if it finds job types that the worker cannot handle. A
  * corrupt row is dead-lettered instead of leased, so that it does not block its queue forever.
  */
-function* claimReady({ claim, queue, now, limit, load }: QueueReady, jobs: ClaimedJob[]): Plan<boolean> {
+function* claimReady({ claim, queue, now, limit, load }: ReadyClaim, jobs: ClaimedJob[]): Plan<boolean> {
   const { types } = claim
   while (jobs.length < limit && !load.isFull) {
     const requested = load.next(limit - jobs.length)
     const rows = yield* read<ClaimRow>('ready_list', [{ queue, limit: requested }])
-    if (types !== undefined && !rows.every((row) => types.includes(row[2]))) return false
+    if (types !== undefined && !rows.every((row) => types.includes(row[COLUMN.type]))) return false
     yield* lease(rows, { claim, now }, jobs)
-    for (const row of rows) load.add(sizeOf(row[4]))
+    for (const row of rows) load.add(sizeOf(row[COLUMN.payload]))
     if (rows.length < requested) return true
   }
   return true
@@ -158,14 +163,15 @@ function* lease(
   const { workerId, nonce, leaseMs } = claim
   const leases: Row[] = []
   for (const row of rows) {
-    const attempts = row[5] + 1
-    const epoch = nextEpoch(row[16], now)
+    const attempts = row[COLUMN.attempts] + 1
+    const epoch = nextEpoch(row[COLUMN.leaseEpoch], now)
     const token = leaseToken(epoch, workerId, nonce, ordinal + jobs.length)
     const job = decode(row, { token, attempt: attempts, now })
-    if (typeof job === 'string') yield* deadLetterCorrupt({ id: row[1], from: 'queued', token: row[17], problem: job })
+    if (typeof job === 'string')
+      yield* deadLetterCorrupt({ id: row[COLUMN.id], from: 'queued', token: row[COLUMN.token], problem: job })
     else {
       jobs.push(job)
-      leases.push({ attempts, lease_epoch: epoch, token, worker_id: workerId, lease_ms: leaseMs, seq: row[0] })
+      leases.push({ attempts, lease_epoch: epoch, token, worker_id: workerId, lease_ms: leaseMs, seq: row[COLUMN.seq] })
     }
   }
   yield* write('lease_grant', leases)

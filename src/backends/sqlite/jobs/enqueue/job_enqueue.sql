@@ -13,11 +13,11 @@ SELECT
     coalesce((SELECT max(seq) FROM holdfast_job), 0),
     coalesce((SELECT max(seq) FROM holdfast_archive), 0)
   ) + 1,
-  ?, ?, ?, ?, CASE WHEN eligible.run_at > eligible.now THEN 'scheduled' ELSE 'queued' END, ?, ?,
-  eligible.now, eligible.now, eligible.run_at, ?, ?,
+  ?, ?, ?, ?, CASE WHEN new_job.run_at > new_job.now THEN 'scheduled' ELSE 'queued' END, ?, ?,
+  new_job.now, new_job.now, new_job.run_at, ?, ?,
   ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,
-  0, 0, 0, 0, 0, eligible.deduplication, iif(eligible.deduplication IS NULL, NULL, 1)
-FROM (SELECT now, coalesce(?, now + ?) AS run_at, deduplication FROM (SELECT ? AS now, ? AS deduplication)) AS eligible
+  0, 0, 0, 0, 0, new_job.deduplication, iif(new_job.deduplication IS NULL, NULL, 1)
+FROM (SELECT now, coalesce(?, now + ?) AS run_at, deduplication FROM (SELECT ? AS now, ? AS deduplication)) AS new_job
 WHERE NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND id = ?)
   AND NOT EXISTS (SELECT 1 FROM holdfast_archive WHERE ns = ? AND lane = ? AND idempotency_key = ?)
   AND NOT EXISTS (SELECT 1 FROM holdfast_gate WHERE ns = ? AND lane = ? AND (topic = 1 OR ? = 0 AND rate_limit > 0))

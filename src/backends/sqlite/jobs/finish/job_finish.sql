@@ -7,8 +7,8 @@
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')));
+--@include where_job_may_finish
+;
 
 --! when: kept
 INSERT INTO holdfast_archive (
@@ -37,35 +37,30 @@ WHERE ns = :ns AND id = :id AND state = :from
 --! when: dropped
 DELETE FROM holdfast_attempt WHERE job_seq = (
   SELECT seq FROM holdfast_job
-  WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
-    AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+--@include where_job_may_finish
     AND recorded = 1
 );
 
 --! when: dropped
 DELETE FROM holdfast_job_log WHERE job_seq = (
   SELECT seq FROM holdfast_job
-  WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
-    AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+--@include where_job_may_finish
     AND recorded = 1
 );
 
 --! when: dropped
 DELETE FROM holdfast_job_step WHERE seq IN (
   SELECT step.seq FROM holdfast_job AS job CROSS JOIN holdfast_job_step AS step ON step.seq > job.seq << 14 AND step.seq < (job.seq + 1) << 14
-  WHERE job.ns = :ns AND job.id = :id AND job.state = :from AND job.token IS :token AND (:if_expired = 0 OR job.lease_expires_at <= :now)
-    AND (:linked = 1 OR (job.linked IS NULL AND (job.replay_of IS NULL OR :to <> 'completed')))
+--@include where_job_may_finish
     AND job.recorded = 1
 );
 
 --! when: dropped
 DELETE FROM holdfast_job_signal WHERE job_seq = (
   SELECT seq FROM holdfast_job
-  WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
-    AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+--@include where_job_may_finish
     AND signals IS NOT NULL
 );
 
 DELETE FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = :from AND token IS :token AND (:if_expired = 0 OR lease_expires_at <= :now)
-  AND (:linked = 1 OR (linked IS NULL AND (replay_of IS NULL OR :to <> 'completed')))
+--@include where_job_may_finish

@@ -6,8 +6,8 @@
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, 'released', worker_id, started_at, :now, :duration_ms, NULL
 FROM holdfast_job
-WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token AND cancel_requested = 0
-  AND (:if_expired = 0 OR lease_expires_at <= :now);
+--@include where_lease_held
+;
 
 UPDATE holdfast_job SET
   state = iif(:delay_ms IS NULL, 'queued', 'scheduled'), run_at = coalesce(:now + :delay_ms, run_at),

@@ -1,5 +1,5 @@
--- Suspends a job. If a signal has arrived since the attempt read its signals, nothing would wake the job later, so it
--- is queued immediately.
+-- Suspends a job for `delay_ms`, or until a signal named in `awaits` arrives. If the job has received more signals than
+-- the attempt has read (`seen`), nothing would wake it later, so it is queued immediately.
 UPDATE holdfast_job SET
   state = iif(:is_awaiting AND coalesce(signals, 0) > :seen, 'queued', 'scheduled'),
   run_at = :now + iif(:is_awaiting AND coalesce(signals, 0) > :seen, 0, :delay_ms),

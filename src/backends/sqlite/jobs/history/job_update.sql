@@ -1,5 +1,5 @@
 -- Stores a running job's progress, and deletes its oldest log lines to make room for new ones. Resent lines are not
--- counted twice. `recorded` marks a job that has rows in other tables.
+-- counted twice. `room` is the number of old lines that may stay. `recorded` marks a job that has rows in other tables.
 --! when: has_lines
 DELETE FROM holdfast_job_log
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token)
