@@ -147,7 +147,7 @@ describe('waking local workers', () => {
 
   it('wakes all workers for a topic, since only one of them can take the job', () => {
     for (const name of ['a', 'b']) worker(name, 'x', 'y').want(true)
-    wake.shares(['x'])
+    wake.registerTopics(['x'])
     wake.ready('x')
     expect([woken, notified]).toEqual([['a:x', 'b:x'], ['x']])
     wake.ready('y')
@@ -193,8 +193,8 @@ describe('waking local workers', () => {
   })
 
   it('rate-limits notifications about jobs that a claim left behind', () => {
-    for (now = 0; now < 200; now += 10) wake.left('x')
-    wake.left('y')
+    for (now = 0; now < 200; now += 10) wake.jobsLeft('x')
+    wake.jobsLeft('y')
     expect(notified).toEqual(['x', 'x', 'x', 'x', 'y'])
   })
 

@@ -59,7 +59,7 @@ export interface PostgresBackendOptions extends BackendOptions {
   readonly location: PostgresLocation
 }
 
-interface Parts {
+interface BackendParts {
   readonly db: PostgresDatabase
   readonly runner: Runner
   readonly schema: string
@@ -81,14 +81,14 @@ export class PostgresBackend implements Backend {
   readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly overlapsAcks = false
   private readonly plans: Planned
-  private readonly limited = new LimitedQueues()
+  private readonly limitedQueues = new LimitedQueues()
   private isClosed = false
   /** Set once the schema is too new for this release. Every later call throws it. */
-  private refusal: HoldfastError | null = null
+  private schemaError: HoldfastError | null = null
 
-  private constructor(private readonly parts: Parts) {
+  private constructor(private readonly parts: BackendParts) {
     const { clock } = parts.options
-    this.plans = plansOf({ ackAndClaim: ackAndClaim, fence, publish: publishing(clock), clock })
+    this.plans = plansOf({ ackAndClaim, fence, publish: publishing(clock), clock })
     this.transactional = parts.transactional
     this.capabilities = Object.freeze({
       ...POSTGRES_CAPABILITIES,
@@ -102,7 +102,7 @@ export class PostgresBackend implements Backend {
    * password.
    */
   static open(options: PostgresBackendOptions): Promise<PostgresBackend> {
-    return openedInTime(options, (rest) => PostgresBackend.openOnce(rest))
+    return openedInTime(options, (tryOptions) => PostgresBackend.openOnce(tryOptions))
   }
 
   private static async openOnce(backendOptions: PostgresBackendOptions): Promise<PostgresBackend> {
@@ -113,7 +113,7 @@ export class PostgresBackend implements Backend {
       const options = { ...backendOptions, location }
       const { version } = await migrate(db, options)
       const statements = new Statements(location.schema)
-      const ns = await namespaceOf(new Runner(db, statements, NO_NAMESPACE), namespace)
+      const ns = await findOrCreateNamespace(new Runner(db, statements, NO_NAMESPACE), namespace)
       const runner = new Runner(db, statements, ns)
       // The UUID of the namespace, which lets `enqueueTx` detect a transaction on another database.
       const mark = await markOf(db, location.schema, ns)
@@ -137,8 +137,8 @@ export class PostgresBackend implements Backend {
       const { schema } = location
       const sweep = new Sweep(db, schema, options.clock)
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const rest = { wake, finishNotifications, transactional, deduplication, maintenance, sweep, options, leases }
-      return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...rest })
+      const services = { wake, finishNotifications, transactional, deduplication, maintenance, sweep, options, leases }
+      return new PostgresBackend({ db, runner, schema, schemaVersion: version, ...services })
     } catch (error) {
       await db.close()
       throw error
@@ -147,33 +147,33 @@ export class PostgresBackend implements Backend {
 
   async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (this.isClosed) throw new HoldfastError('CLOSED', 'the store was closed', { details: { outcome: 'refused' } })
-    if (this.refusal !== null) throw this.refusal
+    if (this.schemaError !== null) throw this.schemaError
     if (type === 'store.health') return (await this.health(request as Request<'store.health'>)) as Reply<T>
     if (type === 'store.maintain') return (await this.maintain(request as Request<'store.maintain'>)) as Reply<T>
-    if (type !== 'job.ackAndClaim') return this.answer(type, request)
+    if (type !== 'job.ackAndClaim') return this.runAndNotify(type, request)
     const { sweep, options } = this.parts
     const { clock } = options
     const startedAt = clock.monotonic()
-    const reply = await this.answer(type, request)
+    const reply = await this.runAndNotify(type, request)
     sweep.recordClaimDuration(clock.monotonic() - startedAt)
     return reply
   }
 
   /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
-  private async answer<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
+  private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deduplication.release()
     const reply = await this.run(type as PlannedType, request)
     const { wake, finishNotifications } = this.parts
     if (type === 'stream.publish')
       finishNotifications.published(streamHint((request as Request<'stream.publish'>).stream))
-    else if (finishNotifications.isAwaited) finishNotifications.ended(queuesWithFinishedJobs(type, request))
+    else if (finishNotifications.isAwaited) finishNotifications.announceFinished(queuesWithFinishedJobs(type, request))
     // Register the topics that this process claims from.
-    if (type === 'job.ackAndClaim') wake.shares(topicsOf(request as Request<'job.ackAndClaim'>))
+    if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
-    for (const queue of this.limited.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
-    for (const queue of queuesLeft(request, reply as Reply<T>)) wake.left(queue)
+    for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
+    for (const queue of queuesWithJobsLeft(request, reply as Reply<T>)) wake.jobsLeft(queue)
     for (const queue of queuesForOthers(reply as Reply<T>)) wake.foundJobsForOthers(queue)
-    if (type === 'job.cancel' && stopsOwners(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>))
+    if (type === 'job.cancel' && cancelsRunningJob(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>))
       wake.cancelled()
     return reply as Reply<T>
   }
@@ -192,7 +192,7 @@ export class PostgresBackend implements Backend {
 
   private async maintain(request: Request<'store.maintain'>): Promise<Reply<'store.maintain'>> {
     await this.checkSchemaVersion()
-    const reply = await this.answer('store.maintain', request)
+    const reply = await this.runAndNotify('store.maintain', request)
     // Table maintenance runs once, after the last batch.
     if (reply.more) return reply
     return { ...reply, pruned: reply.pruned + (await this.parts.maintenance.run()) }
@@ -203,7 +203,7 @@ export class PostgresBackend implements Backend {
     try {
       await checkLedger(this.parts.db, this.parts.options)
     } catch (error) {
-      if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.refusal = error
+      if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.schemaError = error
       throw error
     }
   }
@@ -242,7 +242,7 @@ export class PostgresBackend implements Backend {
 }
 
 /** Whether a cancellation affects a running job, whose worker must be notified. */
-function stopsOwners({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.cancel'>): boolean {
+function cancelsRunningJob({ force }: Request<'job.cancel'>, { outcomes }: Reply<'job.cancel'>): boolean {
   return outcomes.some((outcome) => outcome === 'requested' || (force && outcome === 'cancelled'))
 }
 
@@ -250,12 +250,13 @@ const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>
   claims.flatMap(({ partitions }) => (partitions === undefined ? [] : Object.keys(partitions)))
 
 /** Returns the queues in which a claim left ready jobs that other workers can take. */
-function queuesLeft(request: object, reply: object): readonly string[] {
+function queuesWithJobsLeft(request: object, reply: object): readonly string[] {
   if (!('claims' in request && 'claimResults' in reply)) return []
   const { claims } = request as Request<'job.ackAndClaim'>
   const { claimResults } = reply as Reply<'job.ackAndClaim'>
-  const othersOf = ({ queues, partitions = {} }: Claim) => queues.filter((queue) => partitions[queue] === undefined)
-  return claims.flatMap((claim, index) => (claimResults[index]?.more === true ? othersOf(claim) : []))
+  const ordinaryQueues = ({ queues, partitions = {} }: Claim) =>
+    queues.filter((queue) => partitions[queue] === undefined)
+  return claims.flatMap((claim, index) => (claimResults[index]?.more === true ? ordinaryQueues(claim) : []))
 }
 
 /** Returns the queues in which a claim found jobs that only other workers have handlers for. */
@@ -271,11 +272,11 @@ const HEALTH = {
 
 const NO_NAMESPACE = -1
 
-async function namespaceOf(runner: Runner, name: string): Promise<number> {
+async function findOrCreateNamespace(runner: Runner, name: string): Promise<number> {
   const find = async (): Promise<number | undefined> =>
     (await runner.run(() => read<{ ns: number }>('namespace_find', [{ name }])))[0]?.ns
-  const known = await find()
-  if (known !== undefined) return known
+  const existing = await find()
+  if (existing !== undefined) return existing
   await runner.run(() => change('namespace_add', [{ name }]))
   const created = await find()
   if (created === undefined)

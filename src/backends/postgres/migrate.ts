@@ -38,16 +38,19 @@ export interface Migrated {
   readonly applied: readonly Migration[]
 }
 
-const GIVE_UP_MS = 1000
+/** How much longer than the server's timeout the client waits for a reply. */
+const CLIENT_GRACE_MS = 1000
+const INSUFFICIENT_PRIVILEGE = '42501'
+const UNDEFINED_OBJECT = '42704'
 
 /** Migration statements run rarely, so they are not prepared. */
-const once = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
+const unprepared = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
 
-interface Target {
+interface MigrationTarget {
   readonly schema: string
   readonly migrations: readonly Migration[]
   readonly role: string | undefined
-  readonly named: StoreLabel
+  readonly label: StoreLabel
 }
 
 /**
@@ -57,35 +60,35 @@ interface Target {
  */
 export async function migrate(db: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location, timeoutMs = options.openDeadlineMs } = options
-  const target = targetOf(db, options)
+  const target = migrationTarget(db, options)
   const ledger = await readLedger((statement, values) => db.query(statement, values), target)
-  const missing = missingMigrations(target.migrations, ledger, target.named)
+  const missing = missingMigrations(target.migrations, ledger, target.label)
   const version = lastVersion(target.migrations, ledger)
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
   if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, reason: 'migrate=off' })
   const limits = { statementMs: timeoutMs, lockMs: timeoutMs, idleMs: timeoutMs, repeatMs: timeoutMs }
-  const single = location.kind === 'url' ? { ...location, connections: 1 } : location
+  const singleConnection = location.kind === 'url' ? { ...location, connections: 1 } : location
   // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
-  const more = { warn: () => {}, limits: { ...limits, answerMs: timeoutMs + GIVE_UP_MS } }
-  const worker = await openDatabase(single, { ...options, ...more })
+  const overrides = { warn: () => {}, limits: { ...limits, answerMs: timeoutMs + CLIENT_GRACE_MS } }
+  const migrationDb = await openDatabase(singleConnection, { ...options, ...overrides })
   try {
-    const applied = await worker.transaction((query) => apply(query, target, timeoutMs))
+    const applied = await migrationDb.transaction((query) => apply(query, target, timeoutMs))
     return { version, applied }
   } catch (error) {
-    if (sqlStateOf(error) === '42501')
+    if (sqlStateOf(error) === INSUFFICIENT_PRIVILEGE)
       throw notMigrated(target, { ledger, reason: 'this role may not change it', error })
-    if (sqlStateOf(error) === '42704') throw invalidArgument('role', `there is no role '${target.role}'`)
+    if (sqlStateOf(error) === UNDEFINED_OBJECT) throw invalidArgument('role', `there is no role '${target.role}'`)
     throw error
   } finally {
-    await worker.close()
+    await migrationDb.close()
   }
 }
 
 /** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
 export async function checkLedger(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
-  const target = targetOf(db, options)
+  const target = migrationTarget(db, options)
   const ledger = await readLedger((statement, values) => db.query(statement, values), target)
-  missingMigrations(target.migrations, ledger, target.named)
+  missingMigrations(target.migrations, ledger, target.label)
 }
 
 /**
@@ -96,24 +99,27 @@ export async function planMigration(
   db: PostgresDatabase,
   options: MigrateOptions,
 ): Promise<Migrated & { sql: string }> {
-  const target = targetOf(db, options)
+  const target = migrationTarget(db, options)
   const query: Database['query'] = (statement, values) => db.query(statement, values)
   const ledger = await readLedger(query, target)
-  const applied = missingMigrations(target.migrations, ledger, target.named)
+  const applied = missingMigrations(target.migrations, ledger, target.label)
   const { hasSchema, hasLedger } = await inspectSchema(query, target)
   const steps = [
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
-    ...applied.flatMap((migration) => [textOf(migration, target.schema), recordOf(migration, target.schema)]),
+    ...applied.flatMap((migration) => [
+      migrationSql(migration, target.schema),
+      recordMigrationSql(migration, target.schema),
+    ]),
     ...(target.role === undefined ? [] : [grantsFor(target.schema, target.role)]),
   ]
-  const work =
-    applied.length === 0 && target.role === undefined ? [] : ['BEGIN;', lockText(target), ...steps, 'COMMIT;']
-  const advice = target.role === undefined ? [adviceOn(target.schema)] : []
-  return { version: lastVersion(ledger), applied, sql: `${[...work, ...advice].join('\n\n')}\n` }
+  const transaction =
+    applied.length === 0 && target.role === undefined ? [] : ['BEGIN;', lockSql(target), ...steps, 'COMMIT;']
+  const advice = target.role === undefined ? [grantAdvice(target.schema)] : []
+  return { version: lastVersion(ledger), applied, sql: `${[...transaction, ...advice].join('\n\n')}\n` }
 }
 
-function adviceOn(schema: string): string {
+function grantAdvice(schema: string): string {
   const lines = grantsFor(schema, 'NAME').split('\n')
   return [
     '-- A role that only runs jobs needs these grants (pass --role NAME to include them):',
@@ -121,64 +127,71 @@ function adviceOn(schema: string): string {
   ].join('\n')
 }
 
-function targetOf(db: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
+function migrationTarget(
+  db: PostgresDatabase,
+  { location, role, migrations = readMigrations() }: MigrateOptions,
+): MigrationTarget {
   const { server } = db.facts
   const { schema } = location
-  const named = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
-  return { schema, role, migrations, named }
+  const label = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
+  return { schema, role, migrations, label }
 }
 
 function notMigrated(
-  { named, migrations }: Target,
+  { label, migrations }: MigrationTarget,
   { ledger, reason, error }: { ledger: readonly LedgerRow[]; reason: string; error?: unknown },
 ): HoldfastError {
-  const [have, need] = [lastVersion(ledger), lastVersion(migrations)]
+  const [currentVersion, neededVersion] = [lastVersion(ledger), lastVersion(migrations)]
   const detail = error instanceof Error ? ` (${error.message})` : ''
-  const message = `${named.store} is at version ${have}, this release needs ${need}, and ${reason}: run 'holdfast migrate' as a role that may create tables${detail}`
+  const message = `${label.store} is at version ${currentVersion}, this release needs ${neededVersion}, and ${reason}: run 'holdfast migrate' as a role that may create tables${detail}`
   return new HoldfastError('UNSUPPORTED', message, {
-    details: { outcome: 'refused', code: 'NOT_MIGRATED', ...named.details, version: have, neededVersion: need },
+    details: { outcome: 'refused', code: 'NOT_MIGRATED', ...label.details, version: currentVersion, neededVersion },
     cause: error,
   })
 }
 
-async function apply(query: Database['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
-  const { schema, migrations, role, named } = target
-  const run = (name: string, text: string) => query(once(name, text), [])
+async function apply(
+  query: Database['query'],
+  target: MigrationTarget,
+  timeoutMs: number,
+): Promise<readonly Migration[]> {
+  const { schema, migrations, role, label } = target
+  const run = (name: string, text: string) => query(unprepared(name, text), [])
   // Override any timeouts set by a pooler, the role or the database.
   const timeouts = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
   await run('timeouts', timeouts.map((name) => `SET LOCAL ${name} = ${Math.ceil(timeoutMs)};`).join(' '))
-  await run('lock', lockText(target))
+  await run('lock', lockSql(target))
   const { hasSchema, hasLedger } = await inspectSchema(query, target)
   // `IF NOT EXISTS` would require the CREATE privilege even if the object exists.
   if (!hasSchema) await run('schema', createSchema(schema))
   if (!hasLedger) await run('ledger', createLedger(schema))
   // Another process may have migrated while this one waited for the lock.
-  const missing = missingMigrations(migrations, await readLedger(query, target), named)
+  const missing = missingMigrations(migrations, await readLedger(query, target), label)
   for (const migration of missing) {
-    await run(migration.name, textOf(migration, schema))
-    await run('record', recordOf(migration, schema))
+    await run(migration.name, migrationSql(migration, schema))
+    await run('record', recordMigrationSql(migration, schema))
   }
   if (role !== undefined) await run('grants', grantsFor(schema, role))
   return missing
 }
 
 /** Builds the SQL that takes the schema's advisory lock. */
-function lockText({ schema }: Target): string {
+function lockSql({ schema }: MigrationTarget): string {
   const key = createHash('sha1').update(`holdfast migration ${schema}`).digest().readBigInt64BE()
   return `SELECT pg_advisory_xact_lock(${key});`
 }
 
-interface Found {
+interface SchemaState {
   readonly hasSchema: boolean
   readonly hasLedger: boolean
 }
 
 /** Checks whether the schema and ledger exist, using only public catalogs. */
-async function inspectSchema(query: Database['query'], { schema }: Target): Promise<Found> {
+async function inspectSchema(query: Database['query'], { schema }: MigrationTarget): Promise<SchemaState> {
   const text = `SELECT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1) AS "hasSchema",
   EXISTS (SELECT FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
     WHERE n.nspname = $1 AND c.relname = 'migration') AS "hasLedger"`
-  return (await query(once('look', text), [schema])).rows[0] as Found
+  return (await query(unprepared('inspect', text), [schema])).rows[0] as SchemaState
 }
 
 /** Returns the location, switched to `earlierSchema` if the tables already exist there. */
@@ -187,14 +200,14 @@ export async function resolveSchema<T extends PostgresLocation>(db: PostgresData
   if (earlierSchema === undefined) return location
   const text = `SELECT count(*) = 3 AS "areThere" FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
   WHERE n.nspname = $1 AND c.relname IN ('migration', 'job', 'archive_rest')`
-  const [row] = (await db.query(once('earlier', text), [earlierSchema])).rows as { areThere: boolean }[]
+  const [row] = (await db.query(unprepared('earlier', text), [earlierSchema])).rows as { areThere: boolean }[]
   return row?.areThere === true ? { ...location, schema: earlierSchema } : location
 }
 
-async function readLedger(query: Database['query'], target: Target): Promise<readonly LedgerRow[]> {
+async function readLedger(query: Database['query'], target: MigrationTarget): Promise<readonly LedgerRow[]> {
   const { hasLedger } = await inspectSchema(query, target)
   if (!hasLedger) return []
-  return (await query(once('ledger', ledgerOf(target.schema)), [])).rows as readonly LedgerRow[]
+  return (await query(unprepared('ledger', selectLedgerSql(target.schema)), [])).rows as readonly LedgerRow[]
 }
 
 // Builds the SQL that surrounds migrations: creating the schema and ledger, recording a migration, and granting
@@ -214,13 +227,13 @@ function createLedger(schema: string): string {
 );`
 }
 
-const ledgerOf = (schema: string): string =>
+const selectLedgerSql = (schema: string): string =>
   `SELECT version, name, checksum, breaking AS "isBreaking" FROM ${quoted(schema)}.migration ORDER BY version`
 
 /** Returns the migration's SQL for the store's schema. */
-const textOf = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
+const migrationSql = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
 
-function recordOf({ version, name, checksum, isBreaking }: Migration, schema: string): string {
+function recordMigrationSql({ version, name, checksum, isBreaking }: Migration, schema: string): string {
   const values = [version, literal(name), literal(checksum), isBreaking].join(', ')
   return `INSERT INTO ${quoted(schema)}.migration (version, name, checksum, breaking) VALUES (${values});`
 }

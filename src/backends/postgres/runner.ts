@@ -1,4 +1,7 @@
-/** Executes plans. Each step is one statement in autocommit mode, unless the plan runs as a transaction. */
+/**
+ * Executes plans (generators that yield statements, see `sql/plan.ts`) on PostgreSQL. Each step is one statement in
+ * autocommit mode, unless the plan runs as a transaction.
+ */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
 import type { Database, QueryReply } from './connection/database.ts'
@@ -7,7 +10,11 @@ import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
 /** A count takes no row locks, so it gets the same timeout as a statement outside a transaction. */
-const FOR_COUNTS = { name: 'count', text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT', isOnce: true }
+const COUNT_SETTINGS = {
+  name: 'count',
+  text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT',
+  isOnce: true,
+}
 
 export class Runner {
   constructor(
@@ -30,7 +37,7 @@ export class Runner {
     const { isPooled, planCacheMode } = this.db.facts
     if (!isPooled && hasExpectedPlanMode(planCacheMode)) return this.run(plan)
     return this.db.transaction(async (query) => {
-      await query(FOR_COUNTS, [])
+      await query(COUNT_SETTINGS, [])
       return this.execute(plan(), query)
     })
   }
@@ -55,7 +62,7 @@ export class Runner {
    */
   private async executeAutocommit<T>(plan: Plan<T>): Promise<T> {
     let hasWritten = false
-    const alone: Database['query'] = async (statement, ...rest) => {
+    const autocommitQuery: Database['query'] = async (statement, ...rest) => {
       const result = await this.db.query(statement, ...rest)
       hasWritten ||= statement.isWriting === true
       return result
@@ -68,7 +75,7 @@ export class Runner {
       return value
     }
     try {
-      return await this.execute(plan, alone, atomic)
+      return await this.execute(plan, autocommitQuery, atomic)
     } catch (error) {
       // @guard postgres-reports-partial-write
       throw hasWritten && isHoldfastError(error) ? withUnknownOutcome(error) : error
@@ -90,18 +97,17 @@ function withUnknownOutcome({ code, message, details, cause }: HoldfastError): H
   return new HoldfastError(code, message, { details: { ...details, outcome: 'unknown' }, cause })
 }
 
-/** Maps the positions in the result, which refer to `sent`, back to the order of the step's rows. */
-function writtenOf({ name, rows }: Step, sent: readonly Row[], { rows: places }: QueryReply): Written {
+/** Maps the positions in the result, which refer to `sentRows`, back to the order of the step's rows. */
+function writtenOf({ name, rows }: Step, sentRows: readonly Row[], { rows: resultRows }: QueryReply): Written {
   const written = rows.map(() => false)
   let now = 0
-  for (const place of places as readonly (readonly [number, number])[]) {
-    const [i, at] = place
-    if (!(i >= 1 && i <= written.length))
-      throw new HoldfastError('INTERNAL', `${name} wrote row ${i} of ${rows.length}`)
-    written[i - 1] = true
-    now = at
+  for (const [position, writtenAt] of resultRows as readonly (readonly [number, number])[]) {
+    if (!(position >= 1 && position <= written.length))
+      throw new HoldfastError('INTERNAL', `${name} wrote row ${position} of ${rows.length}`)
+    written[position - 1] = true
+    now = writtenAt
   }
-  if (sent === rows) return { written, now }
-  const writtenRows = new Set(sent.filter((_, index) => written[index]))
+  if (sentRows === rows) return { written, now }
+  const writtenRows = new Set(sentRows.filter((_, index) => written[index]))
   return { written: rows.map((row) => writtenRows.has(row)), now }
 }

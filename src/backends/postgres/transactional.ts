@@ -59,14 +59,14 @@ export class PostgresTransactional implements TransactionalEnqueue {
   *publish(events: readonly TransactionalEvent[]): TransactionSteps<readonly TransactionalPublished[] | null> {
     const { statements, mark } = this.options
     const statement = statements.get('event_write')
-    const placed: TransactionalPublished[] = []
-    for (const chunk of chunksOf(events, ({ payload }) => payload.length, EVENTS_AT_ONCE)) {
+    const published: TransactionalPublished[] = []
+    for (const chunk of chunksOf(events, ({ payload }) => payload.length, EVENT_CHUNK_LIMITS)) {
       const [, ...values] = valuesFor(statement, 0, { rows: chunk.map((event) => ({ ...event })) })
       const rows = yield { text: this.textOf(statement, false), values: [mark, ...values.map(toText)] }
       if (rows.length === 0) return null
-      for (const row of rows) placed.push(parsePublished(String(firstValue([row]))))
+      for (const row of rows) published.push(parsePublished(String(firstValue([row]))))
     }
-    return placed
+    return published
   }
 
   recordWrite({ id, token }: LeaseRef): RecordWrite {
@@ -96,8 +96,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   /** Returns the same callback for all jobs of a queue, so that a transaction with many jobs notifies once. */
   private notifierFor(name: string, notify: (name: string) => void): () => void {
-    const known = this.notifiers.get(name)
-    if (known !== undefined) return known
+    const existing = this.notifiers.get(name)
+    if (existing !== undefined) return existing
     const notifier = (): void => {
       this.notifiers.delete(name)
       notify(name)
@@ -114,7 +114,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
-    if (isOneWithoutKey(step)) {
+    if (isSingleJobWithoutKey(step)) {
       const result = yield* this.step({ ...step, name: 'job_write' })
       // `job_write` leaves the jobs of a fair queue to `job_enqueue`.
       if ((result as Written).written[0] === true) return result
@@ -131,8 +131,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
   private textOf({ name, text }: Statement, isRead: boolean): string {
     let cached = this.texts.get(name)
     if (cached === undefined) {
-      const inText = castToText(text, inSchema(NAMESPACE, this.options.statements.schema))
-      cached = isRead ? asJson(inText) : inText
+      const textWithCasts = castToText(text, inSchema(NAMESPACE, this.options.statements.schema))
+      cached = isRead ? asJson(textWithCasts) : textWithCasts
       this.texts.set(name, cached)
     }
     return cached
@@ -152,10 +152,10 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 }
 
-const isOneWithoutKey = ({ name, rows }: Step): boolean =>
+const isSingleJobWithoutKey = ({ name, rows }: Step): boolean =>
   name === 'job_enqueue' && rows.length === 1 && rows[0]?.key === null
 
-const EVENTS_AT_ONCE = { count: 1_000, size: 4_194_304 }
+const EVENT_CHUNK_LIMITS = { count: 1_000, size: 4 * 1024 * 1024 }
 const SQL_STATE = /^[0-9A-Z]{5}$/
 const WRONG_DATABASE = 'it is on a different database than the store at SERVER'
 
@@ -203,9 +203,9 @@ function writtenOf({ rows }: Step, results: TransactionRows): StepResult {
   const written = rows.map(() => false)
   let now = 0
   for (const result of results) {
-    const [i, at] = Object.values(result).map(Number)
-    written[(i ?? 0) - 1] = true
-    now = at ?? 0
+    const [position, writtenAt] = Object.values(result).map(Number)
+    written[(position ?? 0) - 1] = true
+    now = writtenAt ?? 0
   }
   return { written, now }
 }

@@ -26,14 +26,14 @@ export interface StoreLabel {
   readonly details: Readonly<Record<string, unknown>>
 }
 
-const FILE = /^migration\/(\d{4})-([a-z0-9-]+)\.sql$/
+const MIGRATION_PATH = /^migration\/(\d{4})-([a-z0-9-]+)\.sql$/
 
 /** Returns the migrations among a backend's SQL files, ordered by version. */
 export function migrationsIn(texts: Texts): readonly Migration[] {
   return Object.keys(texts)
     .sort()
     .flatMap((path) => {
-      const match = FILE.exec(path)
+      const match = MIGRATION_PATH.exec(path)
       return match === null ? [] : [migrationOf(Number(match[1]), match[2] ?? '', textAt(texts, path))]
     })
 }
@@ -56,17 +56,17 @@ export function missingMigrations(
   ledger: readonly LedgerRow[],
   { store, details }: StoreLabel,
 ): readonly Migration[] {
-  const known = new Map(migrations.map((migration) => [migration.version, migration]))
+  const migrationsByVersion = new Map(migrations.map((migration) => [migration.version, migration]))
   for (const { version, name, checksum, isBreaking } of ledger) {
-    const migration = known.get(version)
-    const about = { details: { ...details, version, name, outcome: 'refused' } }
+    const migration = migrationsByVersion.get(version)
+    const errorOptions = { details: { ...details, version, name, outcome: 'refused' } }
     if (migration === undefined && isBreaking) {
       const message = `${store} was migrated to ${version} (${name}) by a later release of Holdfast; upgrade this process to use it`
-      throw new HoldfastError('STORE_SCHEMA_TOO_NEW', message, about)
+      throw new HoldfastError('STORE_SCHEMA_TOO_NEW', message, errorOptions)
     }
     if (migration !== undefined && migration.checksum !== checksum) {
       const message = `${store}: migration ${version} (${name}) has a different checksum than in this release`
-      throw new HoldfastError('STORE_CORRUPT', message, about)
+      throw new HoldfastError('STORE_CORRUPT', message, errorOptions)
     }
   }
   const applied = new Set(ledger.map(({ version }) => version))

@@ -47,7 +47,7 @@ export function* write(name: StatementName, rows: readonly Row[]): Plan<Written>
   if (rows.length === 0) return NOTHING_WRITTEN
   const result = yield { kind: 'write', name, rows }
   if (typeof result === 'object' && 'written' in result) return result
-  throw misread(name)
+  throw wrongResultError(name)
 }
 
 /** Runs a statement and returns the number of table rows that it changed. */
@@ -55,7 +55,7 @@ export function* change(name: StatementName, rows: readonly Row[]): Plan<number>
   if (rows.length === 0) return 0
   const result = yield { kind: 'change', name, rows }
   if (typeof result === 'number') return result
-  throw misread(name)
+  throw wrongResultError(name)
 }
 
 /** Runs a query. `Selected` describes its columns, and a test checks that both dialects select the same ones. */
@@ -67,10 +67,10 @@ export function* read<Selected extends object>(
   if (rows.length === 0) return []
   const result = yield args === undefined ? { kind: 'read', name, rows } : { kind: 'read', name, rows, args }
   if (typeof result === 'object' && 'length' in result) return result as readonly object[] as readonly Selected[]
-  throw misread(name)
+  throw wrongResultError(name)
 }
 
-const misread = (name: StatementName): HoldfastError =>
+const wrongResultError = (name: StatementName): HoldfastError =>
   new HoldfastError('INTERNAL', `statement ${name} returned the wrong kind of result`)
 
 /** Runs a plan in a transaction. If a transaction is already open, the plan joins it. */

@@ -10,20 +10,20 @@ const JSON_ESCAPE = /(?:^|[^\\])(?:\\\\)*\\[^"\\]/
 
 /** https://www.postgresql.org/docs/current/arrays.html#ARRAYS-IO */
 export function arrayLiteral(values: readonly unknown[]): string {
-  if (values.every(isJson)) {
+  if (values.every(isJsonCompatible)) {
     const json = JSON.stringify(values)
     if (!json.includes('\\') || !JSON_ESCAPE.test(json)) return `{${json.slice(1, -1)}}`
   }
-  return `{${values.map(item).join(',')}}`
+  return `{${values.map(encodeElement).join(',')}}`
 }
 
 /** Whether the value's JSON is also a valid array element. Lowercase `null` is, because NULL is case-insensitive. */
-function isJson(value: unknown): boolean {
+function isJsonCompatible(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value)
   return typeof value === 'string' || typeof value === 'boolean' || value === null || value === undefined
 }
 
-function item(value: unknown): string {
+function encodeElement(value: unknown): string {
   if (value === null || value === undefined) return 'NULL'
   if (typeof value === 'number' || typeof value === 'boolean') return String(value)
   return `"${String(value).replace(SPECIAL, '\\$&')}"`

@@ -6,7 +6,7 @@ import type { Pool, PoolClient } from 'pg'
 import { invalidArgument } from '../../../core/errors.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { passwordIn, type ReadLogin } from '../../shared/login.ts'
-import { Borrowing, type ClientSource } from './client-source.ts'
+import { type ClientSource, PoolBorrower } from './client-source.ts'
 import { addressOf, DEFAULT_PORT, DEFAULT_SCHEMA, type PoolLocation, schemaProblem, type Target } from './location.ts'
 import type { PoolOptions } from './pool-options.ts'
 import type { DriverTls } from './tls.ts'
@@ -36,6 +36,7 @@ export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocat
     if (typeof value !== 'boolean') throw invalidArgument(name, 'expected true or false')
   if (listen !== undefined && listen !== false && !isPostgresUrl(listen))
     throw invalidArgument('listen', 'expected a postgres:// URL, or false')
+  const listenTarget = typeof listen === 'string' ? parseTarget(listen) : undefined
   return {
     kind: 'pool',
     pool,
@@ -43,7 +44,7 @@ export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocat
     isPooled: pooler !== undefined,
     isMigrating: migrate,
     isNotifying: notify,
-    listen: listen === undefined ? undefined : listen === false ? null : parseTarget(listen),
+    listen: listen === false ? null : listenTarget,
   }
 }
 
@@ -69,12 +70,12 @@ export interface PoolTarget {
 export function targetOfPool({ options }: Pool): PoolTarget | null {
   const { connectionString, host, port, user, password, database, ssl, stream, Client, application_name } = options
   if (stream !== undefined || Client !== undefined) return null
-  const startup = options.options ? { options: options.options } : {}
+  const startupOptions = options.options ? { options: options.options } : {}
   if (connectionString !== undefined) {
-    const isPlain = ssl === undefined && isPostgresUrl(connectionString)
-    const found = isPlain ? targetOfUrl(connectionString) : null
+    const isParsable = ssl === undefined && isPostgresUrl(connectionString)
+    const parsed = isParsable ? targetOfUrl(connectionString) : null
     // As in the driver, the connection string overrides the pool's own fields.
-    return found && { ...found, target: { ...startup, ...found.target } }
+    return parsed && { ...parsed, target: { ...startupOptions, ...parsed.target } }
   }
   // In these cases the driver would take the setting from the environment.
   if (ssl === undefined && process.env.PGSSLMODE !== undefined) return null
@@ -87,7 +88,7 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
     password: typeof password === 'function' ? undefined : password,
     tls: { mode: 'disable', ...NO_FILES },
     applicationName: application_name ?? 'holdfast',
-    ...startup,
+    ...startupOptions,
   } as const
   return { target, tls }
 }
@@ -122,9 +123,9 @@ class IdleErrors {
   private constructor(private readonly pool: Pool) {}
 
   static of(pool: Pool): IdleErrors {
-    const known = IdleErrors.byPool.get(pool) ?? new IdleErrors(pool)
-    IdleErrors.byPool.set(pool, known)
-    return known
+    const idleErrors = IdleErrors.byPool.get(pool) ?? new IdleErrors(pool)
+    IdleErrors.byPool.set(pool, idleErrors)
+    return idleErrors
   }
 
   add(listener: ErrorListener): void {
@@ -141,7 +142,7 @@ export class CallerPool implements ClientSource {
   readonly server: string
   readonly isRefusingSettings = false
   readonly hasSettings = false
-  private readonly borrowing: Borrowing
+  private readonly borrower: PoolBorrower
   private readonly listeners = new Set<ErrorListener>()
 
   constructor(
@@ -150,7 +151,7 @@ export class CallerPool implements ClientSource {
     deadlines: Deadlines,
   ) {
     this.server = serverOfPool(pool)
-    this.borrowing = new Borrowing(pool, this.server, wiring, deadlines)
+    this.borrower = new PoolBorrower(pool, this.server, wiring, deadlines)
   }
 
   onIdleError(listener: ErrorListener): void {
@@ -159,14 +160,14 @@ export class CallerPool implements ClientSource {
   }
 
   connect(): Promise<PoolClient> {
-    return this.borrowing.take()
+    return this.borrower.take()
   }
 
   /** The application's pool chooses its own server. */
   failOver(): void {}
 
   async close(): Promise<void> {
-    this.borrowing.close()
+    this.borrower.close()
     for (const listener of this.listeners) IdleErrors.of(this.pool).delete(listener)
     this.listeners.clear()
   }

@@ -22,18 +22,18 @@ export interface ClientSource {
 }
 
 /** The pool handles a connection's errors only while it is idle, so a borrowed connection needs this listener. */
-const ignoreLoss = (): void => {}
+const ignoreConnectionError = (): void => {}
 
 /** Returns a connection to its pool. The pool adds its error listener before ours is removed, so there is no gap. */
 export function release(client: PoolClient, isDiscarded = false): void {
   client.release(isDiscarded)
-  client.removeListener('error', ignoreLoss)
+  client.removeListener('error', ignoreConnectionError)
 }
 
 /** Borrows connections from a pool, with a timeout. */
-export class Borrowing {
+export class PoolBorrower {
   private readonly waitMs: number
-  private readonly waiting = new Set<(error: Error) => void>()
+  private readonly pendingRequests = new Set<(error: Error) => void>()
 
   constructor(
     private readonly pool: Pool,
@@ -47,16 +47,16 @@ export class Borrowing {
   /** A connection that arrives after the timeout is returned to the pool. */
   take(): Promise<PoolClient> {
     return new Promise((resolve, reject) => {
-      const end = (error: Error): void => {
-        if (this.waiting.delete(end)) reject(error)
+      const rejectRequest = (error: Error): void => {
+        if (this.pendingRequests.delete(rejectRequest)) reject(error)
       }
-      this.waiting.add(end)
-      const deadline = this.deadlines.add(this.waitMs, () => end(noConnection(this.server, this.waitMs)))
+      this.pendingRequests.add(rejectRequest)
+      const deadline = this.deadlines.add(this.waitMs, () => rejectRequest(noConnection(this.server, this.waitMs)))
       this.pool.connect((error, client) => {
         this.deadlines.delete(deadline)
-        if (client === undefined) return end(error ?? noConnection(this.server, this.waitMs))
-        client.on('error', ignoreLoss)
-        if (this.waiting.delete(end)) resolve(client)
+        if (client === undefined) return rejectRequest(error ?? noConnection(this.server, this.waitMs))
+        client.on('error', ignoreConnectionError)
+        if (this.pendingRequests.delete(rejectRequest)) resolve(client)
         else release(client)
       })
     })
@@ -64,6 +64,6 @@ export class Borrowing {
 
   /** Rejects all pending requests for a connection. */
   close(): void {
-    for (const end of [...this.waiting]) end(closed(this.server))
+    for (const rejectRequest of [...this.pendingRequests]) rejectRequest(closed(this.server))
   }
 }

@@ -48,7 +48,7 @@ export async function databaseOver(
   const db = new PostgresDatabase({ ...parts, settings })
   source.onIdleError((error) => db.idleLost(error))
   try {
-    await untilConnected(db, wiring, { timeoutMs: openDeadlineMs, wholeMs: totalDeadlineMs })
+    await untilConnected(db, wiring, { timeoutMs: openDeadlineMs, totalTimeoutMs: totalDeadlineMs })
     return db
   } catch (error) {
     await db.close()
@@ -62,15 +62,15 @@ export async function databaseOver(
  */
 export async function openedInTime<O extends OpenOptions, T>(options: O, open: (options: O) => Promise<T>): Promise<T> {
   const { clock, random, timers = systemTimers, openDeadlineMs, totalDeadlineMs = openDeadlineMs } = options
-  const untilMs = clock.monotonic() + openDeadlineMs
+  const deadlineMs = clock.monotonic() + openDeadlineMs
   for (let failures = 0; ; failures += 1) {
     try {
-      const leftMs = Math.max(1, Math.round(untilMs - clock.monotonic()))
-      return await open({ ...options, openDeadlineMs: leftMs, totalDeadlineMs })
+      const remainingMs = Math.max(1, Math.round(deadlineMs - clock.monotonic()))
+      return await open({ ...options, openDeadlineMs: remainingMs, totalDeadlineMs })
     } catch (error) {
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
-      const isLost = isHoldfastError(error) && error.code === 'STORE_UNAVAILABLE'
-      if (!isLost || clock.monotonic() + waitMs >= untilMs) throw error
+      const isConnectionLost = isHoldfastError(error) && error.code === 'STORE_UNAVAILABLE'
+      if (!isConnectionLost || clock.monotonic() + waitMs >= deadlineMs) throw error
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }
   }
@@ -88,27 +88,28 @@ async function openSource(
   if (location.kind === 'pool') return new CallerPool(location.pool, wiring, deadlines)
   const { target, connections, isPooled } = location
   const tls = await driverTls(target.tls)
-  return new OwnPool({ target, tls, connections, isPlain: isPooled }, wiring, deadlines)
+  return new OwnPool({ target, tls, connections, omitsSettings: isPooled }, wiring, deadlines)
 }
 
 async function untilConnected(
   db: PostgresDatabase,
   wiring: Wiring,
-  { timeoutMs, wholeMs }: { readonly timeoutMs: number; readonly wholeMs: number },
+  { timeoutMs, totalTimeoutMs }: { readonly timeoutMs: number; readonly totalTimeoutMs: number },
 ): Promise<void> {
   const { clock, timers, random } = wiring
-  const untilMs = clock.monotonic() + timeoutMs
-  const late = new Error('the server did not answer')
-  let last: Error = late
+  const deadlineMs = clock.monotonic() + timeoutMs
+  const timeoutError = new Error('the server did not answer')
+  let lastError: Error = timeoutError
   for (let failures = 0; ; failures += 1) {
     try {
-      const leftMs = Math.max(0, untilMs - clock.monotonic())
-      return await withDeadline(db.connect(), leftMs, timers, () => late)
+      const remainingMs = Math.max(0, deadlineMs - clock.monotonic())
+      return await withDeadline(db.connect(), remainingMs, timers, () => timeoutError)
     } catch (error) {
       if (isFinal(error)) throw error
-      if (error !== late && error instanceof Error) last = error
+      if (error !== timeoutError && error instanceof Error) lastError = error
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
-      if (error === late || clock.monotonic() + waitMs >= untilMs) throw connectTimeout(wholeMs, last)
+      if (error === timeoutError || clock.monotonic() + waitMs >= deadlineMs)
+        throw connectTimeout(totalTimeoutMs, lastError)
       await new Promise<void>((resolve) => timers.set(resolve, waitMs))
     }
   }

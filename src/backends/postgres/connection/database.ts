@@ -68,8 +68,9 @@ export interface DatabaseOptions {
   readonly isPooled: boolean
 }
 
-const REPEATS_MAX = 8
-const REPEAT_BACK_OFF = { baseMs: 10, maxMs: 500 }
+const READ_ONLY_TRANSACTION = '25006'
+const RETRIES_MAX = 8
+const RETRY_BACK_OFF = { baseMs: 10, maxMs: 500 }
 /** How long `close` waits for statements in flight. */
 const CLOSE_WAIT_MS = 1000
 
@@ -79,10 +80,10 @@ export class PostgresDatabase implements Database {
   private readonly deadlines: Deadlines
   private readonly exchange: Exchange
   private readonly changes: Changes
-  private readonly watch: ServerWatch
-  private readonly plans: PlanAge
-  private readonly begin: string
-  private readonly borrowed = new Set<PoolClient>()
+  private readonly serverWatch: ServerWatch
+  private readonly planAge: PlanAge
+  private readonly beginSql: string
+  private readonly borrowedClients = new Set<PoolClient>()
   private isPooled: boolean
   private isClosed = false
   private hasWarnedOfIgnoredSettings = false
@@ -97,14 +98,14 @@ export class PostgresDatabase implements Database {
     this.changes = new Changes(wiring.timers)
     const { server } = source
     const { clock, timers, limits } = wiring
-    this.plans = new PlanAge(clock)
-    this.begin = beginStatement(limits)
+    this.planAge = new PlanAge(clock)
+    this.beginSql = beginStatement(limits)
     this.exchange = new Exchange({ server, answerMs: limits.answerMs, deadlines, timers })
-    this.watch = new ServerWatch({ server, exchange: this.exchange, changes: this.changes, settings, clock })
+    this.serverWatch = new ServerWatch({ server, exchange: this.exchange, changes: this.changes, settings, clock })
   }
 
   get facts(): DatabaseFacts {
-    const { facts, changeCount } = this.watch
+    const { facts, changeCount } = this.serverWatch
     return {
       ...facts,
       server: this.source.server,
@@ -125,7 +126,7 @@ export class PostgresDatabase implements Database {
 
   /** Handles the loss of an idle connection, which matters only if the error indicates a server crash. */
   idleLost(error: Error): void {
-    if (classifyError(error, this.source.server, 'connect').isCrash) this.watch.suspectCrash()
+    if (classifyError(error, this.source.server, 'connect').isCrash) this.serverWatch.suspectCrash()
   }
 
   query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<QueryReply> {
@@ -139,19 +140,19 @@ export class PostgresDatabase implements Database {
     run: (query: Database['query']) => Promise<T>,
     { isRepeated = true, isClaiming = false }: TransactionOptions = {},
   ): Promise<T> {
-    return this.withRetries(() => this.transact(run, isClaiming), isRepeated ? REPEATS_MAX : 0)
+    return this.withRetries(() => this.transact(run, isClaiming), isRepeated ? RETRIES_MAX : 0)
   }
 
   async close(): Promise<void> {
     if (this.isClosed) return
     this.isClosed = true
-    if (this.borrowed.size > 0) {
-      const returned = new Promise<void>((resolve) => {
-        this.onReturn = () => this.borrowed.size === 0 && resolve()
+    if (this.borrowedClients.size > 0) {
+      const allReturned = new Promise<void>((resolve) => {
+        this.onReturn = () => this.borrowedClients.size === 0 && resolve()
       })
-      await Promise.race([returned, delay(CLOSE_WAIT_MS, this.wiring.timers, true)])
+      await Promise.race([allReturned, delay(CLOSE_WAIT_MS, this.wiring.timers, true)])
     }
-    for (const client of [...this.borrowed]) this.releaseClient(client, true)
+    for (const client of [...this.borrowedClients]) this.releaseClient(client, true)
     await this.source.close()
     this.deadlines.clear()
   }
@@ -174,7 +175,7 @@ export class PostgresDatabase implements Database {
       const { rows = [], rowCount } = await this.exchange.send(client, query, stage)
       return { rows, count: rowCount ?? 0 }
     } finally {
-      if ('name' in query) this.plans.took(clock.monotonic() - sentAt)
+      if ('name' in query) this.planAge.took(clock.monotonic() - sentAt)
     }
   }
 
@@ -194,7 +195,7 @@ export class PostgresDatabase implements Database {
       }
     }
     return this.withRelease(client, async () => {
-      await this.exchange.command(client, this.begin, 'transaction')
+      await this.exchange.command(client, this.beginSql, 'transaction')
       try {
         const result = await run(query)
         isEnded = true
@@ -242,19 +243,19 @@ export class PostgresDatabase implements Database {
   }
 
   private handleFailure(client: PoolClient, { isDiscarded, isCrash, error }: ClassifiedError): void {
-    if (isCrash) this.watch.suspectCrash()
-    if (sqlStateOf(error) === '25006') this.source.failOver(client)
+    if (isCrash) this.serverWatch.suspectCrash()
+    if (sqlStateOf(error) === READ_ONLY_TRANSACTION) this.source.failOver(client)
     this.releaseClient(client, isDiscarded)
   }
 
   private releaseClient(client: PoolClient, isDiscarded: boolean): void {
-    if (!this.borrowed.delete(client)) return
+    if (!this.borrowedClients.delete(client)) return
     release(client, isDiscarded)
     this.onReturn()
   }
 
   /** Retries `work` after a conflict, up to the retry count and time limit. Rejects with a HoldfastError. */
-  private async withRetries<T>(work: () => Promise<T>, repeatsMax = REPEATS_MAX): Promise<T> {
+  private async withRetries<T>(work: () => Promise<T>, maxRetries = RETRIES_MAX): Promise<T> {
     const { clock, random, timers, limits } = this.wiring
     const startedAt = clock.monotonic()
     for (let failures = 0; ; failures += 1) {
@@ -264,8 +265,8 @@ export class PostgresDatabase implements Database {
         if (!(thrown instanceof StatementFailure)) throw thrown
         const { error, isConflict, isUnnamedOnly } = thrown.classified
         if (isUnnamedOnly) this.enterPoolerMode(error.message)
-        const waitMs = backOffMs(failures, random, REPEAT_BACK_OFF)
-        const isExhausted = clock.monotonic() - startedAt + waitMs >= limits.repeatMs || failures >= repeatsMax
+        const waitMs = backOffMs(failures, random, RETRY_BACK_OFF)
+        const isExhausted = clock.monotonic() - startedAt + waitMs >= limits.repeatMs || failures >= maxRetries
         if (!isConflict || isExhausted || this.isClosed) throw error
         this.repeats += 1
         await delay(waitMs, timers)
@@ -299,12 +300,12 @@ export class PostgresDatabase implements Database {
     for (;;) {
       if (this.isClosed) throw closed(this.source.server)
       const client = await this.take()
-      if (!this.isPooled && this.watch.isOutdated(client)) {
+      if (!this.isPooled && this.serverWatch.isOutdated(client)) {
         this.releaseClient(client, true)
         continue
       }
-      if (!this.watch.isKnown(client, this.isPooled)) await this.verifyServer(client)
-      if (!this.isPooled && this.plans.isOld(client)) await this.replan(client)
+      if (!this.serverWatch.isKnown(client, this.isPooled)) await this.verifyServer(client)
+      if (!this.isPooled && this.planAge.isOld(client)) await this.replan(client)
       if (!isClaiming || this.changes.isSettled) return client
       // Release the connection while waiting, because the change listeners need connections too.
       this.releaseClient(client, false)
@@ -315,11 +316,11 @@ export class PostgresDatabase implements Database {
   private async take(): Promise<PoolClient> {
     try {
       const client = await this.source.connect()
-      this.borrowed.add(client)
+      this.borrowedClients.add(client)
       return client
     } catch (thrown) {
       const classified = classifyError(thrown, this.source.server, 'connect')
-      if (classified.isCrash) this.watch.suspectCrash()
+      if (classified.isCrash) this.serverWatch.suspectCrash()
       throw classified.error
     }
   }
@@ -327,7 +328,7 @@ export class PostgresDatabase implements Database {
   /** Discards the connection's cached plans. Its prepared statements remain. */
   private async replan(client: PoolClient): Promise<void> {
     await this.runSetup(client, () => this.exchange.command(client, 'DISCARD PLANS', 'transaction'))
-    this.plans.renewed(client)
+    this.planAge.renewed(client)
   }
 
   /**
@@ -345,11 +346,12 @@ export class PostgresDatabase implements Database {
   }
 
   private async verifyServer(client: PoolClient): Promise<void> {
-    const role = await this.runSetup(client, () => this.watch.identify(client))
+    const role = await this.runSetup(client, () => this.serverWatch.identify(client))
     if (this.source.isRefusingSettings) this.enterPoolerMode('it rejects startup settings')
-    if (this.source.hasSettings && !hasExpectedPlanMode(this.watch.facts.planCacheMode)) this.warnOfIgnoredSettings()
+    if (this.source.hasSettings && !hasExpectedPlanMode(this.serverWatch.facts.planCacheMode))
+      this.warnOfIgnoredSettings()
     if (role === 'primary') {
-      this.plans.renewed(client)
+      this.planAge.renewed(client)
       return
     }
     this.source.failOver(client)

@@ -4,32 +4,33 @@
  */
 import { type CustomTypesConfig, types } from 'pg'
 
-const BYTEA = 17
-/** The OID of int8[], whose elements the driver returns as strings. */
+const { BOOL, BYTEA, INT2, INT4, INT8, OID, FLOAT4, FLOAT8 } = types.builtins
+const INT4_ARRAY = 1007
+const TEXT_ARRAY = 1009
+/** The driver returns the elements of int8[] as strings. */
 const INT8_ARRAY = 1016
 
 const asText = (text: string): string => text
-const byDriver = types.getTypeParser as (oid: number) => (text: string) => unknown
-const numbers = (value: unknown): unknown =>
-  Array.isArray(value) ? value.map((each) => (each === null ? null : Number(each))) : value
+const driverParser = types.getTypeParser as (oid: number) => (text: string) => unknown
+const toNumbers = (value: unknown): unknown =>
+  Array.isArray(value) ? value.map((element) => (element === null ? null : Number(element))) : value
 
 /**
  * Parsers by type OID. Other types stay text. A float8 represents epoch microseconds exactly for the next two
  * centuries.
  */
 const PARSERS: Readonly<Record<number, (text: string) => unknown>> = {
-  16: (text) => text === 't',
-  [BYTEA]: (text) => (text.startsWith('\\x') ? Buffer.from(text.slice(2), 'hex') : byDriver(BYTEA)(text)),
-  20: Number,
-  21: Number,
-  23: Number,
-  26: Number,
-  700: Number,
-  701: Number,
-  // int4[] and text[]
-  1007: (text) => byDriver(1007)(text),
-  1009: (text) => byDriver(1009)(text),
-  [INT8_ARRAY]: (text) => numbers(byDriver(INT8_ARRAY)(text)),
+  [BOOL]: (text) => text === 't',
+  [BYTEA]: (text) => (text.startsWith('\\x') ? Buffer.from(text.slice(2), 'hex') : driverParser(BYTEA)(text)),
+  [INT8]: Number,
+  [INT2]: Number,
+  [INT4]: Number,
+  [OID]: Number,
+  [FLOAT4]: Number,
+  [FLOAT8]: Number,
+  [INT4_ARRAY]: (text) => driverParser(INT4_ARRAY)(text),
+  [TEXT_ARRAY]: (text) => driverParser(TEXT_ARRAY)(text),
+  [INT8_ARRAY]: (text) => toNumbers(driverParser(INT8_ARRAY)(text)),
 }
 
 /** Passed as `types` with every query. */

@@ -29,26 +29,26 @@ export interface ClassifiedError {
   readonly isCrash: boolean
 }
 
-type Kind = 'definite' | 'conflict' | 'cut' | 'elsewhere'
+type FailureKind = 'rolledBack' | 'conflict' | 'disconnect' | 'failover'
 
 interface StateRule {
   readonly code: ErrorCode
   /**
-   * - `definite`: the statement was rolled back.
+   * - `rolledBack`: the statement was rolled back.
    * - `conflict`: it was rolled back and is worth retrying.
-   * - `cut`: the connection was closed.
-   * - `elsewhere`: another server should be tried.
+   * - `disconnect`: the connection was closed.
+   * - `failover`: another server should be tried.
    */
-  readonly kind: Kind
+  readonly kind: FailureKind
   /** The part of the message that follows "PostgreSQL at SERVER": the problem and its fix. */
   readonly advice: string
 }
 
-const rule = (code: ErrorCode, kind: Kind, advice: string): StateRule => ({ code, kind, advice })
+const rule = (code: ErrorCode, kind: FailureKind, advice: string): StateRule => ({ code, kind, advice })
 
 const NOT_MIGRATED = rule(
   'UNSUPPORTED',
-  'definite',
+  'rolledBack',
   "does not have this release's tables in the store's schema; run 'holdfast migrate' as a role that may create them",
 )
 const DENIED =
@@ -59,33 +59,33 @@ const CONFLICT = 'aborted the statement because of a conflict with another trans
  * Rules by SQLSTATE, with its two-character class as the fallback.
  * https://www.postgresql.org/docs/current/errcodes-appendix.html
  */
-const STATES: Readonly<Record<string, StateRule>> = {
-  '08': rule('STORE_UNAVAILABLE', 'cut', 'closed the connection'),
+const RULES_BY_SQLSTATE: Readonly<Record<string, StateRule>> = {
+  '08': rule('STORE_UNAVAILABLE', 'disconnect', 'closed the connection'),
   '25006': rule(
     'STORE_UNAVAILABLE',
-    'elsewhere',
+    'failover',
     'is read-only: it is a standby, or default_transaction_read_only is on',
   ),
-  '25P03': rule('STORE_UNAVAILABLE', 'cut', 'terminated a transaction that was idle for too long'),
+  '25P03': rule('STORE_UNAVAILABLE', 'disconnect', 'terminated a transaction that was idle for too long'),
   '26000': rule('STORE_BUSY', 'conflict', 'could not find a prepared statement'),
-  '28': rule('STORE_DENIED', 'definite', DENIED),
-  '3D000': rule('INVALID_URL', 'definite', 'has no such database'),
+  '28': rule('STORE_DENIED', 'rolledBack', DENIED),
+  '3D000': rule('INVALID_URL', 'rolledBack', 'has no such database'),
   '3F000': NOT_MIGRATED,
   '40001': rule('STORE_BUSY', 'conflict', CONFLICT),
   '40P01': rule('STORE_BUSY', 'conflict', CONFLICT),
-  '40003': rule('STORE_UNAVAILABLE', 'cut', 'could not determine whether the statement completed'),
+  '40003': rule('STORE_UNAVAILABLE', 'disconnect', 'could not determine whether the statement completed'),
   '42501': rule(
     'STORE_DENIED',
-    'definite',
+    'rolledBack',
     "denied permission to the role; 'holdfast migrate --dry-run --role NAME' shows the grants",
   ),
   '42703': NOT_MIGRATED,
   '42P01': NOT_MIGRATED,
   '42P05': rule('STORE_BUSY', 'conflict', 'already has a prepared statement with this name'),
-  '53100': rule('STORE_FULL', 'definite', 'has no disk space left; free some space'),
-  '53200': rule('STORE_UNAVAILABLE', 'definite', 'ran out of memory'),
-  '53300': rule('STORE_UNAVAILABLE', 'elsewhere', 'has too many connections; raise max_connections or use a pooler'),
-  '53': rule('STORE_UNAVAILABLE', 'definite', 'reached a configured resource limit'),
+  '53100': rule('STORE_FULL', 'rolledBack', 'has no disk space left; free some space'),
+  '53200': rule('STORE_UNAVAILABLE', 'rolledBack', 'ran out of memory'),
+  '53300': rule('STORE_UNAVAILABLE', 'failover', 'has too many connections; raise max_connections or use a pooler'),
+  '53': rule('STORE_UNAVAILABLE', 'rolledBack', 'reached a configured resource limit'),
   '55P03': rule(
     'STORE_BUSY',
     'conflict',
@@ -93,15 +93,15 @@ const STATES: Readonly<Record<string, StateRule>> = {
   ),
   '55006': rule('STORE_BUSY', 'conflict', CONFLICT),
   '57014': rule('STORE_BUSY', 'conflict', 'cancelled the statement because of statement_timeout or a cancel request'),
-  '57P03': rule('STORE_UNAVAILABLE', 'elsewhere', 'is starting up or shutting down; try again shortly'),
+  '57P03': rule('STORE_UNAVAILABLE', 'failover', 'is starting up or shutting down; try again shortly'),
   '57': rule(
     'STORE_UNAVAILABLE',
-    'cut',
+    'disconnect',
     'closed the connection because of a shutdown, a restart or an administrator command',
   ),
-  '58': rule('STORE_UNAVAILABLE', 'definite', 'cannot read or write its files; check its disk and its log'),
-  XX001: rule('STORE_CORRUPT', 'definite', 'has corrupt data; check its disk and its log'),
-  XX002: rule('STORE_CORRUPT', 'definite', 'has a corrupt index; REINDEX it, and check its disk and its log'),
+  '58': rule('STORE_UNAVAILABLE', 'rolledBack', 'cannot read or write its files; check its disk and its log'),
+  XX001: rule('STORE_CORRUPT', 'rolledBack', 'has corrupt data; check its disk and its log'),
+  XX002: rule('STORE_CORRUPT', 'rolledBack', 'has a corrupt index; REINDEX it, and check its disk and its log'),
 }
 
 const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'has a cached plan for tables that have since changed')
@@ -109,36 +109,36 @@ const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'has a cached plan for tables 
  * The unique index that allows one started job per partition. Two claims violate it if a late commit made them see
  * different heads. On retry, the losing claim sees the started job.
  */
-const STARTED = 'job_started'
+const STARTED_JOB_INDEX = 'job_started'
 const HEAD_CONFLICT = rule('STORE_BUSY', 'conflict', 'already has a started job in this topic partition')
-const FAILED = rule('INTERNAL', 'definite', 'could not run the statement')
+const DEFAULT_RULE = rule('INTERNAL', 'rolledBack', 'could not run the statement')
 
 /**
  * Hosted poolers (Supavisor, Neon's proxy) use one code for all their errors, so the message text is matched instead.
  */
 const POOLER_CODE = 'XX000'
-const POOLER: readonly (readonly [pattern: RegExp, meaning: StateRule])[] = [
+const POOLER_RULES: readonly (readonly [pattern: RegExp, meaning: StateRule])[] = [
   [
     /not (?:be )?found|not specified|not allowed|allow_?list|is required|invalid format/i,
     rule(
       'STORE_DENIED',
-      'definite',
+      'rolledBack',
       'is behind a pooler that rejected the connection; check the host, user and project',
     ),
   ],
   [
     /\bmax\b|check ?out|compute node|permit|circuit breaker|too many/i,
-    rule('STORE_UNAVAILABLE', 'elsewhere', 'is behind a pooler that has no connection available'),
+    rule('STORE_UNAVAILABLE', 'failover', 'is behind a pooler that has no connection available'),
   ],
 ]
 /** Any other pooler error may have interrupted a statement. */
-const POOLER_CUT = rule('STORE_UNAVAILABLE', 'cut', 'is behind a pooler that lost the connection')
+const POOLER_DISCONNECT = rule('STORE_UNAVAILABLE', 'disconnect', 'is behind a pooler that lost the connection')
 
-const CRASHES: ReadonlySet<string> = new Set(['57P02', '57P03'])
+const CRASH_CODES: ReadonlySet<string> = new Set(['57P02', '57P03'])
 /** Codes for a prepared statement name that is unknown or already used by another client. */
-const NAME_LOST: ReadonlySet<string> = new Set(['26000', '42P05'])
+const PREPARED_NAME_CODES: ReadonlySet<string> = new Set(['26000', '42P05'])
 /** Error classes with which the server may also PANIC or close the connection during a commit. */
-const MAY_END = /^(?:53|58|XX)/
+const MAY_DISCONNECT = /^(?:53|58|XX)/
 /** Messages of this class quote the input, which may be a payload. */
 const QUOTES_VALUES = /^22/
 
@@ -187,47 +187,53 @@ function safeMessage(error: Error): string {
 }
 
 /** PostgreSQL's errors always name the failing routine. A pooler's errors do not. */
-const isOfPooler = ({ code, routine }: ServerError): boolean => code === POOLER_CODE && routine === undefined
+const isFromPooler = ({ code, routine }: ServerError): boolean => code === POOLER_CODE && routine === undefined
 
-function ruleOf(error: ServerError): StateRule {
+function findRule(error: ServerError): StateRule {
   // The cached plan predates a migration. A new connection plans the statement again.
   if (error.code === '0A000' && error.routine === 'RevalidateCachedQuery') return STALE_PLAN
   // @guard postgres-detects-partition-conflict
-  if (error.constraint === STARTED) return HEAD_CONFLICT
-  if (isOfPooler(error)) return POOLER.find(([pattern]) => pattern.test(error.message))?.[1] ?? POOLER_CUT
-  return STATES[error.code] ?? STATES[error.code.slice(0, 2)] ?? FAILED
+  if (error.constraint === STARTED_JOB_INDEX) return HEAD_CONFLICT
+  if (isFromPooler(error))
+    return POOLER_RULES.find(([pattern]) => pattern.test(error.message))?.[1] ?? POOLER_DISCONNECT
+  return RULES_BY_SQLSTATE[error.code] ?? RULES_BY_SQLSTATE[error.code.slice(0, 2)] ?? DEFAULT_RULE
 }
 
 function outcomeOf({ kind, code }: StateRule, error: ServerError, stage: Stage): FailedCallOutcome {
-  const isEnd = MAY_END.test(error.code) && error.severity !== 'ERROR' && !isOfPooler(error)
-  const isCut = kind === 'cut' || isEnd
-  if (isCut && (stage === 'statement' || stage === 'commit')) return 'unknown'
-  return isCut || kind !== 'definite' || code === 'STORE_FULL' || code === 'STORE_UNAVAILABLE' ? 'notDone' : 'refused'
+  const isFatal = MAY_DISCONNECT.test(error.code) && error.severity !== 'ERROR' && !isFromPooler(error)
+  const isDisconnected = kind === 'disconnect' || isFatal
+  if (isDisconnected && (stage === 'statement' || stage === 'commit')) return 'unknown'
+  return isDisconnected || kind !== 'rolledBack' || code === 'STORE_FULL' || code === 'STORE_UNAVAILABLE'
+    ? 'notDone'
+    : 'refused'
 }
 
-function fromServer(error: ServerError, server: string, stage: Stage): ClassifiedError {
-  const found = ruleOf(error)
-  const isConflict = found.kind === 'conflict'
-  const outcome = isConflict ? 'notDone' : outcomeOf(found, error, stage)
+function classifyServerError(error: ServerError, server: string, stage: Stage): ClassifiedError {
+  const stateRule = findRule(error)
+  const isConflict = stateRule.kind === 'conflict'
+  const outcome = isConflict ? 'notDone' : outcomeOf(stateRule, error, stage)
   return {
     error: new HoldfastError(
-      found.code,
-      `PostgreSQL at ${server} ${found.advice} (${safeMessage(error)}, ${error.code})`,
+      stateRule.code,
+      `PostgreSQL at ${server} ${stateRule.advice} (${safeMessage(error)}, ${error.code})`,
       {
         details: {
           outcome,
           server,
           sqlState: error.code,
-          ...(found === NOT_MIGRATED ? { code: 'NOT_MIGRATED' } : {}),
+          ...(stateRule === NOT_MIGRATED ? { code: 'NOT_MIGRATED' } : {}),
         },
         cause: sanitized(error),
       },
     ),
     isDiscarded:
-      found.kind === 'cut' || found.kind === 'elsewhere' || found === STALE_PLAN || error.severity !== 'ERROR',
+      stateRule.kind === 'disconnect' ||
+      stateRule.kind === 'failover' ||
+      stateRule === STALE_PLAN ||
+      error.severity !== 'ERROR',
     isConflict,
-    isUnnamedOnly: NAME_LOST.has(error.code),
-    isCrash: CRASHES.has(error.code),
+    isUnnamedOnly: PREPARED_NAME_CODES.has(error.code),
+    isCrash: CRASH_CODES.has(error.code),
   }
 }
 
@@ -236,14 +242,14 @@ const NOT_SENT = /not queryable|Cannot use a pool after|timeout exceeded when tr
 
 /** Classifies any error from a connection attempt, a statement or a COMMIT. */
 export function classifyError(thrown: unknown, server: string, stage: Stage): ClassifiedError {
-  const plain = { isDiscarded: true, isConflict: false, isUnnamedOnly: false, isCrash: false }
-  if (isHoldfastError(thrown)) return { ...plain, error: thrown }
-  if (isServerError(thrown)) return fromServer(thrown, server, stage)
+  const defaults = { isDiscarded: true, isConflict: false, isUnnamedOnly: false, isCrash: false }
+  if (isHoldfastError(thrown)) return { ...defaults, error: thrown }
+  if (isServerError(thrown)) return classifyServerError(thrown, server, stage)
   const error = toError(thrown)
-  if (stage === 'connect') return { ...plain, error: cannotConnect(server, error) }
-  const isUndone = stage === 'transaction' || NOT_SENT.test(error.message)
+  if (stage === 'connect') return { ...defaults, error: cannotConnect(server, error) }
+  const isNotApplied = stage === 'transaction' || NOT_SENT.test(error.message)
   // @guard postgres-lost-reply-is-unknown
-  return { ...plain, error: connectionLost(server, error, isUndone ? 'notDone' : 'unknown') }
+  return { ...defaults, error: connectionLost(server, error, isNotApplied ? 'notDone' : 'unknown') }
 }
 
 function connectionLost(server: string, error: Error, outcome: FailedCallOutcome): HoldfastError {
@@ -293,11 +299,11 @@ function tlsProblem(error: Error): { readonly code: ErrorCode; readonly advice: 
 
 /** The error for a statement that got no reply. The stage determines whether it may have been applied. */
 export function timedOut(server: string, timeoutMs: number, stage: Stage): HoldfastError {
-  const isOpen = stage === 'statement' || stage === 'commit'
+  const mayHaveApplied = stage === 'statement' || stage === 'commit'
   const message = `PostgreSQL at ${server} did not answer within ${Math.round(timeoutMs)} ms; the connection was dropped`
-  return new HoldfastError(isOpen ? 'STORE_TIMEOUT' : 'STORE_UNAVAILABLE', message, {
+  return new HoldfastError(mayHaveApplied ? 'STORE_TIMEOUT' : 'STORE_UNAVAILABLE', message, {
     // @guard postgres-late-reply-is-unknown
-    details: { outcome: isOpen ? 'unknown' : 'notDone', server, timeoutMs },
+    details: { outcome: mayHaveApplied ? 'unknown' : 'notDone', server, timeoutMs },
   })
 }
 

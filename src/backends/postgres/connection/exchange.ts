@@ -38,7 +38,7 @@ export interface ExchangeOptions {
   readonly timers: Timers
 }
 
-const names = new Map<string, string>()
+const namesByText = new Map<string, string>()
 /**
  * Bounds the cache of names in case an application generates many different texts. A store has far fewer statements.
  */
@@ -46,10 +46,10 @@ const NAMES_MAX = 1000
 
 /** Derives the name from the text, so that different releases never use one name for different statements. */
 export function preparedName({ text }: Prepared): string {
-  let name = names.get(text)
+  let name = namesByText.get(text)
   if (name === undefined) {
     name = `holdfast_${createHash('sha1').update(text).digest('hex').slice(0, 20)}`
-    if (names.size < NAMES_MAX) names.set(text, name)
+    if (namesByText.size < NAMES_MAX) namesByText.set(text, name)
   }
   return name
 }
@@ -72,7 +72,7 @@ export class Exchange {
       // After an event loop stall, the timer fires before a reply that arrived in time is read. Deferring lets I/O run
       // first.
       const deadline = deadlines.add(answerMs, () => timers.defer(expire))
-      const done = (error: Error, result: QueryResult): void => {
+      const onReply = (error: Error, result: QueryResult): void => {
         deadlines.delete(deadline)
         if (isSettled) return
         isSettled = true
@@ -80,7 +80,7 @@ export class Exchange {
         else resolve(result)
       }
       // With a callback, `query` does not return a promise.
-      void client.query({ ...query, types: COLUMN_TYPES }, done)
+      void client.query({ ...query, types: COLUMN_TYPES }, onReply)
     })
   }
 

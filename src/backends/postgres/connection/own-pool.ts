@@ -6,9 +6,9 @@
 import { Client, type ClientConfig, Pool, type PoolClient } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
-import { Borrowing, type ClientSource, release } from './client-source.ts'
+import { type ClientSource, PoolBorrower, release } from './client-source.ts'
 import { classifyError, isStartupRefused, optionsRejected } from './errors.ts'
-import { type Endpoint, serverOf, type Target } from './location.ts'
+import { DEFAULT_PORT, type Endpoint, serverOf, type Target } from './location.ts'
 import type { DriverTls } from './tls.ts'
 import type { Limits, Wiring } from './wiring.ts'
 
@@ -25,14 +25,14 @@ const CLOSE_GRACE_MS = 500
  */
 const PLAN_CACHE_MODE = 'force_generic_plan'
 const PLANNING = { plan_cache_mode: PLAN_CACHE_MODE, jit: 'off', enable_seqscan: 'off', enable_sort: 'off' }
-const OPTIONS = { ...PLANNING, default_transaction_isolation: 'read committed' }
+const SESSION_SETTINGS = { ...PLANNING, default_transaction_isolation: 'read committed' }
 
 export interface OwnPoolOptions {
   readonly target: Target
   readonly tls: DriverTls
   readonly connections: number
   /** Whether to omit session settings, because a transaction pooler is configured. */
-  readonly isPlain: boolean
+  readonly omitsSettings: boolean
 }
 
 /** Builds the driver's configuration for one connection. */
@@ -61,13 +61,13 @@ const timeouts = ({ statementMs, lockMs, idleMs }: Limits) => ({
 
 /** Builds the settings for the startup packet. They follow the URL's `options`, so they take precedence. */
 export function sessionSettings(limits: Limits, urlOptions?: string): ClientConfig {
-  const options = Object.entries(OPTIONS).map(([name, value]) => `-c ${name}=${value.replace(' ', '\\ ')}`)
+  const options = Object.entries(SESSION_SETTINGS).map(([name, value]) => `-c ${name}=${value.replace(' ', '\\ ')}`)
   return { ...timeouts(limits), options: [...(urlOptions === undefined ? [] : [urlOptions]), ...options].join(' ') }
 }
 
 /** The same settings as SET commands, for session poolers. */
 const settingCommand = (limits: Limits): string =>
-  Object.entries({ ...timeouts(limits), ...OPTIONS })
+  Object.entries({ ...timeouts(limits), ...SESSION_SETTINGS })
     .map(([name, value]) => `SET ${name} = '${value}'`)
     .join('; ')
 
@@ -78,14 +78,14 @@ export class OwnPool implements ClientSource {
   readonly server: string
   private readonly limits: Limits
   private readonly pool: Pool
-  private readonly borrowing: Borrowing
+  private readonly borrower: PoolBorrower
   private readonly timers: Timers
   private readonly clients = new Set<PoolClient>()
   /** Connections that have already received the SET commands. */
-  private readonly set = new WeakSet<PoolClient>()
-  private isPlain: boolean
+  private readonly configuredClients = new WeakSet<PoolClient>()
+  private omitsSettings: boolean
   /** The index of the current endpoint. */
-  private at = 0
+  private endpointIndex = 0
 
   constructor(
     private readonly options: OwnPoolOptions,
@@ -95,7 +95,7 @@ export class OwnPool implements ClientSource {
     const { target, connections } = options
     this.limits = wiring.limits
     this.timers = wiring.timers
-    this.isPlain = options.isPlain
+    this.omitsSettings = options.omitsSettings
     this.server = serverOf(target)
     const nextConfig = (): ClientConfig => this.config()
     class NextClient extends Client {
@@ -111,15 +111,15 @@ export class OwnPool implements ClientSource {
     })
     this.pool.on('connect', (client: PoolClient) => this.clients.add(client))
     this.pool.on('remove', (client: PoolClient) => this.clients.delete(client))
-    this.borrowing = new Borrowing(this.pool, this.server, wiring, deadlines)
+    this.borrower = new PoolBorrower(this.pool, this.server, wiring, deadlines)
   }
 
   get isRefusingSettings(): boolean {
-    return this.isPlain && !this.options.isPlain
+    return this.omitsSettings && !this.options.omitsSettings
   }
 
   get hasSettings(): boolean {
-    return !this.isPlain
+    return !this.omitsSettings
   }
 
   onIdleError(listener: (error: Error) => void): void {
@@ -128,31 +128,33 @@ export class OwnPool implements ClientSource {
 
   /** Tries each server once. */
   async connect(): Promise<PoolClient> {
-    for (let left = this.options.target.endpoints.length; ; left -= 1) {
-      const { at, isPlain } = this
+    for (let triesLeft = this.options.target.endpoints.length; ; triesLeft -= 1) {
+      const { endpointIndex, omitsSettings } = this
       try {
-        return await this.withSessionSettings(await this.borrowing.take())
+        return await this.withSessionSettings(await this.borrower.take())
       } catch (error) {
-        if (!isPlain && isStartupRefused(error)) {
-          this.isPlain = true
-          left += 1
+        if (!omitsSettings && isStartupRefused(error)) {
+          this.omitsSettings = true
+          triesLeft += 1
           continue
         }
-        const rejected = this.options.target.options === undefined ? null : optionsRejected(error, this.server)
-        if (rejected !== null) throw rejected
-        const isWaiting = error instanceof Error && error.message.includes('timeout exceeded when trying to connect')
-        if (isWaiting || left <= 1 || !classifyError(error, this.server, 'connect').error.retryable) throw error
-        this.moveFrom(at)
+        const optionsError = this.options.target.options === undefined ? null : optionsRejected(error, this.server)
+        if (optionsError !== null) throw optionsError
+        const isPoolExhausted =
+          error instanceof Error && error.message.includes('timeout exceeded when trying to connect')
+        if (isPoolExhausted || triesLeft <= 1 || !classifyError(error, this.server, 'connect').error.retryable)
+          throw error
+        this.advanceFrom(endpointIndex)
       }
     }
   }
 
   private async withSessionSettings(client: PoolClient): Promise<PoolClient> {
-    if (this.options.target.isSessionPooled !== true || this.set.has(client)) return client
+    if (this.options.target.isSessionPooled !== true || this.configuredClients.has(client)) return client
     try {
       const command = { text: settingCommand(this.limits), query_timeout: this.limits.answerMs }
       await client.query(command)
-      this.set.add(client)
+      this.configuredClients.add(client)
       return client
     } catch (error) {
       release(client, true)
@@ -161,12 +163,14 @@ export class OwnPool implements ClientSource {
   }
 
   failOver(client: PoolClient): void {
-    const at = this.options.target.endpoints.findIndex(({ host, port }) => client.host === host && client.port === port)
-    this.moveFrom(at)
+    const endpointIndex = this.options.target.endpoints.findIndex(
+      ({ host, port }) => client.host === host && client.port === port,
+    )
+    this.advanceFrom(endpointIndex)
   }
 
   async close(): Promise<void> {
-    this.borrowing.close()
+    this.borrower.close()
     await this.pool.end()
     this.timers.set(
       () => {
@@ -178,17 +182,18 @@ export class OwnPool implements ClientSource {
   }
 
   /** Advances to the next endpoint, unless a concurrent caller already has. */
-  private moveFrom(at: number): void {
-    if (at === this.at) this.at = (at + 1) % this.options.target.endpoints.length
+  private advanceFrom(endpointIndex: number): void {
+    if (endpointIndex === this.endpointIndex)
+      this.endpointIndex = (endpointIndex + 1) % this.options.target.endpoints.length
   }
 
   private get omitsStartupSettings(): boolean {
-    return this.isPlain || this.options.target.isSessionPooled === true
+    return this.omitsSettings || this.options.target.isSessionPooled === true
   }
 
   private config(): ClientConfig {
     const { target, tls } = this.options
-    const endpoint = target.endpoints[this.at] ?? { host: 'localhost', port: 5432 }
+    const endpoint = target.endpoints[this.endpointIndex] ?? { host: 'localhost', port: DEFAULT_PORT }
     return {
       ...clientConfig(target, endpoint, tls),
       ...(this.omitsStartupSettings ? {} : sessionSettings(this.limits, target.options)),

@@ -7,21 +7,23 @@
 import type { PoolClient } from 'pg'
 import type { Clock } from '../../../core/clock.ts'
 
-const OLD_MS = 10_000
-const SLOW_MS = 25
+const PLAN_AGE_MAX_MS = 10_000
+const SLOW_STATEMENT_MS = 25
 /** The minimum interval between replans caused by slow statements. If the disk is the cause, new plans do not help. */
-const BETWEEN_MS = 1000
+const REPLAN_INTERVAL_MIN_MS = 1000
 
 export class PlanAge {
   private readonly plannedAt = new WeakMap<PoolClient, number>()
   /** Plans made before this time are stale. */
-  private oldBefore = Number.NEGATIVE_INFINITY
+  private staleBefore = Number.NEGATIVE_INFINITY
 
   constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
 
   isOld(client: PoolClient): boolean {
     const plannedAt = this.plannedAt.get(client)
-    return plannedAt !== undefined && (plannedAt < this.oldBefore || this.clock.monotonic() - plannedAt >= OLD_MS)
+    return (
+      plannedAt !== undefined && (plannedAt < this.staleBefore || this.clock.monotonic() - plannedAt >= PLAN_AGE_MAX_MS)
+    )
   }
 
   /** Records that the connection has no cached plans, because it is new or has just discarded them. */
@@ -31,8 +33,8 @@ export class PlanAge {
 
   /** Records the duration of a statement, including one that timed out. */
   took(durationMs: number): void {
-    if (durationMs < SLOW_MS) return
+    if (durationMs < SLOW_STATEMENT_MS) return
     const now = this.clock.monotonic()
-    if (now - this.oldBefore >= BETWEEN_MS) this.oldBefore = now
+    if (now - this.staleBefore >= REPLAN_INTERVAL_MIN_MS) this.staleBefore = now
   }
 }

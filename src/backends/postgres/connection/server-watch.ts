@@ -96,14 +96,14 @@ export class ServerWatch {
   }
 
   private accept(report: ServerReport): ServerReport {
-    const before = this.report
-    const isSame = before?.identity === report.identity && !this.isCrashSuspected
+    const previous = this.report
+    const isSameServer = previous?.identity === report.identity && !this.isCrashSuspected
     this.reportedAt = this.options.clock.monotonic()
     this.isCrashSuspected = false
     this.options.settings.check(report.facts)
-    if (before !== undefined && isSame) return before
+    if (previous !== undefined && isSameServer) return previous
     this.report = report
-    if (before !== undefined) {
+    if (previous !== undefined) {
       this.changesSeen += 1
       this.options.changes.announce()
     }

@@ -11,7 +11,7 @@ interface Problem {
 }
 
 export class SettingsCheck {
-  private known: ReadonlySet<string> = new Set()
+  private reportedCodes: ReadonlySet<string> = new Set()
 
   constructor(
     private readonly server: string,
@@ -20,16 +20,17 @@ export class SettingsCheck {
 
   /** Warns about problems that the previous check did not find. */
   check(facts: ServerFacts): void {
-    const problems = problemsOf(facts)
-    const before = this.known
-    this.known = new Set(problems.map(({ code }) => code))
+    const problems = findProblems(facts)
+    const alreadyReported = this.reportedCodes
+    this.reportedCodes = new Set(problems.map(({ code }) => code))
     for (const { code, message } of problems) {
-      if (!before.has(code)) this.warn({ code, server: this.server }, `PostgreSQL at ${this.server} ${message}`)
+      if (!alreadyReported.has(code))
+        this.warn({ code, server: this.server }, `PostgreSQL at ${this.server} ${message}`)
     }
   }
 }
 
-function problemsOf(facts: ServerFacts): readonly Problem[] {
+function findProblems(facts: ServerFacts): readonly Problem[] {
   const problems: Problem[] = []
   if (!facts.isFsync) {
     const message = "does not flush writes to disk: a machine crash may corrupt the whole database; set 'fsync = on'"

@@ -15,6 +15,7 @@ export interface Share<T> {
 export class SharedByPool<T> {
   private readonly pools = new WeakMap<Pool, Map<string, Entry<T>>>()
 
+  /** Returns the pool's resource with this name, and creates it for the first user. */
   join(pool: Pool, name: string, make: () => T): Share<T> {
     const entries = this.pools.get(pool) ?? new Map<string, Entry<T>>()
     this.pools.set(pool, entries)

@@ -17,7 +17,7 @@ import {
 } from './location.ts'
 
 const SCHEME = /^postgres(?:ql)?:\/\//i
-const CONNECTIONS = 4
+const DEFAULT_CONNECTIONS = 4
 const CONNECTIONS_MAX = 100
 const APPLICATION_NAME_BYTES_MAX = 63
 /** `prisma init` adds `schema=public` to every URL. It refers to the application's tables, not Holdfast's. */
@@ -68,15 +68,17 @@ const poolerOf = ({ endpoints: [first] }: Target): PoolerMode | undefined =>
 
 /** Parses a URL that has only connection parameters and no store settings. */
 export function parseTarget(url: string): Target {
-  if (!SCHEME.test(url)) throw refuseUrl('expected postgres:// or postgresql://')
   return parse(url, TARGET_PARAMETERS).target
 }
 
-function parse(url: string, known: readonly string[]): { readonly target: Target; readonly parameters: Parameters } {
+function parse(
+  url: string,
+  validNames: readonly string[],
+): { readonly target: Target; readonly parameters: Parameters } {
   if (!SCHEME.test(url)) throw refuseUrl('expected postgres:// or postgresql://')
-  const { userinfo, hosts, query, ...rest } = splitUrl(url.replace(SCHEME, ''))
-  const path = rest.path.replace(/\/$/, '')
-  const parameters = readQuery(query, known)
+  const { userinfo, hosts, query, ...urlParts } = splitUrl(url.replace(SCHEME, ''))
+  const path = urlParts.path.replace(/\/$/, '')
+  const parameters = readQuery(query, validNames)
   readChoice(parameters, 'target_session_attrs', ['read-write', 'primary'])
   const endpoints = readEndpoints(hosts, parameters)
   const applicationName = parameters.get('application_name') ?? 'holdfast'
@@ -113,22 +115,22 @@ function readUserinfo(userinfo: string | undefined): Pick<Target, 'user' | 'pass
   return { user, password: password === '' ? undefined : password }
 }
 
-function readQuery(query: string, known: readonly string[]): Parameters {
+function readQuery(query: string, validNames: readonly string[]): Parameters {
   const parameters = new Map<string, string>()
   const translations = new Map<string, string>()
   // A '+' is literal, as in libpq. In `options` it is a space, as in the pg driver, because URLSearchParams writes `-c+name=value`.
-  const spaced = query.replace(/(?:^|&)options=[^&]*/g, (parameter) => parameter.replaceAll('+', '%20'))
-  for (const [name, value] of new URLSearchParams(spaced.replaceAll('+', '%2B'))) {
-    const translated = known.includes(name) || query.includes('@') ? undefined : translateParameter(name, value)
+  const queryWithSpaces = query.replace(/(?:^|&)options=[^&]*/g, (parameter) => parameter.replaceAll('+', '%20'))
+  for (const [name, value] of new URLSearchParams(queryWithSpaces.replaceAll('+', '%2B'))) {
+    const translated = validNames.includes(name) || query.includes('@') ? undefined : translateParameter(name, value)
     if (translated !== undefined) {
-      if (translated !== null && known.includes(translated[0])) translations.set(...translated)
+      if (translated !== null && validNames.includes(translated[0])) translations.set(...translated)
       continue
     }
     // A malformed name may be part of an unescaped password, so it must not appear in the message.
-    if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
+    if (!validNames.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
       throw refuseUrl("invalid parameters after '?'; encode a '?' in the user or password as %3F")
-    if (!known.includes(name))
-      throw refuseUrl(`unknown parameter '${name}'; valid parameters are ${[...known].sort().join(', ')}`)
+    if (!validNames.includes(name))
+      throw refuseUrl(`unknown parameter '${name}'; valid parameters are ${[...validNames].sort().join(', ')}`)
     if (parameters.has(name)) throw refuseUrl(`parameter '${name}' is given twice`)
     parameters.set(name, value)
   }
@@ -148,7 +150,7 @@ const readSwitch = (parameters: Parameters, name: string): boolean =>
   readChoice(parameters, name, ['on', 'off']) !== 'off'
 
 function readConnections(text: string | undefined): number {
-  if (text === undefined) return CONNECTIONS
+  if (text === undefined) return DEFAULT_CONNECTIONS
   const connections = /^\d{1,3}$/.test(text) ? Number(text) : 0
   if (connections < 1 || connections > CONNECTIONS_MAX)
     throw refuseUrl(`connections must be a number from 1 to ${CONNECTIONS_MAX}`)
@@ -156,14 +158,14 @@ function readConnections(text: string | undefined): number {
 }
 
 /** Parses the `listen` parameter. Settings that it omits are inherited from the main URL. */
-function readListen(text: string | undefined, first: Target): Target | null | undefined {
-  const { user, password, database, tls } = first
+function readListen(text: string | undefined, mainTarget: Target): Target | null | undefined {
+  const { user, password, database, tls } = mainTarget
   if (text === undefined) return undefined
   if (text === 'off') return null
   if (!SCHEME.test(text)) throw refuseUrl('listen must be off or an encoded postgres:// URL')
   const { target, parameters } = parse(text, TARGET_PARAMETERS)
   const isSameUser = target.user === undefined || target.user === user
-  const options = parameters.get('options') ?? withoutRouting(first.options ?? '')
+  const options = parameters.get('options') ?? withoutRouting(mainTarget.options ?? '')
   return {
     ...target,
     ...(options !== '' && { options }),

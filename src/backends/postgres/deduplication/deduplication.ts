@@ -1,4 +1,7 @@
-/** Runs the enqueues that lock deduplication keys, and updates the keys that an ack had to skip meanwhile. */
+/**
+ * Runs the enqueues that lock deduplication keys. An ack does not wait for a locked key, but records it as deferred.
+ * This class updates those keys afterwards, which releases their follow-ups: debounced jobs that waited for the ack.
+ */
 import type { Reply, Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { releaseDeferred } from '../../sql/deduplication/stored-keys.ts'
@@ -7,7 +10,7 @@ import type { Runner } from '../runner.ts'
 
 export class PostgresDeduplication {
   private isReleasing = false
-  private isReleaseWanted = false
+  private mustReleaseAgain = false
 
   constructor(
     private readonly runner: Runner,
@@ -27,13 +30,13 @@ export class PostgresDeduplication {
 
   /** Runs one release at a time. A failure is ignored, because every poll for expired leases tries again. */
   releaseInBackground(): void {
-    this.isReleaseWanted = this.isReleasing
+    this.mustReleaseAgain = this.isReleasing
     if (this.isReleasing) return
     this.isReleasing = true
-    const next = (): void => {
+    const onSettled = (): void => {
       this.isReleasing = false
-      if (this.isReleaseWanted) this.releaseInBackground()
+      if (this.mustReleaseAgain) this.releaseInBackground()
     }
-    this.release().then(next, next)
+    this.release().then(onSettled, onSettled)
   }
 }

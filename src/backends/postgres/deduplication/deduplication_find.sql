@@ -1,4 +1,5 @@
 -- Returns one row per given key, whether or not it is stored. A state is NULL if that job is finished or deleted.
+-- The owner is the job that holds the key, and the follow-up is a debounced job that waits for the owner to finish.
 -- `unclaimed_since` is the creation time of the job in `debounced_id`, if that job was never claimed.
 --! rows: name text, queue text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)

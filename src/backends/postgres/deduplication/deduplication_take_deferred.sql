@@ -1,7 +1,8 @@
--- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0).
+-- Removes and returns the deferred keys that it can lock, and those that no longer exist (`is_locked` = 0). A key
+-- is deferred if it was locked when its job finished.
 --! args: limit bigint
-WITH free AS MATERIALIZED (
-  SELECT input.ctid AS address, input.name, locked.name IS NOT NULL AS is_locked
+WITH available AS MATERIALIZED (
+  SELECT input.ctid AS row_id, input.name, locked.name IS NOT NULL AS is_locked
   FROM holdfast.deduplication_deferred AS input LEFT JOIN LATERAL (
     SELECT key.name FROM holdfast.deduplication AS key WHERE true
 --@include key_by_name
@@ -13,8 +14,8 @@ WITH free AS MATERIALIZED (
   ) IS NULL)
   ORDER BY input.seq LIMIT :limit FOR UPDATE OF input SKIP LOCKED
 ),
-taken AS (
+deleted AS (
   DELETE FROM holdfast.deduplication_deferred AS deferred
-  WHERE deferred.ctid = ANY (ARRAY(SELECT address FROM free))
+  WHERE deferred.ctid = ANY (ARRAY(SELECT row_id FROM available))
 )
-SELECT name, is_locked::integer FROM free
+SELECT name, is_locked::integer FROM available

@@ -2,7 +2,7 @@
 -- or has a deduplication key.
 --! rows: id text, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-gone AS (
+deleted_children AS (
   DELETE FROM holdfast.child AS child USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE true
 --@include child_by_id

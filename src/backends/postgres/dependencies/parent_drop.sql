@@ -1,6 +1,6 @@
 -- Deletes the dependency rows of a parent whose job no longer exists, once all its children have been notified.
 --! rows: id text
-WITH dropped AS (
+WITH deleted_parents AS (
   DELETE FROM holdfast.parent AS parent USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE NOT parent.telling AND (
       SELECT job.seq FROM holdfast.job AS job WHERE true
@@ -14,8 +14,8 @@ WITH dropped AS (
 --@include parent_by_id
   RETURNING parent.id
 ),
-unlinked AS (
-  DELETE FROM holdfast.link AS link USING dropped AS input WHERE true
+deleted_dependencies AS (
+  DELETE FROM holdfast.link AS link USING deleted_parents AS input WHERE true
 --@include dependencies_of
 )
-SELECT 1 FROM dropped
+SELECT 1 FROM deleted_parents

@@ -1,4 +1,5 @@
--- Lists the pinned parents that are due for a retention check (`look_at`). `looks` counts the checks so far.
+-- Lists the pinned parents (finished jobs that are retained for their children) that are due for a retention check
+-- (`look_at`). `looks` counts the checks so far.
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 SELECT id, looks, (SELECT now FROM clock) - ended_at AS ended_ago_ms FROM holdfast.parent

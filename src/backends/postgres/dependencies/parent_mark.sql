@@ -2,14 +2,14 @@
 -- avoids a deadlock with an ack that locks the same jobs in another order.
 --! args: waits integer
 --! rows: id text
-WITH free AS MATERIALIZED (
+WITH locked_jobs AS MATERIALIZED (
   SELECT job.seq FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON :waits = 0
 --@include by_id
   FOR UPDATE OF job SKIP LOCKED
 ),
 marked AS (
   UPDATE holdfast.job AS job SET linked = true FROM unnest(:id) WITH ORDINALITY AS input (id, i)
-  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM free)))
+  WHERE (:waits = 1 OR job.seq = ANY (ARRAY(SELECT seq FROM locked_jobs)))
 --@include by_id
   RETURNING job.id, input.i
 ),

@@ -2,14 +2,14 @@
 -- children to notify, because 0.1.0 finished jobs without notifying any. `news` is the version of the outcome (2 if a
 -- replay resolved it), and `telling` marks pending notifications.
 --! rows: id text
-WITH old AS MATERIALIZED (
+WITH before_pin AS MATERIALIZED (
   SELECT archive.*, input.i FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.archive AS archive ON true
 --@include record_by_id
 ),
 pinned AS (
   UPDATE holdfast.archive AS archive SET
     keep_until = NULL, output_until = NULL, expiry_day = CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END
-  FROM old AS input WHERE true
+  FROM before_pin AS input WHERE true
 --@include record_by_id
   RETURNING archive.id
 )
@@ -18,7 +18,7 @@ SELECT :ns, input.id, input.lane, input.state, input.seq, 1 + (input.made_good_b
   SELECT FROM holdfast.link AS link WHERE link.told = 0
 --@include dependencies_of
 ), input.finished_at, input.keep_until, input.output_until, least(input.keep_until, input.output_until)
-FROM old AS input
+FROM before_pin AS input
 ON CONFLICT (id, ns) DO UPDATE SET
   lane = excluded.lane, state = excluded.state, seq = excluded.seq, news = excluded.news, telling = excluded.telling,
   ended_at = excluded.ended_at, keep_until = excluded.keep_until, output_until = excluded.output_until, look_at = excluded.look_at

@@ -10,9 +10,9 @@
 import type { Clock } from '../../../core/clock.ts'
 import { type HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type { Warn } from '../../../core/telemetry.ts'
-import type { Database, Prepared } from '../connection/database.ts'
+import type { Database } from '../connection/database.ts'
 import { sqlStateOf } from '../connection/errors.ts'
-import { inSchema } from '../statement.ts'
+import { resultOrError, SHORT_LOCK_TIMEOUT, USE_INDEXES, unprepared } from './statements.ts'
 
 export interface ExpiryLimits {
   /** The number of records deleted per statement. */
@@ -23,7 +23,7 @@ export interface ExpiryLimits {
   readonly countMs: number
 }
 
-const TERMS: ExpiryLimits = { batch: 2_000, spendMs: 1_000, countMs: 1_500 }
+const DEFAULT_LIMITS: ExpiryLimits = { batch: 2_000, spendMs: 1_000, countMs: 1_500 }
 /** The number of records scanned per record of a batch, because few records may have a key. */
 const SCAN_FACTOR = 10
 /** The smallest batch. If this many records still time out, the batch size is not the cause. */
@@ -31,17 +31,11 @@ const BATCH_MIN = 50
 /** A warning is logged after this many runs without progress. */
 const IDLE_RUNS_MAX = 10
 
-const once = (text: string): Prepared => ({ name: 'expired-partitions', text, isOnce: true })
-
-/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
-const SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '100ms'"
 /**
  * Waiting for the count's lock blocks no readers and holds no other locks, so it can take longer. The deletes trigger
  * autovacuum, which yields only to a session that has waited for one second.
  */
 const COUNT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1500ms'"
-/** Forces each batch to use the id index, regardless of the planner's estimates. */
-const BY_INDEX = 'SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off'
 
 export interface MaintenanceParts {
   readonly db: Database
@@ -66,14 +60,14 @@ interface DayProgress {
 }
 
 export class ExpiredPartitions {
-  private readonly terms: ExpiryLimits
-  private readonly known = new Map<number, DayProgress>()
+  private readonly limits: ExpiryLimits
+  private readonly progressByDay = new Map<number, DayProgress>()
 
   constructor(
     private readonly parts: MaintenanceParts,
-    terms: Partial<ExpiryLimits> = {},
+    limits: Partial<ExpiryLimits> = {},
   ) {
-    this.terms = { ...TERMS, ...terms }
+    this.limits = { ...DEFAULT_LIMITS, ...limits }
   }
 
   /**
@@ -81,34 +75,34 @@ export class ExpiredPartitions {
    * only records with keys, so an owner that runs once a day only has to drop the table.
    */
   async run(days: readonly number[], isOwner: boolean): Promise<number> {
-    for (const day of this.known.keys()) if (!days.includes(day)) this.known.delete(day)
+    for (const day of this.progressByDay.keys()) if (!days.includes(day)) this.progressByDay.delete(day)
     const { clock } = this.parts
-    const until = clock.monotonic() + this.terms.spendMs
+    const deadline = clock.monotonic() + this.limits.spendMs
     let deleted = 0
     for (const day of [...days].sort((a, b) => a - b)) {
-      if (clock.monotonic() >= until) break
-      deleted += await this.work(this.dayOf(day), isOwner, until)
+      if (clock.monotonic() >= deadline) break
+      deleted += await this.expireDay(this.progressOf(day), isOwner, deadline)
     }
     return deleted
   }
 
-  private dayOf(day: number): DayProgress {
-    const { batch } = this.terms
-    const fresh = { day, after: '', isScanned: false, isFirstScan: true, deletesAll: false, batch, idleRuns: 0 }
-    const known = this.known.get(day) ?? fresh
-    this.known.set(day, known)
-    return known
+  private progressOf(day: number): DayProgress {
+    const { batch } = this.limits
+    const initial = { day, after: '', isScanned: false, isFirstScan: true, deletesAll: false, batch, idleRuns: 0 }
+    const progress = this.progressByDay.get(day) ?? initial
+    this.progressByDay.set(day, progress)
+    return progress
   }
 
-  private async work(day: DayProgress, isOwner: boolean, until: number): Promise<number> {
+  private async expireDay(day: DayProgress, isOwner: boolean, deadline: number): Promise<number> {
     const { after, isFirstScan } = day
-    const { deleted, problem } = await this.scan(day, until)
+    const { deleted, problem } = await this.scan(day, deadline)
     if (!isOwner) return deleted
     let cause = problem
     if (day.isScanned) {
-      const dropped = await this.tried(this.drop(day))
+      const dropped = await resultOrError(this.drop(day))
       if (typeof dropped === 'number') {
-        this.known.delete(day.day)
+        this.progressByDay.delete(day.day)
         return deleted + dropped
       }
       cause = dropped
@@ -116,33 +110,33 @@ export class ExpiredPartitions {
       if (cause === null || isTimeout(cause)) Object.assign(day, { after: '', isScanned: false, isFirstScan: false })
       if (cause !== null && isTimeout(cause)) day.deletesAll = true
     }
-    const hasMoved = deleted > 0 || (isFirstScan && day.after > after)
-    day.idleRuns = hasMoved ? 0 : day.idleRuns + 1
+    const madeProgress = deleted > 0 || (isFirstScan && day.after > after)
+    day.idleRuns = madeProgress ? 0 : day.idleRuns + 1
     if (day.idleRuns === IDLE_RUNS_MAX) this.warnOfNoProgress(day, cause)
     return deleted
   }
 
   /** Deletes at least one batch, and continues until the scan is complete or the time is up. */
-  private async scan(day: DayProgress, until: number): Promise<{ deleted: number; problem: HoldfastError | null }> {
+  private async scan(day: DayProgress, deadline: number): Promise<{ deleted: number; problem: HoldfastError | null }> {
     let deleted = 0
     while (!day.isScanned) {
-      const result = await this.tried(this.removeBatch(day))
+      const result = await resultOrError(this.removeBatch(day))
       if (isHoldfastError(result)) {
-        if (isTimeout(result)) day.batch = Math.max(BATCH_MIN, day.batch >> 2)
+        if (isTimeout(result)) day.batch = Math.max(BATCH_MIN, Math.floor(day.batch / 4))
         return { deleted, problem: result }
       }
       deleted += result.deleted
-      day.batch = Math.min(this.terms.batch, day.batch * 2)
+      day.batch = Math.min(this.limits.batch, day.batch * 2)
       if (result.last === null) day.isScanned = true
       else day.after = result.last
-      if (this.parts.clock.monotonic() >= until) break
+      if (this.parts.clock.monotonic() >= deadline) break
     }
     return { deleted, problem: null }
   }
 
   /**
    * Deletes records with their keys and counts in one statement. It goes through `archive`, because other roles have
-   * privileges only on the parent table.
+   * privileges only on the parent table. `$1` is the last id scanned, `$2` the batch size and `$3` the most rows to scan.
    */
   private removeBatch({
     day,
@@ -150,32 +144,32 @@ export class ExpiredPartitions {
     batch,
     deletesAll,
   }: DayProgress): Promise<{ deleted: number; last: string | null }> {
-    const text = `WITH seen AS MATERIALIZED (
-      SELECT walk.place, walk.id FROM (
-        SELECT old.ctid AS place, old.id, old.idempotency_key FROM holdfast.archive AS old
-        WHERE old.expiry_day = ${day} AND old.id > $1::text ORDER BY old.id LIMIT $3::bigint
-      ) AS walk ${deletesAll ? '' : 'WHERE walk.idempotency_key IS NOT NULL'} ORDER BY walk.id LIMIT $2::bigint
+    const text = `WITH batch AS MATERIALIZED (
+      SELECT scanned.row_id, scanned.id FROM (
+        SELECT stored.ctid AS row_id, stored.id, stored.idempotency_key FROM holdfast.archive AS stored
+        WHERE stored.expiry_day = ${day} AND stored.id > $1::text ORDER BY stored.id LIMIT $3::bigint
+      ) AS scanned ${deletesAll ? '' : 'WHERE scanned.idempotency_key IS NOT NULL'} ORDER BY scanned.id LIMIT $2::bigint
     ),
-    gone AS (
+    deleted AS (
       DELETE FROM holdfast.archive AS archive WHERE archive.expiry_day = ${day} AND archive.ctid = ANY (ARRAY(
-        SELECT old.ctid FROM holdfast.archive AS old WHERE old.expiry_day = ${day}
-          AND old.ctid = ANY (ARRAY(SELECT place FROM seen)) FOR UPDATE SKIP LOCKED
+        SELECT stored.ctid FROM holdfast.archive AS stored WHERE stored.expiry_day = ${day}
+          AND stored.ctid = ANY (ARRAY(SELECT row_id FROM batch)) FOR UPDATE SKIP LOCKED
       ))
       RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
     ),
-    counted AS (
-      INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM gone GROUP BY 1, 2, 3
+    counter_changes AS (
+      INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM deleted GROUP BY 1, 2, 3
     ),
-    unkeyed AS (
-      DELETE FROM holdfast.key AS key USING gone WHERE key.ns = ANY (ARRAY[gone.ns]) AND key.lane = gone.lane
-        AND key.key = gone.idempotency_key AND key.id = gone.id
+    freed_keys AS (
+      DELETE FROM holdfast.key AS key USING deleted WHERE key.ns = ANY (ARRAY[deleted.ns]) AND key.lane = deleted.lane
+        AND key.key = deleted.idempotency_key AND key.id = deleted.id
     )
-    SELECT (SELECT count(*) FROM gone) AS deleted, CASE WHEN (SELECT count(*) FROM seen) = $2::bigint THEN (SELECT max(id) FROM seen)
-      ELSE (SELECT old.id FROM holdfast.archive AS old WHERE old.expiry_day = ${day} AND old.id > $1::text
-        ORDER BY old.id OFFSET $3::bigint - 1 LIMIT 1) END AS last`
+    SELECT (SELECT count(*) FROM deleted) AS deleted, CASE WHEN (SELECT count(*) FROM batch) = $2::bigint THEN (SELECT max(id) FROM batch)
+      ELSE (SELECT stored.id FROM holdfast.archive AS stored WHERE stored.expiry_day = ${day} AND stored.id > $1::text
+        ORDER BY stored.id OFFSET $3::bigint - 1 LIMIT 1) END AS last`
     return this.transaction(async (query) => {
-      await query(once(`${SHORT_LOCK_TIMEOUT}; ${BY_INDEX}`), [])
-      const { rows } = await query(this.statement(text), [after, batch, batch * SCAN_FACTOR])
+      await query(unprepared(`${SHORT_LOCK_TIMEOUT}; ${USE_INDEXES}`), [])
+      const { rows } = await query(unprepared(text, this.parts.schema), [after, batch, batch * SCAN_FACTOR])
       return (
         (rows as readonly { readonly deleted: number; readonly last: string | null }[])[0] ?? { deleted: 0, last: null }
       )
@@ -191,44 +185,31 @@ export class ExpiredPartitions {
     const table = `holdfast.archive_d${day}`
     // After all records were deleted, a sequential scan would read their dead rows. An index scan skips those marked
     // dead.
-    const [plan, where] = deletesAll ? [BY_INDEX, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
-    const count = `WITH found AS MATERIALIZED (
+    const [plan, where] = deletesAll ? [USE_INDEXES, "WHERE id > ''"] : ['SET LOCAL enable_seqscan = on', '']
+    const count = `WITH totals AS MATERIALIZED (
       SELECT ns, lane, state, count(*) AS jobs, count(idempotency_key) AS keyed FROM ${table} ${where} GROUP BY ns, lane, state
     ),
-    counted AS (
+    counter_changes AS (
       INSERT INTO holdfast.counter (ns, lane, state, jobs)
-      SELECT ns, lane, state, -jobs FROM found WHERE NOT EXISTS (SELECT FROM found AS any_lane WHERE any_lane.keyed > 0)
+      SELECT ns, lane, state, -jobs FROM totals WHERE NOT EXISTS (SELECT FROM totals AS queue_totals WHERE queue_totals.keyed > 0)
     )
-    SELECT coalesce(sum(jobs), 0)::bigint AS jobs, coalesce(sum(keyed), 0)::bigint AS keyed FROM found`
+    SELECT coalesce(sum(jobs), 0)::bigint AS jobs, coalesce(sum(keyed), 0)::bigint AS keyed FROM totals`
     return this.transaction(async (query) => {
-      await query(once(`${COUNT_LOCK_TIMEOUT}; ${plan}`), [])
-      await query(this.statement(`LOCK TABLE ${table} IN SHARE ROW EXCLUSIVE MODE`), [])
-      await query(once(`${SHORT_LOCK_TIMEOUT}; SET LOCAL statement_timeout = ${this.terms.countMs}`), [])
-      const { rows } = await query(this.statement(count), [])
-      const [found] = rows as readonly { readonly jobs: number; readonly keyed: number }[]
-      if (found === undefined || found.keyed > 0) return null
-      await query(once('SET LOCAL statement_timeout TO DEFAULT'), [])
-      await query(this.statement(`DROP TABLE ${table}`), [])
-      return found.jobs
+      await query(unprepared(`${COUNT_LOCK_TIMEOUT}; ${plan}`), [])
+      await query(unprepared(`LOCK TABLE ${table} IN SHARE ROW EXCLUSIVE MODE`, this.parts.schema), [])
+      await query(unprepared(`${SHORT_LOCK_TIMEOUT}; SET LOCAL statement_timeout = ${this.limits.countMs}`), [])
+      const { rows } = await query(unprepared(count, this.parts.schema), [])
+      const [totals] = rows as readonly { readonly jobs: number; readonly keyed: number }[]
+      if (totals === undefined || totals.keyed > 0) return null
+      await query(unprepared('SET LOCAL statement_timeout TO DEFAULT'), [])
+      await query(unprepared(`DROP TABLE ${table}`, this.parts.schema), [])
+      return totals.jobs
     })
   }
 
   /** Does not retry after a conflict, because each try blocks other sessions. */
   private transaction<T>(run: (query: Database['query']) => Promise<T>): Promise<T> {
     return this.parts.db.transaction(run, { isRepeated: false })
-  }
-
-  private statement(text: string): Prepared {
-    return once(inSchema(text, this.parts.schema))
-  }
-
-  private async tried<T>(work: Promise<T>): Promise<T | HoldfastError> {
-    try {
-      return await work
-    } catch (error) {
-      if (isHoldfastError(error)) return error
-      throw error
-    }
   }
 
   private warnOfNoProgress({ day }: DayProgress, cause: HoldfastError | null): void {

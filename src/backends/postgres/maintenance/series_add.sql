@@ -5,13 +5,13 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 input AS MATERIALIZED (
   SELECT * FROM unnest(:rows) AS row (every_ms, keep_ms, lane, type, numbers)
 ),
-over AS (
+deleted_buckets AS (
   DELETE FROM holdfast.series AS series WHERE series.ctid = ANY (ARRAY(
-    SELECT gone.ctid FROM input CROSS JOIN LATERAL (
-      SELECT old.ctid FROM holdfast.series AS old
-      WHERE old.ns = :ns AND old.every_ms = input.every_ms AND old.at < (SELECT now FROM clock) - input.keep_ms
-      ORDER BY old.at LIMIT 1000 FOR UPDATE SKIP LOCKED
-    ) AS gone
+    SELECT expired.ctid FROM input CROSS JOIN LATERAL (
+      SELECT bucket.ctid FROM holdfast.series AS bucket
+      WHERE bucket.ns = :ns AND bucket.every_ms = input.every_ms AND bucket.at < (SELECT now FROM clock) - input.keep_ms
+      ORDER BY bucket.at LIMIT 1000 FOR UPDATE SKIP LOCKED
+    ) AS expired
     WHERE input.keep_ms IS NOT NULL
   ))
 )
@@ -20,6 +20,6 @@ SELECT :ns, every_ms, clock.now - clock.now % every_ms, lane, type, translate(nu
 FROM clock, input
 ORDER BY every_ms, lane, type
 ON CONFLICT (ns, every_ms, at, lane, type) DO UPDATE SET numbers = ARRAY(
-  SELECT coalesce(pair.a, 0) + coalesce(pair.b, 0)
-  FROM unnest(series.numbers, excluded.numbers) WITH ORDINALITY AS pair (a, b, place) ORDER BY pair.place
+  SELECT coalesce(pair.stored, 0) + coalesce(pair.added, 0)
+  FROM unnest(series.numbers, excluded.numbers) WITH ORDINALITY AS pair (stored, added, i) ORDER BY pair.i
 )

@@ -6,40 +6,36 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
-import type { Database, Prepared } from '../connection/database.ts'
-import { inSchema } from '../statement.ts'
+import type { Database } from '../connection/database.ts'
+import { SHORT_LOCK_TIMEOUT, unprepared } from './statements.ts'
 
 /** A claim this slow triggers a check. Without dead rows, a claim takes 1 to 2 ms. */
-const SLOW_MS = 10
-/** The delay before the next check: `AGAIN_MS` after a sweep, and `REST_MS` after a check that did not sweep. */
-const AGAIN_MS = 1_000
-const REST_MS = 10_000
+const SLOW_CLAIM_MS = 10
+/** The delay before the next check: `DELAY_AFTER_SWEEP_MS` after a sweep, and `DELAY_AFTER_CHECK_MS` after a check that did not sweep. */
+const DELAY_AFTER_SWEEP_MS = 1_000
+const DELAY_AFTER_CHECK_MS = 10_000
 /** Smaller tables are never swept. This is about 12,000 dead rows. */
 const BYTES_MIN = 4 * 1024 * 1024
 /** The minimum ratio of table size to live data. */
-const TIMES_MIN = 4
+const BLOAT_RATIO_MIN = 4
 /** The most live data to copy while the table is locked. */
 const LIVE_ROWS_MAX = 20_000
 const LIVE_BYTES_MAX = 16 * 1024 * 1024
 
-const once = (text: string): Prepared => ({ name: 'sweep', text, isOnce: true })
-
-/** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
-const SHORT_LOCK_TIMEOUT = once("SET LOCAL lock_timeout = '100ms'")
 /** The sweep reads the whole table, so a sequential scan is the right plan. */
-const PLAN = once('SET LOCAL enable_seqscan = on')
+const ALLOW_SEQUENTIAL_SCAN = 'SET LOCAL enable_seqscan = on'
 
 const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
 const LOCK = 'LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE'
-/** Measures stored sizes without reading TOASTed values. */
+/** Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. */
 const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, count(*) AS live, coalesce(sum(
   200 + coalesce(pg_column_size(payload), 0) + coalesce(pg_column_size(payload_bytes), 0) + coalesce(pg_column_size(progress), 0)
   + coalesce(pg_column_size(progress_bytes), 0) + coalesce(pg_column_size(metadata), 0)
   + coalesce(pg_column_size(last_failure), 0)
 ), 0)::bigint AS bytes FROM holdfast.job`
 const COPY_LIVE_ROWS = 'CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.job'
-const EMPTY = 'TRUNCATE holdfast.job'
+const TRUNCATE = 'TRUNCATE holdfast.job'
 const REFILL = 'INSERT INTO holdfast.job OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live'
 
 interface Measure {
@@ -49,7 +45,7 @@ interface Measure {
 }
 
 export class Sweep {
-  private restUntil = Number.NEGATIVE_INFINITY
+  private nextCheckAt = Number.NEGATIVE_INFINITY
 
   constructor(
     private readonly db: Database,
@@ -59,15 +55,15 @@ export class Sweep {
 
   /** Records a claim's duration. A slow claim starts a sweep in the background. */
   recordClaimDuration(durationMs: number): void {
-    if (durationMs < SLOW_MS) return
+    if (durationMs < SLOW_CLAIM_MS) return
     const now = this.clock.monotonic()
-    if (now < this.restUntil) return
-    this.restUntil = now + REST_MS
+    if (now < this.nextCheckAt) return
+    this.nextCheckAt = now + DELAY_AFTER_CHECK_MS
     this.run().then(
       (hasSwept) => {
-        if (hasSwept) this.restUntil = now + AGAIN_MS
+        if (hasSwept) this.nextCheckAt = now + DELAY_AFTER_SWEEP_MS
       },
-      () => {}, // A later slow claim retries after REST_MS.
+      () => {}, // A later slow claim retries after DELAY_AFTER_CHECK_MS.
     )
   }
 
@@ -76,7 +72,7 @@ export class Sweep {
     // TRUNCATE is not MVCC-safe: a transaction with an older snapshot would see an empty table.
     if (this.db.facts.defaultIsolation !== 'read committed') return false
     try {
-      const { rows } = await this.db.query(this.statement(INSPECT), [])
+      const { rows } = await this.db.query(unprepared(INSPECT, this.schema), [])
       const [state] = rows as readonly { readonly size: number; readonly is_permitted: boolean }[]
       if (state === undefined || !state.is_permitted || state.size < BYTES_MIN) return false
       return await this.db.transaction((query) => this.rewrite(query), { isRepeated: false })
@@ -87,24 +83,20 @@ export class Sweep {
   }
 
   private async rewrite(query: Database['query']): Promise<boolean> {
-    for (const setting of [SHORT_LOCK_TIMEOUT, PLAN]) await query(setting, [])
+    for (const setting of [SHORT_LOCK_TIMEOUT, ALLOW_SEQUENTIAL_SCAN]) await query(unprepared(setting), [])
     // Measure before locking to avoid blocking needlessly, and again under the lock, when the result cannot change.
     if (!needsSweep(await this.measure(query))) return false
-    await query(this.statement(LOCK), [])
+    await query(unprepared(LOCK, this.schema), [])
     if (!needsSweep(await this.measure(query))) return false
-    for (const text of [COPY_LIVE_ROWS, EMPTY, REFILL]) await query(this.statement(text), [])
+    for (const text of [COPY_LIVE_ROWS, TRUNCATE, REFILL]) await query(unprepared(text, this.schema), [])
     return true
   }
 
   private async measure(query: Database['query']): Promise<Measure> {
-    const { rows } = await query(this.statement(MEASURE), [])
+    const { rows } = await query(unprepared(MEASURE, this.schema), [])
     return (rows as readonly Measure[])[0] ?? { size: 0, live: 0, bytes: 0 }
-  }
-
-  private statement(text: string): Prepared {
-    return once(inSchema(text, this.schema))
   }
 }
 
 const needsSweep = ({ size, live, bytes }: Measure): boolean =>
-  size >= BYTES_MIN && size >= TIMES_MIN * bytes && live <= LIVE_ROWS_MAX && bytes <= LIVE_BYTES_MAX
+  size >= BYTES_MIN && size >= BLOAT_RATIO_MIN * bytes && live <= LIVE_ROWS_MAX && bytes <= LIVE_BYTES_MAX

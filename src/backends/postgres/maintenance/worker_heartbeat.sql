@@ -2,11 +2,11 @@
 --! rows: id text, info text, forget_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (id, info, forget_ms)),
-forgotten AS (
+deleted_workers AS (
   DELETE FROM holdfast.worker AS worker WHERE worker.ctid = ANY (ARRAY(
-    SELECT old.ctid FROM holdfast.worker AS old
-    WHERE old.ns = :ns AND abs((SELECT now FROM clock) - old.beat_at) > (SELECT min(forget_ms) FROM input)
-      AND old.id NOT IN (SELECT id FROM input)
+    SELECT expired.ctid FROM holdfast.worker AS expired
+    WHERE expired.ns = :ns AND abs((SELECT now FROM clock) - expired.beat_at) > (SELECT min(forget_ms) FROM input)
+      AND expired.id NOT IN (SELECT id FROM input)
     FOR UPDATE SKIP LOCKED
   ))
 ),

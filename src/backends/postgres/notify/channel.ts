@@ -41,9 +41,9 @@ export const FINISHED = '-'
 
 /** Encodes a set of marks, each prefixed with `WAITING` or `FINISHED`. */
 export function finishPayloadOf(entries: ReadonlySet<string | null>): string {
-  const all = [...entries].flatMap((entry) => entry ?? [])
+  const prefixedMarks = [...entries].flatMap((entry) => entry ?? [])
   const parts = [WAITING, FINISHED].flatMap((prefix) => {
-    const marks = all.filter((entry) => entry.startsWith(prefix)).map((entry) => entry.slice(prefix.length))
+    const marks = prefixedMarks.filter((entry) => entry.startsWith(prefix)).map((entry) => entry.slice(prefix.length))
     return marks.length === 0 ? [] : [prefix + (marks.length > MARKS_MAX ? '' : marks.join(','))]
   })
   return parts.join(';')
@@ -67,17 +67,17 @@ export function parsePayload(payload: string): ChannelMessage {
     const parts = payload.split(';')
     return { kind: 'ends', waiting: marksAfter(WAITING, parts), ended: marksAfter(FINISHED, parts) }
   }
-  return { kind: 'ready', marks: marksIn(payload) }
+  return { kind: 'ready', marks: parseMarks(payload) }
 }
 
 const FINISH_PAYLOAD = /^[+-][0-9a-f,]*(?:;-[0-9a-f,]*)?$/
 
-function marksIn(text: string): Marks {
+function parseMarks(text: string): Marks {
   const marks = text.split(',')
   return marks.every((mark) => mark.length === MARK_CHARS) ? marks : null
 }
 
 function marksAfter(prefix: string, parts: readonly string[]): Marks {
-  const part = parts.find((each) => each.startsWith(prefix))
-  return part === undefined ? [] : marksIn(part.slice(prefix.length))
+  const part = parts.find((candidate) => candidate.startsWith(prefix))
+  return part === undefined ? [] : parseMarks(part.slice(prefix.length))
 }

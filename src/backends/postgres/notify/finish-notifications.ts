@@ -2,6 +2,7 @@
  * Notifies other processes of finished jobs, but only while a client is waiting for results. A waiting client announces
  * itself on the namespace's channel periodically, and workers remember that for a limited time. Finishing a job
  * therefore costs nothing extra when no client waits. A lost notification delays the result until the next poll.
+ * The channel identifies a queue by its mark, a short hash of its name.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
@@ -11,7 +12,7 @@ const ANNOUNCE_EVERY_MS = 10_000
 const WAITER_TTL_MS = 30_000
 /** The most queues to track. Above this, every queue is treated as awaited. */
 const QUEUES_MAX = 1_000
-const ANY = '*'
+const ANY_QUEUE = '*'
 
 export interface FinishNotificationsOptions {
   readonly clock: Clock
@@ -27,9 +28,9 @@ export interface FinishNotificationsOptions {
 export class FinishNotifications {
   /** Keyed by queue mark. */
   private readonly listeners = new FinishListeners()
-  private readonly waitedUntil = new Map<string, number>()
+  private readonly awaitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
-  private isArmed = false
+  private isAnnouncementScheduled = false
 
   constructor(private readonly options: FinishNotificationsOptions) {}
 
@@ -40,24 +41,24 @@ export class FinishNotifications {
     if (this.options.listen === null) return stop
     this.options.listen()
     this.options.notifier?.notify(WAITING + mark)
-    this.arm()
+    this.scheduleAnnouncement()
     return stop
   }
 
   /** Whether any client may be waiting for results. */
   get isAwaited(): boolean {
-    return this.waitedUntil.size > 0
+    return this.awaitedUntil.size > 0
   }
 
   /** Announces that jobs in these queues finished in this process. null means any queue. */
-  ended(queues: ReadonlySet<string> | null): void {
+  announceFinished(queues: ReadonlySet<string> | null): void {
     const { notifier, clock } = this.options
     if (notifier === null) return
     const now = clock.monotonic()
-    for (const [mark, until] of this.waitedUntil) if (until <= now) this.waitedUntil.delete(mark)
-    const isAny = this.waitedUntil.has(ANY)
-    const marks = queues === null ? [...this.waitedUntil.keys()] : [...queues].map(markOf)
-    for (const mark of marks) if (isAny || this.waitedUntil.has(mark)) notifier.notify(FINISHED + mark)
+    for (const [mark, until] of this.awaitedUntil) if (until <= now) this.awaitedUntil.delete(mark)
+    const isEveryQueueAwaited = this.awaitedUntil.has(ANY_QUEUE)
+    const marks = queues === null ? [...this.awaitedUntil.keys()] : [...queues].map(markOf)
+    for (const mark of marks) if (isEveryQueueAwaited || this.awaitedUntil.has(mark)) notifier.notify(FINISHED + mark)
   }
 
   /**
@@ -65,15 +66,15 @@ export class FinishNotifications {
    * waiting, so it always notifies.
    */
   published(hint: string): void {
-    if (this.options.isReceiving()) this.ended(new Set([hint]))
+    if (this.options.isReceiving()) this.announceFinished(new Set([hint]))
     else this.options.notifier?.notify(FINISHED + markOf(hint))
   }
 
   received({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
     const until = this.options.clock.monotonic() + WAITER_TTL_MS
-    const isMany = waiting === null || this.waitedUntil.size + waiting.length > QUEUES_MAX
-    if (isMany) this.waitedUntil.clear()
-    for (const mark of isMany ? [ANY] : waiting) this.waitedUntil.set(mark, until)
+    const isTooMany = waiting === null || this.awaitedUntil.size + waiting.length > QUEUES_MAX
+    if (isTooMany) this.awaitedUntil.clear()
+    for (const mark of isTooMany ? [ANY_QUEUE] : waiting) this.awaitedUntil.set(mark, until)
     if (this.listeners.isAwaited) this.listeners.notify(ended)
   }
 
@@ -82,15 +83,15 @@ export class FinishNotifications {
     this.options.notifier?.close()
   }
 
-  private arm(): void {
-    if (this.isArmed || this.options.notifier === null) return
-    this.isArmed = true
+  private scheduleAnnouncement(): void {
+    if (this.isAnnouncementScheduled || this.options.notifier === null) return
+    this.isAnnouncementScheduled = true
     this.timer = this.options.timers.set(
       () => {
-        this.isArmed = false
+        this.isAnnouncementScheduled = false
         if (!this.listeners.isAwaited) return
         for (const mark of this.listeners.awaited) this.options.notifier?.notify(WAITING + mark)
-        this.arm()
+        this.scheduleAnnouncement()
       },
       ANNOUNCE_EVERY_MS,
       true,

@@ -17,9 +17,9 @@ const BACK_OFF = { baseMs: 50, maxMs: 2000 }
 /** The backoff after a probe was not received. Reconnecting is unlikely to help, so it is long. */
 const MISSED_PROBE_BACK_OFF = { baseMs: 10_000, maxMs: 120_000 }
 /** The health check interval. A dead connection can still look open at the socket level. */
-const ALIVE_EVERY_MS = 10_000
+const HEALTH_CHECK_EVERY_MS = 10_000
 /** A connection that lasts this long resets the backoff. */
-const STEADY_MS = 1000
+const STABLE_CONNECTION_MS = 1000
 
 /** The subset of the driver's client that the listener uses. */
 export interface ListeningClient {
@@ -53,9 +53,9 @@ export class Listener {
   private running: Promise<void> | undefined
   private isReceiving = false
   private isClosed = false
-  private isWarned = false
+  private hasWarned = false
   private onProbe: (nonce: string) => void = () => {}
-  private wake: () => void = () => {}
+  private interruptPause: () => void = () => {}
 
   constructor(private readonly options: ListenerOptions) {}
 
@@ -74,7 +74,7 @@ export class Listener {
     this.isClosed = true
     this.isReceiving = false
     this.client?.connection.stream.destroy()
-    this.wake()
+    this.interruptPause()
     await this.running
   }
 
@@ -83,12 +83,12 @@ export class Listener {
     let [failures, missedProbes] = [0, 0]
     for (let attempt = 0; !this.isClosed; attempt += 1) {
       const startedAt = clock.monotonic()
-      const end = await this.runConnection(attempt)
+      const endReason = await this.runConnection(attempt)
       if (this.isClosed) return
-      missedProbes = end === 'probeMissed' ? missedProbes + 1 : 0
-      if (clock.monotonic() - startedAt > STEADY_MS) failures = 0
+      missedProbes = endReason === 'probeMissed' ? missedProbes + 1 : 0
+      if (clock.monotonic() - startedAt > STABLE_CONNECTION_MS) failures = 0
       const waitMs =
-        end === 'probeMissed'
+        endReason === 'probeMissed'
           ? backOffMs(missedProbes - 1, random, MISSED_PROBE_BACK_OFF)
           : backOffMs(failures, random, BACK_OFF)
       failures += 1
@@ -101,7 +101,7 @@ export class Listener {
     const { wiring, makeClient, onHint, onCancelled } = this.options
     const client = makeClient(attempt)
     this.client = client
-    const ended = new Promise<void>((resolve) => {
+    const connectionEnded = new Promise<void>((resolve) => {
       client.once('end', () => resolve())
     })
     // Errors surface through the pending operation or the `end` event.
@@ -110,19 +110,19 @@ export class Listener {
       if (channel === this.options.channel) this.receive(payload)
     })
     try {
-      await this.inTime(client.connect(), wiring.limits.connectMs)
-      await this.inTime(client.query(`LISTEN ${quoted(this.options.channel)}`), wiring.limits.answerMs)
+      await this.withTimeout(client.connect(), wiring.limits.connectMs)
+      await this.withTimeout(client.query(`LISTEN ${quoted(this.options.channel)}`), wiring.limits.answerMs)
       // Notifications may have been missed while disconnected, so wake all subscribers.
       onHint(null)
       onCancelled()
       this.options.onFinishes?.({ waiting: [], ended: null })
-      if (!(await this.receivesProbe(ended))) {
+      if (!(await this.receivesProbe(connectionEnded))) {
         this.warnOfMissedProbe()
         return 'probeMissed'
       }
       this.isReceiving = true
-      this.isWarned = false
-      await this.whileAlive(client, ended)
+      this.hasWarned = false
+      await this.monitorConnection(client, connectionEnded)
       return 'lost'
     } catch {
       return 'lost'
@@ -142,7 +142,7 @@ export class Listener {
   }
 
   /** Sends a probe and returns whether it arrived. Rejects if sending fails or the connection is lost. */
-  private async receivesProbe(ended: Promise<void>): Promise<boolean> {
+  private async receivesProbe(connectionEnded: Promise<void>): Promise<boolean> {
     const { sendProbe, wiring } = this.options
     const probe = nonce(wiring.random)
     const received = new Promise<boolean>((resolve) => {
@@ -150,18 +150,18 @@ export class Listener {
         if (message === probe) resolve(true)
       }
     })
-    const lost = ended.then((): never => {
+    const lost = connectionEnded.then((): never => {
       throw new Error('lost')
     })
     // The timeout must end with the connection, or it would keep the process alive after the store is closed.
-    const receiving = this.inTime(Promise.race([received, lost]), wiring.limits.answerMs).catch(() => false)
+    const receiving = this.withTimeout(Promise.race([received, lost]), wiring.limits.answerMs).catch(() => false)
     await Promise.race([sendProbe(probeOf(probe)), lost])
     return Promise.race([lost, receiving])
   }
 
   private warnOfMissedProbe(): void {
-    if (this.isWarned || this.isClosed) return
-    this.isWarned = true
+    if (this.hasWarned || this.isClosed) return
+    this.hasWarned = true
     const { server } = this.options
     const message = `PostgreSQL at ${server}: LISTEN receives no notifications, probably because of a transaction pooler, so idle workers poll; set 'listen=URL' to a direct URL, or set 'listen=off'`
     this.options.wiring.warn({ code: 'LISTEN', server }, message)
@@ -171,20 +171,20 @@ export class Listener {
    * Checks periodically that the session is still listening. Returns when the connection ends, and rejects if a check
    * fails.
    */
-  private async whileAlive(client: ListeningClient, ended: Promise<void>): Promise<void> {
-    const { channel, wiring, aliveEveryMs = ALIVE_EVERY_MS } = this.options
+  private async monitorConnection(client: ListeningClient, connectionEnded: Promise<void>): Promise<void> {
+    const { channel, wiring, aliveEveryMs = HEALTH_CHECK_EVERY_MS } = this.options
     let isWatched = true
     let hasEnded = false
-    void ended.then(() => {
+    void connectionEnded.then(() => {
       hasEnded = true
-      if (isWatched) this.wake()
+      if (isWatched) this.interruptPause()
     })
     const text = 'SELECT FROM pg_listening_channels() AS channel WHERE channel = $1'
     try {
       for (;;) {
         await this.pause(aliveEveryMs)
         if (hasEnded || this.isClosed) return
-        const { rowCount } = await this.inTime(client.query(text, [channel]), wiring.limits.answerMs)
+        const { rowCount } = await this.withTimeout(client.query(text, [channel]), wiring.limits.answerMs)
         if (rowCount !== 1) throw new Error('the session is no longer listening')
       }
     } finally {
@@ -192,16 +192,16 @@ export class Listener {
     }
   }
 
-  private inTime<T>(work: Promise<T>, timeoutMs: number): Promise<T> {
+  private withTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T> {
     return withDeadline(work, timeoutMs, this.options.wiring.timers, () => new Error('late'))
   }
 
-  /** Sleeps for `waitMs`, or until `wake` is called. */
+  /** Sleeps for `waitMs`, or until `interruptPause` is called. */
   private async pause(waitMs: number): Promise<void> {
     const { timers } = this.options.wiring
     let timer: TimerHandle = null
     const woken = new Promise<void>((resolve) => {
-      this.wake = resolve
+      this.interruptPause = resolve
       timer = timers.set(resolve, waitMs, true)
     })
     await woken

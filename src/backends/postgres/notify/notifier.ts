@@ -7,7 +7,7 @@ import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { Database, Prepared } from '../connection/database.ts'
 import { CANCELLED, payloadOf } from './channel.ts'
 
-const EVERY_MS = 10
+const SEND_INTERVAL_MS = 10
 
 /**
  * Takes the channel and the payload. On its own, NOTIFY writes no WAL, so its commit does not wait for the disk (500
@@ -26,10 +26,10 @@ export interface NotifierOptions {
 
 export class Notifier {
   private readonly queues = new Set<string | null>()
-  private isCancelDue = false
+  private hasPendingCancel = false
   private sentAt = Number.NEGATIVE_INFINITY
   private timer: TimerHandle = null
-  private isArmed = false
+  private isScheduled = false
   private isSending = false
   private isClosed = false
 
@@ -39,19 +39,19 @@ export class Notifier {
   notify(queue: string | null): void {
     if (this.isClosed) return
     this.queues.add(queue)
-    this.next()
+    this.scheduleSend()
   }
 
   /** Announces that a running job was asked to stop, or was cancelled by force. */
   notifyCancelled(): void {
     if (this.isClosed) return
-    this.isCancelDue = true
-    this.next()
+    this.hasPendingCancel = true
+    this.scheduleSend()
   }
 
   close(): void {
     this.isClosed = true
-    this.isCancelDue = false
+    this.hasPendingCancel = false
     this.queues.clear()
     this.options.timers.clear(this.timer)
   }
@@ -60,26 +60,26 @@ export class Notifier {
    * Sends now, or when the interval has passed. Only one notification is in flight, so a slow server gets no extra
    * load.
    */
-  private next(): void {
-    if (this.isArmed || this.isSending) return
-    if (this.queues.size === 0 && !this.isCancelDue) return
+  private scheduleSend(): void {
+    if (this.isScheduled || this.isSending) return
+    if (this.queues.size === 0 && !this.hasPendingCancel) return
     const { clock, timers } = this.options
-    const waitMs = this.sentAt + EVERY_MS - clock.monotonic()
+    const waitMs = this.sentAt + SEND_INTERVAL_MS - clock.monotonic()
     if (waitMs <= 0) {
       this.send()
       return
     }
-    this.isArmed = true
+    this.isScheduled = true
     this.timer = timers.set(() => {
-      this.isArmed = false
+      this.isScheduled = false
       this.send()
     }, waitMs)
   }
 
   private send(): void {
     const { db, channel, clock } = this.options
-    const payload = this.isCancelDue ? CANCELLED : (this.options.payloadOf ?? payloadOf)(this.queues)
-    if (this.isCancelDue) this.isCancelDue = false
+    const payload = this.hasPendingCancel ? CANCELLED : (this.options.payloadOf ?? payloadOf)(this.queues)
+    if (this.hasPendingCancel) this.hasPendingCancel = false
     else this.queues.clear()
     this.sentAt = clock.monotonic()
     this.isSending = true
@@ -87,7 +87,7 @@ export class Notifier {
     const sent = db.query(NOTIFY, [channel, payload]).catch(() => {})
     void sent.then(() => {
       this.isSending = false
-      if (!this.isClosed) this.next()
+      if (!this.isClosed) this.scheduleSend()
     })
   }
 }

@@ -1,8 +1,11 @@
-/** Creates the notifier and listener that a store's settings call for. */
+/**
+ * Sets up LISTEN and NOTIFY for a store, as far as its settings allow. `Wake` uses them to wake idle workers, and
+ * `FinishNotifications` to tell waiting clients that jobs have finished.
+ */
 import { Client, type Pool } from 'pg'
 import { type OpenOptions, wiringOf } from '../connection/connect.ts'
 import type { PostgresDatabase } from '../connection/database.ts'
-import { type PostgresLocation, serverOf, type Target } from '../connection/location.ts'
+import { DEFAULT_PORT, type PostgresLocation, serverOf, type Target } from '../connection/location.ts'
 import { clientConfig } from '../connection/own-pool.ts'
 import { driverTls } from '../connection/tls.ts'
 import type { Wiring } from '../connection/wiring.ts'
@@ -27,7 +30,7 @@ export async function openWake(
   const { clock, timers } = wiring
   const channel = channelOf(location.schema, namespace)
   const notifier = location.isNotifying ? new Notifier({ db, channel, clock, timers }) : null
-  const source = location.isNotifying ? await listeningTo(location, { db, wiring, channel }) : null
+  const source = location.isNotifying ? await listenSourceFor(location, { db, wiring, channel }) : null
   const finishNotifier = notifier && new Notifier({ db, channel, clock, timers, payloadOf: finishPayloadOf })
   if (source === null) {
     const finishNotifications = new FinishNotifications({
@@ -39,20 +42,16 @@ export async function openWake(
     })
     return { wake: new Wake({ clock, notifier, listener: null }), finishNotifications }
   }
-  let onHint = (_marks: readonly string[] | null): void => {}
-  let onCancelled = (): void => {}
-  const listener = new Listener({
+  const listener: Listener = new Listener({
     ...source,
     channel,
     wiring,
     sendProbe: (payload) => db.query(NOTIFY, [channel, payload]),
-    onHint: (marks) => onHint(marks),
-    onCancelled: () => onCancelled(),
+    onHint: (marks) => wake.received(marks),
+    onCancelled: () => wake.receivedCancel(),
     onFinishes: (message) => finishNotifications.received(message),
   })
   const wake = new Wake({ clock, notifier, listener })
-  onHint = (marks) => wake.received(marks)
-  onCancelled = () => wake.receivedCancel()
   const finishNotifications = new FinishNotifications({
     clock,
     timers,
@@ -63,7 +62,7 @@ export async function openWake(
   return { wake, finishNotifications }
 }
 
-interface Source {
+interface ListenSource {
   readonly server: string
   makeClient(attempt: number): ListeningClient
 }
@@ -74,15 +73,15 @@ const connections = new WeakMap<Pool, SharedConnection>()
 /**
  * Returns where to listen, or null if listening is disabled. Behind a transaction pooler, listening needs a direct URL.
  */
-async function listeningTo(
+async function listenSourceFor(
   location: PostgresLocation,
   { db, wiring, channel }: { readonly db: PostgresDatabase; readonly wiring: Wiring; readonly channel: string },
-): Promise<Source | null> {
+): Promise<ListenSource | null> {
   const { listen } = location
   if (listen === null) return null
-  if (listen !== undefined) return listeningAt(listen, wiring)
+  if (listen !== undefined) return listenSourceAt(listen, wiring)
   if (location.isPooled || db.facts.isPooled) return null
-  if (location.kind === 'url') return listeningAt(location.target, wiring)
+  if (location.kind === 'url') return listenSourceAt(location.target, wiring)
   // Pass the pool's options object itself, because a copy would lose its non-enumerable password.
   const { pool } = location
   const connection = connections.get(pool) ?? new SharedConnection(() => new Client(pool.options))
@@ -90,13 +89,13 @@ async function listeningTo(
   return { server: db.facts.server, makeClient: () => connection.client(channel) }
 }
 
-async function listeningAt(target: Target, wiring: Wiring): Promise<Source> {
+async function listenSourceAt(target: Target, wiring: Wiring): Promise<ListenSource> {
   const tls = await driverTls(target.tls)
   const { endpoints } = target
   return {
     server: serverOf(target),
     makeClient: (attempt) => {
-      const endpoint = endpoints[attempt % endpoints.length] ?? { host: 'localhost', port: 5432 }
+      const endpoint = endpoints[attempt % endpoints.length] ?? { host: 'localhost', port: DEFAULT_PORT }
       const connectionTimeoutMillis = wiring.limits.connectMs
       return new Client({ ...clientConfig(target, endpoint, tls), connectionTimeoutMillis })
     },

@@ -12,7 +12,7 @@ import type { ListeningClient } from './listener.ts'
 class PhysicalConnection {
   readonly members = new Set<SharedClient>()
   readonly connected: Promise<unknown>
-  private last: Promise<unknown> = Promise.resolve()
+  private lastQuery: Promise<unknown> = Promise.resolve()
 
   constructor(readonly client: Client) {
     this.connected = client.connect()
@@ -20,8 +20,8 @@ class PhysicalConnection {
 
   /** Runs queries one at a time, as the driver requires. */
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }> {
-    const result = this.last.then(() => this.client.query(text, values))
-    this.last = result.catch(() => {})
+    const result = this.lastQuery.then(() => this.client.query(text, values))
+    this.lastQuery = result.catch(() => {})
     return result
   }
 }
@@ -58,7 +58,7 @@ export class SharedConnection {
 class SharedClient extends EventEmitter implements ListeningClient {
   readonly connection = { stream: { destroy: (): void => this.leave() } }
   private physical: PhysicalConnection | null = null
-  private unanswered = 0
+  private pendingCalls = 0
 
   constructor(
     private readonly channel: string,
@@ -71,18 +71,18 @@ class SharedClient extends EventEmitter implements ListeningClient {
     const physical = this.findPhysical()
     this.physical = physical
     physical.members.add(this)
-    await this.answered(physical.connected)
+    await this.trackPending(physical.connected)
   }
 
   query(text: string, values?: unknown[]): Promise<{ readonly rowCount: number | null }> {
     if (this.physical === null) return Promise.reject(new Error('the connection has ended'))
-    return this.answered(this.physical.query(text, values))
+    return this.trackPending(this.physical.query(text, values))
   }
 
-  private async answered<T>(work: Promise<T>): Promise<T> {
-    this.unanswered += 1
+  private async trackPending<T>(work: Promise<T>): Promise<T> {
+    this.pendingCalls += 1
     const result = await work
-    this.unanswered -= 1
+    this.pendingCalls -= 1
     return result
   }
 
@@ -93,10 +93,10 @@ class SharedClient extends EventEmitter implements ListeningClient {
   }
 
   private leave(): void {
-    const { physical, channel, unanswered } = this
+    const { physical, channel, pendingCalls } = this
     this.ended()
     if (physical === null) return
-    if (physical.members.size === 0 || unanswered > 0) physical.client.connection.stream.destroy()
+    if (physical.members.size === 0 || pendingCalls > 0) physical.client.connection.stream.destroy()
     else if (![...physical.members].some((member) => member.channel === channel))
       physical.query(`UNLISTEN ${quoted(channel)}`).catch(() => {})
   }

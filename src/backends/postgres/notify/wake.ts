@@ -1,6 +1,7 @@
 /**
  * Wakes idle workers in this process and in others. If this process has an idle worker for a job, other processes are
  * not notified. A claim that leaves ready jobs behind notifies them. All wake-ups are hints, because workers also poll.
+ * Notifications identify a queue by its mark, a short hash of its name.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { CancelListener, HintListener, HintSubscription } from '../../backend.ts'
@@ -14,9 +15,10 @@ interface Subscriber {
   readonly queues: ReadonlyMap<string, string>
   readonly listener: HintListener
   readonly onCancel: CancelListener | undefined
+  /** Whether the worker is idle and wants hints. */
   isWanted: boolean
   /** Whether a hint arrived while the worker was busy, possibly after its last claim. */
-  hasMissed: boolean
+  hasMissedHint: boolean
 }
 
 export interface WakeOptions {
@@ -29,7 +31,7 @@ export interface WakeOptions {
 
 export class Wake {
   private readonly subscribers = new Set<Subscriber>()
-  private readonly passedAt = new Map<string, number>()
+  private readonly leftoverNotifiedAt = new Map<string, number>()
   /**
    * Known topics. Only one worker is assigned each partition, and this class does not know which, so it wakes all
    * workers.
@@ -41,14 +43,14 @@ export class Wake {
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     const { options, subscribers } = this
     const marks = new Map(queues.map((queue) => [markOf(queue), queue]))
-    const subscriber: Subscriber = { queues: marks, listener, onCancel, isWanted: false, hasMissed: false }
+    const subscriber: Subscriber = { queues: marks, listener, onCancel, isWanted: false, hasMissedHint: false }
     subscribers.add(subscriber)
     options.listener?.start()
     return {
       want: (isWanted) => {
         subscriber.isWanted = isWanted
-        if (!isWanted || !subscriber.hasMissed) return
-        subscriber.hasMissed = false
+        if (!isWanted || !subscriber.hasMissedHint) return
+        subscriber.hasMissedHint = false
         listener(null)
       },
       // A process with notifications disabled cannot assume that other processes send them.
@@ -65,9 +67,9 @@ export class Wake {
   /** Announces that this process made jobs ready in the queue. null means any queue. */
   ready(queue: string | null): void {
     const mark = queue === null ? null : markOf(queue)
-    const isForOne = queue === null ? this.topics.size > 0 : this.topics.has(queue)
+    const mayBeTopic = queue === null ? this.topics.size > 0 : this.topics.has(queue)
     const isIdle = ({ isWanted, queues }: Subscriber) => isWanted && (mark === null || queues.has(mark))
-    const idle = isForOne ? undefined : [...this.subscribers].find(isIdle)
+    const idle = mayBeTopic ? undefined : [...this.subscribers].find(isIdle)
     if (idle !== undefined) {
       idle.listener(queue)
       return
@@ -77,7 +79,7 @@ export class Wake {
   }
 
   /** Registers topics that a worker in this process claims from. */
-  shares(topics: readonly string[]): void {
+  registerTopics(topics: readonly string[]): void {
     for (const topic of topics) this.topics.add(topic)
   }
 
@@ -91,10 +93,10 @@ export class Wake {
   }
 
   /** Called when a claim left ready jobs that other workers can take. */
-  left(queue: string): void {
+  jobsLeft(queue: string): void {
     const now = this.options.clock.monotonic()
-    if (now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < LEFTOVER_NOTIFY_MS) return
-    this.passedAt.set(queue, now)
+    if (now - (this.leftoverNotifiedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < LEFTOVER_NOTIFY_MS) return
+    this.leftoverNotifiedAt.set(queue, now)
     this.options.notifier?.notify(queue)
   }
 
@@ -122,7 +124,7 @@ export class Wake {
       const queues = marks?.flatMap((mark) => subscriber.queues.get(mark) ?? []) ?? [null]
       if (queues.length === 0) continue
       if (subscriber.isWanted) for (const queue of queues) subscriber.listener(queue)
-      else subscriber.hasMissed = true
+      else subscriber.hasMissedHint = true
     }
   }
 }

@@ -1,6 +1,6 @@
 -- Lists a job's unconsumed signals in arrival order. A finished job's signals are in the `steps` column of the archive.
 --! rows: query integer, seq bigint, id text
-SELECT input.query, sent.*
+SELECT input.query, unconsumed.*
 FROM unnest(:rows) AS input (query, seq, id) CROSS JOIN LATERAL (
   SELECT number, at, name, value FROM holdfast.job_signal WHERE job_seq = input.seq AND name IS NOT NULL
   UNION ALL
@@ -9,4 +9,4 @@ FROM unnest(:rows) AS input (query, seq, id) CROSS JOIN LATERAL (
   WHERE archived.name IS NOT NULL
 --@include record_by_id
   ORDER BY number
-) AS sent
+) AS unconsumed

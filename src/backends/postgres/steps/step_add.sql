@@ -1,5 +1,5 @@
 -- Stores step checkpoints. The preceding `job_update` has verified the lease, and locks the job's row until commit.
--- `takes` is the number of the signal that the step consumes, if any.
+-- `head` identifies the step, and `value` is its result. `takes` is the number of the signal that the step consumes, if any.
 --! rows: id text, token text, number integer, head text, value value, takes integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 leased AS MATERIALIZED (
@@ -8,7 +8,7 @@ leased AS MATERIALIZED (
   JOIN holdfast.job AS job ON job.state || '' = 'running' AND job.token = input.token
 --@include by_id
 ),
-taken AS (
+consumed_signals AS (
   UPDATE holdfast.job_signal AS signal SET name = NULL, value = NULL FROM leased
   WHERE leased.takes IS NOT NULL AND signal.job_seq = leased.seq AND signal.number = leased.takes
 )

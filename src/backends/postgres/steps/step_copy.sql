@@ -3,7 +3,7 @@
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 marked AS (
   UPDATE holdfast.job AS job SET recorded = true
-  FROM (SELECT id, min(i) AS i FROM unnest(:id) WITH ORDINALITY AS each (id, i) GROUP BY id) AS input
+  FROM (SELECT id, min(i) AS i FROM unnest(:id) WITH ORDINALITY AS step (id, i) GROUP BY id) AS input
   WHERE true
 --@include by_id
   RETURNING job.seq, job.id

@@ -17,6 +17,6 @@ CROSS JOIN LATERAL (
 --@include record_by_id
     ) AS step
     WHERE step.number > input.after
-  ) AS rest
+  ) AS remaining
   WHERE bytes_before < input.bytes ORDER BY number LIMIT input."limit"
 ) AS page

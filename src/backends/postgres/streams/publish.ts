@@ -13,33 +13,33 @@ type Publish = Request<'stream.publish'>
 type Published = Reply<'stream.publish'>
 
 /** The interval between deletions of expired deduplication records. */
-const TRIM_MS = 10_000
+const TRIM_INTERVAL_MS = 10_000
 const TRIM_MAX = 10_000
 
 export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) => Plan<Published> {
-  let trimAt = Number.NEGATIVE_INFINITY
+  let nextTrimAt = Number.NEGATIVE_INFINITY
   return function* publish(request) {
-    const published = request.resend ? yield* atomically(() => publishAgain(request)) : yield* publishNow(request)
-    if (clock.monotonic() < trimAt) return published
-    trimAt = clock.monotonic() + TRIM_MS
+    const published = request.resend ? yield* atomically(() => publishResend(request)) : yield* publishNow(request)
+    if (clock.monotonic() < nextTrimAt) return published
+    nextTrimAt = clock.monotonic() + TRIM_INTERVAL_MS
     const trimmed = yield* change('sent_trim', [{ keep_ms: PUBLISH_DEDUP_MS, limit: TRIM_MAX }])
-    if (trimmed === TRIM_MAX) trimAt = Number.NEGATIVE_INFINITY
+    if (trimmed === TRIM_MAX) nextTrimAt = Number.NEGATIVE_INFINITY
     return published
   }
 }
 
-function* publishAgain(request: Publish): Plan<Published> {
+function* publishResend(request: Publish): Plan<Published> {
   const { stream, nonce, events } = request
   const rows = [...new Set(events.map(({ partition }) => partition))].map((partition) => ({ partition }))
   const [locked] = yield* read<{ stream_id: number }>('part_lock', rows, { stream })
   if (locked === undefined) return { offsets: null }
-  const [sent] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: locked.stream_id, nonce }])
-  return sent === undefined
+  const [receipt] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: locked.stream_id, nonce }])
+  return receipt === undefined
     ? yield* publishNow(request)
-    : { offsets: offsetsFrom(parseFirstOffsets(sent.firsts, stream), events) }
+    : { offsets: offsetsFrom(parseFirstOffsets(receipt.firsts, stream), events) }
 }
 
-interface TakenRow {
+interface ReservationRow {
   readonly part: number
   readonly partition: number
   readonly is_waiting: boolean
@@ -48,21 +48,21 @@ interface TakenRow {
 }
 
 function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
-  const rows = rowsOf(events)
-  let taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 0 })
-  const waiting = taken.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
-  if (waiting.length > 0) {
-    yield* assignOffsets(waiting)
+  const rows = eventRows(events)
+  let reservations = yield* read<ReservationRow>('event_publish', rows, { stream, nonce, force: 0 })
+  const partsNeedingOffsets = reservations.flatMap(({ part, is_waiting }) => (is_waiting ? [part] : []))
+  if (partsNeedingOffsets.length > 0) {
+    yield* assignOffsets(partsNeedingOffsets)
     // Force the write. Any events that became pending since are concurrent with this call, so they can follow it.
-    taken = yield* read<TakenRow>('event_publish', rows, { stream, nonce, force: 1 })
+    reservations = yield* read<ReservationRow>('event_publish', rows, { stream, nonce, force: 1 })
   }
-  if (taken.length === 0) return { offsets: null }
-  const firstOffsets = new Map(taken.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
+  if (reservations.length === 0) return { offsets: null }
+  const firstOffsets = new Map(reservations.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
   return { offsets: offsetsFrom(firstOffsets, events) }
 }
 
 /** Numbers each event within its partition, starting at 1. */
-function rowsOf(events: readonly NewEvent[]) {
+function eventRows(events: readonly NewEvent[]) {
   const counts = new Map<number, number>()
   return events.map(({ partition, type, key, payload, trace = null }) => {
     const nth = (counts.get(partition) ?? 0) + 1

@@ -1,5 +1,6 @@
 -- Closes a topic to ordinary enqueues with a rate limiter that never refills. 0.1.0 may have overwritten the row, so an
--- existing one is reset.
+-- existing one is reset. `gate` holds the enqueue rate limiters. This one allows one job per hour, has used that job,
+-- and starts refilling at the largest possible date (8640000000000000).
 --! rows: queue text
 INSERT INTO holdfast.gate (ns, lane, rate_limit, rate_per_ms, rate_debt, rate_at, topic)
 SELECT :ns, input.lane, 1, 3600000, 3600000, 8640000000000000, true FROM unnest(:queue) AS input (lane)

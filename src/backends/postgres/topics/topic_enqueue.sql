@@ -13,7 +13,7 @@ input AS MATERIALIZED (
   -- A topic with an enqueue rate limit accepts only admitted jobs.
   WHERE input.admitted <> 0 OR topic.rate_limit = 0
 ),
-taken AS (
+inserted_keys AS (
   INSERT INTO holdfast.key (ns, lane, key, id)
   SELECT :ns, lane, key, id FROM input
   WHERE key IS NOT NULL AND NOT EXISTS (
@@ -24,7 +24,7 @@ taken AS (
   ON CONFLICT DO NOTHING
   RETURNING id
 ),
-added AS (
+inserted_jobs AS (
   INSERT INTO holdfast.job (
     ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
     max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes,
@@ -47,8 +47,8 @@ added AS (
     SELECT archive.seq, archive.place, archive.line FROM holdfast.archive AS archive
     WHERE archive.ns + 0 = :ns AND archive.id = input.source LIMIT 1
   ) AS source ON true
-  WHERE key IS NULL OR input.id IN (SELECT id FROM taken) ORDER BY i
+  WHERE key IS NULL OR input.id IN (SELECT id FROM inserted_keys) ORDER BY i
   ON CONFLICT (ns, id) DO NOTHING
   RETURNING id
 )
-SELECT input.i, input.now FROM input JOIN added ON added.id = input.id
+SELECT input.i, input.now FROM input JOIN inserted_jobs ON inserted_jobs.id = input.id

@@ -1,7 +1,7 @@
 /**
  * Enqueues a batch that has unique or debounced jobs. One transaction locks the keys, reads them, decides each job in
  * request order and writes the outcome. The number of statements does not depend on the size of the batch, and a job
- * that is replaced many times is written once.
+ * that is replaced many times is written once. `key.ts` explains the terms owner, follow-up and holder.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
@@ -26,17 +26,18 @@ export interface DeduplicationOptions {
 const LOCK_WAIT_MS = 200
 
 /** A follow-up is stored like a child without parents. It has nothing to poll, so its first poll is never due. */
+const NEVER_MS = 2 ** 52
 const NO_PARENTS: Waits = { parents: [], onFailure: 'run', delayMs: null }
 const followUpRow = ({ id, queue }: JobDefinition): Row => ({
   id,
   queue,
   waits: writeObject(NO_PARENTS),
-  in_ms: 2 ** 52,
+  in_ms: NEVER_MS,
 })
 
 export const isDeduplicated = ({ deduplication }: JobDefinition): boolean => deduplication !== undefined
 
-interface Keyed {
+interface KeyedJob {
   readonly job: JobDefinition
   readonly rule: Deduplication
   readonly name: string
@@ -49,59 +50,66 @@ export function deduplicate(
   jobs: readonly JobDefinition[],
   options: DeduplicationOptions,
 ): Plan<readonly EnqueueResult[]> {
-  const keyed = jobs.flatMap((job): Keyed[] => {
+  const keyedJobs = jobs.flatMap((job): KeyedJob[] => {
     const { queue, type, deduplication: rule } = job
     return rule === undefined ? [] : [{ job, rule, name: keyName({ queue, type, key: rule.key }, rule.kind) }]
   })
   return atomically(function* () {
-    const keys = yield* lockKeys(keyed, options.skipsLocked)
-    const all = [...keys.values()]
-    const results: Results = options.mayBeResend ? yield* findResent(keyed) : new Map()
-    yield* releaseFollowUps(all)
-    yield* refreshStates(all)
-    for (const { job, rule, name } of keyed) {
+    const keys = yield* lockKeys(keyedJobs, options.skipsLocked)
+    const lockedKeys = [...keys.values()]
+    const results: Results = options.mayBeResend ? yield* findResent(keyedJobs) : new Map()
+    yield* releaseFollowUps(lockedKeys)
+    yield* refreshStates(lockedKeys)
+    for (const { job, rule, name } of keyedJobs) {
       const key = keys.get(name)
-      if (!results.has(job.id)) results.set(job.id, decide(job, rule, key, options.mayBeResend))
+      if (!results.has(job.id)) results.set(job.id, applyDeduplication(job, rule, key, options.mayBeResend))
     }
-    yield* replaceJobs(all)
-    const ordered = yield* createJobs(jobs, all, results, options)
-    yield* saveKeys(all)
-    return ordered
+    yield* replaceJobs(lockedKeys)
+    const resultsInOrder = yield* createJobs(jobs, lockedKeys, results, options)
+    yield* saveKeys(lockedKeys)
+    return resultsInOrder
   })
 }
 
 /** Returns the keys that were locked, by name. */
-function* lockKeys(keyed: readonly Keyed[], skipsLocked: boolean): Plan<ReadonlyMap<string, Key>> {
-  const rows = [...groupBy(keyed, ({ name }) => name)].map(([name, group]) => ({
+function* lockKeys(keyedJobs: readonly KeyedJob[], skipsLocked: boolean): Plan<ReadonlyMap<string, Key>> {
+  const rows = [...groupBy(keyedJobs, ({ name }) => name)].map(([name, group]) => ({
     name,
     queue: group[0]?.job.queue,
     owner_id: group[0]?.job.id,
     replaces: group.some(({ rule }) => rule.kind === 'debounce') ? 1 : 0,
   }))
-  const busy = yield* read<{ name: string }>('deduplication_lock', rows, { wait_ms: skipsLocked ? LOCK_WAIT_MS : null })
-  const busyNames = new Set(busy.map(({ name }) => name))
-  const found = yield* read<KeyRow>(
+  const busyKeys = yield* read<{ name: string }>('deduplication_lock', rows, {
+    wait_ms: skipsLocked ? LOCK_WAIT_MS : null,
+  })
+  const busyNames = new Set(busyKeys.map(({ name }) => name))
+  const keyRows = yield* read<KeyRow>(
     'deduplication_find',
     rows.filter(({ name }) => !busyNames.has(name)),
   )
-  return new Map(found.map((row) => [row.name, new Key(row)]))
+  return new Map(keyRows.map((row) => [row.name, new Key(row)]))
 }
 
 /** Returns the results of the jobs that an earlier send of this request created. */
-function* findResent(keyed: readonly Keyed[]): Plan<Results> {
-  const found = yield* read<FoundRow>('job_find', byId(keyed.map(({ job }) => job.id)))
-  return new Map(found.map(({ id, state }) => [id, { outcome: 'created', id, state: readState(state, id) }]))
+function* findResent(keyedJobs: readonly KeyedJob[]): Plan<Results> {
+  const jobRows = yield* read<FoundRow>('job_find', byId(keyedJobs.map(({ job }) => job.id)))
+  return new Map(jobRows.map(({ id, state }) => [id, { outcome: 'created', id, state: readState(state, id) }]))
 }
 
 /** Reads the states that the keys lack: those of released follow-ups, and of finished jobs in a throttle period. */
 function* refreshStates(keys: readonly Key[]): Plan<void> {
   const owners = keys.flatMap(({ owner, row }) => (owner !== null && row.owner_state === null ? owner : []))
-  const found = yield* read<FoundRow>('job_find', byId(owners.map(({ id }) => id)))
-  const states = new Map(found.map(({ id, state }) => [id, readState(state, id)]))
+  const jobRows = yield* read<FoundRow>('job_find', byId(owners.map(({ id }) => id)))
+  const states = new Map(jobRows.map(({ id, state }) => [id, readState(state, id)]))
   for (const owner of owners) owner.state = states.get(owner.id) ?? owner.state
 }
 
-function decide(job: JobDefinition, rule: Deduplication, key: Key | undefined, mayBeResend: boolean): EnqueueResult {
+function applyDeduplication(
+  job: JobDefinition,
+  rule: Deduplication,
+  key: Key | undefined,
+  mayBeResend: boolean,
+): EnqueueResult {
   if (key === undefined) return { outcome: 'refused', id: job.id, retryAfterMs: LOCK_WAIT_MS, isLocked: true }
   const isTopic = key.row.is_topic === 1
   if (isForTopic(job) !== isTopic) return { outcome: 'misplaced', id: job.id, isTopic }
@@ -122,29 +130,29 @@ function* replaceJobs(keys: readonly Key[]): Plan<void> {
 function* createJobs(
   jobs: readonly JobDefinition[],
   keys: readonly Key[],
-  decided: Results,
+  decidedResults: Results,
   { insert }: DeduplicationOptions,
 ): Plan<readonly EnqueueResult[]> {
-  const fresh = new Map(
+  const newHolders = new Map(
     keys.flatMap((key) => key.holders.filter(({ isNew }) => isNew).map((holder) => [holder.id, { key, holder }])),
   )
-  const inserts = jobs.flatMap((job) => (isDeduplicated(job) ? (fresh.get(job.id)?.holder.job ?? []) : job))
-  const outcomes = yield* insert(inserts)
-  const inserted = new Map(inserts.map(({ id }, index) => [id, outcomes[index]]))
-  for (const [id, { key, holder }] of fresh) if (inserted.get(id)?.outcome !== 'created') key.withdraw(holder)
+  const jobsToInsert = jobs.flatMap((job) => (isDeduplicated(job) ? (newHolders.get(job.id)?.holder.job ?? []) : job))
+  const outcomes = yield* insert(jobsToInsert)
+  const inserted = new Map(jobsToInsert.map(({ id }, index) => [id, outcomes[index]]))
+  for (const [id, { key, holder }] of newHolders) if (inserted.get(id)?.outcome !== 'created') key.withdraw(holder)
   const followUps = keys.flatMap(({ followUp }) => (followUp?.isNew === true ? (followUp.job ?? []) : []))
   yield* change('child_hold', followUps.map(followUpRow))
-  const refused: JobDefinition[] = []
+  const refusedJobs: JobDefinition[] = []
   const results = jobs.map((job): EnqueueResult => {
-    const result = decided.get(job.id) ?? inserted.get(job.id)
+    const result = decidedResults.get(job.id) ?? inserted.get(job.id)
     if (result === undefined) throw new HoldfastError('INTERNAL', `the enqueue has no result for job ${job.id}`)
-    const actual = inserted.get(result.id)
-    if (!isDeduplicated(job) || actual === undefined || actual.outcome === 'created') return result
+    const insertResult = inserted.get(result.id)
+    if (!isDeduplicated(job) || insertResult === undefined || insertResult.outcome === 'created') return result
     // A duplicate of a job that was not stored is rejected for the same reason.
-    if (actual.outcome === 'refused' && actual.id !== job.id) refused.push(job)
-    return { ...actual, id: job.id }
+    if (insertResult.outcome === 'refused' && insertResult.id !== job.id) refusedJobs.push(job)
+    return { ...insertResult, id: job.id }
   })
-  for (const [queue, { length: count }] of groupBy(refused, (job) => job.queue))
+  for (const [queue, { length: count }] of groupBy(refusedJobs, (job) => job.queue))
     yield* change('throttle_add', [{ queue, reason: 'ENQUEUE_RATE_EXCEEDED', count }])
   return results
 }

@@ -1,6 +1,9 @@
 /**
  * One deduplication key while it is locked: applies the rules of `deduplication-messages.ts` without any I/O, and
  * collects what must be written. Only unfinished jobs hold a `unique` or `debounce` key, whatever its row says.
+ *
+ * A key has at most two *holders*. The *owner* is the job that has the key now. The *follow-up* is a debounced job that
+ * was enqueued after the owner had started, and waits until the owner has finished.
  */
 import type { Deduplication, JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
@@ -55,11 +58,11 @@ export class Key {
 
   constructor(readonly row: KeyRow) {
     const { owner_id: ownerId, expires_at: expiresAt, now } = row
-    const isOpen = expiresAt !== null && expiresAt > now
-    const throttledBy = isOpen ? (row.owner_state ?? 'completed') : null
-    this.expiresAt = isOpen ? expiresAt : null
-    this.owner = this.stored(ownerId, row.name.startsWith(THROTTLE_PREFIX) ? throttledBy : row.owner_state)
-    this.followUp = this.stored(row.follow_up_id, row.follow_up_state)
+    const isThrottling = expiresAt !== null && expiresAt > now
+    const throttleOwnerState = isThrottling ? (row.owner_state ?? 'completed') : null
+    this.expiresAt = isThrottling ? expiresAt : null
+    this.owner = this.storedHolder(ownerId, row.name.startsWith(THROTTLE_PREFIX) ? throttleOwnerState : row.owner_state)
+    this.followUp = this.storedHolder(row.follow_up_id, row.follow_up_state)
     // @guard sql-follow-up-takes-over-key
     if (this.owner === null && this.followUp !== null) {
       this.released = this.followUp.id
@@ -69,7 +72,7 @@ export class Key {
     this.senders = this.owner === null ? [] : (readObject<Senders>(row.senders, this.owner.id, 'senders') ?? [])
   }
 
-  private stored(id: JobId | null, state: string | null): Holder | null {
+  private storedHolder(id: JobId | null, state: string | null): Holder | null {
     if (id === null || state === null) return null
     const replaceableSince = id === this.row.debounced_id ? this.row.unclaimed_since : null
     return { id, state: readState(state, id), replaceableSince, isNew: false, job: null }
@@ -81,34 +84,34 @@ export class Key {
 
   /** Applies one enqueue. `state` is the state that the job would have without deduplication. */
   enqueue(job: JobDefinition, rule: Deduplication, state: JobState, mayBeResend: boolean): EnqueueResult {
-    const same = this.holders.find(({ id }) => id === job.id)
-    if (same !== undefined) return resultOf('created', same)
+    const sameJob = this.holders.find(({ id }) => id === job.id)
+    if (sameJob !== undefined) return enqueueResult('created', sameJob)
     if (rule.kind === 'debounce') return this.debounce(job, rule, mayBeResend)
-    const newest = this.followUp ?? this.owner
-    if (newest !== null) return resultOf('deduplicated', newest)
+    const newestHolder = this.followUp ?? this.owner
+    if (newestHolder !== null) return enqueueResult('deduplicated', newestHolder)
     if (rule.kind === 'throttle') this.expiresAt = this.row.now + rule.forMs
     this.owner = { id: job.id, state, replaceableSince: null, isNew: true, job }
-    return resultOf('created', this.owner)
+    return enqueueResult('created', this.owner)
   }
 
   private debounce(job: JobDefinition, rule: Debounce, mayBeResend: boolean): EnqueueResult {
     const { now } = this.row
-    const newest = this.followUp ?? this.owner
+    const newestHolder = this.followUp ?? this.owner
     const lastId = this.senders.find(([sender]) => sender === rule.sender)?.[1] ?? ''
     const isSuperseded = lastId >= job.id
     // @guard sql-resend-keeps-newer-input
-    if (newest !== null && mayBeResend && isSuperseded) return resultOf('deduplicated', newest)
-    const others = this.senders.filter(([sender]) => sender !== rule.sender).slice(1 - DEBOUNCE_SENDERS_MAX)
-    this.senders = [...others, [rule.sender, isSuperseded ? lastId : job.id]]
-    if (newest !== null && newest.replaceableSince !== null) {
-      this.replace(newest, job, rule, newest.replaceableSince)
-      return resultOf('deduplicated', newest)
+    if (newestHolder !== null && mayBeResend && isSuperseded) return enqueueResult('deduplicated', newestHolder)
+    const otherSenders = this.senders.filter(([sender]) => sender !== rule.sender).slice(1 - DEBOUNCE_SENDERS_MAX)
+    this.senders = [...otherSenders, [rule.sender, isSuperseded ? lastId : job.id]]
+    if (newestHolder !== null && newestHolder.replaceableSince !== null) {
+      this.replace(newestHolder, job, rule, newestHolder.replaceableSince)
+      return enqueueResult('deduplicated', newestHolder)
     }
     const holder: Holder = { id: job.id, state: 'waiting', replaceableSince: now, isNew: true, job }
     if (this.owner === null) this.owner = holder
     else this.followUp = holder
     this.replace(holder, job, rule, now)
-    return resultOf('created', holder)
+    return enqueueResult('created', holder)
   }
 
   private replace(holder: Holder, job: JobDefinition, rule: Debounce, createdAt: number): void {
@@ -117,10 +120,10 @@ export class Key {
     const followUpOf = holder === this.followUp ? this.owner?.id : undefined
     const deduplication = followUpOf === undefined ? rule : { ...rule, followUpOf }
     // The wait of a new job counts from its insert.
-    const start = holder.isNew ? { runAt: null, delayMs: rule.waitMs } : { runAt, delayMs: 0 }
+    const startTime = holder.isNew ? { runAt: null, delayMs: rule.waitMs } : { runAt, delayMs: 0 }
     const { children: _, ...fields } = job
     const children = holder.job?.children
-    holder.job = { ...fields, ...start, ...(children && { children }), id: holder.id, deduplication }
+    holder.job = { ...fields, ...startTime, ...(children && { children }), id: holder.id, deduplication }
     if (followUpOf === undefined) holder.state = runAt > now ? 'scheduled' : 'queued'
   }
 
@@ -146,4 +149,8 @@ export class Key {
   }
 }
 
-const resultOf = (outcome: 'created' | 'deduplicated', { id, state }: Holder): EnqueueResult => ({ outcome, id, state })
+const enqueueResult = (outcome: 'created' | 'deduplicated', { id, state }: Holder): EnqueueResult => ({
+  outcome,
+  id,
+  state,
+})

@@ -1,6 +1,6 @@
 /**
  * Reads, writes and frees deduplication keys. A job with a key is marked `linked`, so it always finishes in a
- * transaction that calls `freeKeys`.
+ * transaction that calls `freeKeys`. That releases the key's follow-up, a debounced job that waits for it (`key.ts`).
  *
  * Finishing a job never waits for a key, because the application's transaction may hold its lock. On PostgreSQL such a
  * key is recorded as deferred, and `releaseDeferred` updates it once the lock is free.
@@ -29,16 +29,16 @@ export function* releaseFollowUps(keys: readonly Key[]): Plan<readonly JobId[]> 
 
 /** Writes the locked keys that have changed, and deletes those that are free. */
 export function* saveKeys(keys: readonly Key[]): Plan<void> {
-  const changed: Row[] = []
-  const free: Row[] = []
+  const changedRows: Row[] = []
+  const freeRows: Row[] = []
   for (const key of keys) {
     const row = key.toRow()
-    const before: Row = { ...key.row }
-    if (row === null) free.push({ name: key.row.name })
-    else if (Object.entries(row).some(([column, value]) => before[column] !== value)) changed.push(row)
+    const storedRow: Row = { ...key.row }
+    if (row === null) freeRows.push({ name: key.row.name })
+    else if (Object.entries(row).some(([column, value]) => storedRow[column] !== value)) changedRows.push(row)
   }
-  yield* change('deduplication_set', changed)
-  yield* change('deduplication_drop', free)
+  yield* change('deduplication_set', changedRows)
+  yield* change('deduplication_drop', freeRows)
 }
 
 /** Removes finished jobs from locked keys. Returns the released follow-ups. */
@@ -69,14 +69,14 @@ function keysHeldBy({ id, lane: queue, type, deduplication }: KeyedJobRow): read
 
 /** Updates the keys of jobs that the current transaction has finished. */
 export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
-  const distinct = [...new Set(jobs.flatMap(keysHeldBy))]
+  const keyNames = [...new Set(jobs.flatMap(keysHeldBy))]
   const rows = yield* read<{ name: string }>(
     'deduplication_try_lock',
-    distinct.map((name) => ({ name })),
+    keyNames.map((name) => ({ name })),
   )
-  const deferred = new Set(rows.map(({ name }) => name))
-  const released = yield* updateKeys(distinct.filter((name) => !deferred.has(name)))
-  return { released, hasDeferred: deferred.size > 0 }
+  const deferredNames = new Set(rows.map(({ name }) => name))
+  const released = yield* updateKeys(keyNames.filter((name) => !deferredNames.has(name)))
+  return { released, hasDeferred: deferredNames.size > 0 }
 }
 
 const DEFERRED_PER_CALL_MAX = 5_000

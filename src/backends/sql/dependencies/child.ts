@@ -20,9 +20,9 @@ import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
 import { finishJobs } from './parent.ts'
 import { type ChildRow, type Waits, waitsIn } from './release.ts'
 
-/** Returns the exponential backoff before the next dependency poll, after `count` earlier polls. */
-export const pollBackoff = (count: number): number =>
-  Math.min(POLL_BACKOFF.firstMs * 2 ** Math.min(count, 30), POLL_BACKOFF.longestMs)
+/** Returns the exponential backoff before the next dependency poll, given the number of earlier polls. */
+export const pollBackoff = (earlierPolls: number): number =>
+  Math.min(POLL_BACKOFF.firstMs * 2 ** Math.min(earlierPolls, 30), POLL_BACKOFF.longestMs)
 
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
@@ -53,19 +53,21 @@ function* notifyAll(
   const rows = yield* read<ChildRow>('child_find', byId(ids))
   const children = new Map(rows.flatMap((row) => (row.state === 'waiting' ? [[row.id, new Child(row)]] : [])))
   const outcomes = notifications.map(
-    (one): NotificationOutcome => children.get(one.child)?.notify(one, lostAfterMs) ?? 'gone',
+    (notification): NotificationOutcome =>
+      children.get(notification.child)?.notify(notification, lostAfterMs) ?? 'gone',
   )
-  const all = [...children.values()]
-  const of = (outcome: NotificationOutcome): readonly Child[] => all.filter((child) => child.outcome === outcome)
+  const waitingChildren = [...children.values()]
+  const childrenWith = (outcome: NotificationOutcome): readonly Child[] =>
+    waitingChildren.filter((child) => child.outcome === outcome)
   yield* change(
     'child_set',
-    of('waits').flatMap((child) => child.changedRows),
+    childrenWith('waits').flatMap((child) => child.changedRows),
   )
   yield* change(
     'child_release',
-    of('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
+    childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
   )
-  const { finishedParents } = yield* finishJobs(all.flatMap(({ ending: jobFinish }) => jobFinish ?? []))
+  const { finishedParents } = yield* finishJobs(waitingChildren.flatMap(({ finish: jobFinish }) => jobFinish ?? []))
   return { outcomes, ...finishedParentsField(finishedParents) }
 }
 
@@ -78,7 +80,7 @@ export const finishedParentsField = (
 class Child {
   waits: Waits
   outcome: NotificationOutcome = 'waits'
-  ending: JobFinish | null = null
+  finish: JobFinish | null = null
   private hasChanged = false
 
   constructor(readonly row: ChildRow) {
@@ -89,9 +91,9 @@ class Child {
     if (this.outcome !== 'waits') return 'gone'
     if (!this.waits.parents.includes(notification.parent)) return 'waits'
     const { onFailure } = this.waits
-    if (notification.ended === 'unknown') this.parentMissing(notification, lostAfterMs)
+    if (notification.ended === 'unknown') this.handleMissingParent(notification, lostAfterMs)
     else if (notification.ended === 'well' || onFailure === 'run') this.removeParent(notification.parent)
-    else if (onFailure === 'cancel') this.end('cancelled', notification)
+    else if (onFailure === 'cancel') this.finishAs('cancelled', notification)
     return this.outcome
   }
 
@@ -106,19 +108,19 @@ class Child {
     if (parents.length === 0) this.outcome = 'released'
   }
 
-  private parentMissing(notification: Dependency & ParentFailed, lostAfterMs: number): void {
+  private handleMissingParent(notification: Dependency & ParentFailed, lostAfterMs: number): void {
     const { now } = this.row
     const { unknownSince = now } = this.waits
     this.hasChanged ||= this.waits.unknownSince === undefined
     this.waits = { ...this.waits, unknownSince }
-    if (now - unknownSince >= lostAfterMs) this.end('dead', notification)
+    if (now - unknownSince >= lostAfterMs) this.finishAs('dead', notification)
   }
 
-  private end(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: ParentFailed): void {
+  private finishAs(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: ParentFailed): void {
     const { id, token } = this.row
     const finishFields = { ...FINISH_DEFAULTS, id, from: 'waiting', token, failure }
     this.outcome = outcome
-    this.ending =
+    this.finish =
       outcome === 'dead'
         ? { ...finishFields, to: 'dlq', keepMs: keepDeadMs, dlqCode: failure.code }
         : { ...finishFields, to: 'cancelled', keepMs: keepCancelledMs }

@@ -14,7 +14,9 @@ import { markNotified } from './release.ts'
 interface ParentStatusRow {
   readonly id: JobId
   readonly state: string
+  /** 1 if the job is already registered as a parent. */
   readonly is_noted: number
+  /** The replay that resolved this failed job. */
   readonly made_good_by: JobId | null
 }
 
@@ -24,49 +26,55 @@ const checkParents = (ids: readonly JobId[]): Plan<readonly ParentStatusRow[]> =
 const isLive = ({ state, id }: ParentStatusRow): boolean => !isTerminal(readState(state, id))
 
 export function* createDependencies({ dependencies }: Request<'dependency.create'>): Plan<Reply<'dependency.create'>> {
-  const ids = [...new Set(dependencies.map(({ parent }) => parent))].sort()
-  for (let count = 0; count < CONFLICT_RETRIES_MAX; count += 1) {
-    const { rows, busy } = yield* atomically(() => register(dependencies, ids))
-    if (busy.length === 0) return { parents: dependencies.map(({ parent }) => statusOf(rows.get(parent))) }
+  const parentIds = [...new Set(dependencies.map(({ parent }) => parent))].sort()
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX; tries += 1) {
+    const { rows, lockedIds } = yield* atomically(() => register(dependencies, parentIds))
+    if (lockedIds.length === 0) return { parents: dependencies.map(({ parent }) => toParentStatus(rows.get(parent))) }
     // Wait for each locked parent while holding no other lock, which rules out a deadlock.
-    for (const id of busy) yield* write('parent_mark', [{ id, waits: 1 }])
+    for (const id of lockedIds) yield* write('parent_mark', [{ id, waits: 1 }])
   }
-  throw concurrentChangeError(ids.length, 'waited for')
+  throw concurrentChangeError(parentIds.length, 'waited for')
 }
 
 interface Registration {
   readonly rows: ReadonlyMap<JobId, ParentStatusRow>
   /** Parents that another transaction is changing. If there are any, no dependency was registered. */
-  readonly busy: readonly JobId[]
+  readonly lockedIds: readonly JobId[]
 }
 
 function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): Plan<Registration> {
-  const found = yield* checkParents(ids)
-  const fresh = found.filter(({ is_noted }) => is_noted === 0)
-  const live = fresh.filter(isLive).map(({ id }) => id)
-  const left = missed(live, yield* write('parent_mark', live.map(markRow)))
-  const again = yield* checkParents(left)
-  const busy = again.filter(isLive).map(({ id }) => id)
-  const rows = new Map([...found.filter(({ id }) => !left.includes(id)), ...again].map((row) => [row.id, row]))
-  if (busy.length > 0) return { rows, busy }
-  yield* change('parent_pin', byId([...fresh, ...again].filter((row) => !isLive(row)).map(({ id }) => id)))
+  const statuses = yield* checkParents(ids)
+  const unregistered = statuses.filter(({ is_noted }) => is_noted === 0)
+  const liveIds = unregistered.filter(isLive).map(({ id }) => id)
+  const unmarkedIds = missed(liveIds, yield* write('parent_mark', liveIds.map(markRow)))
+  const recheckedStatuses = yield* checkParents(unmarkedIds)
+  const lockedIds = recheckedStatuses.filter(isLive).map(({ id }) => id)
+  const rows = new Map(
+    [...statuses.filter(({ id }) => !unmarkedIds.includes(id)), ...recheckedStatuses].map((row) => [row.id, row]),
+  )
+  if (lockedIds.length > 0) return { rows, lockedIds }
+  yield* change(
+    'parent_pin',
+    byId([...unregistered, ...recheckedStatuses].filter((row) => !isLive(row)).map(({ id }) => id)),
+  )
   yield* change(
     'dependency_add',
     dependencies.toSorted(inOrder).flatMap((dependency) => dependencyRows(dependency, rows.get(dependency.parent))),
   )
-  return { rows, busy }
+  return { rows, lockedIds }
 }
 
+/** Returns the parameters of `parent_mark` that skip a locked job instead of waiting for it. */
 export const markRow = (id: JobId): Row => ({ id, waits: 0 })
 
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
   if (row === undefined) return []
-  const level = row.made_good_by === null ? FINISHED : RESOLVED
-  return [{ parent, child, told: isLive(row) ? 0 : level }]
+  const outcomeVersion = row.made_good_by === null ? FINISHED : RESOLVED
+  return [{ parent, child, told: isLive(row) ? 0 : outcomeVersion }]
 }
 
-const statusOf = (row: ParentStatusRow | undefined): ParentStatus | null =>
+const toParentStatus = (row: ParentStatusRow | undefined): ParentStatus | null =>
   row === undefined
     ? null
     : {
@@ -87,8 +95,8 @@ export const dueDependencyWork = ({
       notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
     )
     yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
-    const unused = yield* withoutNewChildren(forget, finishedChildren)
-    yield* change('parent_forget', byId([...new Set(unused)].sort()))
+    const parentsToForget = yield* withoutNewChildren(forget, finishedChildren)
+    yield* change('parent_forget', byId([...new Set(parentsToForget)].sort()))
     // The caller only reports results and does not want more work.
     if (limit === 0) return { ended: [], polls: [], expiring: [] }
     return {
@@ -98,10 +106,14 @@ export const dueDependencyWork = ({
     }
   })
 
-function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[] | undefined): Plan<readonly JobId[]> {
-  if (counts === undefined) return parents
+/** Filters out the parents that have gained children since the caller counted them. */
+function* withoutNewChildren(
+  parents: readonly JobId[],
+  knownChildCounts: readonly number[] | undefined,
+): Plan<readonly JobId[]> {
+  if (knownChildCounts === undefined) return parents
   const rows = yield* read<{ children: number }>('dependency_count', byId(parents))
-  return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (counts[index] ?? 0))
+  return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (knownChildCounts[index] ?? 0))
 }
 
 function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
@@ -115,6 +127,7 @@ function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['end
 interface PollingChildRow {
   readonly id: JobId
   readonly waits: string
+  /** The number of polls so far. */
   readonly asked: number
   readonly is_waiting: number
 }
@@ -132,6 +145,7 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
 
 interface ExpiringParentRow {
   readonly id: JobId
+  /** The number of retention checks so far. */
   readonly looks: number
   readonly ended_ago_ms: number
 }

@@ -8,12 +8,12 @@ import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protoc
 import { queueOf } from '../../shared/retention.ts'
 import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
 import { finishRow, type JobFinish } from '../jobs/finish.ts'
-import { atomically, byId, change, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
+import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
- * The notification levels in the `news` and `told` columns: the parent has finished, or it failed and a replay has
- * since resolved it.
+ * The versions of a parent's outcome: it has finished, or it failed and a replay has since resolved it. The column
+ * `news` holds the parent's current version, and `told` holds the last version that a child was notified of.
  */
 export const FINISHED = 1
 export const RESOLVED = 2
@@ -29,23 +29,27 @@ export interface FinishResult extends Written {
 }
 
 export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
-  const plain = yield* write(
+  const firstWrite = yield* write(
     'job_finish',
     finishes.map((jobFinish) => finishRow(jobFinish)),
   )
-  const left = missed(finishes, plain)
-  const found = yield* read<RelatedRow>('parent_find', byId(left.map(({ id }) => id)))
-  if (found.length === 0) return { ...plain, finishedParents: [] }
-  const rows = new Map(found.map((row) => [row.id, row]))
-  const related = left.filter(({ id }) => rows.has(id))
-  const { done, finishedParents, freed } = yield* atomically(function* () {
-    const finished = yield* finishRelated(related, rows)
-    return { ...finished, freed: yield* freeKeys(finished.done.flatMap(({ id }) => rows.get(id) ?? [])) }
+  const skipped = missed(finishes, firstWrite)
+  const relatedRows = yield* read<RelatedRow>('parent_find', byId(skipped.map(({ id }) => id)))
+  if (relatedRows.length === 0) return { ...firstWrite, finishedParents: [] }
+  const rows = new Map(relatedRows.map((row) => [row.id, row]))
+  const relatedFinishes = skipped.filter(({ id }) => rows.has(id))
+  const { appliedFinishes, finishedParents, freed } = yield* atomically(function* () {
+    const finished = yield* finishRelated(relatedFinishes, rows)
+    return { ...finished, freed: yield* freeKeys(finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])) }
   })
   const released = freed.hasDeferred ? [...freed.released, ...(yield* releaseDeferred())] : freed.released
-  const finished = new Set(done)
-  const written = finishes.map((jobFinish, index) => plain.written[index] === true || finished.has(jobFinish))
-  return { ...plain, written, finishedParents: [...finishedParents, ...releasedBy(done[0]?.id ?? '', released)] }
+  const finished = new Set(appliedFinishes)
+  const written = finishes.map((jobFinish, index) => firstWrite.written[index] === true || finished.has(jobFinish))
+  return {
+    ...firstWrite,
+    written,
+    finishedParents: [...finishedParents, ...releasedJobsEntry(appliedFinishes[0]?.id ?? '', released)],
+  }
 }
 
 interface Replay {
@@ -62,7 +66,7 @@ interface RelatedRow extends Replay, KeyedJobRow {
 }
 
 interface RelatedFinish {
-  readonly done: readonly JobFinish[]
+  readonly appliedFinishes: readonly JobFinish[]
   readonly finishedParents: readonly FinishedParent[]
 }
 
@@ -77,17 +81,19 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
       finishRow(isPinned(jobFinish) ? { ...jobFinish, keepMs: null, keepOutputMs: null } : jobFinish, true),
     ),
   )
-  const done = finishes.filter((_, index) => outcome.written[index] === true)
-  yield* change('child_drop', byId(done.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
-  const parents = done.filter(isParent)
+  const appliedFinishes = finishes.filter((_, index) => outcome.written[index] === true)
+  yield* change('child_drop', byId(appliedFinishes.filter(({ from }) => from === 'waiting').map(({ id }) => id)))
+  const parents = appliedFinishes.filter(isParent)
   yield* change('parent_finish', parents.map(parentRow))
   const resolved: ParentRow[] = []
-  for (const { id, to } of done)
+  for (const { id, to } of appliedFinishes)
     if (to === 'completed')
       resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
-  const { fullyNotified, released } = yield* release(parents.filter(({ to }) => to === 'completed').map(({ id }) => id))
+  const { fullyNotified, released } = yield* notifyChildrenInline(
+    parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
+  )
   const finished = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
-  return { done, finishedParents: [...released, ...(yield* withChildren([...finished, ...resolved]))] }
+  return { appliedFinishes, finishedParents: [...released, ...(yield* withChildren([...finished, ...resolved]))] }
 }
 
 /**
@@ -96,13 +102,13 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
  */
 const INLINE_CHILDREN_MAX = 500
 
-interface Notified {
+interface InlineNotifications {
   /** The parents whose children have all been notified. */
   readonly fullyNotified: ReadonlySet<JobId>
   readonly released: readonly FinishedParent[]
 }
 
-function* release(parents: readonly JobId[]): Plan<Notified> {
+function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotifications> {
   const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
   const dependencies = yield* read<Dependency>(
     'dependency_pending',
@@ -114,14 +120,14 @@ function* release(parents: readonly JobId[]): Plan<Notified> {
   const releasedIds = yield* removeCompletedParents(dependencies)
   yield* change('dependency_notified', dependencies.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
   yield* markNotified([...children.keys()].sort())
-  return { fullyNotified, released: releasedBy(parents[0] ?? '', releasedIds) }
+  return { fullyNotified, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
 }
 
 /** Reports released jobs, so that workers are woken for them. The entry has no children to notify. */
-const releasedBy = (parent: JobId, released: readonly JobId[]): readonly FinishedParent[] =>
+const releasedJobsEntry = (parent: JobId, released: readonly JobId[]): readonly FinishedParent[] =>
   released.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children: [], released }]
 
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+const compare = (a: string, b: string): number => Number(a > b) - Number(a < b)
 
 /** Every transaction writes dependency rows in this order, which prevents deadlocks. */
 export const inOrder = (a: Dependency, b: Dependency): number =>
@@ -134,15 +140,15 @@ export const inOrder = (a: Dependency, b: Dependency): number =>
 function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row {
   const keepMs = isRemoval === true ? null : jobFinish.keepMs
   const keepOutputMs = output === null ? null : jobFinish.keepOutputMs
-  const leaveMs = Math.min(keepMs ?? Number.POSITIVE_INFINITY, keepOutputMs ?? Number.POSITIVE_INFINITY)
-  const isLeaving = leaveMs < Number.POSITIVE_INFINITY
+  const firstExpiryMs = Math.min(keepMs ?? Number.POSITIVE_INFINITY, keepOutputMs ?? Number.POSITIVE_INFINITY)
+  const willExpire = firstExpiryMs < Number.POSITIVE_INFINITY
   return {
     id,
     queue: queueOf(id),
     state: to,
     keep_ms: keepMs,
     keep_output_ms: keepOutputMs,
-    leave_ms: isLeaving ? leaveMs : null,
+    leave_ms: willExpire ? firstExpiryMs : null,
   }
 }
 
@@ -151,15 +157,15 @@ const REPLAYS_MAX = 100
 
 function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
   const resolved: ParentRow[] = []
-  let next = replay
-  for (let count = 0; count < REPLAYS_MAX; count += 1) {
-    const source = next.replay_of
-    if (source === null || queueOf(source) !== queueOf(next.id)) break
-    const [found] = yield* read<SourceRow>('parent_check', [{ id: source }])
-    if (found?.state !== 'dlq' && found?.state !== 'cancelled') break
+  let current = replay
+  for (let depth = 0; depth < REPLAYS_MAX; depth += 1) {
+    const source = current.replay_of
+    if (source === null || queueOf(source) !== queueOf(current.id)) break
+    const [sourceRow] = yield* read<SourceRow>('parent_check', [{ id: source }])
+    if (sourceRow?.state !== 'dlq' && sourceRow?.state !== 'cancelled') break
     yield* change('parent_resolve', [{ id: source, by: replay.id }])
-    resolved.push({ id: source, state: found.state, news: RESOLVED })
-    next = found
+    resolved.push({ id: source, state: sourceRow.state, news: RESOLVED })
+    current = sourceRow
   }
   return resolved
 }
@@ -180,11 +186,6 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Fini
 
 /** Groups children by parent. */
 export function childrenIn(dependencies: readonly Dependency[]): ReadonlyMap<JobId, readonly JobId[]> {
-  const children = new Map<JobId, JobId[]>()
-  for (const { parent, child } of dependencies) {
-    const known = children.get(parent)
-    if (known === undefined) children.set(parent, [child])
-    else known.push(child)
-  }
-  return children
+  const byParent = groupBy(dependencies, ({ parent }) => parent)
+  return new Map([...byParent].map(([parent, group]) => [parent, group.map(({ child }) => child)]))
 }

@@ -29,28 +29,31 @@ export interface ChildRow {
  * Removes completed parents from their children's lists. Releases and returns the children that have no parents left.
  */
 export function* removeCompletedParents(dependencies: readonly Dependency[]): Plan<readonly JobId[]> {
-  const parentsOf = new Map<JobId, Set<JobId>>()
-  for (const { child, parent } of dependencies) parentsOf.set(child, (parentsOf.get(child) ?? new Set()).add(parent))
-  const rows = yield* read<ChildRow>('child_find', byId([...parentsOf.keys()].sort()))
-  const left = rows
+  const completedParents = new Map<JobId, Set<JobId>>()
+  for (const { child, parent } of dependencies)
+    completedParents.set(child, (completedParents.get(child) ?? new Set()).add(parent))
+  const rows = yield* read<ChildRow>('child_find', byId([...completedParents.keys()].sort()))
+  const updatedChildren = rows
     .filter(({ state }) => state === 'waiting')
     .map(({ id, waits: text }) => {
       const waits = waitsIn(text, id)
       return {
         id,
-        waits: { ...waits, parents: waits.parents.filter((parent) => parentsOf.get(id)?.has(parent) !== true) },
+        waits: { ...waits, parents: waits.parents.filter((parent) => completedParents.get(id)?.has(parent) !== true) },
       }
     })
-  const free = left.filter(({ waits }) => waits.parents.length === 0)
+  const unblocked = updatedChildren.filter(({ waits }) => waits.parents.length === 0)
   yield* change(
     'child_set',
-    left.filter((each) => !free.includes(each)).map(({ id, waits }) => ({ id, waits: writeObject(waits) })),
+    updatedChildren
+      .filter((child) => !unblocked.includes(child))
+      .map(({ id, waits }) => ({ id, waits: writeObject(waits) })),
   )
   yield* change(
     'child_release',
-    free.map(({ id, waits }) => ({ id, delay_ms: waits.delayMs })),
+    unblocked.map(({ id, waits }) => ({ id, delay_ms: waits.delayMs })),
   )
-  return free.map(({ id }) => id)
+  return unblocked.map(({ id }) => id)
 }
 
 /**

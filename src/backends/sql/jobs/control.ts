@@ -15,20 +15,22 @@ export const CONFLICT_RETRIES_MAX = 10
 export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: FinishedParent[] = []
-  let open: readonly JobId[] = [...new Set(ids)]
-  const isRepeated = open.length < ids.length
-  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && open.length > 0; tries += 1) {
-    for (const [id, outcome] of yield* cancelOnce(open, { force, keepMs, dead, parents })) outcomes.set(id, outcome)
-    open = open.filter((id) => !outcomes.has(id))
+  let pendingIds: readonly JobId[] = [...new Set(ids)]
+  const hasDuplicates = pendingIds.length < ids.length
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
+    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, keepMs, dead, parents }))
+      outcomes.set(id, outcome)
+    pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw concurrentChangeError(open.length, 'cancelled')
-  const seen = new Set<JobId>()
+  if (pendingIds.length > 0) throw concurrentChangeError(pendingIds.length, 'cancelled')
+  const reportedIds = new Set<JobId>()
   return {
     outcomes: ids.map((id) => {
       const outcome = outcomes.get(id) ?? 'not_found'
       // A duplicate id gets the outcome that a second call would get.
-      if (isRepeated && outcome === 'cancelled' && seen.has(id)) return keepMs === 0 ? 'not_found' : 'already_terminal'
-      seen.add(id)
+      if (hasDuplicates && outcome === 'cancelled' && reportedIds.has(id))
+        return keepMs === 0 ? 'not_found' : 'already_terminal'
+      reportedIds.add(id)
       return outcome
     }),
     ...finishedParentsField(parents),
@@ -36,8 +38,8 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
 }
 
 /** The outcome is unknown because some of the jobs may have been changed. Repeating the call reports which. */
-export const concurrentChangeError = (count: number, subject: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
-  new HoldfastError('STORE_BUSY', `${count} jobs could not be ${subject} because they kept changing; try again`, {
+export const concurrentChangeError = (count: number, action: 'cancelled' | 'removed' | 'waited for'): HoldfastError =>
+  new HoldfastError('STORE_BUSY', `${count} jobs could not be ${action} because they kept changing; try again`, {
     details: { outcome: 'unknown' },
   })
 
@@ -53,19 +55,19 @@ interface CancelOptions {
 /** Returns outcomes only for the jobs that did not change between the read and the write. */
 function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<ReadonlyMap<JobId, CancelOutcome>> {
   const outcomes = new Map<JobId, CancelOutcome>()
-  const found = yield* read<FoundRow>('job_find', byId(ids))
-  const rows = new Map(found.map((row) => [row.id, row]))
-  const requests: JobId[] = []
+  const jobRows = yield* read<FoundRow>('job_find', byId(ids))
+  const rows = new Map(jobRows.map((row) => [row.id, row]))
+  const runningIds: JobId[] = []
   const finishes: JobFinish[] = []
   for (const id of ids) {
     const row = rows.get(id)
     if (row === undefined) outcomes.set(id, 'not_found')
     else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
-    else if (row.state === 'running' && !options.force) requests.push(id)
-    else finishes.push(finishOf(row, options))
+    else if (row.state === 'running' && !options.force) runningIds.push(id)
+    else finishes.push(cancellationFinish(row, options))
   }
-  const requested = yield* write('cancel_request', byId(requests))
-  requests.forEach((id, index) => {
+  const requested = yield* write('cancel_request', byId(runningIds))
+  runningIds.forEach((id, index) => {
     if (requested.written[index] === true) outcomes.set(id, 'requested')
   })
   const finished = yield* finishJobs(finishes)
@@ -76,7 +78,7 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
   return outcomes
 }
 
-function finishOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): JobFinish {
+function cancellationFinish({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): JobFinish {
   const isRunning = state === 'running'
   const jobFinish = { ...FINISH_DEFAULTS, id, from: state, token, keepMs, keepsToken: false } as const
   if (dead !== undefined) {
@@ -88,18 +90,18 @@ function finishOf({ id, state, token }: FoundRow, { keepMs, dead }: CancelOption
 }
 
 export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
-  const distinct = [...new Set(ids)]
+  const distinctIds = [...new Set(ids)]
   const outcome = yield* atomically(function* () {
-    yield* wake(distinct)
-    return yield* write('job_promote', byId(distinct))
+    yield* wake(distinctIds)
+    return yield* write('job_promote', byId(distinctIds))
   })
-  const left = missed(distinct, outcome)
-  const known = new Set((yield* read<FoundRow>('job_find', byId(left))).map(({ id }) => id))
+  const unpromotedIds = missed(distinctIds, outcome)
+  const existingIds = new Set((yield* read<FoundRow>('job_find', byId(unpromotedIds))).map(({ id }) => id))
   // A duplicate id finds the job already promoted.
-  const fresh = new Set(distinct.filter((id) => !left.includes(id)))
+  const promotedIds = new Set(distinctIds.filter((id) => !unpromotedIds.includes(id)))
   const outcomes = ids.map((id): PromoteOutcome => {
-    if (fresh.delete(id)) return 'promoted'
-    return known.has(id) || !left.includes(id) ? 'invalid_state' : 'not_found'
+    if (promotedIds.delete(id)) return 'promoted'
+    return existingIds.has(id) || !unpromotedIds.includes(id) ? 'invalid_state' : 'not_found'
   })
   return { outcomes }
 }

@@ -1,7 +1,8 @@
 /**
  * Labels for deferred jobs: jobs that a claim skipped because its worker has no handler for their type. Such a job is
- * parked like a job whose concurrency key is at its limit, with a label for its type in place of the key. Keys never
- * contain control characters, so a label cannot equal a key, and all labels sort before all keys.
+ * parked (moved out of the index that claims scan) like a job whose concurrency key is at its limit, with a label for
+ * its type in place of the key. A label is `MARK type`, or `MARK type MARK key`. Keys never contain control characters,
+ * so a label cannot equal a key, and all labels sort before all keys.
  *
  * A queue that is served by key also appends the job's key to the label, so that each key has its own deferred jobs.
  */
@@ -26,13 +27,15 @@ export const placesOf = (key: string, types: readonly string[]): string[] => [
 ]
 
 /** Returns the type in a label, or an empty string for a key and for `NO_KEY`. */
-export const typeIn = (place: string): string => (isLabel(place) ? (place.split(MARK)[1] ?? '') : '')
+export const typeIn = (keyOrLabel: string): string => (isLabel(keyOrLabel) ? (keyOrLabel.split(MARK)[1] ?? '') : '')
 
 /** Returns the concurrency key of the jobs that are parked under a key or a keyed label. */
-export const keyIn = (place: string): string | null => (isLabel(place) ? place.split(MARK)[2] || null : place)
+export const keyIn = (keyOrLabel: string): string | null =>
+  isLabel(keyOrLabel) ? keyOrLabel.split(MARK)[2] || null : keyOrLabel
 
 /** True for a label that has a type but no key. The jobs under it may have any keys. */
-export const isTypeLabel = (place: string): boolean => place !== NO_KEY && place === labelOf(typeIn(place))
+export const isTypeLabel = (keyOrLabel: string): boolean =>
+  keyOrLabel !== NO_KEY && keyOrLabel === labelOf(typeIn(keyOrLabel))
 
 const LABELS_PER_READ = 16
 
@@ -40,11 +43,11 @@ const LABELS_PER_READ = 16
 export function* deferredTypesOf(queue: string, limit = Number.POSITIVE_INFINITY): Plan<readonly string[]> {
   const types = new Set<string>()
   for (let after = NO_KEY; types.size < limit; ) {
-    const places = yield* read<{ key: string }>('parked_keys', [{ queue, after, limit: LABELS_PER_READ }])
-    const found = places.filter(({ key }) => isLabel(key)).map(({ key }) => typeIn(key))
-    for (const type of found) types.add(type)
-    if (found.length < LABELS_PER_READ) break
-    after = labelOf(found.at(-1) ?? '') + AFTER_LABELS
+    const rows = yield* read<{ key: string }>('parked_keys', [{ queue, after, limit: LABELS_PER_READ }])
+    const pageTypes = rows.filter(({ key }) => isLabel(key)).map(({ key }) => typeIn(key))
+    for (const type of pageTypes) types.add(type)
+    if (pageTypes.length < LABELS_PER_READ) break
+    after = labelOf(pageTypes.at(-1) ?? '') + AFTER_LABELS
   }
   return [...types].slice(0, limit)
 }

@@ -29,7 +29,8 @@ export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   for (const { name, param, as } of COLUMNS) {
     const value = job[name]
     if (value === null || value === undefined) continue
-    row[param] = as === 'json' ? JSON.stringify(value) : as === 'flag' ? Number(value) : value
+    if (as === 'json') row[param] = JSON.stringify(value)
+    else row[param] = as === 'flag' ? Number(value) : value
   }
   return row
 }

@@ -19,9 +19,9 @@ const TRIES_MAX = 10
 export function* enqueue(request: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
   const { jobs, resend, skipLocked: skipsLocked = false } = request
   const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
-  const insert = (some: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueAll(some, options)
+  const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueAll(batch, options)
   const run: typeof insert = jobs.some(isDeduplicated)
-    ? (some) => deduplicate(some, { mayBeResend: options.mayBeResend, skipsLocked, insert })
+    ? (batch) => deduplicate(batch, { mayBeResend: options.mayBeResend, skipsLocked, insert })
     : insert
   // If an id occurs twice, the jobs are enqueued one by one, so that the second result reflects the first.
   if (new Set(jobs.map(({ id }) => id)).size === jobs.length) return { results: yield* run(jobs) }
@@ -39,17 +39,20 @@ interface EnqueueOptions {
 function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<readonly EnqueueResult[]> {
   const { mayBeResend, isAdmitted } = options
   const results = new Map<JobDefinition, EnqueueResult>()
-  if (mayBeResend) for (const [job, result] of yield* findFinished(jobs)) results.set(job, result)
-  const fresh = jobs.filter((job) => !results.has(job))
-  const { created, left } = yield* store(fresh, isAdmitted)
-  for (const [job, result] of created) results.set(job, result)
-  if (mayBeResend) for (const [job, result] of yield* deleteCopies([...created.keys()])) results.set(job, result)
-  for (const [job, result] of yield* findKnown(left)) results.set(job, result)
-  const counted = left.filter((job) => !results.has(job))
-  if (counted.length > 0)
-    for (const [job, result] of yield* admit(counted, { store, findKnown, mayBeResend })) results.set(job, result)
-  const vanished = left.filter((job) => !results.has(job))
-  for (const [job, result] of yield* retryFreedKeys(vanished, options)) results.set(job, result)
+  const addResults = (more: Results): void => {
+    for (const [job, result] of more) results.set(job, result)
+  }
+  if (mayBeResend) addResults(yield* findFinished(jobs))
+  const newJobs = jobs.filter((job) => !results.has(job))
+  const { created, left: notInserted } = yield* store(newJobs, isAdmitted)
+  addResults(created)
+  if (mayBeResend) addResults(yield* deleteCopies([...created.keys()]))
+  addResults(yield* findKnown(notInserted))
+  // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `store`).
+  const jobsToAdmit = notInserted.filter((job) => !results.has(job))
+  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store, findKnown, mayBeResend }))
+  const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job))
+  addResults(yield* retryFreedKeys(jobsWithFreedKeys, options))
   return jobs.map((job) => results.get(job) ?? missingResult(job))
 }
 
@@ -58,11 +61,11 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
  */
 function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
-  const keyed = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
-  if (keyed.length === 0 || options.triesLeft === 0) return results
-  const again = yield* enqueueAll(keyed, { ...options, triesLeft: options.triesLeft - 1 })
-  keyed.forEach((job, index) => {
-    const result = again[index]
+  const keyedJobs = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
+  if (keyedJobs.length === 0 || options.triesLeft === 0) return results
+  const retryResults = yield* enqueueAll(keyedJobs, { ...options, triesLeft: options.triesLeft - 1 })
+  keyedJobs.forEach((job, index) => {
+    const result = retryResults[index]
     if (result !== undefined) results.set(job, result)
   })
   return results
@@ -73,7 +76,7 @@ function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions
  * misplaced jobs (a topic job for a plain queue, or the reverse).
  */
 function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
-  return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : storeAll(jobs, isAdmitted)
+  return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : insertJobs(jobs, isAdmitted)
 }
 
 const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
@@ -84,7 +87,7 @@ const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
  * visible without them.
  */
 function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
-  const stored = yield* storeAll(jobs, isAdmitted)
+  const stored = yield* insertJobs(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
   yield* change('child_hold', created.filter(isWaiting).map(holdRow))
   yield* continueSources(created)
@@ -100,26 +103,29 @@ function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean
   return stored
 }
 
-function* storeAll(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
-  if (!jobs.some(isForTopic)) return yield* storeBy('job_enqueue', jobs, isAdmitted)
-  const plain = yield* storeBy(
+function* insertJobs(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
+  if (!jobs.some(isForTopic)) return yield* insertWith('job_enqueue', jobs, isAdmitted)
+  const queueJobs = yield* insertWith(
     'job_enqueue',
     jobs.filter((job) => !isForTopic(job)),
     isAdmitted,
   )
-  const placed = yield* storeBy('topic_enqueue', jobs.filter(isForTopic), isAdmitted)
-  return { created: new Map([...plain.created, ...placed.created]), left: [...plain.left, ...placed.left] }
+  const topicJobs = yield* insertWith('topic_enqueue', jobs.filter(isForTopic), isAdmitted)
+  return {
+    created: new Map([...queueJobs.created, ...topicJobs.created]),
+    left: [...queueJobs.left, ...topicJobs.left],
+  }
 }
 
-function* storeBy(
+function* insertWith(
   name: 'job_enqueue' | 'topic_enqueue',
   jobs: readonly JobDefinition[],
   isAdmitted: boolean,
 ): Plan<Stored> {
-  const rowOf = name === 'job_enqueue' ? enqueueRow : topicRow
+  const toRow = name === 'job_enqueue' ? enqueueRow : topicRow
   const outcome = yield* write(
     name,
-    jobs.map((job) => rowOf(job, isAdmitted)),
+    jobs.map((job) => toRow(job, isAdmitted)),
   )
   const written = jobs.filter((_, index) => outcome.written[index] === true)
   return { created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])), left: missed(jobs, outcome) }
@@ -178,26 +184,26 @@ type TakenKeyRow = KeyRow & { readonly state: string }
  */
 function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
-  const same = yield* read<{ id: string; state: string }>('job_find', byId(jobs.map(({ id }) => id)))
-  const states = new Map(same.map(({ id, state }) => [id, readState(state, id)]))
+  const jobRows = yield* read<{ id: string; state: string }>('job_find', byId(jobs.map(({ id }) => id)))
+  const states = new Map(jobRows.map(({ id, state }) => [id, readState(state, id)]))
   for (const job of jobs) {
     const state = states.get(job.id)
     if (state !== undefined) results.set(job, { outcome: 'created', id: job.id, state })
   }
-  const keyed = jobs.filter((job) => !results.has(job))
-  const found = yield* read<KeyRow>(
+  const keyedJobs = jobs.filter((job) => !results.has(job))
+  const keyRows = yield* read<KeyRow>(
     'job_find_key',
-    keyed.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
+    keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
   )
-  const first = found.filter((row): row is TakenKeyRow => row.state !== null)
+  const takenKeys = keyRows.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
   yield* change(
     'key_free',
-    found.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ queue: lane, key, id })),
+    keyRows.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ queue: lane, key, id })),
   )
-  const holders = new Map(first.map((row) => [nameOf(row.lane, row.key), row]))
-  for (const job of keyed) {
-    const holder = holders.get(nameOf(job.queue, job.idempotencyKey))
+  const holders = new Map(takenKeys.map((row) => [scopedKey(row.lane, row.key), row]))
+  for (const job of keyedJobs) {
+    const holder = holders.get(scopedKey(job.queue, job.idempotencyKey))
     // A misplaced job is reported as misplaced, even if its key is taken.
     if (holder === undefined || (holder.is_topic === 1) !== isForTopic(job)) continue
     results.set(job, { outcome: 'deduplicated', id: holder.id, state: readState(holder.state, holder.id) })
@@ -205,7 +211,7 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   return results
 }
 
-const nameOf = (queue: string, key: string | null): string => JSON.stringify([queue, key])
+const scopedKey = (queue: string, key: string | null): string => JSON.stringify([queue, key])
 
 function missingResult({ id }: JobDefinition): never {
   throw corrupt('index: an insert conflicted with a job that does not exist', { id })

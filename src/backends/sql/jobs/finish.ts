@@ -33,7 +33,7 @@ export interface JobFinish {
   readonly isRemoval?: true
 }
 
-/** Default values for an `JobFinish`. */
+/** Default values for a `JobFinish`. */
 export const FINISH_DEFAULTS = {
   attempt: null,
   durationMs: null,
@@ -47,7 +47,7 @@ export const FINISH_DEFAULTS = {
   ifExpired: false,
 } as const satisfies Partial<JobFinish>
 
-/** The output to write. A job with children is ended without retention times (`parent.ts`), so its output is written. */
+/** The output to write. A parent finishes without retention times (see `parent.ts`), so its output is written. */
 export const retainedOutput = (jobFinish: Pick<JobFinish, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
   jobFinish.keepMs === 0 || jobFinish.keepOutputMs === 0 ? null : jobFinish.output
 

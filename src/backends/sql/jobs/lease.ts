@@ -5,7 +5,7 @@ import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { change, missed, type Plan, read, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
-import { type JobRow, readClaimed, type TimedRow } from './row.ts'
+import { CLAIM_COLUMN, type JobRow, readLeased, type TimedRow } from './row.ts'
 import { knownIds, leaseName } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
@@ -15,11 +15,11 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
   )
   // Two jobs may have the same token, so the map key includes the job id.
   const renewed = new Map(rows.map((row) => [leaseName(row), row]))
-  const known = yield* knownIds(leases.filter((lease) => !renewed.has(leaseName(lease))).map(({ id }) => id))
+  const existingIds = yield* knownIds(leases.filter((lease) => !renewed.has(leaseName(lease))).map(({ id }) => id))
   const outcomes = leases.map((lease) => {
     const row = renewed.get(leaseName(lease))
     if (row !== undefined) return row.cancel_requested === 1 ? 'cancelRequested' : 'renewed'
-    return known.has(lease.id) ? 'leaseLost' : 'gone'
+    return existingIds.has(lease.id) ? 'leaseLost' : 'gone'
   })
   return { outcomes }
 }
@@ -33,8 +33,8 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
-  const forgotten = yield* write('lease_forget', tokens)
-  yield* change('archive_forget', missed(tokens, forgotten))
+  const clearedTokens = yield* write('lease_forget', tokens)
+  yield* change('archive_forget', missed(tokens, clearedTokens))
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit }])
   // The reaper has no token of its own to resend. A job that is no longer leased counts as lost, whatever its state.
   return {
@@ -68,16 +68,14 @@ const readExpired = (row: ExpiredRow): ExpiredLease => ({
   expiredForMs: row.now - row.lease_expires_at,
 })
 
-// Recovers the result of a resent claim. The reply to the first send was lost, but its leases are in the store.
-
-/** Returns the jobs that are leased under the claim's nonce, in the order in which they were claimed. */
+/**
+ * Recovers the result of a resent claim: the reply to the first send was lost, but its leases are in the store. Returns
+ * the jobs whose token (`epoch:worker:nonce.ordinal`) has the claim's nonce, in the order in which they were claimed.
+ */
 export function* alreadyClaimedBy({ workerId, nonce }: Claim): Plan<ClaimedJob[]> {
-  const mark = `:${workerId}:${nonce}.`
-  const jobs: ClaimedJob[] = []
-  for (const row of yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])) {
-    const token = row[17]
-    if (token?.includes(mark)) jobs.push(readClaimed(row, { token, attempt: row[5], now: row[21] }))
-  }
+  const tokenInfix = `:${workerId}:${nonce}.`
+  const rows = yield* read<TimedRow>('lease_held', [{ worker_id: workerId }])
+  const jobs = rows.filter((row) => row[CLAIM_COLUMN.token]?.includes(tokenInfix)).map(readLeased)
   return jobs.sort((a, b) => ordinalOf(a.token) - ordinalOf(b.token))
 }
 

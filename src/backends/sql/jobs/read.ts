@@ -39,18 +39,18 @@ export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<
     'job_position',
     [...new Set(ids)].map((id) => ({ id, limit })),
   )
-  const found = new Map(rows.map((row) => [row.id, row.ahead]))
-  return { ahead: ids.map((id) => found.get(id) ?? null) }
+  const positionById = new Map(rows.map((row) => [row.id, row.ahead]))
+  return { ahead: ids.map((id) => positionById.get(id) ?? null) }
 }
 
 export function* states({ ids, withProgress }: Request<'job.states'>): Plan<Reply<'job.states'>> {
   const rows = yield* read<FoundRow>('job_find', byId([...new Set(ids)]))
-  const found = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
-  const states = ids.map((id) => found.get(id) ?? null)
+  const stateById = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
+  const states = ids.map((id) => stateById.get(id) ?? null)
   if (withProgress !== true) return { states }
-  const reported = yield* read<{ id: string; progress: unknown }>('job_progress', byId([...found.keys()]))
-  const values = new Map(reported.map(({ id, progress }) => [id, readPayload(progress, id, 'progress')]))
-  return { states, progress: ids.map((id) => values.get(id) ?? null) }
+  const progressRows = yield* read<{ id: string; progress: unknown }>('job_progress', byId([...stateById.keys()]))
+  const progressById = new Map(progressRows.map(({ id, progress }) => [id, readPayload(progress, id, 'progress')]))
+  return { states, progress: ids.map((id) => progressById.get(id) ?? null) }
 }
 
 interface LastAttemptRow
@@ -61,27 +61,30 @@ interface LastAttemptRow
 }
 
 export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.history'>> {
-  const last = yield* read<LastAttemptRow>('attempt_last', byId([...new Set(ids)]))
-  const past = yield* read<AttemptRow & { readonly id: string }>('attempt_list', byId(last.map(({ id }) => id)))
+  const lastAttempts = yield* read<LastAttemptRow>('attempt_last', byId([...new Set(ids)]))
+  const pastAttempts = yield* read<AttemptRow & { readonly id: string }>(
+    'attempt_list',
+    byId(lastAttempts.map(({ id }) => id)),
+  )
   return {
     attempts: ids.map((id) =>
-      attemptsOf(
-        last.find((row) => row.id === id),
-        past,
+      buildHistory(
+        lastAttempts.find((row) => row.id === id),
+        pastAttempts,
       ),
     ),
   }
 }
 
-function attemptsOf(
+function buildHistory(
   row: LastAttemptRow | undefined,
-  all: readonly (AttemptRow & { readonly id: string })[],
+  attemptRows: readonly (AttemptRow & { readonly id: string })[],
 ): readonly AttemptRecord[] {
   if (row === undefined) return []
-  const stored = all.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
-  const past = abridged(stored, row.left_out ?? 0)
-  if (row.state !== 'running' && row.state !== 'completed') return past
-  const last: AttemptRecord = {
+  const stored = attemptRows.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
+  const pastAttempts = abridged(stored, row.left_out ?? 0)
+  if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
+  const lastAttempt: AttemptRecord = {
     attempt: row.attempt,
     outcome: row.state === 'running' ? 'running' : 'succeeded',
     workerId: row.worker_id ?? '',
@@ -91,5 +94,5 @@ function attemptsOf(
     durationMs: row.duration_ms,
     failure: null,
   }
-  return [...past, last]
+  return [...pastAttempts, lastAttempt]
 }

@@ -13,16 +13,16 @@ import { type FoundRow, readState } from './row.ts'
 
 export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
   const outcomes = new Map<JobId, RemoveOutcome>()
-  let open: readonly JobId[] = [...new Set(ids)]
-  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && open.length > 0; tries += 1) {
-    const found = yield* read<FoundRow>('job_find', byId(open))
-    const rows = new Map(found.map((row) => [row.id, row]))
-    for (const id of open) if (!rows.has(id)) outcomes.set(id, 'not_found')
-    for (const { id, state } of found) if (state === 'running') outcomes.set(id, 'running')
-    for (const id of yield* removeFound(found)) outcomes.set(id, 'removed')
-    open = open.filter((id) => !outcomes.has(id))
+  let pendingIds: readonly JobId[] = [...new Set(ids)]
+  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
+    const jobRows = yield* read<FoundRow>('job_find', byId(pendingIds))
+    const rows = new Map(jobRows.map((row) => [row.id, row]))
+    for (const id of pendingIds) if (!rows.has(id)) outcomes.set(id, 'not_found')
+    for (const { id, state } of jobRows) if (state === 'running') outcomes.set(id, 'running')
+    for (const id of yield* removeUnchanged(jobRows)) outcomes.set(id, 'removed')
+    pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
-  if (open.length > 0) throw concurrentChangeError(open.length, 'removed')
+  if (pendingIds.length > 0) throw concurrentChangeError(pendingIds.length, 'removed')
   // A duplicate id finds the job already removed.
   const removedIds = new Set<JobId>()
   return {
@@ -34,29 +34,31 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
   }
 }
 
-type Found = Pick<FoundRow, 'id' | 'state' | 'token'>
+type RemovableRow = Pick<FoundRow, 'id' | 'state' | 'token'>
 
 /**
  * Removes the jobs that have not changed since they were read, and returns their ids. Most pending jobs have no rows in
  * other tables, so the cheap `job_delete` is tried first.
  */
-function* removeFound(found: readonly Found[]): Plan<readonly JobId[]> {
-  const finished = found.filter(({ id, state }) => isTerminal(readState(state, id)))
-  const waiting = found.filter((row) => !finished.includes(row) && row.state !== 'running')
-  const deleted = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
+function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId[]> {
+  const finished = jobRows.filter(({ id, state }) => isTerminal(readState(state, id)))
+  const pending = jobRows.filter((row) => !finished.includes(row) && row.state !== 'running')
+  const archiveRemoval = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
   yield* change('parent_drop', byId(finished.map(({ id }) => id)))
-  const plain = yield* write(
+  const pendingRemoval = yield* write(
     'job_delete',
-    waiting.map(({ id, state, token }) => ({ id, from: state, token })),
+    pending.map(({ id, state, token }) => ({ id, from: state, token })),
   )
-  const rest = missed(waiting, plain)
+  const undeleted = missed(pending, pendingRemoval)
   const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', keepMs: 0, isRemoval: true } as const
-  const withdrawn = yield* finishJobs(rest.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })))
-  const left = new Set([...missed(finished, deleted), ...missed(rest, withdrawn)])
-  return [...finished, ...waiting].flatMap((row) => (left.has(row) ? [] : [row.id]))
+  const cancellation = yield* finishJobs(
+    undeleted.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })),
+  )
+  const unremoved = new Set([...missed(finished, archiveRemoval), ...missed(undeleted, cancellation)])
+  return [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
 }
 
-interface ScannedRow extends Found {
+interface ScannedRow extends RemovableRow {
   readonly seq: number
   readonly lane: string
   /** The time since the job finished or, for a live job, since it was enqueued. */
@@ -68,7 +70,7 @@ interface ScannedRow extends Found {
  * Returns the scans of a purge: one for all live jobs, then one per terminal state. A job that finishes during the
  * first scan is found again by a later one.
  */
-const scansOf = (states: readonly JobState[]): readonly JobState[] => [
+const purgeScans = (states: readonly JobState[]): readonly JobState[] => [
   ...states.filter((state) => !isTerminal(state)).slice(0, 1),
   ...TERMINAL_STATES.filter((state) => states.includes(state)),
 ]
@@ -76,18 +78,18 @@ const scansOf = (states: readonly JobState[]): readonly JobState[] => [
 export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge'>> {
   const { queue, states, olderThanMs, limit } = request
   const { order, after } = placeAt(request.cursor)
-  const scans = scansOf(states)
+  const scans = purgeScans(states)
   const state = scans[order]
   if (state === undefined) return { removed: 0, cursor: null }
   const rows = yield* isTerminal(state)
     ? read<ScannedRow>('archive_scan', [{ queue, state, after, limit }])
     : read<ScannedRow>('job_scan', [{ after, limit }])
-  const old = rows.filter(
+  const expiredRows = rows.filter(
     (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
   )
-  const removed = yield* removeFound(old)
+  const removed = yield* removeUnchanged(expiredRows)
   const last = rows.at(-1)
-  const isOver = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
-  const next = isOver ? { order: order + 1, after: 0 } : { order, after: last.seq }
+  const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
+  const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
   return { removed: removed.length, cursor: next.order < scans.length ? cursorAt(next) : null }
 }

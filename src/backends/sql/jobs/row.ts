@@ -41,6 +41,20 @@ export type ClaimRow = readonly [
 /** A job row of `lease_held`, `job_claim` or `job_ack_and_claim`: the claim columns followed by the store's time. */
 export type TimedRow = readonly [...ClaimRow, now: number]
 
+/** The positions of the columns that are read by index. Claims return arrays, which are faster than objects. */
+export const CLAIM_COLUMN = {
+  id: 1,
+  attempts: 5,
+  metadata: 13,
+  traceId: 14,
+  keepResultMs: 15,
+  token: 17,
+  runAt: 18,
+  recorded: 19,
+  concurrencyKey: 20,
+  now: 21,
+} as const
+
 export interface JobRow {
   readonly seq: number
   readonly id: string
@@ -140,7 +154,21 @@ export interface ClaimLease {
 
 /** Throws if the row is corrupt, so call it before writing the lease. */
 export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: ClaimLease): ClaimedJob {
-  const [, id, type, queue, payload, , maxAttempts, fixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
+  const [
+    ,
+    id,
+    type,
+    queue,
+    payload,
+    ,
+    maxAttempts,
+    maxAttemptsFixed,
+    crashes,
+    maxCrashes,
+    retry,
+    timeoutMs,
+    deadlineAt,
+  ] = row
   const job: ClaimedJob & { concurrencyKey?: string } = {
     id,
     type,
@@ -149,20 +177,27 @@ export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: C
     token,
     attempt,
     maxAttempts,
-    maxAttemptsFixed: fixed === 1,
+    maxAttemptsFixed: maxAttemptsFixed === 1,
     crashes,
     maxCrashes,
     retry: readObject<RetryPolicy>(retry, id, 'retry'),
     timeoutMs,
     deadlineAt,
     deadlineInMs: deadlineAt === null ? null : deadlineAt - now,
-    metadata: readObject<Record<string, unknown>>(row[13], id, 'metadata'),
-    traceId: row[14],
-    keepResultMs: row[15],
-    waitedMs: Math.max(0, now - row[18]),
+    metadata: readObject<Record<string, unknown>>(row[CLAIM_COLUMN.metadata], id, 'metadata'),
+    traceId: row[CLAIM_COLUMN.traceId],
+    keepResultMs: row[CLAIM_COLUMN.keepResultMs],
+    waitedMs: Math.max(0, now - row[CLAIM_COLUMN.runAt]),
   }
-  if (row[20] !== null) job.concurrencyKey = row[20]
-  return row[19] === 1 ? { ...job, resumed: true } : job
+  const concurrencyKey = row[CLAIM_COLUMN.concurrencyKey]
+  if (concurrencyKey !== null) job.concurrencyKey = concurrencyKey
+  return row[CLAIM_COLUMN.recorded] === 1 ? { ...job, resumed: true } : job
+}
+
+/** Decodes a row whose lease is already written. Throws if the row is corrupt. */
+export function readLeased(row: TimedRow): ClaimedJob {
+  const token = row[CLAIM_COLUMN.token] ?? ''
+  return readClaimed(row, { token, attempt: row[CLAIM_COLUMN.attempts], now: row[CLAIM_COLUMN.now] })
 }
 
 export function readJob(row: JobRow): StoredJob {

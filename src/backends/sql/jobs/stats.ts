@@ -16,30 +16,30 @@ const canStart = ({ state, run_at, now }: HeadRow): boolean =>
 export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
   const policies = yield* read<{ lane: string; paused: number }>('queue_list', [{}])
   const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ lane }) => lane))
-  const counts = new Map((queues ?? policies.map(({ lane }) => lane)).map((queue) => [queue, noJobs()]))
-  const most = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
-  const oldestFor = new Map<string, number>()
-  const dueIn = new Map<string, DueCounts>()
-  for (const { lane: queue, state, jobs, oldest_ms, due } of yield* countRows(queues, most)) {
-    const count = counts.get(queue) ?? noJobs()
-    counts.set(queue, count)
-    count[readState(state, queue)] += jobs
-    if (due > 0) dueIn.set(queue, { scheduled: 0, retry_wait: 0, ...dueIn.get(queue), [state]: due })
-    if (oldest_ms !== null) oldestFor.set(queue, Math.max(oldest_ms, oldestFor.get(queue) ?? oldest_ms))
+  const countsByQueue = new Map((queues ?? policies.map(({ lane }) => lane)).map((queue) => [queue, noJobs()]))
+  const maxCount = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
+  const oldestAgeByQueue = new Map<string, number>()
+  const dueByQueue = new Map<string, DueCounts>()
+  for (const { lane: queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount)) {
+    const stateCounts = countsByQueue.get(queue) ?? noJobs()
+    countsByQueue.set(queue, stateCounts)
+    stateCounts[readState(state, queue)] += jobs
+    if (due > 0) dueByQueue.set(queue, { scheduled: 0, retry_wait: 0, ...dueByQueue.get(queue), [state]: due })
+    if (oldest_ms !== null) oldestAgeByQueue.set(queue, Math.max(oldest_ms, oldestAgeByQueue.get(queue) ?? oldest_ms))
   }
   // Parked jobs are counted separately from the other queued jobs, so the sum may exceed the cap.
-  for (const count of counts.values()) count.queued = Math.min(count.queued, most)
+  for (const stateCounts of countsByQueue.values()) stateCounts.queued = Math.min(stateCounts.queued, maxCount)
   // In a topic only the partition heads can start, and `stats_count` does not report their age.
-  for (const [queue, { queued }] of counts) {
-    if ((queued === 0 && !dueIn.has(queue)) || oldestFor.has(queue)) continue
+  for (const [queue, { queued }] of countsByQueue) {
+    if ((queued === 0 && !dueByQueue.has(queue)) || oldestAgeByQueue.has(queue)) continue
     const ages = (yield* allHeads(queue)).filter(canStart).map(({ now, run_at }) => now - run_at)
-    if (ages.length > 0) oldestFor.set(queue, Math.max(...ages))
+    if (ages.length > 0) oldestAgeByQueue.set(queue, Math.max(...ages))
   }
-  const all = [...counts].map(([queue, count]): QueueStats => {
-    const oldestReadyMs = oldestFor.get(queue) ?? null
-    return { queue, paused: paused.has(queue), counts: count, ...dueField(dueIn.get(queue)), oldestReadyMs }
+  const queueStats = [...countsByQueue].map(([queue, stateCounts]): QueueStats => {
+    const oldestReadyMs = oldestAgeByQueue.get(queue) ?? null
+    return { queue, paused: paused.has(queue), counts: stateCounts, ...dueField(dueByQueue.get(queue)), oldestReadyMs }
   })
-  return { queues: all.sort((a, b) => (a.queue < b.queue ? -1 : 1)) }
+  return { queues: queueStats.sort((a, b) => (a.queue < b.queue ? -1 : 1)) }
 }
 
 interface CountRow {
@@ -50,8 +50,8 @@ interface CountRow {
   readonly due: number
 }
 
-/** One state may have several rows. Counts that need a scan stop at `most` per row. */
-export const countRows = (queues: readonly string[] | null, most: number): Plan<readonly CountRow[]> =>
+/** One state may have several rows. Counts that need a scan stop at `maxCount` per row. */
+export const countRows = (queues: readonly string[] | null, maxCount: number): Plan<readonly CountRow[]> =>
   read<CountRow>('stats_count', [
-    { wanted: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: most },
+    { wanted: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: maxCount },
   ])

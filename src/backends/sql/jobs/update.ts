@@ -13,12 +13,12 @@ type LeasedUpdate = LeaseRef & JobUpdate
 export function* updateJobs({ updates }: Request<'job.update'>): Plan<Reply<'job.update'>> {
   const hasSteps = updates.some(({ steps }) => steps !== undefined)
   // The transaction prevents another worker from claiming the job between the lease check and the checkpoint writes.
-  const applied = yield* hasSteps ? atomically(() => store(updates)) : store(updates)
-  const without = updates.filter((_, index) => applied[index] !== true)
-  const known = yield* knownIds(without.map(({ id }) => id))
+  const applied = yield* hasSteps ? atomically(() => storeUpdates(updates)) : storeUpdates(updates)
+  const rejectedUpdates = updates.filter((_, index) => applied[index] !== true)
+  const existingIds = yield* knownIds(rejectedUpdates.map(({ id }) => id))
   const ackResults = updates.map(({ id }, index): AckResult => {
     if (applied[index] === true) return 'applied'
-    return known.has(id) ? 'leaseLost' : 'gone'
+    return existingIds.has(id) ? 'leaseLost' : 'gone'
   })
   return { ackResults }
 }
@@ -32,23 +32,23 @@ export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
 /** Stores the unsent progress, log lines and checkpoints that the acks carry. */
 export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
-  if (!acks.some(({ update: last }) => last !== undefined)) return
-  yield* store(acks.flatMap(({ id, token, update: last }) => (last === undefined ? [] : [{ id, token, ...last }])))
+  if (!acks.some(({ update }) => update !== undefined)) return
+  yield* storeUpdates(acks.flatMap(({ id, token, update }) => (update === undefined ? [] : [{ id, token, ...update }])))
 }
 
 /** Stores updates and returns, for each, whether its lease was still valid. */
-function* store(updates: readonly LeasedUpdate[]): Plan<readonly boolean[]> {
+function* storeUpdates(updates: readonly LeasedUpdate[]): Plan<readonly boolean[]> {
   // A multi-row statement can change each job only once.
   if (new Set(updates.map(leaseName)).size < updates.length) {
-    const each: boolean[] = []
-    for (const one of updates) each.push(...(yield* store([one])))
-    return each
+    const applied: boolean[] = []
+    for (const update of updates) applied.push(...(yield* storeUpdates([update])))
+    return applied
   }
   const outcome = yield* write('job_update', updates.map(updateRow))
   const refused = new Set(missed(updates, outcome))
-  const lines = updates.filter((one) => !refused.has(one)).flatMap(lineRows)
+  const lines = updates.filter((update) => !refused.has(update)).flatMap(lineRows)
   yield* change('log_add', lines)
-  yield* addSteps(updates.filter((one) => !refused.has(one)))
+  yield* addSteps(updates.filter((update) => !refused.has(update)))
   return outcome.written
 }
 
@@ -75,11 +75,11 @@ interface LineRow {
 }
 
 export function* logs({ queries }: Request<'job.logs'>): Plan<Reply<'job.logs'>> {
-  const found: (readonly StoredLine[])[] = []
+  const pages: (readonly StoredLine[])[] = []
   for (const { id, after, limit } of queries) {
     const { leaseEpoch, number } = after ?? { leaseEpoch: -1, number: 0 }
     const rows = yield* read<LineRow>('log_list', [{ id, lease_epoch: leaseEpoch, number, limit }])
-    found.push(rows.map((row) => ({ leaseEpoch: row.lease_epoch, number: row.number, text: row.line })))
+    pages.push(rows.map((row) => ({ leaseEpoch: row.lease_epoch, number: row.number, text: row.line })))
   }
-  return { logs: found }
+  return { logs: pages }
 }

@@ -11,36 +11,36 @@ import type {
 } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
-const ANY: readonly null[] = [null]
+const ANY_QUEUE: readonly null[] = [null]
 
 export function hintsOf<T extends MessageType>(
   type: T,
   request: Request<T>,
   reply: Reply<T>,
 ): readonly (string | null)[] {
-  const released = 'finishedParents' in reply ? queuesReleased(reply) : []
+  const released = 'finishedParents' in reply ? queuesOfReleasedChildren(reply) : []
   return released.length === 0
-    ? filledQueues(type, request, reply)
-    : [...released, ...filledQueues(type, request, reply)]
+    ? queuesWithNewWork(type, request, reply)
+    : [...released, ...queuesWithNewWork(type, request, reply)]
 }
 
 /** Returns the queues of the children that were released when their parents completed. */
-const queuesReleased = ({ finishedParents = [] }: WithFinishedParents): readonly string[] => [
+const queuesOfReleasedChildren = ({ finishedParents = [] }: WithFinishedParents): readonly string[] => [
   ...new Set(finishedParents.flatMap(({ released = [] }) => released.map(queueOf))),
 ]
 
-function filledQueues<T extends MessageType>(
+function queuesWithNewWork<T extends MessageType>(
   type: T,
   request: Request<T>,
   reply: Reply<T>,
 ): readonly (string | null)[] {
   if ('jobs' in request) return enqueuedQueues(request, reply as Reply<'job.enqueue'>)
-  if (type === 'job.promote' || type === 'job.signal' || type === 'job.edit') return ANY
+  if (type === 'job.promote' || type === 'job.signal' || type === 'job.edit') return ANY_QUEUE
   if (type === 'schedule.change')
     return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
   if (type === 'dependency.notify')
-    return releasedQueues(request as Request<'dependency.notify'>, reply as Reply<'dependency.notify'>)
-  if ('promoted' in reply && reply.promoted > 0) return ANY
+    return queuesOfNotifiedChildren(request as Request<'dependency.notify'>, reply as Reply<'dependency.notify'>)
+  if ('promoted' in reply && reply.promoted > 0) return ANY_QUEUE
   if (type === 'queue.policy') {
     const { changes } = request as Request<'queue.policy'>
     return changes.filter(mayUnblock).map(({ queue }) => queue)
@@ -56,7 +56,7 @@ function filledQueues<T extends MessageType>(
 const mayUnblock = ({ paused, pause }: PauseChange): boolean =>
   paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)
 
-function releasedQueues(
+function queuesOfNotifiedChildren(
   { notifications }: Request<'dependency.notify'>,
   { outcomes }: Reply<'dependency.notify'>,
 ): readonly string[] {

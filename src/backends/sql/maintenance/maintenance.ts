@@ -43,14 +43,17 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
-  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfHeads(topics))].slice(0, DEFERRED_TYPES_MAX)
+  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics))].slice(
+    0,
+    DEFERRED_TYPES_MAX,
+  )
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
-  const isFeedLong = yield* pruneFeed()
+  const hasMoreFeedEvents = yield* pruneFeed()
   const expiredKeys = yield* change('deduplication_prune', [{ limit }])
   const more =
-    isFeedLong ||
+    hasMoreFeedEvents ||
     hasMoreKeys ||
     [pruned + outputsDropped, promoted, deadlined, unknownDead.length, expiredKeys].some((count) => count >= limit)
   return {
@@ -77,23 +80,24 @@ function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]>
 }
 
 /**
- * A claim that skips a partition head does not park it. The type of a head that has been ready this long is therefore
- * reported as possibly unhandled.
+ * A topic's claim skips a partition head (the first job of a partition) of an unknown type without deferring it. The
+ * type of a head that has been ready this long is therefore reported as possibly unhandled.
  */
 const HEAD_WAITS_MS = 10_000
 
-function* typesOfHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
-  const found: QueueType[] = []
+function* typesOfWaitingHeads(topics: readonly TopicLines[]): Plan<readonly QueueType[]> {
+  const types: QueueType[] = []
   for (const { queue } of topics) {
-    const old = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
-    for (const type of new Set(old.map((head) => head.type))) found.push({ queue, type })
+    const waitingHeads = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= HEAD_WAITS_MS)
+    for (const type of new Set(waitingHeads.map((head) => head.type))) types.push({ queue, type })
   }
-  return found
+  return types
 }
 
-interface UnknownRow {
+interface UnknownTypeRow {
   readonly lane: string
   readonly type: string
+  /** The times of the first and the latest report that no worker handles the type. */
   readonly since: number
   readonly said_at: number
 }
@@ -112,31 +116,33 @@ function* deadLetterUnknown(
     report.known.map(({ queue, type }) => ({ queue, type })),
   )
   if (report.unknown.length === 0) return []
-  const before = yield* read<UnknownRow>('type_list', [{}])
+  const storedReports = yield* read<UnknownTypeRow>('type_list', [{}])
   const rows = report.unknown.map(({ queue, type }) => {
-    const last = before.find((row) => row.lane === queue && row.type === type)
-    const since = last === undefined || now - last.said_at > report.gapMs ? now : last.since
+    const lastReport = storedReports.find((row) => row.lane === queue && row.type === type)
+    const since = lastReport === undefined || now - lastReport.said_at > report.gapMs ? now : lastReport.since
     return { queue, type, since, said_at: now }
   })
   yield* change('type_set', rows)
-  const dead: JobId[] = []
+  const deadLetteredIds: JobId[] = []
   const cutoff = now - report.deadAfterMs
   for (const row of rows) {
-    const limit = request.limit - dead.length
+    const limit = request.limit - deadLetteredIds.length
     if (row.since > cutoff || limit <= 0) continue
-    dead.push(...(yield* atomically(() => deadLetterType(row, request, { before: cutoff, limit }))))
+    deadLetteredIds.push(...(yield* atomically(() => deadLetterType(row, request, { before: cutoff, limit }))))
   }
-  return dead
+  return deadLetteredIds
 }
 
 function* deadLetterType(
   { queue, type }: QueueType,
   request: Request<'store.maintain'>,
-  old: { readonly before: number; readonly limit: number },
+  selection: { readonly before: number; readonly limit: number },
 ): Plan<readonly JobId[]> {
-  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [{ queue, key: labelOf(type), ...old }])
-  const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= old.before)
-  const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, old.limit)
+  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [
+    { queue, key: labelOf(type), ...selection },
+  ])
+  const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= selection.before)
+  const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, selection.limit)
   const failureIfNone = unknownTypeFailure(type)
   const finishFields = {
     from: 'queued',

@@ -16,39 +16,40 @@ interface Range {
 
 export class Trim {
   /** The ranges that remain from calls that hit their limit, keyed by queue, state and count. */
-  readonly #left = new Map<string, Range>()
+  readonly #remainingRanges = new Map<string, Range>()
 
   /** Discards the remaining ranges at the start of a maintenance run. */
   forget(): void {
-    this.#left.clear()
+    this.#remainingRanges.clear()
   }
 
   /** Deletes the oldest surplus jobs of each queue and state, up to `limit` in total. */
   *run(counts: RetentionCounts, limit: number): Plan<number> {
     let trimmed = 0
     for (const { lane: queue } of yield* read<{ lane: string }>('archive_queues', [{}])) {
-      const most = countsIn(counts, queue)
+      const maxCounts = countsIn(counts, queue)
       for (const state of TERMINAL_STATES) {
-        const count = most?.[state] ?? null
-        if (count !== null && trimmed < limit) trimmed += yield* this.#some({ queue, state, count }, limit - trimmed)
+        const count = maxCounts?.[state] ?? null
+        if (count !== null && trimmed < limit)
+          trimmed += yield* this.#trimQueueState({ queue, state, count }, limit - trimmed)
       }
     }
     return trimmed
   }
 
-  *#some(rule: Row, limit: number): Plan<number> {
+  *#trimQueueState(rule: Row, limit: number): Plan<number> {
     const key = JSON.stringify(rule)
-    const range = this.#left.get(key) ?? (yield* surplusOf(rule))
+    const range = this.#remainingRanges.get(key) ?? (yield* findSurplus(rule))
     if (range === undefined) return 0
     const deleted = yield* read<{ seq: number }>('archive_trim', [{ ...rule, ...range, limit }])
     const after = deleted.reduce((latest, { seq }) => Math.max(latest, seq), range.after)
-    if (deleted.length < limit) this.#left.delete(key)
-    else this.#left.set(key, { after, last: range.last })
+    if (deleted.length < limit) this.#remainingRanges.delete(key)
+    else this.#remainingRanges.set(key, { after, last: range.last })
     return deleted.length
   }
 }
 
-function* surplusOf(rule: Row): Plan<Range | undefined> {
-  const [found] = yield* read<{ seq: number }>('archive_surplus', [rule])
-  return found && { after: Number.MIN_SAFE_INTEGER, last: found.seq }
+function* findSurplus(rule: Row): Plan<Range | undefined> {
+  const [newestSurplus] = yield* read<{ seq: number }>('archive_surplus', [rule])
+  return newestSurplus && { after: Number.MIN_SAFE_INTEGER, last: newestSurplus.seq }
 }

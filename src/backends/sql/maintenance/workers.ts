@@ -48,7 +48,7 @@ export function* workers({ forgetAfterMs, limit }: Request<'worker.list'>): Plan
 
 /** Adds each point to the current bucket of every resolution, and deletes expired buckets. */
 function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
-  const sums = summed(points)
+  const sums = sumPoints(points)
   const rows = SERIES_BUCKETS.flatMap(({ everyMs, keepMs }) =>
     sums.map(({ queue, type, numbers }, index) => ({
       every_ms: everyMs,
@@ -62,7 +62,7 @@ function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
 }
 
 /** Sums the points per queue and job type, because one statement can write a row only once. */
-function summed(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
+function sumPoints(points: readonly SeriesPoint[]): readonly SeriesPoint[] {
   const sums = new Map<string, SeriesPoint & { readonly numbers: number[] }>()
   for (const { queue, type, numbers } of points) {
     const name = `${queue}\n${type}`
@@ -87,9 +87,9 @@ export function* listSeries({ everyMs, since }: Request<'store.series'>): Plan<R
   const buckets: (SeriesBucket & { readonly points: SeriesPoint[] })[] = []
   for (const { at, lane: queue, type, numbers } of rows) {
     if (at === null) continue
-    const last = buckets.at(-1)
-    const bucket = last?.at === at ? last : { at, points: [] }
-    if (bucket !== last) buckets.push(bucket)
+    const lastBucket = buckets.at(-1)
+    const bucket = lastBucket?.at === at ? lastBucket : { at, points: [] }
+    if (bucket !== lastBucket) buckets.push(bucket)
     bucket.points.push({ queue, type, numbers: readNumbers(numbers, at) })
   }
   return { buckets, nowMs: rows[0]?.now ?? 0 }

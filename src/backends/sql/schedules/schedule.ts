@@ -20,9 +20,9 @@ import { atomically, byId, change, type Plan, type Row, read, write } from '../p
 export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<Reply<'schedule.change'>> {
   const outcomes: ScheduleOutcome[] = []
   for (const batch of batchesOf(changes)) {
-    const batchOutcomes = yield* atomically(() => apply(batch))
+    const batchOutcomes = yield* atomically(() => applyChanges(batch))
     if (batchOutcomes !== null) outcomes.push(...batchOutcomes)
-    else for (const one of batch) outcomes.push(...((yield* atomically(() => apply([one]))) ?? REFUSED))
+    else for (const update of batch) outcomes.push(...((yield* atomically(() => applyChanges([update]))) ?? REFUSED))
   }
   return { outcomes }
 }
@@ -30,37 +30,37 @@ export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<
 const REFUSED: readonly ScheduleOutcome[] = ['refused']
 
 /** Must run in a transaction. Returns null, with nothing written, if a queue rejects any of the jobs. */
-function* apply(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
+function* applyChanges(changes: readonly ScheduleChange[]): Plan<readonly ScheduleOutcome[] | null> {
   const locked = yield* read<{ id: string; revision: string }>('schedule_lock', byId(changes.map(({ id }) => id)))
   const revisions = new Map(locked.map(({ id, revision }) => [id, revision]))
   const revisionOf = ({ id }: ScheduleChange): string | null => revisions.get(id) ?? null
-  const isDone = (one: ScheduleChange): boolean => revisionOf(one) === (one.to?.revision ?? null)
-  const applicable = changes.filter((one) => !isDone(one) && revisionOf(one) === one.from)
+  const isAlreadyApplied = (update: ScheduleChange): boolean => revisionOf(update) === (update.to?.revision ?? null)
+  const applicable = changes.filter((update) => !isAlreadyApplied(update) && revisionOf(update) === update.from)
   const mayEnqueue = applicable.some(({ jobs = [] }) => jobs.length > 0)
   if (mayEnqueue) yield* change('savepoint_set', [{}])
   const written = new Set(yield* writeAll(applicable))
-  const jobs = [...written].flatMap((one) => one.jobs ?? [])
+  const jobs = [...written].flatMap((update) => update.jobs ?? [])
   if (jobs.length > 0 && !(yield* enqueueAll(jobs))) {
     // @guard sql-rejected-tick-rolls-back
     yield* change('savepoint_undo', [{}])
     return null
   }
-  return changes.map((one) => (written.has(one) || isDone(one) ? 'applied' : 'conflict'))
+  return changes.map((update) => (written.has(update) || isAlreadyApplied(update) ? 'applied' : 'conflict'))
 }
 
 /** Returns the changes that were written. An insert is skipped if another process added the same schedule first. */
 function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleChange[]> {
-  const rowsOf = (some: readonly ScheduleChange[]): readonly Row[] =>
-    some.flatMap(({ id, to }) => (to === null ? [] : [rowOf(id, to)]))
-  const fresh = changes.filter(({ from }) => from === null)
-  const known = changes.filter(({ from }) => from !== null)
-  const added = yield* write('schedule_add', rowsOf(fresh))
-  yield* change('schedule_set', rowsOf(known))
-  yield* change('schedule_remove', byId(known.filter(({ to }) => to === null).map(({ id }) => id)))
-  return [...fresh.filter((_, index) => added.written[index] === true), ...known]
+  const scheduleRows = (selected: readonly ScheduleChange[]): readonly Row[] =>
+    selected.flatMap(({ id, to }) => (to === null ? [] : [scheduleRow(id, to)]))
+  const inserts = changes.filter(({ from }) => from === null)
+  const updates = changes.filter(({ from }) => from !== null)
+  const added = yield* write('schedule_add', scheduleRows(inserts))
+  yield* change('schedule_set', scheduleRows(updates))
+  yield* change('schedule_remove', byId(updates.filter(({ to }) => to === null).map(({ id }) => id)))
+  return [...inserts.filter((_, index) => added.written[index] === true), ...updates]
 }
 
-const rowOf = (id: string, { revision, checkAt, body }: ScheduleRecord): Row => ({
+const scheduleRow = (id: string, { revision, checkAt, body }: ScheduleRecord): Row => ({
   id,
   revision,
   look_at: checkAt,
@@ -91,17 +91,19 @@ export const nextCheckIn = (row: NextCheckRow | undefined): number | null =>
   row === undefined || row.next_at === null ? null : Math.max(0, row.next_at - row.now)
 
 export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
-  const rows = yield* page(query)
+  const rows = yield* readPage(query)
   const nowMs = rows[0]?.now ?? 0
-  const found = rows.flatMap(({ id, revision, look_at: checkAt, body }) =>
+  const stored = rows.flatMap(({ id, revision, look_at: checkAt, body }) =>
     id === null ? [] : [{ id, revision, checkAt, body: readPayload(body, id, 'body') }],
   )
-  const schedules = query.ids === undefined ? found : filterSchedules(found, query, nowMs)
+  const schedules = query.ids === undefined ? stored : filterSchedules(stored, query, nowMs)
   return { schedules, nowMs, nextInMs: nextCheckIn(rows[0]) }
 }
 
-function page({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {
+function readPage({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {
   if (ids !== undefined && ids.length > 0) return read('schedule_find', byId([...new Set(ids)]))
-  const most = ids === undefined ? limit : 0
-  return due ? read('schedule_due', [{ limit: most }]) : read('schedule_list', [{ after: after ?? '', limit: most }])
+  const maxRows = ids === undefined ? limit : 0
+  return due
+    ? read('schedule_due', [{ limit: maxRows }])
+    : read('schedule_list', [{ after: after ?? '', limit: maxRows }])
 }

@@ -36,7 +36,7 @@ export function* continueSources(jobs: readonly JobDefinition[]): Plan<void> {
   )
   yield* change('step_copy', rows)
   for (const { id, replayOf, steps, signals = [] } of jobs) {
-    for (const signal of signals) yield* signalOne({ id, ...signal })
+    for (const signal of signals) yield* storeSignal({ id, ...signal })
     if (steps !== undefined && replayOf !== null)
       yield* change('signal_forward', [{ id: replayOf, key: REPLAY_KEY + id }])
   }
@@ -81,32 +81,32 @@ const REPLY_BYTES = 16 * PAGE_BYTES
  */
 export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
   // Read the signal count first. A signal that arrives after it causes at worst one extra wake-up.
-  const found = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
-  const known = new Map(found.map((job) => [job.id, job]))
+  const jobRows = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
+  const jobsById = new Map(jobRows.map((job) => [job.id, job]))
   const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
   const pages = queries.flatMap(({ id, after }, query) => {
-    const job = known.get(id)
+    const job = jobsById.get(id)
     return job === undefined ? [] : { query, seq: job.seq, id, after, bytes, limit: STEPS_PAGE }
   })
-  const records = groupBy(yield* read<StepRow>('step_list', pages), (row) => row.query)
-  const signalled = pages.filter(({ id }) => known.get(id)?.signals !== 0)
-  const signals = groupBy(yield* read<SignalRow>('signal_list', signalled), (row) => row.query)
+  const stepsByQuery = groupBy(yield* read<StepRow>('step_list', pages), (row) => row.query)
+  const signalled = pages.filter(({ id }) => jobsById.get(id)?.signals !== 0)
+  const signalsByQuery = groupBy(yield* read<SignalRow>('signal_list', signalled), (row) => row.query)
   const jobs = queries.map(({ id }, query) => {
-    const job = known.get(id)
-    return job === undefined ? null : stepsOf(job, records.get(query) ?? [], signals.get(query) ?? [])
+    const job = jobsById.get(id)
+    return job === undefined ? null : toJobSteps(job, stepsByQuery.get(query) ?? [], signalsByQuery.get(query) ?? [])
   })
-  return { jobs, nowMs: found[0]?.now ?? 0 }
+  return { jobs, nowMs: jobRows[0]?.now ?? 0 }
 }
 
-function stepsOf(
+function toJobSteps(
   { id, signals: signalled }: StepJobRow,
   rows: readonly StepRow[],
   signals: readonly SignalRow[],
 ): JobSteps {
-  const last = rows.at(-1)
+  const lastOnPage = rows.at(-1)
   return {
     steps: rows.map(({ number, at, head, value }) => ({ number, at, head, value: readPayload(value, id, 'value') })),
-    more: last !== undefined && last.number < last.last,
+    more: lastOnPage !== undefined && lastOnPage.number < lastOnPage.last,
     signals: signals.map(({ number, at, name, value }) => ({
       number,
       at,
@@ -128,20 +128,20 @@ export interface LockedRow {
 
 export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.signal'>> {
   const outcomes: SignalOutcome[] = []
-  for (const each of signals) outcomes.push(yield* atomically(() => signalOne(each)))
+  for (const newSignal of signals) outcomes.push(yield* atomically(() => storeSignal(newSignal)))
   return { outcomes }
 }
 
 /** PostgreSQL archives the unconsumed signals of a job in one value, which must stay below the 256 MB limit of jsonb. */
 const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
 
-function* signalOne({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
+function* storeSignal({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
   const [job] = yield* read<LockedRow>('signal_lock', byId([id]))
   if (job === undefined) return yield* signalFinished(id, key)
   const lookup = { seq: job.seq, key }
-  const [found] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [lookup], lookup)
-  if (found?.is_known === 1) return 'stored'
-  if ((found?.waiting ?? 0) >= SIGNALS_MAX || (found?.bytes ?? 0) >= SIGNAL_BYTES_MAX) return 'full'
+  const [inbox] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [lookup], lookup)
+  if (inbox?.is_known === 1) return 'stored'
+  if ((inbox?.waiting ?? 0) >= SIGNALS_MAX || (inbox?.bytes ?? 0) >= SIGNAL_BYTES_MAX) return 'full'
   const awaits = readObject<readonly string[]>(job.awaits, id, 'awaits') ?? []
   const wakes = job.state === 'scheduled' && awaits.includes(name)
   yield* write('signal_add', [{ seq: job.seq, number: job.signals + 1, key, name, value, wakes: wakes ? 1 : 0 }])
@@ -151,7 +151,9 @@ function* signalOne({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
 function* signalFinished(id: JobId, key: string): Plan<SignalOutcome> {
   if ((yield* read<FoundRow>('job_find', byId([id]))).length === 0) return 'not_found'
   const keys = (yield* read<{ key: string }>('signal_finished', [{ id, key }])).map((row) => row.key)
-  const replays = keys.filter((each) => each.startsWith(REPLAY_KEY)).map((each) => each.slice(REPLAY_KEY.length))
+  const replays = keys
+    .filter((storedKey) => storedKey.startsWith(REPLAY_KEY))
+    .map((storedKey) => storedKey.slice(REPLAY_KEY.length))
   return outcomeWhenFinished(replays, keys.includes(key))
 }
 

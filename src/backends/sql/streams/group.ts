@@ -10,41 +10,43 @@ interface GroupRow {
   readonly stream_id: number
   readonly name: string
   readonly partition: number
+  /** The last acknowledged offset. */
   readonly place: number
   readonly epoch: number
+  /** The consumer that leases the partition, until `held_until`. */
   readonly holder: string | null
   readonly held_until: number
   readonly crash_record: string | null
 }
 
-function storedOf({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition {
+function toStoredPosition({ place, epoch, holder, held_until, crash_record }: GroupRow): StoredPosition {
   return { offset: place, epoch, holder, until: held_until, crashRecord: crash_record }
 }
 
-interface FoundGroup {
+interface StoredGroup {
   readonly stream_id: number
   readonly name: string
   readonly positions: readonly StoredPosition[]
-  shownAt(now: number): StreamGroup
+  describeAt(now: number): StreamGroup
 }
 
 /** Returns the groups of these streams, ordered by name within each stream. */
-export function* groupsOf(streamIds: readonly number[]): Plan<readonly FoundGroup[]> {
-  const groups: (FoundGroup & { readonly positions: StoredPosition[] })[] = []
+export function* groupsOf(streamIds: readonly number[]): Plan<readonly StoredGroup[]> {
+  const groups: (StoredGroup & { readonly positions: StoredPosition[] })[] = []
   const parameters = streamIds.map((stream_id) => ({ stream_id }))
   for (const row of yield* read<GroupRow>('group_list', parameters)) {
     const { stream_id, name } = row
     let group = groups.at(-1)
     if (group?.stream_id !== stream_id || group.name !== name) {
       const positions: StoredPosition[] = []
-      const shownAt = (now: number): StreamGroup => ({
+      const describeAt = (now: number): StreamGroup => ({
         group: name,
         positions: positions.map((position) => positionOf(position, now)),
       })
-      group = { stream_id, name, positions, shownAt }
+      group = { stream_id, name, positions, describeAt }
       groups.push(group)
     }
-    group.positions.push(storedOf(row))
+    group.positions.push(toStoredPosition(row))
   }
   return groups
 }
@@ -55,12 +57,15 @@ type GroupReply = Reply<'stream.group'>
 export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
   const { stream, group: name, changes } = request
   if (!(yield* tryFastPath(changes, { stream, name }))) {
-    const [found] = yield* read<StreamRow>('stream_find', [{ stream }])
-    if (found !== undefined) yield* listPartsWithOffsets([found.stream_id])
+    const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream }])
+    if (streamRow !== undefined) yield* listPartsWithOffsets([streamRow.stream_id])
     return yield* atomically(() => changeLocked(request))
   }
   const rows = yield* read<GroupRow & { readonly now: number }>('group_find', [{ stream, name }])
-  return { outcomes: changes.map(() => 'done'), positions: rows.map((row) => positionOf(storedOf(row), row.now)) }
+  return {
+    outcomes: changes.map(() => 'done'),
+    positions: rows.map((row) => positionOf(toStoredPosition(row), row.now)),
+  }
 }
 
 /**
@@ -111,26 +116,28 @@ function* changeLocked({ stream, group: name, changes }: GroupRequest): Plan<Gro
   const [locked] = yield* read<StreamRow>('stream_lock', [{ stream }])
   if (locked === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
   const { stream_id, now } = locked
-  const rows = (yield* read<GroupRow>('group_lock', [{ stream_id, name }])).map(storedOf)
+  const rows = (yield* read<GroupRow>('group_lock', [{ stream_id, name }])).map(toStoredPosition)
   const partitions = (yield* listParts([stream_id])).map(({ first, last }) => ({ first, end: last }))
-  const before = rows.length === 0 ? null : rows
-  const { outcomes, positions } = changeGroup(before, changes, { partitions, now })
-  const isDropped = before !== null && changes.some(({ kind }) => kind === 'drop')
+  const storedPositions = rows.length === 0 ? null : rows
+  const { outcomes, positions } = changeGroup(storedPositions, changes, { partitions, now })
+  const isDropped = storedPositions !== null && changes.some(({ kind }) => kind === 'drop')
   if (isDropped) yield* change('group_drop', [{ stream_id, name }])
-  const moved = (positions ?? []).flatMap((position, partition) =>
-    isDropped || position !== before?.[partition] ? [rowOf(position, { stream_id, name, partition })] : [],
+  const changedRows = (positions ?? []).flatMap((position, partition) =>
+    isDropped || position !== storedPositions?.[partition]
+      ? [positionRow(position, { stream_id, name, partition })]
+      : [],
   )
-  yield* change('group_set', moved)
+  yield* change('group_set', changedRows)
   return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
 }
 
-function rowOf({ offset, epoch, holder, until, crashRecord }: StoredPosition, key: Row): Row {
+function positionRow({ offset, epoch, holder, until, crashRecord }: StoredPosition, key: Row): Row {
   return { ...key, place: offset, epoch, holder, held_until: until, crash_record: crashRecord }
 }
 
 export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
-  const [found] = yield* read<StreamRow>('stream_find', [{ stream: request.stream }])
-  if (found !== undefined) yield* listPartsWithOffsets([found.stream_id])
+  const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream: request.stream }])
+  if (streamRow !== undefined) yield* listPartsWithOffsets([streamRow.stream_id])
   return yield* atomically(() => pruneLocked(request))
 }
 
@@ -148,10 +155,10 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
   if (locked === undefined) return pruning.reply
   const groups = yield* groupsOf([locked.stream_id])
   const parts = yield* listParts([locked.stream_id])
-  const young = yield* firstYoung(parts, request)
+  const retainedFrom = yield* firstRecentOffsets(parts, request)
   const expired = parts.flatMap(({ part, partition, first, last }) => {
     const offsets = groups.map(({ name, positions }) => ({ group: name, offset: positions[partition]?.offset ?? 0 }))
-    const bounds = { partition, first, end: last, firstYoung: young.get(part) ?? first }
+    const bounds = { partition, first, end: last, firstYoung: retainedFrom.get(part) ?? first }
     const count = pruning.take({ ...bounds, groups: offsets })
     return count === 0 ? [] : [{ part, first, until: first + count }]
   })
@@ -167,13 +174,13 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
  * Returns, per partition, the first offset that is too recent to prune. Only the oldest `limit + 1` events are read. If
  * all of them are old enough, the result reports that there is more to prune.
  */
-function* firstYoung(
+function* firstRecentOffsets(
   parts: readonly PartRow[],
   { olderThanMs, limit }: Request<'stream.prune'>,
 ): Plan<ReadonlyMap<number, number>> {
   if (olderThanMs === null) return new Map()
   const parameters = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
-  const found = yield* read<{ part: number; place: number }>('event_young', parameters)
-  const oldest = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
-  return new Map([...oldest, ...found.map(({ part, place }) => [part, place] as const)])
+  const recentEvents = yield* read<{ part: number; place: number }>('event_young', parameters)
+  const scanEnds = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
+  return new Map([...scanEnds, ...recentEvents.map(({ part, place }) => [part, place] as const)])
 }

@@ -44,12 +44,12 @@ export function* listPartsWithOffsets(streamIds: readonly number[]): Plan<readon
  * Assigns offsets to all events committed to these partitions before the call. On SQLite every event already has one.
  */
 export function* assignOffsets(parts: readonly number[]): Plan<void> {
-  let left = parts
-  while (left.length > 0) {
+  let remainingParts = parts
+  while (remainingParts.length > 0) {
     const rows = yield* read<{ part: number }>(
       'event_place',
-      left.map((part) => ({ part })),
+      remainingParts.map((part) => ({ part })),
     )
-    left = rows.map(({ part }) => part)
+    remainingParts = rows.map(({ part }) => part)
   }
 }

@@ -9,9 +9,9 @@ export function* describeStreams(
   { changes, names }: Request<'stream.describe'>,
   fence: (() => Plan<unknown>) | null,
 ): Plan<Reply<'stream.describe'>> {
-  for (const one of changes) {
-    yield* apply(one)
-    if (one.isFed !== undefined) yield* feed(one, fence)
+  for (const streamChange of changes) {
+    yield* createOrUpdate(streamChange)
+    if (streamChange.isFed !== undefined) yield* configureFeed(streamChange, fence)
   }
   const parameters = names === null ? [{}] : names.map((stream) => ({ stream }))
   const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', parameters)
@@ -20,34 +20,38 @@ export function* describeStreams(
   const groups = yield* groupsOf(ids)
   const parts = yield* listPartsWithOffsets(ids)
   const streams = rows.map(({ stream_id, stream, keep_ms, keep_events, now }): Stream => {
-    const isOwn = (row: { readonly stream_id: number }): boolean => row.stream_id === stream_id
+    const isOfStream = (row: { readonly stream_id: number }): boolean => row.stream_id === stream_id
     return {
       stream,
       keep: { ageMs: keep_ms, events: keep_events },
-      partitions: parts.filter(isOwn).map(({ first, last }) => ({ first, end: last })),
-      groups: groups.filter(isOwn).map((group) => group.shownAt(now)),
+      partitions: parts.filter(isOfStream).map(({ first, last }) => ({ first, end: last })),
+      groups: groups.filter(isOfStream).map((group) => group.describeAt(now)),
     }
   })
-  return { streams: names === null ? streams : inOrder(streams, names), nowMs: rows[0]?.now ?? 0 }
+  return { streams: names === null ? streams : inRequestedOrder(streams, names), nowMs: rows[0]?.now ?? 0 }
 }
 
-function inOrder(streams: readonly Stream[], names: readonly string[]): readonly Stream[] {
-  const byName = new Map(streams.map((one) => [one.stream, one]))
+function inRequestedOrder(streams: readonly Stream[], names: readonly string[]): readonly Stream[] {
+  const byName = new Map(streams.map((described) => [described.stream, described]))
   return names.flatMap((name) => byName.get(name) ?? [])
 }
 
-function* apply({ stream, partitions, keep }: StreamChange): Plan<void> {
+function* createOrUpdate({ stream, partitions, keep }: StreamChange): Plan<void> {
   const retention = { keep_ms: keep?.ageMs ?? null, keep_events: keep?.events ?? null }
   const added = yield* change('stream_add', [{ stream, partitions: partitions ?? 1, ...retention }])
   if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...retention }])
 }
 
 /**
- * Turns the job event feed on or off. The switch happens behind the fence, so each job either finishes before it or
- * sees the new setting. Other state changes ("moves") are written by triggers. Triggers are created and dropped outside
- * the fence, because that waits for the job table, whose writers may be waiting for the fence.
+ * Turns the job event feed on or off. The switch holds the fence, a lock that blocks claims and acks, so
+ * each job either finishes before it or sees the new setting. Other state changes ("moves") are written by triggers.
+ * Creating or dropping a trigger waits for the job table, whose writers may be waiting for the fence, so that happens
+ * without the fence.
  */
-function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => Plan<unknown>) | null): Plan<void> {
+function* configureFeed(
+  { stream, isFed = false, hasMoves }: StreamChange,
+  fence: (() => Plan<unknown>) | null,
+): Plan<void> {
   const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
   const hadMoves = stored?.has_moves === 1
   const wantsMoves = isFed && (hasMoves ?? hadMoves)
@@ -62,37 +66,40 @@ function* feed({ stream, isFed = false, hasMoves }: StreamChange, fence: (() => 
 
 /** The columns of `event_list`. The first row of each read has no event and carries the partition's bounds. */
 type EventRow = readonly [
-  i: number,
-  place: number | null,
+  readIndex: number,
+  offset: number | null,
   at: number,
   type: string,
   key: string | null,
   payload: unknown,
   first: number,
   last: number,
-  waiting: number,
+  /** The partition's id if it has events that still need offsets, and otherwise 0. */
+  waitingPart: number,
   trace: string | null,
 ]
+const OFFSET = 1
+const WAITING_PART = 8
 
 export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stream.read'>> {
   const parameters = reads.map(({ stream, partition, after, limit, bytes = null }, i) => {
     return { i, stream, partition, limit, after: Math.max(0, after), bytes }
   })
   const rows = yield* read<EventRow>('event_list', parameters)
-  const waiting = rows.flatMap((row) => (row[1] === null && row[8] > 0 ? [row[8]] : []))
-  if (waiting.length === 0) return { parts: gather(reads, rows) }
+  const waiting = rows.filter((row) => row[OFFSET] === null && row[WAITING_PART] > 0).map((row) => row[WAITING_PART])
+  if (waiting.length === 0) return { parts: groupByRead(reads, rows) }
   yield* assignOffsets(waiting)
-  return { parts: gather(reads, yield* read<EventRow>('event_list', parameters)) }
+  return { parts: groupByRead(reads, yield* read<EventRow>('event_list', parameters)) }
 }
 
-function gather(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {
+function groupByRead(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {
   const parts: ((EventsRead & { readonly events: StoredEvent[] }) | null)[] = reads.map(() => null)
-  for (const [i, offset, at, type, key, payload, first, last, , trace] of rows) {
-    if (offset === null) parts[i] = { events: [], first, end: last }
+  for (const [readIndex, offset, at, type, key, payload, first, last, , trace] of rows) {
+    if (offset === null) parts[readIndex] = { events: [], first, end: last }
     else {
-      const partition = reads[i]?.partition ?? 0
+      const partition = reads[readIndex]?.partition ?? 0
       const event = { partition, type, key, payload: readPayload(payload, `${type} ${offset}`, 'payload'), offset, at }
-      parts[i]?.events.push(trace === null ? event : { ...event, trace })
+      parts[readIndex]?.events.push(trace === null ? event : { ...event, trace })
     }
   }
   return parts

@@ -1,6 +1,7 @@
 /**
- * Claims jobs from a topic, in a transaction that locks the topic's row and its queue policy. Only the head of each
- * partition queue can start, so a limit that blocks the head blocks the whole partition.
+ * Claims jobs from a topic, in a transaction that locks the topic's row and its queue policy. Only the head (the
+ * first job) of each partition can start, so a limit that blocks the head blocks the whole partition. The tables call a
+ * partition's queue a line (see `partition-queue.ts`).
  */
 
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
@@ -44,7 +45,7 @@ export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly 
     lines.map((line) => ({ queue, line })),
   )
 
-const NOTHING: HeadClaimResult = { jobs: [], more: false, throttle: null }
+const NOTHING_CLAIMED: HeadClaimResult = { jobs: [], more: false, throttle: null }
 const NONE_RUNNING = { inFlight: 0, keys: new Map<string, number>() }
 
 /** `lease` writes the leases for the picked jobs, in the order given. */
@@ -53,21 +54,21 @@ export function* claimHeads(
   lease: (picked: readonly Candidate[], queueClaim: QueueClaim) => Plan<readonly ClaimedJob[]>,
 ): Plan<HeadClaimResult> {
   const { claim, queue, requested, load } = queueClaim
-  const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
+  const [policy] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const topic = linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
-  if (topic === null || row?.paused === 1) return NOTHING
+  if (topic === null || policy?.paused === 1) return NOTHING_CLAIMED
   const ready = (yield* eligibleHeads(topic, partitionsOf(claim, queue) ?? []))
     .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
     .sort((a, b) => a.run_at - b.run_at || a.seq - b.seq)
-  const limits = row === undefined ? NO_LIMITS : limitsOf(row, undefined)
+  const limits = policy === undefined ? NO_LIMITS : limitsOf(policy, undefined)
   const { inFlight, keys } = limitsClaims(limits) ? yield* runningCounts(queue) : NONE_RUNNING
-  const bucket = bucketOf(row ?? { rate_debt: 0, rate_at: 0 })
+  const bucket = bucketOf(policy ?? { rate_debt: 0, rate_at: 0 })
   const allowance = allowanceOf(limits, bucket, inFlight, topic.now)
-  const allowed = Math.min(requested, allowance.slots, allowance.tokens)
+  const maxJobs = Math.min(requested, allowance.slots, allowance.tokens)
   const picked: Candidate[] = []
   let scanned = 0
   for (const head of ready) {
-    if (picked.length >= allowed || load.isFull) break
+    if (picked.length >= maxJobs || load.isFull) break
     scanned += 1
     const running = head.key === null ? 0 : (keys.get(head.key) ?? 0)
     if (head.key !== null && limits.maxPerKey !== null) {
@@ -83,12 +84,17 @@ export function* claimHeads(
   const more = mayClaimMore(allowance, outcome)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
-  if (row === undefined || limits.rate === null)
+  if (policy === undefined || limits.rate === null)
     return { jobs, more, throttle: reason && { queue, reason, inMs: null } }
-  const after = jobs.length > 0 ? taken(limits.rate, bucket, topic.now, jobs.length) : bucket
-  const use = { queue, rate_debt: after.debt, rate_at: after.at, parked_after: row.parked_after }
-  if (jobs.length > 0) yield* change('limit_use', [use])
-  const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, after, topic.now) : null
+  const bucketAfterClaim = jobs.length > 0 ? taken(limits.rate, bucket, topic.now, jobs.length) : bucket
+  const rateLimitRow = {
+    queue,
+    rate_debt: bucketAfterClaim.debt,
+    rate_at: bucketAfterClaim.at,
+    parked_after: policy.parked_after,
+  }
+  if (jobs.length > 0) yield* change('limit_use', [rateLimitRow])
+  const inMs = reason === 'RATE_EXCEEDED' ? nextTokenInMs(limits.rate, bucketAfterClaim, topic.now) : null
   return { jobs, more, throttle: reason && { queue, reason, inMs } }
 }
 

@@ -44,8 +44,8 @@ export const linesOf = (
 
 /** Returns the lines of the previous partition count, followed by the current ones. */
 export function allLines(topic: TopicLines): readonly number[] {
-  const old = countTo(topic.before ?? 0).map((partition) => topic.firstLine - PARTITIONS_MAX + partition)
-  return [...old, ...linesOf(topic, countTo(topic.partitions))]
+  const oldPartitions = countTo(topic.before ?? 0).map((partition) => topic.firstLine - PARTITIONS_MAX + partition)
+  return [...oldPartitions, ...linesOf(topic, countTo(topic.partitions))]
 }
 
 const countTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index)
@@ -63,8 +63,8 @@ interface Head {
 export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]): readonly H[] {
   const { partitions: count, before } = topic
   if (before === null) return heads
-  const old = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionIn(line)))
-  const occupied = new Set(
+  const oldPartitions = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionIn(line)))
+  const blockedOldPartitions = new Set(
     heads
       .filter((head) => !isOld(topic, head.line) && head.lease_epoch > 0)
       .flatMap(({ line }) => partitionsBefore(partitionIn(line), { before, count })),
@@ -74,8 +74,8 @@ export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]
     const partition = partitionIn(line)
     if (isOld(topic, line)) {
       // @guard sql-new-partition-waits-for-old-jobs
-      return !occupied.has(partition)
+      return !blockedOldPartitions.has(partition)
     }
-    return partitionsBefore(partition, { before, count }).every((each) => !old.has(each))
+    return partitionsBefore(partition, { before, count }).every((oldPartition) => !oldPartitions.has(oldPartition))
   })
 }

@@ -1,4 +1,7 @@
-/** Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use. */
+/**
+ * Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use.
+ * Each partition has a queue of jobs, which the tables call a line. Its first job is the head (see `partition-queue.ts`).
+ */
 import { isTerminal } from '../../../core/job.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
@@ -8,7 +11,8 @@ import { type HeadRow, headsIn } from './heads.ts'
 import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
 
 export function* describeTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
-  for (const one of changes) yield* atomically(() => (one.kind === 'register' ? register(one) : repartition(one)))
+  for (const topicChange of changes)
+    yield* atomically(() => (topicChange.kind === 'register' ? register(topicChange) : repartition(topicChange)))
   const topics: Topic[] = []
   for (const topic of yield* listTopics())
     topics.push(yield* describe(topic, lines === null || lines.includes(topic.queue)))
@@ -19,12 +23,12 @@ export function* listTopics(): Plan<readonly TopicLines[]> {
   return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((enqueueRate) => linesIn(enqueueRate) ?? [])
 }
 
-function* find(queue: string): Plan<TopicLines | null> {
+function* lockTopic(queue: string): Plan<TopicLines | null> {
   return linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
 }
 
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
-  if ((yield* find(queue)) !== null) return
+  if ((yield* lockTopic(queue)) !== null) return
   const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
     { wanted: JSON.stringify([queue]), limit: 1 },
   ])
@@ -34,11 +38,11 @@ function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
 }
 
 function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
-  const topic = yield* find(queue)
+  const topic = yield* lockTopic(queue)
   if (topic === null || topic.partitions === partitions) return
-  if ((yield* linesOf(queue)).some(({ line }) => isOld(topic, line))) return
-  const next = { partitions_before: topic.partitions, first_line: nextLines(topic) }
-  yield* change('topic_set', [{ queue, partitions, ...next }])
+  if ((yield* nonEmptyLines(queue)).some(({ line }) => isOld(topic, line))) return
+  const newLayout = { partitions_before: topic.partitions, first_line: nextLines(topic) }
+  yield* change('topic_set', [{ queue, partitions, ...newLayout }])
 }
 
 interface LineRow {
@@ -48,12 +52,12 @@ interface LineRow {
 
 const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ queue }])
 /** Returns the partition queues that contain at least one job. */
-const linesOf = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
+const nonEmptyLines = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
 
 function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
   const counts = isRequested ? yield* countLines(queue) : []
-  const occupied = isRequested || before === null ? counts : yield* linesOf(queue)
+  const occupied = isRequested || before === null ? counts : yield* nonEmptyLines(queue)
   const isDraining = occupied.some(({ line }) => isOld(topic, line))
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
   if (!isRequested) return summary
@@ -62,11 +66,13 @@ function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
     counts.map(({ line }) => line),
   )
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
-  const lines = heads.map((head) => lineOf(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }))
+  const lines = heads.map((head) =>
+    toPartitionBacklog(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }),
+  )
   return { ...summary, lines }
 }
 
-function lineOf(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
+function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
   const { id, lease_epoch, worker_id: workerId, now, created_at } = head
   return {
     ...line,
@@ -83,7 +89,7 @@ function lineOf(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>):
 
 /** Returns the head of each non-empty partition of a topic. */
 export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
-  const lines = (yield* linesOf(queue)).map(({ line }) => line)
+  const lines = (yield* nonEmptyLines(queue)).map(({ line }) => line)
   return yield* headsIn(queue, lines)
 }
 
@@ -97,7 +103,7 @@ export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
  * SQLite, which has a single writer.
  */
 export function* moveLate(topic: TopicLines): Plan<void> {
-  const late = (yield* linesOf(topic.queue)).filter(({ line }) => isLate(topic, line))
+  const late = (yield* nonEmptyLines(topic.queue)).filter(({ line }) => isLate(topic, line))
   yield* change(
     'line_move',
     late.map(({ line }) => ({ queue: topic.queue, line })),

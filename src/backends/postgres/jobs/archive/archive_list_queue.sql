@@ -6,20 +6,21 @@ SELECT page.* FROM unnest(:rows) AS input (before, type, "limit", lane, state, f
 CROSS JOIN LATERAL (
   SELECT input.state <> 'completed' AND (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.state = input.state)
     < (SELECT coalesce(sum(jobs), 0) FROM totals WHERE totals.lane = input.lane) AS is_by_state OFFSET 0
-) AS way
+) AS strategy
 CROSS JOIN LATERAL (
 --@include select_archived,
   E'\\x' AS payload, NULL::text AS output
 FROM (
   (
     SELECT * FROM holdfast.archive AS archive
-    WHERE NOT way.is_by_state AND archive.ns = :ns AND archive.lane = input.lane AND archive.state = input.state
+    WHERE NOT strategy.is_by_state AND archive.ns = :ns AND archive.lane = input.lane AND archive.state = input.state
       AND archive.seq < input.before AND archive.seq >= input.floor AND (input.type IS NULL OR archive.type = input.type)
     ORDER BY archive.seq DESC LIMIT input."limit"
   )
   UNION ALL (
     SELECT * FROM holdfast.archive AS archive
-    WHERE way.is_by_state AND archive.ns = :ns AND archive.lane || '' = input.lane AND archive.state = input.state AND archive.state <> 'completed'
+    WHERE strategy.is_by_state AND archive.ns = :ns AND archive.lane || '' = input.lane AND archive.state = input.state
+      AND archive.state <> 'completed'
       AND archive.seq < input.before AND archive.seq >= input.floor AND (input.type IS NULL OR archive.type = input.type)
     ORDER BY archive.seq DESC LIMIT input."limit"
   )

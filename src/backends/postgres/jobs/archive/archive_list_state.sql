@@ -6,7 +6,8 @@ CROSS JOIN LATERAL (
 --@include select_archived,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.archive AS archive
-WHERE archive.ns = :ns AND archive.state = input.state AND archive.state <> 'completed' AND archive.seq < input.before AND archive.seq >= input.floor
+WHERE archive.ns = :ns AND archive.state = input.state AND archive.state <> 'completed' AND archive.seq < input.before
+  AND archive.seq >= input.floor
   AND (input.type IS NULL OR archive.type = input.type)
 ORDER BY archive.seq DESC LIMIT input."limit"
 ) AS page

@@ -1,6 +1,6 @@
 /**
- * Adds topics to ack-and-claim: claims the head of each topic partition as well as jobs from ordinary queues. A request
- * without topics goes straight to `claim.ts`.
+ * Adds topics to ack-and-claim: claims the head (the first job) of each topic partition as well as jobs from ordinary
+ * queues. A request without topics goes straight to `claim.ts`.
  */
 
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
@@ -26,27 +26,29 @@ function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndCla
   // The acks commit before topics are claimed, so the next job of each partition is already its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
   const { claimResults, ...acked } = yield* ackAndClaimQueues({ acks, claims: queues, resend })
-  const all: ClaimResult[] = []
-  for (const [index, first] of claimResults.entries()) {
+  const resultsWithTopics: ClaimResult[] = []
+  for (const [index, queueResult] of claimResults.entries()) {
     const claim = claims[index]
-    const isAlreadyLeased = resend && first.jobs.length > 0
-    all.push(claim === undefined || isAlreadyLeased ? first : yield* withHeads(claim, first))
+    const isAlreadyLeased = resend && queueResult.jobs.length > 0
+    resultsWithTopics.push(
+      claim === undefined || isAlreadyLeased ? queueResult : yield* claimTopics(claim, queueResult),
+    )
   }
-  return { ...acked, claimResults: all }
+  return { ...acked, claimResults: resultsWithTopics }
 }
 
 /** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
 function isTopicFirst(claim: Claim): boolean {
-  const [isFirst, ...others] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
-  return isFirst === true && others.includes(false)
+  const [isFirst, ...laterAreTopics] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
+  return isFirst === true && laterAreTopics.includes(false)
 }
 
-function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
-  const jobs: ClaimedJob[] = [...first.jobs]
-  const throttled: Throttle[] = [...(first.throttled ?? [])]
+function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult> {
+  const jobs: ClaimedJob[] = [...queueResult.jobs]
+  const throttled: Throttle[] = [...(queueResult.throttled ?? [])]
   const load = new Load(claim.bytes)
   for (const { payload } of jobs) load.add(payload.length)
-  let { more } = first
+  let { more } = queueResult
   // Ordinals must be unique within the claim, and ordinary queues that are served afterwards start at 0.
   const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
   for (const queue of claim.queues) {
@@ -60,15 +62,15 @@ function* withHeads(claim: Claim, first: ClaimResult): Plan<ClaimResult> {
     if (claimed.throttle !== null) throttled.push(claimed.throttle)
   }
   const limit = claim.limit - jobs.length
-  const rest =
-    isTopicFirst(claim) && limit > 0 && !load.isFull ? yield* claimQueues({ ...claim, limit, ...load.rest }, []) : null
+  const hasQueuesLeft = isTopicFirst(claim) && limit > 0 && !load.isFull
+  const laterQueues = hasQueuesLeft ? yield* claimQueues({ ...claim, limit, ...load.rest }, []) : null
   return {
-    ...first,
-    jobs: [...jobs, ...(rest?.jobs ?? [])],
-    more: more || rest?.more === true,
-    deadlined: [...first.deadlined, ...(rest?.deadlined ?? [])],
+    ...queueResult,
+    jobs: [...jobs, ...(laterQueues?.jobs ?? [])],
+    more: more || laterQueues?.more === true,
+    deadlined: [...queueResult.deadlined, ...(laterQueues?.deadlined ?? [])],
     ...(throttled.length > 0 && { throttled }),
-    ...(rest?.forOthers !== undefined && { forOthers: rest.forOthers }),
+    ...(laterQueues?.forOthers !== undefined && { forOthers: laterQueues.forOthers }),
   }
 }
 

@@ -23,7 +23,7 @@ import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
-import { readClaimed, type TimedRow } from '../../../sql/jobs/row.ts'
+import { CLAIM_COLUMN, readLeased, type TimedRow } from '../../../sql/jobs/row.ts'
 import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { endPauses } from '../../../sql/limits/policy.ts'
@@ -36,9 +36,16 @@ const FINISHED = 0
 const CLAIMED = 1
 const SUMMARY = 2
 
+/** When to check again if the only due jobs are locked by another session. */
 const LOCKED_RECHECK_MS = 100
 
-export type AckAndClaimRow = readonly [kind: number, i: number | null, ...TimedRow]
+export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...TimedRow]
+
+/**
+ * The positions at which the FINISHED and SUMMARY rows reuse the columns of a `TimedRow`. `finished` lists the 1-based
+ * positions of the finished jobs. The other fields are those of `ClaimBatch`. Lists are joined with '/'.
+ */
+const SUMMARY_COLUMN = { finished: 1, limited: 1, separate: 2, mixed: 3, isBlocked: 5, more: 6, dueAt: 16 } as const
 
 export function* ackAndClaimQueues({
   acks,
@@ -46,13 +53,15 @@ export function* ackAndClaimQueues({
   resend,
 }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
-  const completes = acks.filter((one): one is Complete => one.kind === 'complete' && !hasProgressOrSteps(one))
-  const isPlain = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
+  const completes = acks.filter((ack): ack is Complete => ack.kind === 'complete' && !hasProgressOrSteps(ack))
+  const fitsOneStatement = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
   // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
-  if (claim !== undefined && isPlain) return yield* ackAndClaimInOneStatement(acks, inClaimOrder(completes), claim)
+  if (claim !== undefined && fitsOneStatement)
+    return yield* ackAndClaimInOneStatement(acks, inClaimOrder(completes), claim)
   const { ackResults, finishedParents } = yield* applyAcks(acks)
   const claimResults: ClaimResult[] = []
-  for (const one of claims) claimResults.push(yield* claimQueues(one, resend ? yield* alreadyClaimedBy(one) : []))
+  for (const eachClaim of claims)
+    claimResults.push(yield* claimQueues(eachClaim, resend ? yield* alreadyClaimedBy(eachClaim) : []))
   return { ackResults, claimResults, ...finishedParentsField(finishedParents) }
 }
 
@@ -64,11 +73,11 @@ function* ackAndClaimInOneStatement(
   claim: Claim,
 ): Plan<Reply<'job.ackAndClaim'>> {
   const ackResults = new Map<Ack, AckResult>()
-  const atOnce = new Set<Ack>(completes)
-  const others = acks.filter((one) => !atOnce.has(one))
-  const acked = yield* applyAcks(others)
-  others.forEach((ack, index) => {
-    ackResults.set(ack, acked.ackResults[index] ?? 'leaseLost')
+  const inStatement = new Set<Ack>(completes)
+  const otherAcks = acks.filter((ack) => !inStatement.has(ack))
+  const otherResults = yield* applyAcks(otherAcks)
+  otherAcks.forEach((ack, index) => {
+    ackResults.set(ack, otherResults.ackResults[index] ?? 'leaseLost')
   })
   yield* storeFinalUpdates(completes)
   const rows = yield* read<AckAndClaimRow>(
@@ -76,25 +85,26 @@ function* ackAndClaimInOneStatement(
     completes.map(completionRow),
     claimArgs(claim, claim.limit, false),
   )
-  for (const place of listIn(rows.find(([kind]) => kind === FINISHED)?.[3] ?? null)) {
-    const ack = completes[Number(place) - 1]
+  const [, , ...finishedRow] = rows.find(([kind]) => kind === FINISHED) ?? []
+  for (const position of splitList(finishedRow[SUMMARY_COLUMN.finished] ?? null)) {
+    const ack = completes[Number(position) - 1]
     if (ack !== undefined) ackResults.set(ack, 'applied')
   }
   // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
-  const missing = completes.filter((ack) => !ackResults.has(ack))
-  const explained = yield* applyAcks(missing)
-  missing.forEach((ack, index) => {
-    ackResults.set(ack, explained.ackResults[index] ?? 'leaseLost')
+  const skipped = completes.filter((ack) => !ackResults.has(ack))
+  const skippedResults = yield* applyAcks(skipped)
+  skipped.forEach((ack, index) => {
+    ackResults.set(ack, skippedResults.ackResults[index] ?? 'leaseLost')
   })
-  const first = yield* readClaimResult(rows)
+  const firstBatch = yield* readClaimResult(rows)
   // Children released by these acks became ready after the statement above had claimed.
-  const hasReleased = explained.finishedParents.some(({ released }) => released !== undefined)
-  const mustClaimAgain = first.isBlocked || (hasReleased && first.result.jobs.length === 0)
-  const claimed = mustClaimAgain ? yield* claimQueues(claim, []) : yield* claimRest(claim, first)
+  const hasReleased = skippedResults.finishedParents.some(({ released }) => released !== undefined)
+  const mustClaimAgain = firstBatch.isBlocked || (hasReleased && firstBatch.result.jobs.length === 0)
+  const claimed = mustClaimAgain ? yield* claimQueues(claim, []) : yield* claimRemainingQueues(claim, firstBatch)
   return {
     ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
     claimResults: [{ ...claimed, more: claimed.more || (hasReleased && !mustClaimAgain) }],
-    ...finishedParentsField([...acked.finishedParents, ...explained.finishedParents]),
+    ...finishedParentsField([...otherResults.finishedParents, ...skippedResults.finishedParents]),
   }
 }
 
@@ -131,9 +141,9 @@ export const claimArgs = (
  */
 export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<ClaimResult> {
   const limit = leased.length > 0 ? 0 : claim.limit
-  const first = yield* claimOnce(claimArgs(claim, limit, false))
-  if (!first.isBlocked) {
-    const claimed = yield* claimRest({ ...claim, limit }, first)
+  const firstBatch = yield* claimOnce(claimArgs(claim, limit, false))
+  if (!firstBatch.isBlocked) {
+    const claimed = yield* claimRemainingQueues({ ...claim, limit }, firstBatch)
     return { ...claimed, jobs: [...leased, ...claimed.jobs] }
   }
   // Paused queues are skipped: nothing in them is promoted or expired.
@@ -145,49 +155,56 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   const expiry = { queues, limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
   const deadlined: JobId[] = [...(yield* deadLetterExpired(expiry))]
   // Force the claim, because other sessions may have locked due jobs, and more may have become due since.
-  const second = yield* claimRest({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
+  const forcedClaim = yield* claimRemainingQueues({ ...claim, limit }, yield* claimOnce(claimArgs(claim, limit, true)))
   // A due job that could not be promoted is locked, perhaps by the application's transaction. Reporting it as due now
   // would make the worker claim in a tight loop.
-  const isLocked = promoted === 0 && second.dueInMs !== null && second.dueInMs <= 0
-  return { ...second, ...(isLocked && { dueInMs: LOCKED_RECHECK_MS }), jobs: [...leased, ...second.jobs], deadlined }
+  const isLocked = promoted === 0 && forcedClaim.dueInMs !== null && forcedClaim.dueInMs <= 0
+  return {
+    ...forcedClaim,
+    ...(isLocked && { dueInMs: LOCKED_RECHECK_MS }),
+    jobs: [...leased, ...forcedClaim.jobs],
+    deadlined,
+  }
 }
 
 /**
  * Continues a claim after its first statement. That statement stops at the first queue that needs a separate claim,
- * because it has limits or parked jobs, or has job types that this worker cannot handle. Each such queue gets its own
- * transaction, and each run of ordinary queues between them gets one statement. This preserves the claim's queue order.
+ * because it has limits, parked jobs (ready jobs that wait for their concurrency key) or job types that this worker
+ * cannot handle. Each such queue gets its own transaction, and each run of ordinary queues between them gets one
+ * statement. This preserves the claim's queue order.
  */
-function* claimRest(claim: Claim, first: ClaimBatch): Plan<ClaimResult> {
-  if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
+function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<ClaimResult> {
+  if (firstBatch.mixed === null && firstBatch.separate.length + firstBatch.limited.length === 0)
+    return firstBatch.result
   const { queues } = claim
   const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
   const forOthers: string[] = []
   const separate = new Set<string>()
-  const limited = new Set(first.limited)
+  const limited = new Set(firstBatch.limited)
   const load = new Load(claim.bytes)
   let more = false
   let mixed: string | null = null
-  let at = 0
+  let queueIndex = 0
   const nextSeparate = (): number => {
-    let index = at
+    let index = queueIndex
     while (index < queues.length && queues[index] !== mixed && !separate.has(queues[index] ?? '')) index += 1
     return index
   }
-  const take = (batch: ClaimBatch): void => {
+  const addBatch = (batch: ClaimBatch): void => {
     jobs.push(...batch.result.jobs)
     for (const { payload } of batch.result.jobs) load.add(payload.length)
     for (const queue of batch.separate) separate.add(queue)
     mixed = batch.mixed
     more ||= mixed === null && batch.result.more
-    at = nextSeparate()
+    queueIndex = nextSeparate()
   }
-  take(first)
-  for (let queue = queues[at]; queue !== undefined && !load.isFull; queue = queues[at]) {
+  addBatch(firstBatch)
+  for (let queue = queues[queueIndex]; queue !== undefined && !load.isFull; queue = queues[queueIndex]) {
     const requested = claim.limit - jobs.length
     // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
     // longer has a limit is still visited, so that those jobs are unparked.
-    if (requested === 0 && more && (limited.has(queue) || !separate.has(queue))) at += 1
+    if (requested === 0 && more && (limited.has(queue) || !separate.has(queue))) queueIndex += 1
     else if (queue === mixed || separate.has(queue)) {
       const queueClaim = { claim, queue, requested, ordinal: jobs.length, load }
       const claimQueue = queue === mixed ? claimMixed : claimLimited
@@ -197,16 +214,16 @@ function* claimRest(claim: Claim, first: ClaimBatch): Plan<ClaimResult> {
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
       if (claimed.isLimited) limited.add(queue)
       if (claimed.isForOthers) forOthers.push(queue)
-      at += 1
+      queueIndex += 1
     } else {
-      const plain = { ...claim, queues: queues.slice(at, nextSeparate()), ...load.rest }
-      take(yield* claimOnce(claimArgs(plain, requested, true, jobs.length)))
+      const ordinaryClaim = { ...claim, queues: queues.slice(queueIndex, nextSeparate()), ...load.rest }
+      addBatch(yield* claimOnce(claimArgs(ordinaryClaim, requested, true, jobs.length)))
     }
   }
   return {
-    ...first.result,
+    ...firstBatch.result,
     jobs,
-    more: more || at < queues.length,
+    more: more || queueIndex < queues.length,
     ...(throttled.length > 0 && { throttled }),
     ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
     ...(forOthers.length > 0 && { forOthers }),
@@ -226,17 +243,20 @@ export function* leasePicked(
 /** Blocks all claims until the transaction ends, so that later claims see its changes. */
 export const fence = (): Plan<number> => change('queue_fence', [{}])
 
+/** The result of one claim statement. */
 interface ClaimBatch {
+  /** Whether nothing was claimed because due or expired jobs must be handled first, or a topic must be locked. */
   readonly isBlocked: boolean
   /** The first queue with job types that this worker cannot handle, or null. */
   readonly mixed: string | null
+  /** Queues that have limits. */
   readonly limited: readonly string[]
   /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
   readonly separate: readonly string[]
   readonly result: ClaimResult
 }
 
-const listIn = (text: string | null): readonly string[] => (text ? text.split('/') : [])
+const splitList = (text: string | null): readonly string[] => (text ? text.split('/') : [])
 
 function* claimOnce(args: Row): Plan<ClaimBatch> {
   return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
@@ -251,19 +271,18 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
   let mixed: string | null = null
   let more = false
   let dueInMs: number | null = null
-  for (const [kind, i, ...row] of rows) {
+  for (const [kind, ordinal, ...row] of rows) {
     if (kind === CLAIMED) {
-      const job = yield* decode(row)
-      if (job !== null) jobs.push({ ordinal: i ?? 0, job })
+      const job = yield* decodeOrDeadLetter(row)
+      if (job !== null) jobs.push({ ordinal: ordinal ?? 0, job })
     } else if (kind === SUMMARY) {
-      const [, , , , , blocked, moreReady] = row
-      limited = listIn(row[1])
-      separate = listIn(row[2])
-      mixed = row[3]
-      isBlocked = blocked === 1
-      more = moreReady === 1
-      const dueAt = row[16] as number | null
-      dueInMs = dueAt === null ? null : dueAt - row[21]
+      limited = splitList(row[SUMMARY_COLUMN.limited])
+      separate = splitList(row[SUMMARY_COLUMN.separate])
+      mixed = row[SUMMARY_COLUMN.mixed]
+      isBlocked = row[SUMMARY_COLUMN.isBlocked] === 1
+      more = row[SUMMARY_COLUMN.more] === 1
+      const dueAt = row[SUMMARY_COLUMN.dueAt] as number | null
+      dueInMs = dueAt === null ? null : dueAt - row[CLAIM_COLUMN.now]
     }
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
@@ -276,13 +295,13 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
   }
 }
 
-function* decode(row: TimedRow): Plan<ClaimedJob | null> {
-  const token = row[17] ?? ''
+function* decodeOrDeadLetter(row: TimedRow): Plan<ClaimedJob | null> {
   try {
-    return readClaimed(row, { token, attempt: row[5], now: row[21] })
+    return readLeased(row)
   } catch (error) {
     if (!isHoldfastError(error)) throw error
-    yield* deadLetterCorrupt({ id: row[1], from: 'running', token, problem: error.message })
+    const token = row[CLAIM_COLUMN.token] ?? ''
+    yield* deadLetterCorrupt({ id: row[CLAIM_COLUMN.id], from: 'running', token, problem: error.message })
     return null
   }
 }

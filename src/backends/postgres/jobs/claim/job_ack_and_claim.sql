@@ -8,7 +8,7 @@
 --@include precise_clock,
 --@include fence,
 --@include feed,
-ended AS (
+finished AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest(:rows) WITH ORDINALITY AS input (id, token, keep_ms, duration_ms, output, keep_output_ms, i)
   WHERE job.state || '' = 'running'
@@ -26,8 +26,8 @@ ended AS (
 --@include claim
 -- One row lists the input positions of the finished jobs. This branch comes first so that the delete runs before the
 -- claim: the delete may wait for a lock, and must not hold the claim's locks meanwhile (see `lock-order.ts`).
-SELECT 0, NULL, NULL, string_agg(ended.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
+SELECT 0 AS kind, NULL, NULL, string_agg(finished.i::text, '/'), NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
   NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL
-FROM ended
+FROM finished
 UNION ALL
 --@include claim_result

@@ -1,5 +1,6 @@
 -- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
--- `job_claim`, and is read by position.
+-- `job_claim`, and is read by position. A job is unparked, unless it belongs to a topic (`line`). A `concurrency_key`
+-- that sorts below character 2 is a type label, and is replaced with the job's real key from `own_key`.
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,

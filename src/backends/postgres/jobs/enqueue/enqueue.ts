@@ -15,18 +15,19 @@ import type { Runner } from '../../runner.ts'
 type Enqueue = Request<'job.enqueue'>
 type Enqueued = Reply<'job.enqueue'>
 
+const INVALID_TEXT_REPRESENTATION = '22P02'
 const UNIQUE_VIOLATION = '23505'
 
 export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqueued> {
-  if (request.resend !== false || !areUniform(request.jobs)) return runAny(runner, request)
+  if (request.resend !== false || !areUniform(request.jobs)) return runSharedPlan(runner, request)
   try {
     const added = await runner.run(() => addUniform(request.jobs))
-    return added ?? (await runAny(runner, request))
+    return added ?? (await runSharedPlan(runner, request))
   } catch (error) {
-    if (isInvalidJson(error)) return runAny(runner, request)
+    if (isInvalidJson(error)) return runSharedPlan(runner, request)
     // Nothing was written. An id already exists, so this is a resend even though the request says otherwise.
     // @guard postgres-batch-deduplicates-id
-    if (sqlStateOf(error) === UNIQUE_VIOLATION) return runAny(runner, { ...request, resend: true })
+    if (sqlStateOf(error) === UNIQUE_VIOLATION) return runSharedPlan(runner, { ...request, resend: true })
     throw error
   }
 }
@@ -35,23 +36,23 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
  * Runs the shared plan. Only a resend can insert a duplicate that must be rolled back, so only a resend uses a
  * transaction.
  */
-async function runAny(runner: Runner, request: Enqueue): Promise<Enqueued> {
+async function runSharedPlan(runner: Runner, request: Enqueue): Promise<Enqueued> {
   const isAtomic = request.resend !== false
   try {
     return await runner.run(() => enqueue(request), isAtomic)
   } catch (error) {
-    const readable = isInvalidJson(error) ? asBytes(request) : null
-    if (readable === null) throw error
-    return runner.run(() => enqueue(readable), isAtomic)
+    const withBytePayloads = isInvalidJson(error) ? invalidJsonAsBytes(request) : null
+    if (withBytePayloads === null) throw error
+    return runner.run(() => enqueue(withBytePayloads), isAtomic)
   }
 }
 
 /** The fast path. Returns null, having written nothing, if the queue has an enqueue rate limit. */
 function* addUniform(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
-  const [first] = jobs
-  if (first === undefined) return { results: [] }
+  const [firstJob] = jobs
+  if (firstJob === undefined) return { results: [] }
   const rows = jobs.map(({ id, payload }) => ({ id, payload }))
-  const [added] = yield* read<{ now: number; written: number }>('job_add', rows, enqueueRow(first, false))
+  const [added] = yield* read<{ now: number; written: number }>('job_add', rows, enqueueRow(firstJob, false))
   if (added?.written === 0) return null
   if (added?.written !== jobs.length)
     throw new HoldfastError('INTERNAL', `job_add wrote ${added?.written} of ${jobs.length} rows`)
@@ -60,15 +61,15 @@ function* addUniform(jobs: readonly JobDefinition[]): Plan<Enqueued | null> {
 
 const fieldsWith = (kind: 'batch' | 'unset'): readonly (keyof JobDefinition)[] =>
   JOB_FIELD_LIST.flatMap(([name, { bulk }]) => (bulk === kind ? [name] : []))
-const SHARED = fieldsWith('batch')
-const UNSET = fieldsWith('unset')
+const SHARED_FIELDS = fieldsWith('batch')
+const UNSET_FIELDS = fieldsWith('unset')
 
 /** Whether the jobs differ only in id and payload, and use no field that the bulk insert cannot store. */
 function areUniform(jobs: readonly JobDefinition[]): boolean {
-  const [first] = jobs
-  if (first === undefined) return false
-  const expected = [...SHARED.map((name) => first[name]), ...UNSET.map(() => null)]
-  const names = [...SHARED, ...UNSET]
+  const [firstJob] = jobs
+  if (firstJob === undefined) return false
+  const expected = [...SHARED_FIELDS.map((name) => firstJob[name]), ...UNSET_FIELDS.map(() => null)]
+  const names = [...SHARED_FIELDS, ...UNSET_FIELDS]
   return jobs.every((job) => names.every((name, index) => (job[name] ?? null) === expected[index]))
 }
 
@@ -76,11 +77,10 @@ function areUniform(jobs: readonly JobDefinition[]): boolean {
 // whole batch in that case. The payload is stored as bytes instead, so that the other jobs are accepted and the error
 // surfaces when this job is read.
 
-/** 22P02 is invalid_text_representation. */
-const isInvalidJson = (error: unknown): boolean => sqlStateOf(error) === '22P02'
+const isInvalidJson = (error: unknown): boolean => sqlStateOf(error) === INVALID_TEXT_REPRESENTATION
 
 /** Returns the request with its invalid JSON payloads converted to bytes, or null if all payloads are valid. */
-function asBytes({ jobs, ...rest }: Request<'job.enqueue'>): Request<'job.enqueue'> | null {
+function invalidJsonAsBytes({ jobs, ...rest }: Request<'job.enqueue'>): Request<'job.enqueue'> | null {
   const converted = jobs.map((job) =>
     isJson(job.payload) ? job : { ...job, payload: Buffer.from(String(job.payload)) },
   )

@@ -1,6 +1,6 @@
 -- The enqueue fast path, for new jobs without keys that differ only in id and payload. It does not check for
 -- duplicates, so an existing id fails the whole statement. It inserts nothing if the queue has an enqueue rate limit or
--- is a topic.
+-- is a topic, that is, if it has a row in `gate`. A payload that starts with `\x` is hex-encoded bytes.
 --! args: queue text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, keep_result_ms bigint
 --! rows: id text, payload value
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),

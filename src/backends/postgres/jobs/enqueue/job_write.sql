@@ -8,11 +8,13 @@ INSERT INTO holdfast.job (
 )
 SELECT
   ns, :id, :queue, CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END, :type,
-  :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts, :max_attempts_fixed <> 0, :max_crashes,
+  :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts,
+  :max_attempts_fixed <> 0, :max_crashes,
   :retry::json, :metadata::json, :trace_id, :replay_of, :keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
   CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END, :concurrency_key, :deduplication,
   CASE WHEN :deduplication IS NOT NULL THEN true END
 FROM (SELECT :ns::integer AS ns, :payload AS payload, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now) AS input
-WHERE :id IS NOT NULL AND (SELECT gate.topic OR gate.fair FROM holdfast.gate AS gate WHERE gate.ns = input.ns AND gate.lane = :queue) IS NOT TRUE
+WHERE :id IS NOT NULL AND (SELECT gate.topic OR gate.fair FROM holdfast.gate AS gate
+  WHERE gate.ns = input.ns AND gate.lane = :queue) IS NOT TRUE
 ON CONFLICT DO NOTHING
 RETURNING 1 AS i, created_at AS now

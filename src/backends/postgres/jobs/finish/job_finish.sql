@@ -1,10 +1,11 @@
 -- Deletes jobs from the `job` table and archives them with their attempts, unless their retention is zero. `linked` = 1
--- means that the caller notifies the job's children, or those of the job it replays.
+-- means that the caller notifies the job's children, or those of the job it replays. A job is skipped unless it is in
+-- the state `from` and has the given token. `JobFinish` in sql/jobs/finish.ts describes the other parameters.
 --! rows: id text, from text, token text, to text, keep_ms bigint, outcome text, attempt_failure json, duration_ms float, failure json, failure_if_none json, crashes integer, dlq_code text, output value, keep_output_ms bigint, keeps_token integer, if_expired integer, linked integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 --@include fence,
 --@include feed,
-ended AS (
+finished AS (
   DELETE FROM holdfast.job AS job
   USING clock, unnest(:rows) WITH ORDINALITY AS input (
     id, "from", token, "to", keep_ms, outcome, attempt_failure, duration_ms, failure, failure_if_none, crashes, dlq_code,
@@ -25,4 +26,4 @@ ended AS (
 --@include delete_history,
 --@include feed_events,
 --@include archive_finished
-SELECT i, now FROM ended
+SELECT i, now FROM finished

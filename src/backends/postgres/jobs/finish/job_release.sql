@@ -3,7 +3,7 @@
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, started integer, duration_ms float, if_expired integer, delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-ended AS (
+released AS (
   UPDATE holdfast.job AS job SET
     state = CASE WHEN input.delay_ms IS NULL THEN 'queued' ELSE 'scheduled' END,
     run_at = coalesce(clock.now + input.delay_ms, job.run_at),
@@ -19,8 +19,8 @@ ended AS (
 --@include by_id
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.duration_ms, input.started
 ),
-attempted AS (
+recorded_attempts AS (
 --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts + 1, 'released', worker_id, NULL FROM ended WHERE started <> 0
+  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts + 1, 'released', worker_id, NULL FROM released WHERE started <> 0
 )
-SELECT i, now FROM ended
+SELECT i, now FROM released

@@ -2,7 +2,7 @@
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, failure json, crashes integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-ended AS (
+requeued AS (
   UPDATE holdfast.job AS job SET
     state = 'queued', updated_at = clock.now, last_failure = input.failure::json, crashes = input.crashes,
     lease_expires_at = NULL, recorded = true
@@ -16,8 +16,8 @@ ended AS (
 --@include by_id
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.failure
 ),
-attempted AS (
+recorded_attempts AS (
 --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, NULL, attempts, 'crashed', worker_id, failure::json FROM ended
+  SELECT seq, lease_epoch, started_at, now, NULL, attempts, 'crashed', worker_id, failure::json FROM requeued
 )
-SELECT i, now FROM ended
+SELECT i, now FROM requeued

@@ -2,12 +2,13 @@
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, outcome text, delay_ms bigint, duration_ms float, failure json, crashes integer, retry json, max_attempts integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-ended AS (
+retried AS (
   UPDATE holdfast.job AS job SET
     state = 'retry_wait', run_at = clock.now + input.delay_ms, updated_at = clock.now, last_failure = input.failure::json,
     crashes = input.crashes, retry = input.retry::json, max_attempts = input.max_attempts, lease_expires_at = NULL,
     recorded = true
-  FROM clock, unnest(:rows) WITH ORDINALITY AS input (id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i)
+  FROM clock, unnest(:rows) WITH ORDINALITY
+    AS input (id, token, outcome, delay_ms, duration_ms, failure, crashes, retry, max_attempts, if_expired, i)
   WHERE job.state || '' = 'running'
     -- @guard postgres-retry-checks-token
     AND job.token = input.token
@@ -16,8 +17,8 @@ ended AS (
   RETURNING job.seq, job.lease_epoch, job.started_at, job.attempts, job.worker_id, clock.now, input.i, input.outcome,
     input.duration_ms, input.failure
 ),
-attempted AS (
+recorded_attempts AS (
 --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, failure::json FROM ended
+  SELECT seq, lease_epoch, started_at, now, duration_ms, attempts, outcome, worker_id, failure::json FROM retried
 )
-SELECT i, now FROM ended
+SELECT i, now FROM retried

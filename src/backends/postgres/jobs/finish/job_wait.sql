@@ -1,6 +1,6 @@
 -- Suspends running jobs. A job is queued again at once if a signal arrived after it last checked, because nothing else
 -- would wake it. The signal count is in the job's row, because a statement that waited for the row lock still sees
--- other tables as of its original snapshot.
+-- other tables as of its original snapshot. `seen` is the number of signals that the worker has read.
 --! rows: id text, token text, delay_ms bigint, awaits text, is_awaiting integer, seen integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
 UPDATE holdfast.job AS job SET

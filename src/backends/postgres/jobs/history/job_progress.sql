@@ -1,13 +1,15 @@
 -- Returns the progress of a live or archived job, or no row if it has reported none.
 --! rows: id text
-SELECT job.id, CASE WHEN job.progress_bytes IS NULL THEN job.progress::text ELSE E'\\x' || encode(job.progress_bytes, 'hex') END AS progress
-FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
+SELECT job.id, CASE WHEN job.progress_bytes IS NULL
+  THEN job.progress::text ELSE E'\\x' || encode(job.progress_bytes, 'hex') END AS progress
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON (job.progress IS NOT NULL OR job.progress_bytes IS NOT NULL)
 --@include by_id
 UNION ALL
-SELECT found.id,
-  CASE WHEN found.progress_bytes IS NULL THEN found.progress::text ELSE E'\\x' || encode(found.progress_bytes, 'hex') END
+SELECT archived.id,
+  CASE WHEN archived.progress_bytes IS NULL THEN archived.progress::text ELSE E'\\x' || encode(archived.progress_bytes, 'hex') END
 FROM unnest(:id) AS input (id) CROSS JOIN LATERAL (
   SELECT archive.id, archive.progress, archive.progress_bytes
   FROM holdfast.archive AS archive WHERE archive.ns + 0 = :ns AND archive.id = input.id LIMIT 1
-) AS found
-WHERE found.progress IS NOT NULL OR found.progress_bytes IS NOT NULL
+) AS archived
+WHERE archived.progress IS NOT NULL OR archived.progress_bytes IS NOT NULL

@@ -1,4 +1,5 @@
 -- Stores progress, and deletes the oldest log lines to make room for new ones. Resent lines are not counted twice.
+-- `room` is the number of old lines to keep, and `first_number` is the number of the first new line.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
 WITH updated AS (
@@ -21,11 +22,11 @@ WITH updated AS (
 trimmed AS (
   DELETE FROM holdfast.job_log AS log
   USING updated CROSS JOIN LATERAL (
-    SELECT old.lease_epoch, old.number FROM holdfast.job_log AS old
-    WHERE old.job_seq = updated.seq AND NOT (old.lease_epoch = updated.lease_epoch AND old.number >= updated.first_number)
-    ORDER BY old.lease_epoch DESC, old.number DESC LIMIT 1 OFFSET updated.room
-  ) AS over
+    SELECT stored.lease_epoch, stored.number FROM holdfast.job_log AS stored
+    WHERE stored.job_seq = updated.seq AND NOT (stored.lease_epoch = updated.lease_epoch AND stored.number >= updated.first_number)
+    ORDER BY stored.lease_epoch DESC, stored.number DESC LIMIT 1 OFFSET updated.room
+  ) AS cutoff
   WHERE updated.has_lines <> 0 AND log.job_seq = ANY (ARRAY[updated.seq])
-    AND (log.lease_epoch, log.number) <= (over.lease_epoch, over.number)
+    AND (log.lease_epoch, log.number) <= (cutoff.lease_epoch, cutoff.number)
 )
 SELECT i, 0 AS now FROM updated

@@ -25,13 +25,13 @@ export function openLeases(
   options: BackendOptions,
 ): Leases | null {
   const login = location.kind === 'pool' ? loginOfPool(location.pool) : undefined
-  const make = (): LeaseThread | null =>
+  const openThread = (): LeaseThread | null =>
     openLeaseThread(placeOf(location, isPooled), { ...options, timers: systemTimers, login })
   // The thread uses its creator's clock, so it is shared only among stores on the system clock.
   const isShared = location.kind === 'pool' && options.clock === systemClock
   const { value: thread, leave } = isShared
-    ? threads.join(location.pool, location.schema, make)
-    : { value: make(), leave: () => true }
+    ? threads.join(location.pool, location.schema, openThread)
+    : { value: openThread(), leave: () => true }
   if (thread === null) {
     leave()
     return null

@@ -33,7 +33,7 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
   const wiring = wiringOf({ ...options, namespace: '', warn: () => {}, openDeadlineMs: RENEWER_OPEN_MS })
   const deadlines = new Deadlines(wiring.clock, wiring.timers)
   const tls = place.tls ?? (await driverTls(target.tls))
-  const source = new OwnPool({ target, tls, connections: 1, isPlain: isPooled }, wiring, deadlines)
+  const source = new OwnPool({ target, tls, connections: 1, omitsSettings: isPooled }, wiring, deadlines)
   const db = await databaseOver({ source, wiring, deadlines, isPooled }, RENEWER_OPEN_MS)
   const statements = new Statements(schema)
   // `scope` is the namespace's number.
@@ -49,6 +49,6 @@ export async function openPostgresRenewer(place: PostgresPlace, options: Renewer
 export function placeOf(location: PostgresLocation, isPooled: boolean): PostgresPlace | null {
   const { schema } = location
   if (location.kind === 'url') return { kind: 'postgres', target: location.target, tls: null, isPooled, schema }
-  const found = targetOfPool(location.pool)
-  return found === null ? null : { kind: 'postgres', ...found, isPooled, schema }
+  const poolTarget = targetOfPool(location.pool)
+  return poolTarget === null ? null : { kind: 'postgres', ...poolTarget, isPooled, schema }
 }

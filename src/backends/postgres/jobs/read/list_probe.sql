@@ -1,25 +1,27 @@
 -- Counts the rows that a listing would scan between two `seq` values. Each part uses the same index as the listing.
+-- The three parts are unfinished jobs (if `live` is 1), archived jobs by queue (all queues if `every` is 1), and archived
+-- jobs in `states`.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
-WITH RECURSIVE lanes AS (
+WITH RECURSIVE queues AS (
   (SELECT lane FROM holdfast.archive WHERE ns = :ns ORDER BY lane LIMIT 1)
   UNION ALL
   SELECT (
-    SELECT archive.lane FROM holdfast.archive AS archive WHERE archive.ns = :ns AND archive.lane > lanes.lane
+    SELECT archive.lane FROM holdfast.archive AS archive WHERE archive.ns = :ns AND archive.lane > queues.lane
     ORDER BY archive.lane LIMIT 1
   )
-  FROM lanes WHERE lanes.lane IS NOT NULL
+  FROM queues WHERE queues.lane IS NOT NULL
 )
 SELECT (
   SELECT count(*) FROM holdfast.job WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns + 0 = :ns
 ) + (
-  SELECT coalesce(sum(found.jobs), 0)::bigint FROM lanes CROSS JOIN LATERAL (
+  SELECT coalesce(sum(totals.jobs), 0)::bigint FROM queues CROSS JOIN LATERAL (
     SELECT count(*) AS jobs FROM holdfast.archive AS archive
-    WHERE archive.ns = :ns AND archive.lane = lanes.lane AND archive.seq < :before AND archive.seq >= :floor
-  ) AS found WHERE :every = 1 OR lanes.lane = :queue
+    WHERE archive.ns = :ns AND archive.lane = queues.lane AND archive.seq < :before AND archive.seq >= :floor
+  ) AS totals WHERE :every = 1 OR queues.lane = :queue
 ) + (
-  SELECT coalesce(sum(found.jobs), 0)::bigint FROM json_array_elements_text(:states::json) AS kind (state) CROSS JOIN LATERAL (
+  SELECT coalesce(sum(totals.jobs), 0)::bigint FROM json_array_elements_text(:states::json) AS listed (state) CROSS JOIN LATERAL (
     SELECT count(*) AS jobs FROM holdfast.archive AS archive
-    WHERE archive.ns = :ns AND archive.state = kind.state AND archive.state <> 'completed'
+    WHERE archive.ns = :ns AND archive.state = listed.state AND archive.state <> 'completed'
       AND archive.seq < :before AND archive.seq >= :floor
-  ) AS found WHERE :queue IS NULL
+  ) AS totals WHERE :queue IS NULL
 ) AS jobs

@@ -3,5 +3,6 @@
 --! rows: stream_id integer, nonce text
 SELECT sent.firsts FROM unnest(:rows) AS input (stream_id, nonce)
 CROSS JOIN LATERAL (
-  SELECT own.firsts FROM holdfast.sent AS own WHERE own.ns = :ns AND own.stream_id = input.stream_id AND own.nonce = input.nonce LIMIT 1
+  SELECT stored.firsts FROM holdfast.sent AS stored
+  WHERE stored.ns = :ns AND stored.stream_id = input.stream_id AND stored.nonce = input.nonce LIMIT 1
 ) AS sent

@@ -2,17 +2,18 @@
 -- without an epoch applies only to a partition that is not leased.
 --! rows: stream text, name text, partition integer, epoch bigint, place bigint, holder text, lease_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
-wanted AS MATERIALIZED (
+request AS MATERIALIZED (
   SELECT input.i, input.name, input.partition, input.epoch, input.place, input.holder, input.lease_ms, part.stream_id
   FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, place, holder, lease_ms, i)
 --@include stream_by_name
 --@include part_of_stream
   WHERE coalesce(input.place, 0) <= part.last
 )
-UPDATE holdfast.stream_group AS grp SET
-  place = greatest(grp.place, wanted.place), held_until = coalesce(clock.now + wanted.lease_ms, grp.held_until)
-FROM clock, wanted
-WHERE grp.stream_id = ANY (ARRAY[wanted.stream_id]) AND grp.name = wanted.name AND grp.partition = wanted.partition
-  AND CASE WHEN wanted.epoch IS NULL THEN grp.holder IS NULL OR grp.held_until <= clock.now ELSE grp.epoch = wanted.epoch END
-  AND (wanted.holder IS NULL OR grp.holder = wanted.holder)
-RETURNING wanted.i, clock.now
+UPDATE holdfast.stream_group AS stored SET
+  place = greatest(stored.place, request.place), held_until = coalesce(clock.now + request.lease_ms, stored.held_until)
+FROM clock, request
+WHERE stored.stream_id = ANY (ARRAY[request.stream_id]) AND stored.name = request.name AND stored.partition = request.partition
+  AND CASE WHEN request.epoch IS NULL
+  THEN stored.holder IS NULL OR stored.held_until <= clock.now ELSE stored.epoch = request.epoch END
+  AND (request.holder IS NULL OR stored.holder = request.holder)
+RETURNING request.i, clock.now

@@ -5,4 +5,5 @@ INSERT INTO holdfast.stream_group (ns, stream_id, name, partition, place, epoch,
 SELECT :ns, stream_id, name, partition, place, epoch, holder, held_until, crash_record
 FROM unnest(:rows) AS input (stream_id, name, partition, place, epoch, holder, held_until, crash_record)
 ON CONFLICT (stream_id, name, partition) DO UPDATE SET
-  place = excluded.place, epoch = excluded.epoch, holder = excluded.holder, held_until = excluded.held_until, crash_record = excluded.crash_record
+  place = excluded.place, epoch = excluded.epoch, holder = excluded.holder, held_until = excluded.held_until,
+  crash_record = excluded.crash_record

@@ -1,10 +1,12 @@
 -- Writes a feed event for each finished job. No partition counter is locked: the next reader assigns the offsets.
-fed AS (
+feed_events AS (
   INSERT INTO holdfast.event_waiting (at, part, type, key, payload)
-  SELECT ended.now, part.part, ended."to", ended.id, json_strip_nulls(json_build_object(
-    'id', ended.id, 'lane', ended.lane, 'type', ended.type, 'state', ended."to", 'attempt', ended.attempts, 'code', ended.dlq_code, 'at', ended.now
+  SELECT finished.now, part.part, finished."to", finished.id, json_strip_nulls(json_build_object(
+    'id', finished.id, 'lane', finished.lane, 'type', finished.type, 'state', finished."to", 'attempt',
+    finished.attempts, 'code', finished.dlq_code, 'at', finished.now
   ))::text
-  FROM feed CROSS JOIN ended CROSS JOIN LATERAL (
-    SELECT own.part FROM holdfast.part AS own WHERE own.stream_id = feed.stream_id AND own.partition = ended.seq % feed.partitions LIMIT 1
+  FROM feed CROSS JOIN finished CROSS JOIN LATERAL (
+    SELECT stored.part FROM holdfast.part AS stored
+    WHERE stored.stream_id = feed.stream_id AND stored.partition = finished.seq % feed.partitions LIMIT 1
   ) AS part
 )

@@ -1,8 +1,8 @@
--- Decrements the counters and frees the idempotency keys of the archive records in `gone`.
-counted AS (
-  INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM gone GROUP BY 1, 2, 3
+-- Decrements the counters and frees the idempotency keys of the archive records in `deleted`.
+counter_changes AS (
+  INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT ns, lane, state, -count(*) FROM deleted GROUP BY 1, 2, 3
 ),
-unkeyed AS (
-  DELETE FROM holdfast.key AS key USING gone
-  WHERE key.ns = ANY (ARRAY[gone.ns]) AND key.lane = gone.lane AND key.key = gone.idempotency_key AND key.id = gone.id
+freed_keys AS (
+  DELETE FROM holdfast.key AS key USING deleted
+  WHERE key.ns = ANY (ARRAY[deleted.ns]) AND key.lane = deleted.lane AND key.key = deleted.idempotency_key AND key.id = deleted.id
 )

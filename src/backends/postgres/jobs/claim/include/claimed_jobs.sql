@@ -1,4 +1,5 @@
--- The claimed jobs. `claim.ts` reads the columns by position.
+-- The claimed jobs, as rows of kind 1. `claim.ts` reads the columns by position. A binary payload is returned as hex. A
+-- `concurrency_key` that sorts below character 2 is a type label, and the job's real key is then in `own_key`.
 SELECT 1 AS kind, claimed.ordinal AS i, seq, id, type, lane,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
   attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,

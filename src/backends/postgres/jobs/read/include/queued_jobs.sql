@@ -1,22 +1,23 @@
--- Counts the queued jobs of the `given` queues, or of all queues, and finds the oldest.
+-- Counts the queued jobs of the `requested_queue` queues, or of all queues, and finds the oldest.
 -- - It skips from queue to queue in each index, and counts only up to the limit.
 -- - Topic jobs are parked without a key. They have no age here, because most of them cannot start yet.
 -- - Each count has an ORDER BY so that the planner picks the intended index.
 -- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
-ready (lane) AS (
+ready_queue (lane) AS (
   (
-    SELECT lane FROM given
-    UNION ALL (SELECT lane FROM holdfast.job WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND NOT parked ORDER BY lane LIMIT 1)
+    SELECT lane FROM requested_queue
+    UNION ALL (SELECT lane FROM holdfast.job WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND NOT parked
+      ORDER BY lane LIMIT 1)
   )
   UNION ALL
   SELECT (
     SELECT job.lane FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane > ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.lane LIMIT 1
-  ) FROM ready WHERE :wanted IS NULL AND ready.lane IS NOT NULL
+    WHERE job.ns = :ns AND job.lane > ready_queue.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.lane LIMIT 1
+  ) FROM ready_queue WHERE :wanted IS NULL AND ready_queue.lane IS NOT NULL
 ),
 parked_queue (lane) AS (
   (
-    SELECT lane FROM given
+    SELECT lane FROM requested_queue
     UNION ALL (SELECT lane FROM holdfast.job WHERE :wanted IS NULL AND ns = :ns AND state = 'queued' AND parked ORDER BY lane LIMIT 1)
   )
   UNION ALL
@@ -25,24 +26,26 @@ parked_queue (lane) AS (
     WHERE job.ns = :ns AND job.lane > parked_queue.lane AND job.state = 'queued' AND job.parked ORDER BY job.lane LIMIT 1
   ) FROM parked_queue WHERE :wanted IS NULL AND parked_queue.lane IS NOT NULL
 ),
-level (lane, priority, number) AS (
-  SELECT ready.lane, first.priority, 1 FROM ready CROSS JOIN LATERAL (
+priority_level (lane, priority, number) AS (
+  SELECT ready_queue.lane, highest.priority, 1 FROM ready_queue CROSS JOIN LATERAL (
     SELECT job.priority FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.priority DESC LIMIT 1
-  ) AS first
+    WHERE job.ns = :ns AND job.lane = ready_queue.lane AND job.state = 'queued' AND NOT job.parked ORDER BY job.priority DESC LIMIT 1
+  ) AS highest
   UNION ALL
-  SELECT level.lane, next.priority, level.number + 1 FROM level CROSS JOIN LATERAL (
+  SELECT priority_level.lane, next_lower.priority, priority_level.number + 1 FROM priority_level CROSS JOIN LATERAL (
     SELECT job.priority FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority < level.priority
+    WHERE job.ns = :ns AND job.lane = priority_level.lane AND job.state = 'queued' AND NOT job.parked
+      AND job.priority < priority_level.priority
     ORDER BY job.priority DESC LIMIT 1
-  ) AS next
-  WHERE level.number <= 100
+  ) AS next_lower
+  WHERE priority_level.number <= 100
 ),
 -- Counting per queue reads an unvacuumed page once for each queue with a job on it. If the combined limits reach ten
 -- jobs per page, all queues are counted in one unordered pass (`|| ''`) instead.
-way AS MATERIALIZED (
-  SELECT :wanted IS NULL AND count(lane) * :limit::numeric >= greatest(100000, 10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
-  FROM ready
+strategy AS MATERIALIZED (
+  SELECT :wanted IS NULL AND count(lane) * :limit::numeric >= greatest(100000,
+    10 * pg_relation_size('holdfast.job'::regclass) / 8192) AS is_one_pass
+  FROM ready_queue
 ),
 -- A separate CTE, so that the server starts no parallel workers for it when it is unused.
 one_pass AS MATERIALIZED (
@@ -50,35 +53,37 @@ one_pass AS MATERIALIZED (
   WHERE :wanted IS NULL AND job.ns = :ns AND job.state = 'queued' AND NOT job.parked GROUP BY 1
 ),
 queued AS (
-  SELECT ready.lane, found.jobs, NULL::bigint AS oldest_ms FROM ready CROSS JOIN LATERAL (
+  SELECT ready_queue.lane, totals.jobs, NULL::bigint AS oldest_ms FROM ready_queue CROSS JOIN LATERAL (
     SELECT count(*) AS jobs FROM (
-      SELECT FROM holdfast.job AS job WHERE job.ns = :ns AND job.lane = ready.lane AND job.state = 'queued' AND NOT job.parked
+      SELECT FROM holdfast.job AS job WHERE job.ns = :ns AND job.lane = ready_queue.lane AND job.state = 'queued' AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq LIMIT :limit
-    ) AS part
-  ) AS found WHERE ready.lane IS NOT NULL AND NOT (SELECT is_one_pass FROM way)
+    ) AS capped
+  ) AS totals WHERE ready_queue.lane IS NOT NULL AND NOT (SELECT is_one_pass FROM strategy)
   UNION ALL
-  SELECT lane, jobs, NULL FROM one_pass WHERE (SELECT is_one_pass FROM way)
+  SELECT lane, jobs, NULL FROM one_pass WHERE (SELECT is_one_pass FROM strategy)
   UNION ALL
-  SELECT level.lane, 0, clock.now - CASE
-    WHEN level.number <= 100 THEN (
+  SELECT priority_level.lane, 0, clock.now - CASE
+    WHEN priority_level.number <= 100 THEN (
       SELECT job.run_at FROM holdfast.job AS job
-      WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority = level.priority
+      WHERE job.ns = :ns AND job.lane = priority_level.lane AND job.state = 'queued' AND NOT job.parked
+        AND job.priority = priority_level.priority
       ORDER BY job.run_at LIMIT 1
     )
     ELSE (
-      SELECT min(part.run_at) FROM (
+      SELECT min(capped.run_at) FROM (
         SELECT job.run_at FROM holdfast.job AS job
-        WHERE job.ns = :ns AND job.lane = level.lane AND job.state = 'queued' AND NOT job.parked AND job.priority <= level.priority
+        WHERE job.ns = :ns AND job.lane = priority_level.lane AND job.state = 'queued' AND NOT job.parked
+          AND job.priority <= priority_level.priority
         ORDER BY job.priority DESC, job.run_at, job.seq LIMIT :limit
-      ) AS part
+      ) AS capped
     )
-  END FROM clock, level
+  END FROM clock, priority_level
   UNION ALL
-  SELECT parked_queue.lane, found.jobs, clock.now - found.run_at FROM clock, parked_queue CROSS JOIN LATERAL (
-    SELECT count(*) AS jobs, min(part.run_at) FILTER (WHERE part.concurrency_key IS NOT NULL) AS run_at FROM (
+  SELECT parked_queue.lane, totals.jobs, clock.now - totals.run_at FROM clock, parked_queue CROSS JOIN LATERAL (
+    SELECT count(*) AS jobs, min(capped.run_at) FILTER (WHERE capped.concurrency_key IS NOT NULL) AS run_at FROM (
       SELECT job.run_at, job.concurrency_key FROM holdfast.job AS job
       WHERE job.ns = :ns AND job.lane = parked_queue.lane AND job.state = 'queued' AND job.parked
       ORDER BY job.concurrency_key, job.priority DESC, job.run_at, job.seq LIMIT :limit
-    ) AS part
-  ) AS found WHERE parked_queue.lane IS NOT NULL
+    ) AS capped
+  ) AS totals WHERE parked_queue.lane IS NOT NULL
 )
