@@ -183,8 +183,8 @@ runs \`CONFIG GET appendfsync\`. If that command is denied, Holdfast assumes tha
 
 function series() {
   const rows = Object.entries(METRICS).map(
-    ([name, { type, labels, of, help }]) =>
-      `| \`${name}\` | ${type} | ${of} | ${labels.map((label) => `\`${label}\``).join(' ')} | ${help} |`,
+    ([name, { type, labels, scope, help }]) =>
+      `| \`${name}\` | ${type} | ${scope} | ${labels.map((label) => `\`${label}\``).join(' ')} | ${help} |`,
   )
   return `| Name | Type | Scope | Labels (besides the namespace) | Meaning |
 |---|---|---|---|---|

@@ -12,18 +12,18 @@ export type WorkerRole = 'handler-worker' | 'handler-process' | 'lease-keeper' |
 /** The URL of this file, or of the bundle that contains it. A CommonJS bundle has no `import.meta`. */
 export const MODULE_URL: string = import.meta.url ?? pathToFileURL(__filename).href
 
-let found: string | null = null
+let cachedPath: string | null = null
 
 /**
  * Returns the path of the entry point, or throws DEPENDENCY_MISSING. The path is cached once found. If a deployment
  * removes the file later, the replacement thread or process fails to start and reports the error itself.
  */
 export function workerFile(): string {
-  if (found !== null) return found
+  if (cachedPath !== null) return cachedPath
   const extension = /\.[cm]?js$/.exec(new URL(MODULE_URL).pathname)?.[0] ?? '.js'
   const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, MODULE_URL))
   if (existsSync(path)) {
-    found = path
+    cachedPath = path
     return path
   }
   throw new HoldfastError(

@@ -12,15 +12,20 @@ export type { MountOptions } from './mount.ts'
 
 /** The parts of a `FastifyRequest` that the adapter uses. */
 export interface FastifyIncoming {
+  /** The underlying `node:http` request. */
   readonly raw: IncomingMessage
+  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
   readonly protocol: string
+  /** The host name and port, as the framework reports them. */
   readonly host: string
   /** Authentication plugins commonly store the current user here. */
   readonly user?: unknown
+  /** Session middleware commonly stores the session here. Only your `authorize` function reads it. */
   readonly session?: unknown
 }
 
 interface FastifyOutgoing {
+  /** The underlying `node:http` response. */
   readonly raw: ServerResponse
   code(status: number): unknown
   getHeader(name: string): OutgoingHttpHeader | undefined
@@ -30,6 +35,7 @@ interface FastifyOutgoing {
 
 /** The parts of a `FastifyInstance` that the adapter uses. */
 interface Scope<Incoming> {
+  /** The prefix under which the plugin is registered. It becomes the `basePath`. */
   readonly prefix: string
   removeAllContentTypeParsers(): unknown
   addContentTypeParser(type: string, options: object, parser: (...args: never) => Promise<null>): unknown

@@ -9,13 +9,18 @@ export type { MountOptions } from './mount.ts'
 
 /** The parts of a Hono `Context` that the adapter uses. */
 export interface HonoContext {
+  /** Hono's request object. */
   readonly req: {
+    /** The Fetch API request. */
     readonly raw: Request
+    /** The path of the request. */
     readonly path: string
     /** The pattern of the matched route, such as `/jobs/*`. */
     readonly routePath: string
+    /** Returns the body, even if earlier middleware has read it. */
     text(): Promise<string>
   }
+  /** The bindings of the runtime. Under `@hono/node-server`, they provide the client's IP address. */
   readonly env: unknown
   /** Reads a context variable, such as the user that authentication middleware has set. */
   get(key: string): unknown
@@ -31,7 +36,7 @@ export function dashboard<Context extends HonoContext = HonoContext>(
     const basePath = beforeWildcard(path, routePath)
     const request = raw.bodyUsed ? await readAgain(context.req) : raw
     return handlerFor({ incoming: context, basePath })(request, {
-      address: addressIn(context.env),
+      address: clientAddress(context.env),
       compress: writesToSocket(context.env),
     })
   }
@@ -44,7 +49,7 @@ async function readAgain(request: HonoContext['req']): Promise<Request> {
 }
 
 /** Returns the client's IP address, which `@hono/node-server` provides in `env`. */
-function addressIn(env: unknown): string | undefined {
+function clientAddress(env: unknown): string | undefined {
   const { incoming } = (env ?? {}) as { incoming?: { socket?: { remoteAddress?: string } } }
   return incoming?.socket?.remoteAddress
 }

@@ -52,7 +52,7 @@ function toRequest(
   const hasBody = method !== 'GET' && method !== 'HEAD'
   return new Request(`${scheme}://${String(host)}${path}`, {
     ...{ method, headers: headerPairs, signal },
-    ...(hasBody && { body: isRead(incoming, parsed) ? serialize(parsed) : bodyOf(incoming), duplex: 'half' }),
+    ...(hasBody && { body: wasBodyParsed(incoming, parsed) ? serialize(parsed) : bodyOf(incoming), duplex: 'half' }),
   })
 }
 
@@ -62,7 +62,8 @@ interface FrameworkFields {
   readonly body?: unknown
 }
 
-const isRead = ({ readableEnded }: IncomingMessage, parsed: unknown): boolean => readableEnded && parsed !== undefined
+const wasBodyParsed = ({ readableEnded }: IncomingMessage, parsed: unknown): boolean =>
+  readableEnded && parsed !== undefined
 
 const serialize = (parsed: unknown): string | Uint8Array<ArrayBuffer> =>
   typeof parsed === 'string' || parsed instanceof Uint8Array

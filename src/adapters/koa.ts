@@ -12,15 +12,23 @@ export type { MountOptions } from './mount.ts'
 
 /** The parts of a Koa `Context` that the adapter uses. */
 export interface KoaContext {
+  /** The underlying `node:http` request. */
   readonly req: IncomingMessage
+  /** The underlying `node:http` response. */
   readonly res: ServerResponse
+  /** The URL before a mount path was removed. */
   readonly originalUrl: string
+  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
   readonly protocol: string
+  /** The host name and port, as the framework reports them. */
   readonly host: string
+  /** Koa's request object. The adapter uses its `body` if a body parser has set it. */
   readonly request: object
   /** Authentication middleware commonly stores the current user here. */
   readonly state: Readonly<Record<string, unknown>>
+  /** The adapter sets the response status here, for outer middleware. */
   status: number
+  /** The adapter sets this to false, because it writes the response itself. */
   respond?: boolean
 }
 

@@ -30,14 +30,15 @@ export function mount<Incoming>(
   hf: HasDashboard,
   options: MountOptions<Incoming>,
 ): (info: RequestInfo<Incoming>) => ReturnType<Holdfast['dashboard']> {
-  const { authorize, ...others } = options
+  const { authorize, ...dashboardOptions } = options
   const toOptions = ({ incoming, basePath, origin }: Partial<RequestInfo<Incoming>>): DashboardOptions => ({
     ...(basePath !== undefined && { basePath }),
     ...(origin !== undefined && { origin }),
-    ...others,
-    ...(basePath !== undefined && isPrefixed(basePath, others.basePath) && { basePath }),
+    ...dashboardOptions,
+    ...(basePath !== undefined && isPrefixed(basePath, dashboardOptions.basePath) && { basePath }),
     ...(authorize !== undefined && { authorize: (request) => authorize(request, incoming as Incoming) }),
   })
+  // These two calls only validate the options.
   if (authorize !== undefined && typeof authorize !== 'function') hf.dashboard({ authorize })
   hf.dashboard(toOptions({}))
   return (info) => hf.dashboard(toOptions(info))
@@ -51,11 +52,15 @@ function isPrefixed(mounted: string, configured = ''): boolean {
 
 /** A Connect or Express request. Its `url` is relative to the mount path. */
 export interface MountedRequest extends IncomingMessage {
+  /** The URL before the mount path was removed. */
   readonly originalUrl?: string
+  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
   readonly protocol?: string
+  /** The host name and port, as the framework reports them. */
   readonly host?: string
   /** Authentication middleware commonly stores the current user here. */
   readonly user?: unknown
+  /** Session middleware commonly stores the session here. Only your `authorize` function reads it. */
   readonly session?: unknown
 }
 
@@ -70,8 +75,8 @@ export function connectStyle<Incoming extends MountedRequest>(
     const host = hostOf(incoming)
     const origin = protocol === undefined || host === undefined ? undefined : originOf(`${protocol}://${host}`)
     // `req.route` can be left over from an earlier handler, so it is used only to extend a configured `basePath`.
-    const routed = options.basePath === undefined ? undefined : routedAt(incoming)
-    const handler = handlerFor({ incoming, basePath: routed ?? mountedAt(incoming), origin })
+    const routed = options.basePath === undefined ? undefined : routePathOf(incoming)
+    const handler = handlerFor({ incoming, basePath: routed ?? mountPathOf(incoming), origin })
     toNodeHandler(handler)(incoming, outgoing)
   }
 }
@@ -86,10 +91,10 @@ interface ExpressFields {
 /** Computes `req.host` as Express 5 does. In Express 4 that property lacks the port and prints a deprecation warning. */
 function hostOf(incoming: MountedRequest): string | undefined {
   const { app, headers, socket } = incoming as MountedRequest & ExpressFields
-  const trusts = app?.get?.('trust proxy fn')
-  if (typeof trusts !== 'function') return incoming.host
+  const isTrustedProxy = app?.get?.('trust proxy fn')
+  if (typeof isTrustedProxy !== 'function') return incoming.host
   const forwarded = headers['x-forwarded-host']
-  const isTrusted = typeof forwarded === 'string' && forwarded !== '' && trusts(socket.remoteAddress, 0)
+  const isTrusted = typeof forwarded === 'string' && forwarded !== '' && isTrustedProxy(socket.remoteAddress, 0)
   return isTrusted ? forwarded.split(',', 1)[0]?.trim() : headers.host
 }
 
@@ -105,13 +110,13 @@ export const originOf = (url: string): string | undefined => (URL.canParse(url) 
 const pathOf = (url: string): string => url.replace(/[?#].*$/s, '')
 
 /** The path of the Express route that matched, such as that of a Nest controller. */
-function routedAt(incoming: MountedRequest): string | undefined {
+function routePathOf(incoming: MountedRequest): string | undefined {
   const { url = '/', baseUrl = '', route } = incoming as MountedRequest & ExpressFields
   return typeof route?.path === 'string' ? baseUrl + beforeWildcard(pathOf(url), route.path) : undefined
 }
 
-function mountedAt({ originalUrl, url = '/' }: MountedRequest): string {
+function mountPathOf({ originalUrl, url = '/' }: MountedRequest): string {
   const fullPath = pathOf(originalUrl ?? url)
-  const rest = pathOf(url)
-  return fullPath.endsWith(rest) ? fullPath.slice(0, fullPath.length - rest.length) : fullPath
+  const relativePath = pathOf(url)
+  return fullPath.endsWith(relativePath) ? fullPath.slice(0, fullPath.length - relativePath.length) : fullPath
 }

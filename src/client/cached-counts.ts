@@ -9,11 +9,14 @@ import { dueCount } from '../backends/shared/due-counts.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 
-const SHALLOW_LIMIT = 1_000
+const QUICK_LIMIT = 1_000
+/** The count that a store reports when it stopped at `QUICK_LIMIT`. */
+const CAPPED = QUICK_LIMIT + 1
 /**
  * A count is cached only if it was slow and covered many jobs. With high network latency, even small counts are slow.
  */
 const SLOW = { ms: 20, jobs: 20_000 } as const
+/** A full count is refreshed when its age is this many times its duration. */
 const REFRESH_FACTOR = 20
 /** Maximum age of a cached count. */
 const MAX_AGE_MS = 45_000
@@ -28,12 +31,12 @@ export function polledCounts(
   clock: Pick<Clock, 'monotonic'>,
 ): (options: { readonly atMost: number }) => Promise<Queues> {
   const count: Count = async (atMost) => (await backend.ask('queue.stats', { queues: null, atMost })).queues
-  const polls = new Map<number, CachedCount>()
+  const caches = new Map<number, CachedCount>()
   return ({ atMost }) => {
-    if (atMost <= SHALLOW_LIMIT || atMost > POLLED_MAX) return count(atMost)
-    const poll = polls.get(atMost) ?? new CachedCount(count, atMost, clock)
-    polls.set(atMost, poll)
-    return poll.read()
+    if (atMost <= QUICK_LIMIT || atMost > POLLED_MAX) return count(atMost)
+    const cache = caches.get(atMost) ?? new CachedCount(count, atMost, clock)
+    caches.set(atMost, cache)
+    return cache.read()
   }
 }
 
@@ -42,8 +45,8 @@ class CachedCount {
   readonly #count: Count
   readonly #atMost: number
   readonly #clock: Pick<Clock, 'monotonic'>
-  #last: { readonly queues: Queues; readonly at: number; readonly tookMs: number } | null = null
-  #isRenewing = false
+  #cached: { readonly queues: Queues; readonly countedAt: number; readonly tookMs: number } | null = null
+  #isRefreshing = false
 
   constructor(count: Count, atMost: number, clock: Pick<Clock, 'monotonic'>) {
     this.#count = count
@@ -52,32 +55,32 @@ class CachedCount {
   }
 
   async read(): Promise<Queues> {
-    const last = this.#last
-    if (last === null || last.tookMs < SLOW.ms) return this.#countDeep()
-    const ageMs = this.#clock.monotonic() - last.at
-    if (ageMs >= MAX_AGE_MS) return this.#countDeep()
-    const shallow = await this.#count(SHALLOW_LIMIT)
-    if (!shallow.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(SHALLOW_LIMIT + 1)))
-      return shallow
-    const queues = filledIn(shallow, last.queues)
-    if (queues === null) return this.#countDeep()
-    if (ageMs >= REFRESH_FACTOR * last.tookMs && !this.#isRenewing) void this.#renew()
+    const cached = this.#cached
+    if (cached === null || cached.tookMs < SLOW.ms) return this.#countFully()
+    const ageMs = this.#clock.monotonic() - cached.countedAt
+    if (ageMs >= MAX_AGE_MS) return this.#countFully()
+    const quickCounts = await this.#count(QUICK_LIMIT)
+    if (!quickCounts.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(CAPPED)))
+      return quickCounts
+    const queues = fillCappedCounts(quickCounts, cached.queues)
+    if (queues === null) return this.#countFully()
+    if (ageMs >= REFRESH_FACTOR * cached.tookMs && !this.#isRefreshing) void this.#refresh()
     return queues
   }
 
-  async #renew(): Promise<void> {
-    this.#isRenewing = true
+  async #refresh(): Promise<void> {
+    this.#isRefreshing = true
     // Clearing the cache makes the next caller run the count itself and see the error.
-    await this.#countDeep().catch(() => {
-      this.#last = null
+    await this.#countFully().catch(() => {
+      this.#cached = null
     })
-    this.#isRenewing = false
+    this.#isRefreshing = false
   }
 
-  async #countDeep(): Promise<Queues> {
-    const at = this.#clock.monotonic()
+  async #countFully(): Promise<Queues> {
+    const countedAt = this.#clock.monotonic()
     const queues = await this.#count(this.#atMost)
-    this.#last = { queues, at, tookMs: this.#clock.monotonic() - at }
+    this.#cached = { queues, countedAt, tookMs: this.#clock.monotonic() - countedAt }
     return queues
   }
 }
@@ -86,22 +89,22 @@ class CachedCount {
  * Replaces capped counts with cached ones. Returns null if a full count is needed or cheap: a count has reached the cap
  * since it was cached, or the capped counts cover few jobs.
  */
-function filledIn(shallow: Queues, deep: Queues): Queues | null {
-  const known = new Map(deep.map((stats) => [stats.queue, stats]))
-  const queues = shallow.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
-  let jobs = 0
+function fillCappedCounts(quickCounts: Queues, fullCounts: Queues): Queues | null {
+  const fullByQueue = new Map(fullCounts.map((stats) => [stats.queue, stats]))
+  const queues = quickCounts.map((stats) => ({ ...stats, counts: { ...stats.counts } }))
+  let cappedJobs = 0
   for (const stats of queues) {
     const { queue, counts } = stats
-    if (dueCount(stats) === SHALLOW_LIMIT + 1) {
-      const due = known.get(queue)?.due
-      if (due === undefined || dueCount({ due }) <= SHALLOW_LIMIT) return null
+    if (dueCount(stats) === CAPPED) {
+      const due = fullByQueue.get(queue)?.due
+      if (due === undefined || dueCount({ due }) <= QUICK_LIMIT) return null
       stats.due = due
     }
-    for (const state of JOB_STATES.filter((each) => counts[each] === SHALLOW_LIMIT + 1)) {
-      counts[state] = known.get(queue)?.counts[state] ?? 0
-      if (counts[state] <= SHALLOW_LIMIT) return null
-      jobs += counts[state]
+    for (const state of JOB_STATES.filter((each) => counts[each] === CAPPED)) {
+      counts[state] = fullByQueue.get(queue)?.counts[state] ?? 0
+      if (counts[state] <= QUICK_LIMIT) return null
+      cappedJobs += counts[state]
     }
   }
-  return jobs < SLOW.jobs ? null : queues
+  return cappedJobs < SLOW.jobs ? null : queues
 }

@@ -54,7 +54,7 @@ import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, Removal } from './jobs/removal.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
-import { type MetricsClient, metricsOf } from './metrics-client.ts'
+import { createMetrics, type MetricsClient } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
 import { ResultWaiters } from './results/result-waiters.ts'
@@ -204,7 +204,7 @@ export interface Holdfast
  * - a URL: `memory:`, `sqlite:PATH`, `sqlite::memory:`, `postgres://HOST/DATABASE`, `redis://HOST:PORT/DB`, `rediss:`,
  * `redis+cluster:` or `redis+sentinel:`
  * - an ioredis client. Holdfast copies its connection settings, and neither uses nor closes the client.
- * - a pg pool. Holdfast uses the pool and never ends it.
+ * - a pg pool. Holdfast uses the pool and never attemptCounts it.
  *
  * Waits up to `callDeadline` for the server. Rejects with INVALID_URL, INVALID_ARGUMENT, INVALID_NAME, STORE_DENIED,
  * UNSUPPORTED, STORE_UNAVAILABLE, STORE_FULL, STORE_READONLY, STORE_CORRUPT, STORE_SCHEMA_TOO_NEW, DEPENDENCY_MISSING
@@ -245,20 +245,22 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
 /** Builds a client on the given backend, clock, timers and random source. Simulations use it to run in virtual time. */
 export const connectWith = (platform: Platform): Holdfast => build(platform).client
 
-interface Built {
+interface BuiltClient {
   readonly client: Holdfast
   readonly topics: TopicOperations
   readonly backend: BackendActor
   readonly feed: ParsedFeed | null
 }
 
-function build(platform: Platform): Built {
+/** Creates the services of a client and connects them to each other. */
+function build(platform: Platform): BuiltClient {
   const { clock, timers, random } = platform
   const options = parseConnectOptions(platform.options ?? {})
   const { namespace, retention, unknownTypeMs, payloadBytesMax } = options
   const { tracing = null } = platform
   const meter: MeterSwitch = { on: tracing }
-  const [spans, attemptCounts]: [SpanSwitch, AttemptCounts] = [{ on: tracing }, new AttemptCounts()]
+  const spans: SpanSwitch = { on: tracing }
+  const attemptCounts = new AttemptCounts()
   const backend = new BackendActor({
     ...platform,
     callDeadlineMs: options.callDeadlineMs,
@@ -312,17 +314,17 @@ function build(platform: Platform): Built {
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),
-    publish: (stream, event, own) => streams.publish(stream, event, own),
+    publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     parents: (job) => parentsOf(job, backend),
   }
-  const counted = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
-  const metrics = metricsOf({ ...counted, registry: options.metrics })
+  const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
+  const metrics = createMetrics({ ...metricsContext, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
   const parts = { namespace, backend, ...operations, engine, results, feeds, runtimes, metrics, definition }
   return { client: assemble(parts), topics, backend, feed: options.feed }
 }
 
-interface Parts {
+interface ClientParts {
   readonly namespace: string
   readonly backend: BackendActor
   readonly jobs: JobOperations
@@ -338,7 +340,8 @@ interface Parts {
   readonly metrics: Metrics
 }
 
-function assemble(parts: Parts): Holdfast {
+/** Maps each public method to the service that implements it. */
+function assemble(parts: ClientParts): Holdfast {
   const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = parts
   const { definition, results, feeds, metrics } = parts
   const { capabilities } = backend.backend
@@ -377,15 +380,15 @@ function assemble(parts: Parts): Holdfast {
     worker: async (options: AnyWorkerOptions) => (await startWorker(options, false)).worker,
     runUntilEmpty: async (options: AnyWorkerOptions) => {
       const { runtime, worker } = await startWorker(options, true)
-      const isDone = await runtime.whenIdle()
+      const becameIdle = await runtime.whenIdle()
       await worker.stop()
-      if (!isDone) throw runtime.fatal ?? closedError()
+      if (!becameIdle) throw runtime.fatal ?? closedError()
       return runtime.startedCount
     },
     close: async (options: StopOptions = {}) => {
       const deadlineMs = parseStopDeadline(options)
-      const running = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
-      const stopped = Promise.all([...running, consumers.close(deadlineMs)])
+      const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
+      const stopped = Promise.all([...stoppingWorkers, consumers.close(deadlineMs)])
       closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, metrics]))
       await Promise.all([closing, stopped])
     },

@@ -14,14 +14,18 @@ import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
 
 /** An ioredis `Redis` or `Cluster` client. Holdfast only reads its connection settings. */
 export interface StoreClient {
+  /** The connection settings, which Holdfast copies for its own connections. */
   readonly options: object
   duplicate(...override: readonly never[]): unknown
 }
 
 /** A pg `Pool`. Holdfast borrows one connection per statement and never ends the pool. */
 export interface StorePool {
+  /** Number of connections in the pool. */
   readonly totalCount: number
+  /** Number of connections that are not in use. */
   readonly idleCount: number
+  /** The settings of the pool. */
   readonly options: object
   query(...query: readonly never[]): unknown
   connect(...callback: readonly never[]): unknown

@@ -9,15 +9,18 @@ import { polledCounts } from './cached-counts.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './jobs/replay-once.ts'
 
-type Parts = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
+type EngineParts = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
-export const finalizeClient = <Calls extends ClientMethods>(engine: Parts, calls: Calls): Calls & DashboardClient =>
+export const finalizeClient = <Calls extends ClientMethods>(
+  engine: EngineParts,
+  calls: Calls,
+): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(dataSourceOf(calls, engine), engine.logger) }))
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, payloadBytesMax }: Omit<Parts, 'logger'>,
+  { backend, clock, payloadBytesMax }: Omit<EngineParts, 'logger'>,
 ): DataSource => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
@@ -30,9 +33,11 @@ export const dataSourceOf = (
     if (!backend.backend.capabilities.rateLimits) return null
     return (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null
   },
-  publishedAfter: async (places) => {
-    if (places.length === 0) return []
-    const { parts } = await backend.ask('stream.read', { reads: places.map((place) => ({ ...place, limit: 1 })) })
+  publishedAfter: async (positions) => {
+    if (positions.length === 0) return []
+    const { parts } = await backend.ask('stream.read', {
+      reads: positions.map((position) => ({ ...position, limit: 1 })),
+    })
     return parts.map((part) => part?.events[0]?.at ?? null)
   },
   series: (request) => backend.ask('store.series', request),

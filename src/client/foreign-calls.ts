@@ -5,14 +5,14 @@
 import { HoldfastError } from '../core/errors.ts'
 
 const ENQUEUE = 'hf.enqueue(job, input, options)'
-const MANY = 'hf.enqueueMany([{ job, input }])'
+const ENQUEUE_MANY = 'hf.enqueueMany([{ job, input }])'
 const WORKER = 'hf.worker({ handlers: [handle(job, handler)] })'
 const SCHEDULE = 'hf.schedule(id, job, input, { cron })'
 
 const REPLAY = 'hf.replay(id), which creates a new job with a new id'
 
 const EQUIVALENTS = {
-  ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: MANY },
+  ...{ add: ENQUEUE, addJob: ENQUEUE, send: ENQUEUE, push: ENQUEUE, insert: ENQUEUE, addBulk: ENQUEUE_MANY },
   ...{ process: WORKER, work: WORKER, consume: WORKER, every: SCHEDULE, upsertJobScheduler: SCHEDULE },
   ...{ getJob: 'hf.get(id)', getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
   ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
@@ -37,17 +37,17 @@ const stub = (name: string, equivalent: string) => () => {
   throw new HoldfastError('INVALID_ARGUMENT', `${name} does not exist in Holdfast. Use ${equivalent}`)
 }
 
-function define(target: object, label: string, name: keyof typeof EQUIVALENTS): void {
+function defineStub(target: object, label: string, name: keyof typeof EQUIVALENTS): void {
   if (name in target) return
   Object.defineProperty(target, name, { value: stub(`${label}.${name}`, EQUIVALENTS[name]), enumerable: false })
 }
 
 export function withForeignCalls<Client extends object>(client: Client): Client {
-  for (const name of Object.keys(EQUIVALENTS)) define(client, 'hf', name as keyof typeof EQUIVALENTS)
+  for (const name of Object.keys(EQUIVALENTS)) defineStub(client, 'hf', name as keyof typeof EQUIVALENTS)
   return client
 }
 
 /** BullMQ has these methods on the job that `add` returns. */
 export function addForeignJobCalls(prototype: object): void {
-  for (const name of ['updateData', 'changeDelay', 'changePriority'] as const) define(prototype, 'job', name)
+  for (const name of ['updateData', 'changeDelay', 'changePriority'] as const) defineStub(prototype, 'job', name)
 }

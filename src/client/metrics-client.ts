@@ -19,7 +19,7 @@ export interface MetricsClient {
   metrics(): Promise<string>
 }
 
-interface Parts extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 'attemptCounts'> {
+interface MetricsContext extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 'attemptCounts'> {
   readonly namespace: string
   readonly topics: TopicOperations
   readonly streams: StreamOperations
@@ -28,7 +28,7 @@ interface Parts extends Pick<Engine, 'backend' | 'clock' | 'timers' | 'meter' | 
   readonly registry: MetricsRegistry | null
 }
 
-export function metricsOf({
+export function createMetrics({
   namespace,
   backend,
   clock,
@@ -39,7 +39,7 @@ export function metricsOf({
   meter,
   attemptCounts,
   registry,
-}: Parts): Metrics {
+}: MetricsContext): Metrics {
   const source = {
     ended: () => attemptCounts.all(),
     ...{ namespace, clock, timers, store: backend.backend.name },
@@ -49,7 +49,7 @@ export function metricsOf({
     workers: () => listWorkers(backend),
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
-    handled: () => [...runtimes].flatMap(({ settings }) => handledBy(settings)),
+    handled: () => [...runtimes].flatMap(({ settings }) => handledTypes(settings)),
     slots: () => [...runtimes].map(({ currentStatus, lostSlots }) => ({ ...currentStatus, lostSlots })),
   }
   return new Metrics(source, meter, registry)
@@ -77,10 +77,10 @@ async function countKeyBlockedJobs(
 }
 
 /** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */
-function handledBy({ queues, handlers }: WorkerSettings): readonly QueueAndType[] {
+function handledTypes({ queues, handlers }: WorkerSettings): readonly QueueAndType[] {
   const definitions = [...handlers.values()].map(({ contract }) => contract)
   return queues.flatMap((queue) => {
-    const own = definitions.filter((definition) => definition.queue === queue)
-    return (own.length > 0 ? own : definitions).map(({ type }) => ({ queue, type }))
+    const queueDefinitions = definitions.filter((definition) => definition.queue === queue)
+    return (queueDefinitions.length > 0 ? queueDefinitions : definitions).map(({ type }) => ({ queue, type }))
   })
 }

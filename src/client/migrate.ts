@@ -21,6 +21,7 @@ export interface MigrateOptions {
 
 /** The result of `migrate()`. */
 export interface Migrated {
+  /** The backend: `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   /** The current schema version, or null if the store has none. */
   readonly schemaVersion: number | null
@@ -53,26 +54,26 @@ export async function migrate(url: string, options: MigrateOptions = {}): Promis
     timeoutMs: options.deadline === undefined ? DEADLINE_MS : parseDuration(options.deadline, 'deadline'),
     clock: systemClock,
     random: systemRandom,
-    warn: toWarn(),
+    warn: createWarn(),
   }
   if (dryRun) return planStore(request)
-  return (await migrateStore(request)) ?? byOpening(url, request.namespace)
+  return (await migrateStore(request)) ?? migrateByOpening(url, request.namespace)
 }
 
-function toWarn(): Warn {
+function createWarn(): Warn {
   const logger = createLogger()
   return (fields, message) => logger.warn(fields, message)
 }
 
 /** Handles stores that migrate automatically when they are opened. */
-async function byOpening(url: string, namespace: string): Promise<Migrated> {
+async function migrateByOpening(url: string, namespace: string): Promise<Migrated> {
   const client = await connect(url, { namespace })
   try {
     const { store } = await client.health()
     if (!store.ok) throw new Error(store.error ?? 'the store is unavailable')
     const { schemaVersion } = store.details
-    const known = typeof schemaVersion === 'number' ? schemaVersion : null
-    return { store: store.name, schemaVersion: known, migrations: [], sql: null }
+    const version = typeof schemaVersion === 'number' ? schemaVersion : null
+    return { store: store.name, schemaVersion: version, migrations: [], sql: null }
   } finally {
     await client.close()
   }

@@ -42,16 +42,21 @@ export interface Health {
   readonly ok: boolean
   /** One sentence per problem. Empty if `ok` is true. */
   readonly problems: readonly string[]
+  /** Whether this client's workers can claim jobs. */
   readonly claiming: {
+    /** False if claim calls are failing, or a worker is unhealthy. */
     readonly ok: boolean
     /** Number of this client's workers that have not hit a fatal error. */
     readonly workers: number
     /** Time of the last successful claim call in epoch milliseconds, or null if there was none. */
     readonly lastTurnAt: number | null
+    /** Number of consecutive claim calls that failed. */
     readonly failuresInARow: number
+    /** The message of a worker's fatal error, or else of the last failed claim call. Null if there is neither. */
     readonly lastError: string | null
     /** Number of handlers that could not be stopped and are still running. */
     readonly lostSlots: number
+    /** The health of each worker of this client. */
     readonly each: readonly WorkerHealth[]
   }
   /** Lease renewal in this client's workers, with a summary of their `blocked` events. */
@@ -61,19 +66,27 @@ export interface Health {
      * them.
      */
     readonly keeper: 'thread' | 'main'
+    /** Number of times that the event loop was blocked, summed over the workers. */
     readonly blocks: number
+    /** The longest time for which the event loop was blocked, in milliseconds. */
     readonly longestBlockMs: number
   }
+  /** The result of one call to the store. */
   readonly store: {
+    /** True if the store responded. */
     readonly ok: boolean
+    /** The backend: `memory`, `sqlite`, `postgres` or `redis`. */
     readonly name: string
+    /** Round-trip time of the call in milliseconds, or null if it failed. */
     readonly latencyMs: number | null
     /**
      * Clock skew: how many whole milliseconds the store's clock is ahead of this process. Negative if it is behind, and
      * null if the store did not respond.
      */
     readonly clockAheadMs: number | null
+    /** The error message, or null if the store responded. */
     readonly error: string | null
+    /** Backend-specific facts, such as the schema version. Empty if the store did not respond. */
     readonly details: Readonly<Record<string, string | number | boolean>>
   }
 }
@@ -190,25 +203,25 @@ export class StoreOperations {
       problems.push(`claims are failing: ${claiming.lastError ?? 'no claim has succeeded yet'}`)
     if (store.error !== null) problems.unshift(`the store is unavailable: ${store.error}`)
     const { workers, backend } = this.#context
-    const leases = leasesOf(workers(), backend.backend.capabilities)
+    const leases = leaseHealth(workers(), backend.backend.capabilities)
     return { ok: store.ok && claiming.ok, problems, claiming, leases, store }
   }
 
   #claimingHealth(): Health['claiming'] {
     const claims = this.#context.backend.contact('job.ackAndClaim')
-    const all = this.#context.workers()
-    const each = all.map((worker) => worker.health())
-    const fatal = all.find((worker) => worker.fatal !== null)?.fatal ?? null
+    const workers = this.#context.workers()
+    const workerHealths = workers.map((worker) => worker.health())
+    const fatal = workers.find((worker) => worker.fatal !== null)?.fatal ?? null
     // The worker does not see a failure while its claim is being retried, but a health check must report it.
-    const isFailing = all.length > 0 && claims.failuresInARow > 0
+    const isFailing = workers.length > 0 && claims.failuresInARow > 0
     return {
-      ok: !isFailing && each.every((worker) => worker.ok),
-      workers: all.filter((worker) => worker.fatal === null).length,
+      ok: !isFailing && workerHealths.every((worker) => worker.ok),
+      workers: workers.filter((worker) => worker.fatal === null).length,
       lastTurnAt: claims.lastOkAt,
       failuresInARow: claims.failuresInARow,
       lastError: fatal?.message ?? claims.lastError?.message ?? null,
-      lostSlots: each.reduce((sum, worker) => sum + worker.lostSlots, 0),
-      each,
+      lostSlots: workerHealths.reduce((sum, worker) => sum + worker.lostSlots, 0),
+      each: workerHealths,
     }
   }
 
@@ -229,7 +242,7 @@ export class StoreOperations {
   }
 }
 
-function leasesOf(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities): Health['leases'] {
+function leaseHealth(workers: readonly LocalWorker[], { leaseKeeper }: Capabilities): Health['leases'] {
   const keepers = workers.map(({ keeper }) => keeper)
   return {
     keeper: keepers.every(({ hasBackgroundRenewer }) => hasBackgroundRenewer) ? leaseKeeper : 'main',

@@ -6,7 +6,7 @@ import { Runtime } from '../worker/runtime.ts'
 import { type AnyWorkerOptions, toSettings, Worker } from '../worker/worker.ts'
 import { requirePartitions, type TopicOperations } from './topics/topic-operations.ts'
 
-interface Starting {
+interface StarterContext {
   readonly engine: Engine
   readonly topics: TopicOperations
   readonly runtimes: Set<Runtime>
@@ -18,10 +18,11 @@ export interface Started {
   readonly worker: Worker
 }
 
-export type StartWorker = (options: AnyWorkerOptions, isPassing: boolean) => Promise<Started>
+/** `isOneShot` is true for the short-lived worker of `runUntilEmpty`. */
+export type StartWorker = (options: AnyWorkerOptions, isOneShot: boolean) => Promise<Started>
 
 export const workerStarter =
-  ({ engine, topics, runtimes, isClosing }: Starting): StartWorker =>
+  ({ engine, topics, runtimes, isClosing }: StarterContext): StartWorker =>
   async (options, isOneShot) => {
     if (isClosing()) throw closedError()
     const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })

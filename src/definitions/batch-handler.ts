@@ -68,8 +68,8 @@ export function handleBatch<Input, Parsed, Output, Context = AppContext, Returne
   options: BatchOptions,
 ): InlineHandler<Context> {
   requireDefinition(contract, 'handleBatch')
-  const by = `handleBatch('${contract.type}')`
-  if (typeof handler !== 'function') throw invalidArgument(by, 'expected a function')
+  const caller = `handleBatch('${contract.type}')`
+  if (typeof handler !== 'function') throw invalidArgument(caller, 'expected a function')
   const run = handler as unknown as InlineHandler<Context>['run']
-  return { kind: 'inline', contract: contract as JobContract, run, batch: parseBatch(options, by) }
+  return { kind: 'inline', contract: contract as JobContract, run, batch: parseBatch(options, caller) }
 }

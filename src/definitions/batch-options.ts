@@ -18,8 +18,11 @@ export interface BatchOptions {
 
 /** Validated batch options. */
 export interface BatchSettings {
+  /** Maximum number of jobs in one batch. */
   readonly size: number
+  /** How long the oldest job waits for a batch to fill, in milliseconds. */
   readonly maxWaitMs: number
+  /** True if all jobs of a batch have the same `concurrencyKey`. */
   readonly byKey: boolean
 }
 

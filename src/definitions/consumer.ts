@@ -146,7 +146,7 @@ export function parseConsume(options: ConsumeOptions): ConsumeSettings {
   }
 }
 
-function oneOf<T extends string>(value: T, field: string, known: readonly T[]): T {
-  if (known.includes(value)) return value
-  throw invalidArgument(field, `expected one of ${known.join(', ')}; got ${show(value)}`)
+function oneOf<T extends string>(value: T, field: string, allowed: readonly T[]): T {
+  if (allowed.includes(value)) return value
+  throw invalidArgument(field, `expected one of ${allowed.join(', ')}; got ${show(value)}`)
 }

@@ -55,7 +55,9 @@ export interface DeduplicationChoice {
 
 /** Validated options. Durations are in milliseconds. */
 export interface ParsedDeduplication<Key> {
+  /** The `unique` option in its long form. */
   readonly unique?: { readonly key: Key; readonly for?: number }
+  /** The `debounce` option. */
   readonly debounce?: { readonly key: Key; readonly wait: number; readonly maxWait?: number }
 }
 
@@ -89,8 +91,8 @@ export function usesOption(
   job: Target | string,
   options: DeduplicationChoice,
 ): boolean {
-  const own = options[name]
-  return own === undefined ? typeof job !== 'string' && job[name] !== undefined : own !== null
+  const enqueueOption = options[name]
+  return enqueueOption === undefined ? typeof job !== 'string' && job[name] !== undefined : enqueueOption !== null
 }
 
 /** Returns the options of one enqueue with their key, or null if the job is not deduplicated. */

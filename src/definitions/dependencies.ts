@@ -54,11 +54,11 @@ export function parseAfter({ after, onParentFailure }: AfterChoice): {
   }
   const refs: readonly unknown[] = Array.isArray(after) ? after : [after]
   if (refs.length > PARENTS_MAX) throw invalidArgument('after', `a job can have at most ${PARENTS_MAX} parents`)
-  const parents = [...new Set(refs.map(textOf))]
+  const parents = [...new Set(refs.map(parseJobRef))]
   return parents.length === 0 ? null : { parents, onFailure: onParentFailure ?? 'cancel' }
 }
 
-function textOf(ref: unknown): string {
+function parseJobRef(ref: unknown): string {
   const text: unknown = typeof ref === 'object' && ref !== null ? Reflect.get(ref, 'id') : ref
   if (typeof text === 'string' && text !== '') return text
   throw invalidArgument('after', `expected a job handle or a job id; got ${show(ref)}`)

@@ -23,7 +23,7 @@ export function checkInput({ type, input: schema }: Pick<JobContract, 'type' | '
   }
   if (!isThenable(result)) return requireValid(type, result)
   return Promise.resolve(result).then(
-    (later) => requireValid(type, later),
+    (resolved) => requireValid(type, resolved),
     (cause) => {
       throw schemaFailed(type, cause)
     },
@@ -35,13 +35,15 @@ export type Check = void | Promise<void>
 const isThenable = (value: unknown): value is PromiseLike<unknown> =>
   typeof value === 'object' && value !== null && typeof Reflect.get(value, 'then') === 'function'
 
+const ISSUES_MAX = 10
+
 interface Issue {
   readonly path: string
   readonly message: string
 }
 
 function requireValid(type: string, result: unknown): void {
-  const issues = issuesOf(type, result)
+  const issues = readIssues(type, result)
   if (issues === null) return
   const [first] = issues
   throw new HoldfastError(
@@ -51,13 +53,13 @@ function requireValid(type: string, result: unknown): void {
   )
 }
 
-/** Returns the first ten issues, or null if the input is valid. A malformed result counts as a failure of the schema. */
-function issuesOf(type: string, result: unknown): readonly Issue[] | null {
+/** Returns the first issues, or null if the input is valid. A malformed result counts as a failure of the schema. */
+function readIssues(type: string, result: unknown): readonly Issue[] | null {
   try {
     if (typeof result !== 'object' || result === null) throw new TypeError('validate() returned no result')
     const issues: unknown = Reflect.get(result, 'issues')
     if (issues === undefined) return null
-    return Array.isArray(issues) ? issues.slice(0, 10).map(readIssue) : []
+    return Array.isArray(issues) ? issues.slice(0, ISSUES_MAX).map(readIssue) : []
   } catch (cause) {
     throw schemaFailed(type, cause)
   }
@@ -68,9 +70,9 @@ function schemaFailed(type: string, cause: unknown): HoldfastError {
   return new HoldfastError('VALIDATION_FAILED', problem, { details: { field: 'input', issues: [] }, cause })
 }
 
-const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: pathOf(issue.path), message: issue.message })
+const readIssue = (issue: StandardSchemaV1.Issue): Issue => ({ path: formatPath(issue.path), message: issue.message })
 
-function pathOf(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
+function formatPath(path: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined): string {
   const keys = (path ?? []).map((part) => String(typeof part === 'object' ? part.key : part))
   return ['input', ...keys].join('.')
 }

@@ -36,11 +36,17 @@ export interface IsolationOptions {
 
 /** Validated isolation options. A null limit means the default. */
 export interface Isolation {
+  /** Whether the handler runs in a worker thread or a child process. */
   readonly kind: 'thread' | 'process'
+  /** JavaScript heap limit in MiB. */
   readonly maxHeapMb: number | null
+  /** Size of the heap's young generation in MiB. */
   readonly maxYoungHeapMb: number | null
+  /** Stack size in MiB. */
   readonly stackMb: number | null
+  /** How long a thread or process can be idle before it is terminated, in milliseconds. */
   readonly idleTimeoutMs: number | null
+  /** Number of jobs after which a thread or process is replaced. */
   readonly maxJobs: number | null
   /** Identical settings have the same key. */
   readonly key: string
@@ -62,11 +68,15 @@ const STACK_MB_MAX = { thread: 64, process: 4 }
 const IDLE_MS_MAX = 24 * 86_400_000
 const JOBS_MAX = 1_000_000_000
 
-function optional(value: number | undefined, field: string, [min, max]: readonly [number, number]): number | null {
+function parseOptionalInteger(
+  value: number | undefined,
+  field: string,
+  [min, max]: readonly [number, number],
+): number | null {
   return value === undefined ? null : parseInteger(value, field, min, max)
 }
 
-function parseIdle(value: Duration | undefined): number | null {
+function parseIdleTimeout(value: Duration | undefined): number | null {
   if (value === undefined) return null
   const ms = parseDuration(value, 'idleTimeout')
   if (ms >= 1 && ms <= IDLE_MS_MAX) return ms
@@ -80,11 +90,11 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
   if (kind !== 'thread' && kind !== 'process') throw invalidArgument('isolation', `expected 'thread' or 'process'`)
   const limits = {
     kind,
-    maxHeapMb: optional(options.maxHeapMb, 'maxHeapMb', [HEAP_MB.min, HEAP_MB.max]),
-    maxYoungHeapMb: optional(options.maxYoungHeapMb, 'maxYoungHeapMb', [1, YOUNG_MB_MAX]),
-    stackMb: optional(options.stackMb, 'stackMb', [1, STACK_MB_MAX[kind]]),
-    idleTimeoutMs: parseIdle(options.idleTimeout),
-    maxJobs: optional(options.maxJobsPerThread, 'maxJobsPerThread', [1, JOBS_MAX]),
+    maxHeapMb: parseOptionalInteger(options.maxHeapMb, 'maxHeapMb', [HEAP_MB.min, HEAP_MB.max]),
+    maxYoungHeapMb: parseOptionalInteger(options.maxYoungHeapMb, 'maxYoungHeapMb', [1, YOUNG_MB_MAX]),
+    stackMb: parseOptionalInteger(options.stackMb, 'stackMb', [1, STACK_MB_MAX[kind]]),
+    idleTimeoutMs: parseIdleTimeout(options.idleTimeout),
+    maxJobs: parseOptionalInteger(options.maxJobsPerThread, 'maxJobsPerThread', [1, JOBS_MAX]),
   } as const
   return Object.freeze({ ...limits, key: Object.values(limits).join() })
 }
@@ -92,8 +102,8 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
 /** Rejects relative paths, which would resolve against the working directory and not against the caller's file. */
 export function parseModule(module: unknown, field: string): URL {
   if (typeof module === 'string' && isAbsolute(module)) return pathToFileURL(module)
-  const isText = typeof module === 'string' && /^file:\//i.test(module) && URL.canParse(module)
-  const url = isText ? new URL(module) : module
+  const isUrlString = typeof module === 'string' && /^file:\//i.test(module) && URL.canParse(module)
+  const url = isUrlString ? new URL(module) : module
   if (url instanceof URL && url.protocol === 'file:') return url
   throw new HoldfastError(
     'HANDLER_MODULE_INVALID',

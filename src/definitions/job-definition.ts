@@ -40,11 +40,17 @@ export interface AppContext {}
 
 /** The job information that a retry policy function receives when a job fails for the first time. */
 export interface RetryPolicyContext<Context = AppContext> extends LaneAlias {
+  /** The id of the job. */
   readonly jobId: JobId
+  /** The job type. */
   readonly type: string
+  /** The queue of the job. */
   readonly queue: string
+  /** The number of the attempt that failed, starting at 1. */
   readonly attempt: number
+  /** The `metadata` that the job was enqueued with, or null. */
   readonly metadata: Readonly<Record<string, unknown>> | null
+  /** The worker's `context` option. */
   readonly context: Context
 }
 
@@ -101,17 +107,27 @@ export interface ContractOptions<
  * value that `result()` returns.
  */
 export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, Returned = Output> {
+  /** The name of the job type. */
   readonly type: string
+  /** The default queue for jobs of this type. */
   readonly queue: string
+  /** The `retry` option, or null to use the policy of the queue or the worker. */
   readonly retry: RetryOption | null
+  /** Time limit for one attempt in milliseconds, or null if the definition sets none. */
   readonly timeoutMs: number | null
+  /** Number of consecutive crashes after which a job is dead-lettered. */
   readonly maxCrashes: number
+  /** How long the output is retained in milliseconds, or null for as long as the job. */
   readonly keepResultMs: number | null
+  /** Lease duration in milliseconds, or null to use the worker's `lease`. */
   readonly leaseMs: number | null
+  /** The input schema, or null. */
   readonly input: StandardSchemaV1 | null
+  /** The output schema, or null. */
   readonly output: StandardSchemaV1 | null
   /** The topic that orders jobs of this type by key, if any. When it is set, `queue` has the same value. */
   readonly topic?: string
+  /** Returns the ordering key for an input. Set only with `topic`. */
   readonly key?: (input: never) => TopicKey
   /** Returns the concurrency key for an input, if the definition sets one. */
   readonly concurrencyKey?: (input: never) => string | null
@@ -181,12 +197,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
   return Object.freeze({
     type,
     queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseName(options.queue, 'queue'),
-    retry:
-      options.retry === undefined
-        ? null
-        : typeof options.retry === 'function'
-          ? options.retry
-          : parseRetryPolicy(options.retry, 'retry'),
+    retry: options.retry === undefined ? null : parseRetryOption(options.retry),
     timeoutMs: options.timeout === undefined ? null : parseTimeout(options.timeout, 'timeout'),
     maxCrashes:
       options.maxCrashes === undefined
@@ -201,6 +212,9 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...parseDeduplicationContract(options, type),
   })
 }
+
+const parseRetryOption = (option: RetryOption): RetryOption =>
+  typeof option === 'function' ? option : parseRetryPolicy(option, 'retry')
 
 /**
  * The logger of a handler. Inline it is a pino child logger, and in a thread it has the same methods. Lines at level
@@ -325,19 +339,29 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
   readonly keepResult?: Duration
 }
 
+/** A handler that runs on the main thread, as returned by `handle()` and `handleBatch()`. */
 export interface InlineHandler<Context = AppContext> {
+  /** Distinguishes this handler from a `ThreadHandler`. */
   readonly kind: 'inline'
+  /** The definition of the job type that it handles. */
   readonly contract: JobContract
+  /** The handler function. */
   readonly run: (input: unknown, context: JobContext<Context>) => unknown
   /** Set by `handleBatch()`. `run` then takes the arguments of a batch handler. */
   readonly batch?: BatchSettings
 }
 
+/** A handler that runs in a thread or child process, as returned by `inThread()`. */
 export interface ThreadHandler {
+  /** Distinguishes this handler from an `InlineHandler`. It is also `thread` for a child process. */
   readonly kind: 'thread'
+  /** The definition of the job type that it handles. */
   readonly contract: JobContract
+  /** The `file:` URL of the handler module. */
   readonly module: URL
+  /** Where the module runs, and its resource limits. */
   readonly isolation: Isolation
+  /** Set if the module handles jobs in batches. */
   readonly batch?: BatchSettings
 }
 
@@ -363,11 +387,11 @@ export function handle<Input, Parsed, Output, Context = AppContext, Returned = O
 }
 
 /** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
-export function requireDefinition(contract: unknown, by: string): void {
+export function requireDefinition(contract: unknown, caller: string): void {
   const isDefinition =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
   if (!isDefinition)
-    throw invalidArgument(`${by}(contract)`, 'expected a job definition from defineJob(), not a job type name')
+    throw invalidArgument(`${caller}(contract)`, 'expected a job definition from defineJob(), not a job type name')
 }
 
 /**
@@ -386,10 +410,10 @@ export function inThread<Input, Parsed, Output, Returned>(
   options: ThreadOptions = {},
 ): ThreadHandler {
   requireDefinition(contract, 'inThread')
-  const by = `inThread('${contract.type}')`
-  const isolation = parseIsolation(options, by)
-  const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${by}.batch`) }
-  return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, by), isolation, ...batch }
+  const caller = `inThread('${contract.type}')`
+  const isolation = parseIsolation(options, caller)
+  const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${caller}.batch`) }
+  return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, caller), isolation, ...batch }
 }
 
 /**
@@ -410,7 +434,7 @@ export const retry = {
     } = {},
   ): RetryPolicy {
     refuseUnknown(options, new Set(['attempts', 'base', 'cap', 'jitter']), 'retry.exponential')
-    return policy(
+    return createPolicy(
       'exponential',
       options.attempts ?? DEFAULTS.attempts,
       options.base ?? DEFAULTS.retryBaseMs,
@@ -419,14 +443,14 @@ export const retry = {
     )
   },
   /** Retries with the same delay after every failure. */
-  fixed: (attempts: number, delay: Duration): RetryPolicy => policy('fixed', attempts, delay, delay, 0),
+  fixed: (attempts: number, delay: Duration): RetryPolicy => createPolicy('fixed', attempts, delay, delay, 0),
   /** Retries without a delay. */
-  immediate: (attempts: number): RetryPolicy => policy('immediate', attempts, 0, 0, 0),
+  immediate: (attempts: number): RetryPolicy => createPolicy('immediate', attempts, 0, 0, 0),
   /** Runs the job once and never retries it. */
-  none: (): RetryPolicy => policy('none', 1, 0, 0, 0),
+  none: (): RetryPolicy => createPolicy('none', 1, 0, 0, 0),
 } as const
 
-function policy(
+function createPolicy(
   kind: RetryPolicy['kind'],
   attempts: number,
   base: Duration,
@@ -453,7 +477,7 @@ export function parseRetryPolicy(value: unknown, field: string): RetryPolicy {
     throw invalidArgument(field, 'expected a policy made by retry.exponential, fixed, immediate or none')
   }
   const { kind, attempts, baseMs, capMs, jitter } = value as RetryPolicy
-  return policy(kind, attempts, baseMs, capMs, jitter)
+  return createPolicy(kind, attempts, baseMs, capMs, jitter)
 }
 
 /** The policy that applies if the job, its definition, the queue and the worker do not set one. */

@@ -8,8 +8,11 @@ import type { EnqueueOptions, JobContract } from './job-definition.ts'
 
 /** One entry of `enqueueMany()`. The job definition determines the type of `input`. */
 export interface EnqueueRequest<Input = unknown> {
+  /** A job definition, or the name of a job type. */
   readonly job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string
+  /** The input of the job. */
   readonly input: NoInfer<Input>
+  /** The same options as in `enqueue()`. */
   readonly options?: EnqueueOptions
   /** A name that other entries of the same call can use in `after`. */
   readonly as?: string
@@ -95,9 +98,13 @@ export interface LogLine {
   readonly cursor: string
   /** When the line was written, in epoch milliseconds on the worker's clock. */
   readonly at: number
+  /** The `ctx.log` method that wrote the line. */
   readonly level: 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
+  /** The message. */
   readonly msg: string
+  /** The fields that were logged with the message, as plain data. */
   readonly fields: Readonly<Record<string, unknown>>
+  /** The number of the attempt that wrote the line. */
   readonly attempt: number
   /** True if the line was shortened to the limit of 2 kB. */
   readonly truncated: boolean

@@ -32,6 +32,7 @@ export interface KeyInfo extends KeyUsage {
 
 /** One page of the concurrency keys of a queue. */
 export interface KeyPage {
+  /** The keys on this page. */
   readonly keys: readonly KeyInfo[]
   /** Pass this to get the next page. Null on the last page. */
   readonly cursor: string | null

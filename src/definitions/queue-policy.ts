@@ -25,7 +25,9 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 
 /** A rate limit of `limit` jobs per period `per`. The period is 1 ms to 30 days. */
 export interface EnqueueRate {
+  /** Number of jobs per period, 1 to 1,000,000. */
   readonly limit: number
+  /** The length of the period. */
   readonly per: Duration
 }
 
@@ -115,7 +117,7 @@ export interface PauseRequest {
 }
 
 export function parsePause(queue: unknown, options: PauseOptions | number): PauseRequest {
-  const { key, for: duration, reason, by } = namedOptions(options, PAUSE_OPTIONS)
+  const { key, for: duration, reason, by } = checkOptions(options, PAUSE_OPTIONS)
   const forMs = duration === undefined ? undefined : parseDuration(duration, 'for')
   if (forMs !== undefined && forMs < 1)
     throw invalidArgument('for', 'expected at least 1 ms. Omit it to pause until resume() is called', { min: 1 })
@@ -128,14 +130,14 @@ export function parsePause(queue: unknown, options: PauseOptions | number): Paus
 }
 
 export const parseResume = (queue: unknown, options: ResumeOptions | number): PauseRequest => ({
-  ...parseTarget(queue, namedOptions(options, RESUME_OPTIONS).key),
+  ...parseTarget(queue, checkOptions(options, RESUME_OPTIONS).key),
   change: { paused: false },
 })
 
-function namedOptions(options: PauseOptions | number, known: ReadonlySet<string>): PauseOptions {
+function checkOptions(options: PauseOptions | number, allowedOptions: ReadonlySet<string>): PauseOptions {
   // `queues.map(hf.pause)` and `queues.map(hf.resume)` pass the array index as the second argument.
   if (typeof options === 'number') return {}
-  refuseUnknown(options, known, 'options')
+  refuseUnknown(options, allowedOptions, 'options')
   return options
 }
 
@@ -153,9 +155,9 @@ export const parseStartRate = (value: StartRate | null, field: string): RateLimi
 export const parseCount = (value: unknown, field: string): number | null =>
   value === null ? null : parseInteger(value, field, 1, LIMITS.queuePolicy)
 
-function parseRate(value: StartRate | null, field: string, known: ReadonlySet<string>): RateLimit | null {
+function parseRate(value: StartRate | null, field: string, allowedOptions: ReadonlySet<string>): RateLimit | null {
   if (value === null) return null
-  refuseUnknown(value, known, field)
+  refuseUnknown(value, allowedOptions, field)
   const limit = parseInteger(value.limit, `${field}.limit`, 1, LIMITS.queuePolicy)
   const perMs = parseDuration(value.per, `${field}.per`)
   if (perMs < 1 || perMs > LIMITS.ratePeriodMs) {

@@ -34,15 +34,22 @@ export interface RetentionOptions extends QueueRetentionOptions {
  * the maximum number of jobs per state, and the oldest jobs are deleted first. Null means no limit.
  */
 export interface QueueRetention {
+  /** Maximum age of completed jobs. */
   readonly completedMs: number | null
+  /** Maximum age of cancelled jobs. */
   readonly cancelledMs: number | null
+  /** Maximum age of dead letters. */
   readonly deadMs: number | null
+  /** Maximum number of completed jobs. */
   readonly completedCount: number | null
+  /** Maximum number of cancelled jobs. */
   readonly cancelledCount: number | null
+  /** Maximum number of dead letters. */
   readonly deadCount: number | null
 }
 
 export interface Retention extends QueueRetention {
+  /** The retention of each queue that has an override, by queue name. */
   readonly queues: ReadonlyMap<string, QueueRetention>
   /** @deprecated Use `queues`. */
   readonly lanes: ReadonlyMap<string, QueueRetention>
@@ -56,21 +63,27 @@ export function retentionIn(retention: Retention, queue: string): QueueRetention
 /**
  * Minimum retention of jobs from schedules. If a tick is fired twice, the first job must still exist to deduplicate it.
  */
-const OCCURRENCE_MS = 600_000
-const atLeast = (ms: number | null): number | null => (ms === null ? null : Math.max(ms, OCCURRENCE_MS))
+const SCHEDULED_JOB_MIN_MS = 600_000
+const withScheduleMinimum = (ms: number | null): number | null =>
+  ms === null ? null : Math.max(ms, SCHEDULED_JOB_MIN_MS)
 
 /** Returns the retention that applies to a job. */
 export function retentionOf(
   retention: Retention,
   { queue, metadata }: { readonly queue: string; readonly metadata: Readonly<Record<string, unknown>> | null },
 ): QueueRetention {
-  const own = retentionIn(retention, queue)
-  if (metadata === null || originOf(metadata)?.schedule === undefined) return own
-  const { completedMs, cancelledMs, deadMs } = own
-  return { ...own, completedMs: atLeast(completedMs), cancelledMs: atLeast(cancelledMs), deadMs: atLeast(deadMs) }
+  const queueRetention = retentionIn(retention, queue)
+  if (metadata === null || originOf(metadata)?.schedule === undefined) return queueRetention
+  const { completedMs, cancelledMs, deadMs } = queueRetention
+  return {
+    ...queueRetention,
+    completedMs: withScheduleMinimum(completedMs),
+    cancelledMs: withScheduleMinimum(cancelledMs),
+    deadMs: withScheduleMinimum(deadMs),
+  }
 }
 
-const BASE: QueueRetention = {
+const DEFAULT_RETENTION: QueueRetention = {
   completedMs: DEFAULTS.keepCompletedMs,
   cancelledMs: DEFAULTS.keepCancelledMs,
   deadMs: null,
@@ -102,34 +115,33 @@ export function parseRetention({
 }: RetentionSettings): Retention {
   const retention = withCurrentNames(input)
   refuseUnknown(retention, OPTIONS, 'retention')
-  const { queues = {}, ...long } = retention
-  const short = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
-  for (const [state, name] of [
-    ['completed', 'keepCompleted'],
-    ['cancelled', 'keepCancelled'],
-    ['dead', 'keepDead'],
-  ] as const) {
-    if (short[state] !== undefined && long[state] !== undefined)
-      throw invalidArgument(name, `set either ${name} or retention.${state}`)
+  const { queues = {}, ...longForm } = retention
+  const shortForm = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
+  for (const state of ['completed', 'cancelled', 'dead'] as const) {
+    if (shortForm[state] !== undefined && longForm[state] !== undefined)
+      throw invalidArgument(shortOptionName(state), `set either ${shortOptionName(state)} or retention.${state}`)
   }
-  const named = parseQueue(BASE, { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }, NAME_OF_SHORT)
-  const all = parseQueue(named, long, (state) => `retention.${state}`)
+  const withShortForm = parseQueueRetention(DEFAULT_RETENTION, shortForm, shortOptionName)
+  const forAllQueues = parseQueueRetention(withShortForm, longForm, (state) => `retention.${state}`)
   if (typeof queues !== 'object' || queues === null) throw invalidArgument('retention.queues', 'expected an object')
   const byQueue = Object.entries(queues).map(([queue, options]): [string, QueueRetention] => {
     const field = `retention.queues.${queue}`
     refuseUnknown(options, STATES, field)
-    return [parseName(queue, 'retention.queues'), parseQueue(all, options, (state) => `${field}.${state}`)]
+    return [
+      parseName(queue, 'retention.queues'),
+      parseQueueRetention(forAllQueues, options, (state) => `${field}.${state}`),
+    ]
   })
   const overrides = new Map(byQueue)
-  return { ...all, queues: overrides, lanes: overrides }
+  return { ...forAllQueues, queues: overrides, lanes: overrides }
 }
 
 type RetainedState = keyof QueueRetentionOptions
-const NAME_OF_SHORT = (state: RetainedState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
+const shortOptionName = (state: RetainedState): string => `keep${state[0]?.toUpperCase() ?? ''}${state.slice(1)}`
 
 type RetentionInput = { readonly [S in RetainedState]?: Keep | undefined }
 
-function parseQueue(
+function parseQueueRetention(
   base: QueueRetention,
   input: RetentionInput,
   nameOf: (state: RetainedState) => string,

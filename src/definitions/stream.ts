@@ -54,6 +54,7 @@ export type NewStreamEvent<Events = Record<string, unknown>> = {
 
 /** The position of an event in a stream. It also expresses how far a group has read. */
 export interface EventPlace {
+  /** The partition number, starting at 0. */
   readonly partition: number
   /** Position within the partition. Offsets start at 1 and have no gaps. */
   readonly offset: number
@@ -164,15 +165,19 @@ export interface GroupPartition {
   readonly isStopped: boolean
 }
 
+/** A consumer group of a stream. */
 export interface GroupInfo {
+  /** The name of the group. */
   readonly group: string
   /** Total lag across all partitions. */
   readonly lag: number
+  /** The group's position in each partition. */
   readonly partitions: readonly GroupPartition[]
 }
 
 /** A stream in `streams()`. */
 export interface StreamInfo {
+  /** The name of the stream. */
   readonly stream: string
   /** Retention: the maximum age in milliseconds and the maximum number of events per partition. Null means no limit. */
   readonly keep: { readonly ageMs: number | null; readonly events: number | null }
@@ -180,5 +185,6 @@ export interface StreamInfo {
    * The offsets of the first and last retained event in each partition. In an empty partition, `first` is `end` + 1.
    */
   readonly partitions: readonly { readonly partition: number; readonly first: number; readonly end: number }[]
+  /** The consumer groups of the stream. */
   readonly groups: readonly GroupInfo[]
 }

@@ -102,8 +102,11 @@ export interface PartitionInfo {
   readonly epoch: number | null
 }
 
+/** A topic in `topics()`. */
 export interface TopicInfo {
+  /** The name of the topic. */
   readonly topic: string
+  /** The current partitions, in the order of their numbers. */
   readonly partitions: readonly PartitionInfo[]
   /**
    * The old partitions that still have jobs after `repartition`. A new partition starts when the old partitions that

@@ -201,9 +201,9 @@ function keyPauseBlockers(queue: string, { key, nowMs }: ExplainContext): readon
 
 function describePause({ by, reason, since, until }: Pause, nowMs: number): string {
   const byText = by === null ? '' : ` by ${by}`
-  const why = reason === null ? '' : `: ${reason}`
-  const end = until === undefined ? '' : `; the pause ends in ${formatDuration(Math.max(0, until - nowMs))}`
-  return `has been paused for ${formatDuration(Math.max(0, nowMs - since))}${byText}${why}${end}`
+  const reasonText = reason === null ? '' : `: ${reason}`
+  const endText = until === undefined ? '' : `; the pause ends in ${formatDuration(Math.max(0, until - nowMs))}`
+  return `has been paused for ${formatDuration(Math.max(0, nowMs - since))}${byText}${reasonText}${endText}`
 }
 
 function keyRateBlockers({ queue }: JobRecord, { key }: ExplainContext): readonly Blocker[] {
@@ -223,16 +223,16 @@ function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): rea
 }
 
 function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): Blocker {
-  const last = workers.find(serves(queue))
+  const lastWorker = workers.find(serves(queue))
   const capable = workers.find((worker) => isClaiming(worker) && worker.types.includes(type))
   const lastSeen =
-    last === undefined
+    lastWorker === undefined
       ? ''
-      : `; ${last.id} ${last.isAlive ? 'is stopping' : `sent its last heartbeat ${formatDuration(last.lastBeatMs)} ago`}`
+      : `; ${lastWorker.id} ${lastWorker.isAlive ? 'is stopping' : `sent its last heartbeat ${formatDuration(lastWorker.lastBeatMs)} ago`}`
   const elsewhere =
     capable === undefined ? '' : `; ${capable.id} has a handler for ${type}, but serves ${listNames(capable.queues)}`
   const text = `no live worker serves queue ${queue}${lastSeen}${elsewhere}`
-  return { kind: 'no_worker', queue, lane: queue, lastWorkerId: last?.id ?? null, text }
+  return { kind: 'no_worker', queue, lane: queue, lastWorkerId: lastWorker?.id ?? null, text }
 }
 
 /** One worker with a handler is enough, because workers without one never claim the job. */
@@ -246,65 +246,66 @@ function handlerBlockers(type: string, serving: readonly WorkerInfo[]): readonly
 function limitBlockers({ queue }: JobRecord, limits: QueueLimits | null): readonly Blocker[] {
   if (limits === null) return []
   const { maxInFlight, inFlight, rate, throttledInMs, maxPerKey, concurrencyKey, keyInFlight, holders } = limits
-  const found: Blocker[] = []
+  const blockers: Blocker[] = []
   if (isSet(maxInFlight) && isSet(inFlight) && inFlight >= maxInFlight) {
     const text = `queue ${queue} is at its concurrency limit of ${maxInFlight} (${inFlight} running)`
-    found.push({ kind: 'limit', maxInFlight, inFlight, text })
+    blockers.push({ kind: 'limit', maxInFlight, inFlight, text })
   }
   if (isSet(throttledInMs) && throttledInMs > 0) {
     const limit = isSet(rate) ? ` to ${rate.limit} per ${formatDuration(rate.perMs)}` : ''
     const text = `queue ${queue} is rate limited${limit}; the next job can start in ${formatDuration(throttledInMs)}`
-    found.push({ kind: 'rate', throttledInMs, text })
+    blockers.push({ kind: 'rate', throttledInMs, text })
   }
   if (isSet(maxPerKey) && isSet(concurrencyKey) && isSet(keyInFlight) && keyInFlight >= maxPerKey) {
     const running = holders ?? []
-    const by = running.length === 0 ? '' : `: ${listNames(running)}`
-    const text = `key ${concurrencyKey} in queue ${queue} is at its concurrency limit of ${maxPerKey} (${keyInFlight} running${by})`
-    found.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: running, text })
+    const runningText = running.length === 0 ? '' : `: ${listNames(running)}`
+    const text = `key ${concurrencyKey} in queue ${queue} is at its concurrency limit of ${maxPerKey} (${keyInFlight} running${runningText})`
+    blockers.push({ kind: 'key_limit', concurrencyKey, maxPerKey, keyInFlight, holders: running, text })
   }
-  return found
+  return blockers
 }
 
 function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: ExplainContext): readonly Blocker[] {
   const capable = workersServing(queue, workers ?? []).filter(mayHandle(type))
   const slots = capable.reduce((sum, { concurrency }) => sum + concurrency, 0)
   const isBusy = capable.length > 0 && capable.every(({ running, concurrency }) => running >= concurrency)
-  const found: Blocker[] = []
+  const blockers: Blocker[] = []
   if (isBusy) {
     const text = `all worker slots are in use (${pluralize(slots, 'slot')} on ${pluralize(capable.length, 'live worker')})`
-    found.push({ kind: 'busy', workers: capable.length, slots, text })
+    blockers.push({ kind: 'busy', workers: capable.length, slots, text })
   }
   if (ahead !== null && ahead.count > 0) {
     const isMore = ahead.count >= ahead.max
-    const many = isMore ? `${ahead.max} or more jobs` : pluralize(ahead.count, 'job')
-    found.push({
+    const jobsAhead = isMore ? `${ahead.max} or more jobs` : pluralize(ahead.count, 'job')
+    blockers.push({
       kind: 'behind',
       ahead: ahead.count,
       isMore,
-      text: `${many} ${ahead.count === 1 ? 'is' : 'are'} ahead of it in the queue`,
+      text: `${jobsAhead} ${ahead.count === 1 ? 'is' : 'are'} ahead of it in the queue`,
     })
   }
-  return found
+  return blockers
 }
 
 function ownerBlockers(job: JobRecord, { nowMs, workers }: ExplainContext): readonly Blocker[] {
   const workerId = job.workerId ?? ''
   const owner = workers?.find(({ id }) => id === workerId)
   const expiredForMs = job.leaseExpiresAt === null ? 0 : nowMs - job.leaseExpiresAt
-  const found: Blocker[] = []
+  const blockers: Blocker[] = []
   if (owner !== undefined && !owner.isAlive) {
-    const then =
+    const afterExpiry = job.cancelRequested ? 'the job is cancelled' : 'the job runs again'
+    const leaseText =
       expiredForMs > 0
         ? 'the lease has expired'
-        : `the lease expires in ${formatDuration(-expiredForMs)}, then ${job.cancelRequested ? 'the job is cancelled' : 'the job runs again'}`
-    const text = `${workerId} sent its last heartbeat ${formatDuration(owner.lastBeatMs)} ago; ${then}`
-    found.push({ kind: 'owner_silent', workerId, lastBeatMs: owner.lastBeatMs, text })
+        : `the lease expires in ${formatDuration(-expiredForMs)}, then ${afterExpiry}`
+    const text = `${workerId} sent its last heartbeat ${formatDuration(owner.lastBeatMs)} ago; ${leaseText}`
+    blockers.push({ kind: 'owner_silent', workerId, lastBeatMs: owner.lastBeatMs, text })
   }
   if (expiredForMs > UNREAPED_MS) {
     const text = `its lease expired ${formatDuration(expiredForMs)} ago and has not been recovered by a worker or by holdfast maintain`
-    found.push({ kind: 'lease_expired', workerId, expiredForMs, text })
+    blockers.push({ kind: 'lease_expired', workerId, expiredForMs, text })
   }
-  return found
+  return blockers
 }
 
 function headBlockers({ head, nowMs }: ExplainContext): readonly Blocker[] {
@@ -330,8 +331,11 @@ function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, contex
 }
 
 function parentBlocker(parents: readonly JobRelative[]): Blocker {
-  const known = parents.map(({ id, state }) => `${id} (${state ?? 'not found'})`)
-  const text = known.length === 0 ? 'it is waiting for its parent to complete' : `it is waiting for ${listNames(known)}`
+  const parentTexts = parents.map(({ id, state }) => `${id} (${state ?? 'not found'})`)
+  const text =
+    parentTexts.length === 0
+      ? 'it is waiting for its parent to complete'
+      : `it is waiting for ${listNames(parentTexts)}`
   return { kind: 'waiting_for_parent', parents, text }
 }
 

@@ -43,33 +43,51 @@ export type NextAction =
   | { readonly kind: 'replayable' }
   | { readonly kind: 'none' }
 
+/** One entry in the timeline of a job. */
 export interface ExplainEvent {
   /** Epoch milliseconds on the store's clock. */
   readonly at: number
+  /** What happened. `ended` means that the job finished. */
   readonly kind: 'enqueued' | 'attempt_started' | 'attempt_ended' | 'ended'
+  /** The job's state after the event. For `attempt_ended`, the outcome of the attempt. */
   readonly state: JobState | AttemptRecord['outcome']
+  /** The attempt number, or null for `enqueued` and `ended`. */
   readonly attempt: number | null
+  /** The worker that ran the attempt, or null for `enqueued` and `ended`. */
   readonly workerId: string | null
+  /** For `attempt_ended`, the run time in milliseconds if it is known. Otherwise null. */
   readonly durationMs: number | null
+  /** The failure of an attempt that ended, or the last failure of a dead letter. Otherwise null. */
   readonly error: Failure | null
   /** The number of earlier attempts that are no longer retained. */
   readonly omittedBefore?: number
 }
 
+/** The result of `explain()`. */
 export interface Explanation extends LaneAlias {
+  /** The id of the job. */
   readonly jobId: JobId
+  /** The job type. */
   readonly type: string
+  /** The queue of the job. */
   readonly queue: string
+  /** The current state of the job. */
   readonly state: JobState
+  /** Number of attempts that count towards `maxAttempts`, including a running attempt. */
   readonly attempts: number
+  /** Maximum number of attempts, including the first. */
   readonly maxAttempts: number
   /** Attempts after the first. */
   readonly retryCount: number
   /** Every worker that leased the job, in order of first lease. */
   readonly workers: readonly string[]
+  /** The worker of the current or last attempt, or null. */
   readonly lastWorkerId: string | null
+  /** The last failure, or null. */
   readonly lastError: Failure | null
+  /** Why the job was dead-lettered, such as `MAX_ATTEMPTS_EXCEEDED`. Null unless it is a dead letter. */
   readonly dlqCode: string | null
+  /** The id of the job that this job is a replay of, or null. */
   readonly replayOf: JobId | null
   /**
    * The replay of this dead letter, if it is still retained and was created with `once`, as the dashboard and the CLI
@@ -80,17 +98,20 @@ export interface Explanation extends LaneAlias {
   readonly schedule: { readonly id: string; readonly at: number } | null
   /** Whether cancellation was requested while the job was running. */
   readonly cancelRequested: boolean
+  /** The trace id of the job, or null. */
   readonly traceId: string | null
   /**
    * `processingMs` excludes attempts that are no longer retained, and attempts whose worker was lost, because their
    * duration is unknown.
    */
   readonly durations: { readonly totalMs: number; readonly processingMs: number; readonly waitingMs: number }
+  /** What happens to the job next. */
   readonly nextAction: NextAction
   /** Why the job is not running, most important reason first. Empty if nothing is known to block it. */
   readonly blockers: readonly Blocker[]
   /** What an operator can do. Null if nothing is wrong. */
   readonly suggestedAction: string | null
+  /** The timeline of the job, oldest event first. */
   readonly events: readonly ExplainEvent[]
   /** The number of jobs that depend or depended on this one. */
   readonly children: number
@@ -129,9 +150,10 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     steps?.suspended.processingMs ?? 0,
   )
   const totalMs = Math.max(0, (job.finishedAt ?? nowMs) - job.createdAt)
-  const isCause = job.state === 'retry_wait' || job.state === 'queued' || isCancelledWithParent(job)
-  const code = job.dlqCode ?? (isCause ? job.lastFailure?.code : undefined)
-  const advice = adviceOn(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Check the last error.'))
+  const isFailureRelevant = job.state === 'retry_wait' || job.state === 'queued' || isCancelledWithParent(job)
+  const code = job.dlqCode ?? (isFailureRelevant ? job.lastFailure?.code : undefined)
+  const advice =
+    adviceForBlockers(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Check the last error.'))
   return {
     jobId: job.id,
     type: job.type,
@@ -155,9 +177,9 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     blockers,
     suggestedAction: replayedAs === undefined ? stepAdvice(job, steps, advice) : replayedText(replayedAs),
     children: context.children ?? 0,
-    events: eventsOf(job, attempts, context),
+    events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
-    summary: `${summaryOf(job, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
+    summary: `${summarize(job, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
   }
 }
 
@@ -191,11 +213,11 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   key_limit: 'Wait for the running jobs with the same key, or check why they are slow.',
 }
 
-function adviceOn(blockers: readonly Blocker[]): string | null {
+function adviceForBlockers(blockers: readonly Blocker[]): string | null {
   // Once the lease has expired, the state of its worker no longer matters.
   const isExpired = blockers.some(({ kind }) => kind === 'lease_expired')
-  const left = isExpired ? blockers.filter(({ kind }) => kind !== 'owner_silent') : blockers
-  return left.map(adviceFor).find((advice) => advice !== undefined) ?? null
+  const relevant = isExpired ? blockers.filter(({ kind }) => kind !== 'owner_silent') : blockers
+  return relevant.map(adviceFor).find((advice) => advice !== undefined) ?? null
 }
 
 /** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
@@ -214,7 +236,7 @@ function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextA
         ? { kind: 'wait_for_parent' }
         : { kind: 'wait_for_key', jobId: job.followUpOf }
     case 'scheduled':
-      return whenDue(job.runAt, steps)
+      return scheduledAction(job.runAt, steps)
     case 'queued':
       return { kind: 'wait_for_worker' }
     case 'running':
@@ -223,7 +245,7 @@ function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextA
         workerId: job.workerId ?? '',
         startedAt: job.startedAt,
         leaseExpiresAt: job.leaseExpiresAt,
-        owner: ownerOf(job, workers),
+        owner: ownerStatus(job, workers),
       }
     case 'retry_wait':
       return { kind: 'retry_at', at: job.runAt }
@@ -237,7 +259,7 @@ function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextA
   }
 }
 
-function whenDue(at: number, steps: StepStanding | undefined): NextAction {
+function scheduledAction(at: number, steps: StepStanding | undefined): NextAction {
   if (steps?.waits[0] === undefined) return { kind: 'run_at', at }
   const signals = awaitedSignals(steps)
   return signals.length === 0
@@ -245,7 +267,7 @@ function whenDue(at: number, steps: StepStanding | undefined): NextAction {
     : { kind: 'wait_for_signal', signals, at }
 }
 
-function ownerOf({ workerId }: JobRecord, workers: ExplainContext['workers']): 'alive' | 'silent' | 'unknown' {
+function ownerStatus({ workerId }: JobRecord, workers: ExplainContext['workers']): 'alive' | 'silent' | 'unknown' {
   const owner = workers?.find(({ id }) => id === workerId)
   if (owner === undefined) return 'unknown'
   return owner.isAlive ? 'alive' : 'silent'
@@ -255,28 +277,36 @@ function ownerOf({ workerId }: JobRecord, workers: ExplainContext['workers']): '
  * Infers the state in which the job was enqueued. `runAt` alone is not enough, because it is overwritten when the
  * parents release the job, on a retry and on a sleep.
  */
-function firstStateOf(
+function inferInitialState(
   job: JobRecord,
   attempts: readonly AttemptRecord[],
   { hasParents = false, steps }: ExplainContext,
 ): JobState {
-  const isLater = job.runAt > job.createdAt
+  const runsAfterEnqueue = job.runAt > job.createdAt
   // The replay of a job with parents can be ready immediately.
-  if (job.state === 'waiting' || (hasParents && (job.replayOf === null || isLater))) return 'waiting'
-  return isLater && !wasRetried(job, attempts) && !steps?.suspended.count ? 'scheduled' : 'queued'
+  if (job.state === 'waiting' || (hasParents && (job.replayOf === null || runsAfterEnqueue))) return 'waiting'
+  return runsAfterEnqueue && !wasRetried(job, attempts) && !steps?.suspended.count ? 'scheduled' : 'queued'
 }
 
-function eventsOf(
+function buildTimeline(
   job: JobRecord,
   attempts: readonly AttemptRecord[],
   context: ExplainContext,
 ): readonly ExplainEvent[] {
-  const blank = { attempt: null, workerId: null, durationMs: null, error: null }
-  const state = firstStateOf(job, attempts, context)
-  const events: ExplainEvent[] = [{ ...blank, at: job.createdAt, kind: 'enqueued', state }]
+  const emptyEvent = { attempt: null, workerId: null, durationMs: null, error: null }
+  const state = inferInitialState(job, attempts, context)
+  const events: ExplainEvent[] = [{ ...emptyEvent, at: job.createdAt, kind: 'enqueued', state }]
   for (const { attempt, workerId, startedAt, finishedAt, durationMs, outcome, failure, omittedBefore } of attempts) {
     const omitted = omittedBefore === undefined ? {} : { omittedBefore }
-    events.push({ ...blank, at: startedAt, kind: 'attempt_started', state: 'running', attempt, workerId, ...omitted })
+    events.push({
+      ...emptyEvent,
+      at: startedAt,
+      kind: 'attempt_started',
+      state: 'running',
+      attempt,
+      workerId,
+      ...omitted,
+    })
     if (finishedAt !== null)
       events.push({
         at: finishedAt,
@@ -290,7 +320,7 @@ function eventsOf(
   }
   if (isTerminal(job.state)) {
     events.push({
-      ...blank,
+      ...emptyEvent,
       at: job.finishedAt ?? job.updatedAt,
       kind: 'ended',
       state: job.state,
@@ -300,31 +330,31 @@ function eventsOf(
   return events
 }
 
-function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
-  const tries = `attempt ${job.attempts} of ${job.maxAttempts}`
-  const where = job.lastFailure?.step === undefined ? '' : ` in step '${job.lastFailure.step}'`
-  const errorDetail = job.lastFailure === null ? '' : `${where}: ${firstLine(job.lastFailure.message)}`
+function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
+  const attemptText = `attempt ${job.attempts} of ${job.maxAttempts}`
+  const stepText = job.lastFailure?.step === undefined ? '' : ` in step '${job.lastFailure.step}'`
+  const errorDetail = job.lastFailure === null ? '' : `${stepText}: ${firstLine(job.lastFailure.message)}`
   const error = `${job.lastFailure?.code ?? ''}${errorDetail}`
-  const inTime = formatDuration(Math.max(0, job.runAt - nowMs))
-  const first = blockers.find(({ kind }) => kind !== 'not_due')
-  const reason = first === undefined ? '' : `; ${first.text}`
+  const timeUntilDue = formatDuration(Math.max(0, job.runAt - nowMs))
+  const mainBlocker = blockers.find(({ kind }) => kind !== 'not_due')
+  const reason = mainBlocker === undefined ? '' : `; ${mainBlocker.text}`
   switch (job.state) {
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
-      return `${waitText(job, steps, nowMs) ?? `${notDueText(job)}; becomes ready in ${inTime}`}${reason}`
+      return `${waitText(job, steps, nowMs) ?? `${notDueText(job)}; becomes ready in ${timeUntilDue}`}${reason}`
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {
       const cancelled = job.cancelRequested ? '; cancellation was requested' : ''
-      return `${tries} is running on ${job.workerId ?? 'a worker'}${cancelled}${reason}`
+      return `${attemptText} is running on ${job.workerId ?? 'a worker'}${cancelled}${reason}`
     }
     case 'retry_wait':
-      return `${tries} failed with ${error}; retries in ${inTime}${reason}`
+      return `${attemptText} failed with ${error}; retries in ${timeUntilDue}${reason}`
     case 'completed':
       return job.attempts <= 1
         ? `completed at the first attempt on ${job.workerId ?? 'a worker'}`
-        : `completed at ${tries} on ${job.workerId ?? 'a worker'}`
+        : `completed at ${attemptText} on ${job.workerId ?? 'a worker'}`
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
       if (steps?.suspended.isLast === true) return 'cancelled while suspended'
@@ -332,7 +362,7 @@ function summaryOf(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'dlq': {
       // The last failure often has the code of the dead letter, which is then not repeated.
       const cause = job.lastFailure?.code === job.dlqCode ? errorDetail : error && `; ${error}`
-      return fatalText(job, steps) ?? `dead-lettered with ${job.dlqCode ?? 'no code'} after ${tries}${cause}`
+      return fatalText(job, steps) ?? `dead-lettered with ${job.dlqCode ?? 'no code'} after ${attemptText}${cause}`
     }
     default:
       return job.state satisfies never
@@ -352,9 +382,9 @@ function readySummary({ queue }: JobRecord, error: string, reason: string): stri
 
 function childrenText({ state }: JobRecord, { children = 0 }: ExplainContext): string {
   if (children === 0 || state === 'completed') return ''
-  const many = pluralize(children, 'job')
-  if (!isTerminal(state)) return `; ${many} ${children === 1 ? 'is' : 'are'} waiting for it`
-  return `; ${many} depended on it. Children that were cancelled for this reason can be replayed with it`
+  const childJobs = pluralize(children, 'job')
+  if (!isTerminal(state)) return `; ${childJobs} ${children === 1 ? 'is' : 'are'} waiting for it`
+  return `; ${childJobs} depended on it. Children that were cancelled for this reason can be replayed with it`
 }
 
 const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''

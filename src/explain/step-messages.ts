@@ -11,15 +11,15 @@ const NAMES_MAX = 3
 
 /** Describes what a suspended job is waiting for. Returns null if the job is not suspended. */
 export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
-  const first = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
-  if (steps === undefined || first === undefined) return null
+  const firstWait = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
+  if (steps === undefined || firstWait === undefined) return null
   const signals = awaitedSignals(steps).map((name) => `'${name}'`)
-  const what =
+  const activity =
     signals.length === 0
-      ? `sleeping in '${first.name}'`
+      ? `sleeping in '${firstWait.name}'`
       : `waiting for the signal ${listNames(signals, ' or ', NAMES_MAX)}`
   const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
-  return `${what} (${formatDuration(Math.max(0, nowMs - first.since))} so far), until ${until} at the latest`
+  return `${activity} (${formatDuration(Math.max(0, nowMs - firstWait.since))} so far), until ${until} at the latest`
 }
 
 /** The first line of the error from the step that dead-lettered the job. */
@@ -49,18 +49,18 @@ export function stepsText(steps: StepStanding | undefined, nowMs: number): strin
 export function stepAdvice(
   { id, state }: JobRecord,
   steps: StepStanding | undefined,
-  usual: string | null,
+  defaultAdvice: string | null,
 ): string | null {
-  if (steps === undefined) return usual
+  if (steps === undefined) return defaultAdvice
   if (steps.fatal !== null)
     return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
   if (state === 'dlq' && steps.done > 0)
-    return `${usual ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
+    return `${defaultAdvice ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
   const awaited = awaitedSignals(steps)
-  if (state !== 'scheduled' || awaited[0] === undefined) return usual
-  const near = awaited.slice(0, NAMES_MAX)
-  const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, near) !== null)
-  const signal = (typo && nearest(typo.name, near)) ?? awaited[0]
+  if (state !== 'scheduled' || awaited[0] === undefined) return defaultAdvice
+  const candidates = awaited.slice(0, NAMES_MAX)
+  const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, candidates) !== null)
+  const signal = (typo && nearest(typo.name, candidates)) ?? awaited[0]
   const hint = typo === undefined ? '' : `Was '${typo.name}' meant to be '${signal}'? `
-  return `${hint}Send the signal to resume the job (holdfast signal ${id} ${shellWord(signal)} JSON). ${usual ?? ''}`.trim()
+  return `${hint}Send the signal to resume the job (holdfast signal ${id} ${shellWord(signal)} JSON). ${defaultAdvice ?? ''}`.trim()
 }

@@ -1,4 +1,7 @@
-/** Computes a job's step progress from its checkpoints, its signals and its worker's last heartbeat. */
+/**
+ * Computes a job's step progress for `hf.explain()` from its checkpoints, its signals and its worker's last heartbeat.
+ * The `head` of a checkpoint is its metadata: the step's name, kind, outcome and lease epoch.
+ */
 import type { StoredCheckpoint, StoredWorker } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
 import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/checkpoint.ts'
@@ -7,10 +10,13 @@ import type { StepHeads } from './step-summaries.ts'
 
 /** A sleep, or a wait for a signal, in a handler. Times are the store's, in epoch milliseconds. */
 export interface OpenWait {
+  /** The name passed to `ctx.sleep` or `ctx.waitFor`. */
   readonly name: string
   /** The awaited signal, or null for a sleep. */
   readonly signal: string | null
+  /** When the wait began. */
   readonly since: number
+  /** When the sleep ends, or the wait for the signal times out. */
   readonly until: number
 }
 
@@ -45,30 +51,33 @@ export interface Runs {
 export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Runs): StepStanding | null {
   const { steps, signals } = heads
   if (steps.length + signals.length + running.length === 0) return null
-  const read = steps.map((step) => ({ step, head: headOf(step) })).filter(({ head }) => !isReceipts(head))
-  const latest = new Map(read.map((record) => [record.head.name, record]))
-  const isOpen = (name: string): boolean => isWaiting(latest.get(name)?.head)
-  const open = isTerminal(job.state)
+  const records = steps.map((step) => ({ step, head: headOf(step) })).filter(({ head }) => !isReceipts(head))
+  const latestByName = new Map(records.map((record) => [record.head.name, record]))
+  const isOpen = (name: string): boolean => isWaiting(latestByName.get(name)?.head)
+  const openRecords = isTerminal(job.state)
     ? []
-    : read.filter(({ head }) => head.outcome === 'open' && head.lost === undefined && isOpen(head.name))
-  const waits = open.map(({ step, head }) => {
+    : records.filter(({ head }) => head.outcome === 'open' && head.lost === undefined && isOpen(head.name))
+  const waits = openRecords.map(({ step, head }) => {
     const { name, kind, signal = name } = head
     return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
   })
   // `retryNow` sends a signal with an empty name.
   const awaited = new Set(['', ...waits.map(({ signal }) => signal)])
-  const counts = new Map<string, number>()
-  for (const { name } of signals) if (!awaited.has(name)) counts.set(name, (counts.get(name) ?? 0) + 1)
-  const last = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
-  const fatal = read.find(({ head }) => head.outcome === 'failed' && last.startsWith(failedForGood(head.name)))?.head
+  const unawaitedCounts = new Map<string, number>()
+  for (const { name } of signals)
+    if (!awaited.has(name)) unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
+  const deadLetterMessage = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
+  const fatal = records.find(
+    ({ head }) => head.outcome === 'failed' && deadLetterMessage.startsWith(failedForGood(head.name)),
+  )?.head
   return {
-    done: read.filter(({ head }) => head.outcome === 'done' && !isWait(head.kind)).length,
+    done: records.filter(({ head }) => head.outcome === 'done' && !isWait(head.kind)).length,
     lastNumber: steps.at(-1)?.number ?? 0,
-    waits: waits.sort((one, other) => one.until - other.until),
-    running: running.filter(({ name }) => !latest.has(name)),
+    waits: waits.sort((a, b) => a.until - b.until),
+    running: running.filter(({ name }) => !latestByName.has(name)),
     fatal: fatal === undefined ? null : { name: fatal.name, tries: fatal.tries ?? null },
-    suspended: suspendedOf(read, attempts),
-    unawaited: [...counts].map(([name, count]) => ({ name, count })),
+    suspended: summarizeSuspensions(records, attempts),
+    unawaited: [...unawaitedCounts].map(([name, count]) => ({ name, count })),
   }
 }
 
@@ -79,24 +88,25 @@ export const awaitedSignals = ({ waits }: StepStanding): readonly string[] => [
 
 const isWaiting = (head: StepHead | undefined): boolean => head?.outcome === 'open' && head.lost !== true
 
-function suspendedOf(
+function summarizeSuspensions(
   records: readonly { readonly step: StoredCheckpoint; readonly head: StepHead }[],
   attempts: readonly AttemptRecord[],
 ): StepStanding['suspended'] {
-  const open = new Set<string>()
+  const openNames = new Set<string>()
   const runs = new Map<number, { readonly from: number; readonly to: number; readonly isWaiting: boolean }>()
   for (const { step, head } of records) {
-    if (isWaiting(head)) open.add(head.name)
-    else open.delete(head.name)
+    if (isWaiting(head)) openNames.add(head.name)
+    else openNames.delete(head.name)
     const from = Math.min(runs.get(head.leaseEpoch)?.from ?? step.at, step.at - (head.durationMs ?? 0))
-    runs.set(head.leaseEpoch, { from, to: step.at, isWaiting: open.size > 0 })
+    runs.set(head.leaseEpoch, { from, to: step.at, isWaiting: openNames.size > 0 })
   }
-  const others = new Set([TAKEN_OVER, ...attempts.map(({ leaseEpoch }) => leaseEpoch)])
-  const suspended = [...runs].filter(([epoch, { isWaiting }]) => isWaiting && !others.has(epoch))
+  // A run that is listed as an attempt, or that a replay inherited, did not end in a suspension of this job.
+  const otherEpochs = new Set([TAKEN_OVER, ...attempts.map(({ leaseEpoch }) => leaseEpoch)])
+  const suspended = [...runs].filter(([epoch, { isWaiting }]) => isWaiting && !otherEpochs.has(epoch))
   return {
     count: suspended.length,
     processingMs: suspended.reduce((sum, [, { from, to }]) => sum + to - from, 0),
-    isLast: (suspended.at(-1)?.[0] ?? TAKEN_OVER) > Math.max(...others),
+    isLast: (suspended.at(-1)?.[0] ?? TAKEN_OVER) > Math.max(...otherEpochs),
   }
 }
 

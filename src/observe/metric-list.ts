@@ -10,16 +10,16 @@ export interface MetricKind {
   readonly labels: readonly string[]
   readonly help: string
   /** `process`: measured in this process. `store`: read from the store, and so the same in all processes. */
-  readonly of: 'process' | 'store'
+  readonly scope: 'process' | 'store'
   /** How values of the same series are aggregated across processes, or across clients in one process. */
-  readonly joined: 'sum' | 'max' | 'min'
+  readonly aggregation: 'sum' | 'max' | 'min'
 }
 
-type Of<Type extends MetricKind['type']> = MetricKind & { readonly type: Type }
+type KindOfType<Type extends MetricKind['type']> = MetricKind & { readonly type: Type }
 
 const metric =
-  <Type extends MetricKind['type']>(type: Type, of: MetricKind['of'], joined: MetricKind['joined']) =>
-  (labels: readonly string[], help: string): Of<Type> => ({ type, labels, help, of, joined })
+  <Type extends MetricKind['type']>(type: Type, scope: MetricKind['scope'], aggregation: MetricKind['aggregation']) =>
+  (labels: readonly string[], help: string): KindOfType<Type> => ({ type, labels, help, scope, aggregation })
 const counter = metric('counter', 'process', 'sum')
 const histogram = metric('histogram', 'process', 'sum')
 const processGauge = metric('gauge', 'process', 'sum')

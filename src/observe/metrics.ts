@@ -6,9 +6,9 @@ import type { Samples } from './metric-list.ts'
 import type { QueueAndType } from './process-metrics.ts'
 import { type Collector, collectorOf, type MetricsRegistry, type Reader } from './registry.ts'
 import { Counts } from './series.ts'
-import { type Measured, StoreMetrics } from './store-metrics.ts'
+import { StoreMetrics, type StoreSource } from './store-metrics.ts'
 
-export interface MetricsSource extends Measured {
+export interface MetricsSource extends StoreSource {
   readonly namespace: string
   /** The chart data that the client's workers have collected so far. */
   ended(): readonly SeriesPoint[]

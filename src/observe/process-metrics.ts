@@ -59,7 +59,7 @@ const codeLabel = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code
 const isRateLimitPause = ({ pause }: PauseChange): boolean => pause?.onlyIfLonger === true
 
 /** Derives counts from the requests and replies of store calls. */
-const READERS: {
+const CALL_COUNTERS: {
   readonly [T in MessageType]?: (metrics: ProcessSeries, request: Request<T>, reply: Reply<T>) => void
 } = {
   'job.enqueue': (metrics, { jobs }, { results }) => {
@@ -132,6 +132,10 @@ function countDeadLetter(metrics: ProcessSeries, id: string, code: string): void
   metrics.holdfast_dead_letters_total.at(queueOf(id), codeLabel(code)).value += 1
 }
 
+/**
+ * The counters and histograms of one namespace. Clients from older releases that share the registry call its methods,
+ * so their names are fixed.
+ */
 export class Tally implements Meter {
   readonly #metrics = Object.fromEntries(
     Object.entries(METRICS).flatMap(([name, { type, labels }]) => {
@@ -212,13 +216,13 @@ export class Tally implements Meter {
     this.#metrics.holdfast_main_loop_blocked_seconds_total.at().value += ms / 1_000
   }
 
-  onStoreCall<T extends MessageType>(type: T, request: Request<T>, answer: Promise<Reply<T>>): void {
+  onStoreCall<T extends MessageType>(type: T, request: Request<T>, pendingReply: Promise<Reply<T>>): void {
     if (!this.#declaredCalls.has(type)) {
       this.#declaredCalls.add(type)
       for (const code of OUTAGE_CODES) this.#metrics.holdfast_store_errors_total.declare(type.replace('.', '_'), code)
     }
-    answer.then(
-      (reply) => READERS[type]?.(this.#metrics, request, reply),
+    pendingReply.then(
+      (reply) => CALL_COUNTERS[type]?.(this.#metrics, request, reply),
       (error: unknown) => {
         const code = isHoldfastError(error) ? error.code : OTHER
         if (code !== 'CLOSED') this.#metrics.holdfast_store_errors_total.at(type.replace('.', '_'), code).value += 1

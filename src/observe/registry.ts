@@ -21,28 +21,29 @@ export interface Reader {
 }
 
 const COLLECTOR = Symbol.for('holdfast.metrics.1')
-const JOIN = {
-  sum: (one: number, other: number) => one + other,
+const AGGREGATORS = {
+  sum: (a: number, b: number) => a + b,
   max: Math.max,
   min: Math.min,
-} as const satisfies Record<MetricKind['joined'], unknown>
+} as const satisfies Record<MetricKind['aggregation'], unknown>
 
-const CALLS = ['metrics', 'registerMetric', 'getSingleMetric'] as const
+const REQUIRED_METHODS = ['metrics', 'registerMetric', 'getSingleMetric'] as const
 
 /** Throws INVALID_ARGUMENT if the value is not a registry. */
 export function parseRegistry(registry: MetricsRegistry): MetricsRegistry {
-  const missing = CALLS.find((name) => typeof registry?.[name] !== 'function')
+  const missing = REQUIRED_METHODS.find((name) => typeof registry?.[name] !== 'function')
   if (missing === undefined) return registry
   throw invalidArgument('metrics', `expected a prom-client Registry; ${missing} is not a function`)
 }
 
 /** Returns the registry's Holdfast collector. The first call creates it and registers the metrics. */
 export function collectorOf(registry: MetricsRegistry): Collector {
-  const known = registry.getSingleMetric('holdfast_store_up')
-  if (typeof known === 'object' && known !== null && COLLECTOR in known) return known[COLLECTOR] as Collector
+  const existingMetric = registry.getSingleMetric('holdfast_store_up')
+  if (typeof existingMetric === 'object' && existingMetric !== null && COLLECTOR in existingMetric)
+    return existingMetric[COLLECTOR] as Collector
   const collector = new Collector()
   for (const [name, kind] of Object.entries(METRICS) as [MetricName, MetricKind][])
-    registry.registerMetric(metricOf(name, kind, collector) as never)
+    registry.registerMetric(toPromMetric(name, kind, collector) as never)
   return collector
 }
 
@@ -75,50 +76,53 @@ export class Collector {
   }
 
   async #read(): Promise<Samples> {
-    const joined = new Joined()
+    const merged = new MergedSamples()
     const read = async (reader: Reader) => [reader.namespace, await reader.read()] as const
-    for (const [namespace, samples] of await Promise.all([...this.#readers].map(read))) joined.add(samples, namespace)
-    for (const [namespace, tally] of this.#tallies) joined.add(tally.samples(), namespace)
-    return joined.samples()
+    for (const [namespace, samples] of await Promise.all([...this.#readers].map(read))) merged.add(samples, namespace)
+    for (const [namespace, tally] of this.#tallies) merged.add(tally.samples(), namespace)
+    return merged.samples()
   }
 }
 
-class Joined {
+class MergedSamples {
   readonly #byName = new Map<MetricName, Map<string, Sample>>()
 
   add(samples: Samples, namespace: string): void {
     // On Kubernetes, Prometheus overwrites `namespace` with the namespace of the pod.
     const common = { namespace, hf_namespace: namespace }
-    for (const [name, some] of samples) {
-      const all = this.#byName.get(name) ?? new Map<string, Sample>()
-      this.#byName.set(name, all)
-      for (const sample of some) {
+    for (const [name, newSamples] of samples) {
+      const byLabels = this.#byName.get(name) ?? new Map<string, Sample>()
+      this.#byName.set(name, byLabels)
+      for (const sample of newSamples) {
         // `lane` is the deprecated name of the `queue` label.
         const { queue } = sample.labels
         const labels = { ...common, ...sample.labels, ...(queue !== undefined && { lane: queue }) }
-        put(all, { ...sample, labels }, METRICS[name].joined)
+        mergeSample(byLabels, { ...sample, labels }, METRICS[name].aggregation)
       }
     }
   }
 
   samples(): Samples {
-    return new Map([...this.#byName].map(([name, all]) => [name, [...all.values()]]))
+    return new Map([...this.#byName].map(([name, byLabels]) => [name, [...byLabels.values()]]))
   }
 }
 
-function put(all: Map<string, Sample>, sample: Sample, aggregation: MetricKind['joined']): void {
-  const key = keyOf(sample.labels, sample.part)
-  const other = all.get(key)
-  all.set(key, other === undefined ? sample : { ...sample, value: JOIN[aggregation](other.value, sample.value) })
+function mergeSample(byLabels: Map<string, Sample>, sample: Sample, aggregation: MetricKind['aggregation']): void {
+  const key = seriesKey(sample.labels, sample.part)
+  const existing = byLabels.get(key)
+  byLabels.set(
+    key,
+    existing === undefined ? sample : { ...sample, value: AGGREGATORS[aggregation](existing.value, sample.value) },
+  )
 }
 
-const keyOf = (labels: Labels, part = ''): string => [part, ...Object.values(labels)].join('\n')
+const seriesKey = (labels: Labels, part = ''): string => [part, ...Object.values(labels)].join('\n')
 
 /**
  * Builds an object that prom-client treats as a metric. It uses `this.name` because prom-client renames counters for
  * OpenMetrics.
  */
-const metricOf = (name: MetricName, { type, help, joined: aggregator }: MetricKind, collector: Collector) => ({
+const toPromMetric = (name: MetricName, { type, help, aggregation: aggregator }: MetricKind, collector: Collector) => ({
   name,
   help,
   type,

@@ -11,31 +11,32 @@ const MORE_QUEUES = 25
 /** Series that are only declared may use this many names, so that idle job types leave room for active ones. */
 const DECLARED_NAMES_MAX = 50
 export const OTHER = 'other'
-const OPEN = ['type', 'topic', 'queue', 'group', 'stream']
+/** The labels whose values the application defines, in the order in which they are replaced by `other`. */
+const APPLICATION_LABELS = ['type', 'topic', 'queue', 'group', 'stream']
 
 export class Series<Value> {
   readonly #labels: readonly string[]
   readonly #create: () => Value
   /** The positions of the labels whose values the application defines. */
-  readonly #open: readonly number[]
+  readonly #applicationIndexes: readonly number[]
   readonly #names = new Set<string>()
   readonly #values = new Map<string, { readonly labels: Labels; readonly value: Value }>()
 
   constructor(labels: readonly string[], create: () => Value) {
     this.#labels = labels
     this.#create = create
-    this.#open = OPEN.map((label) => labels.indexOf(label)).filter((index) => index !== -1)
+    this.#applicationIndexes = APPLICATION_LABELS.map((label) => labels.indexOf(label)).filter((index) => index !== -1)
   }
 
   /** Returns the value for these labels, and creates it on first use. */
   at(...names: readonly string[]): Value {
     const key = names.join('\n')
-    const known = this.#values.get(key)
-    if (known !== undefined) return known.value
-    const open = this.#open.map((index) => names[index]).join('\n')
-    const grouped = this.#names.has(open) ? null : this.#grouped(names)
+    const existing = this.#values.get(key)
+    if (existing !== undefined) return existing.value
+    const applicationNames = this.#applicationIndexes.map((index) => names[index]).join('\n')
+    const grouped = this.#names.has(applicationNames) ? null : this.#groupExcess(names)
     if (grouped !== null) return this.at(...grouped)
-    this.#names.add(open)
+    this.#names.add(applicationNames)
     const labels = Object.fromEntries(this.#labels.map((label, index) => [label, names[index] ?? '']))
     const value = this.#create()
     this.#values.set(key, { labels, value })
@@ -44,14 +45,14 @@ export class Series<Value> {
 
   /** Creates the series at zero, so that Prometheus sees its first increase. */
   declare(...names: readonly string[]): void {
-    const open = this.#open.map((index) => names[index]).join('\n')
-    if (this.#names.has(open) || this.#names.size < DECLARED_NAMES_MAX) this.at(...names)
+    const applicationNames = this.#applicationIndexes.map((index) => names[index]).join('\n')
+    if (this.#names.has(applicationNames) || this.#names.size < DECLARED_NAMES_MAX) this.at(...names)
   }
 
   /** Returns the names with one replaced by `other`, or null if they can have their own series. */
-  #grouped(names: readonly string[]): readonly string[] | null {
-    for (const [step, index] of this.#open.entries()) {
-      if (this.#names.size < NAMES_MAX + MORE_QUEUES * step) return null
+  #groupExcess(names: readonly string[]): readonly string[] | null {
+    for (const [level, index] of this.#applicationIndexes.entries()) {
+      if (this.#names.size < NAMES_MAX + MORE_QUEUES * level) return null
       if (names[index] !== OTHER) return names.with(index, OTHER)
     }
     return null
@@ -88,16 +89,16 @@ class Buckets {
 
   add(ms: number, times = 1): void {
     const seconds = ms / 1_000
-    const found = BUCKETS_S.findIndex((end) => seconds <= end)
-    const at = found === -1 ? BUCKETS_S.length : found
-    this.#counts[at] = (this.#counts[at] ?? 0) + times
+    const matchIndex = BUCKETS_S.findIndex((end) => seconds <= end)
+    const bucketIndex = matchIndex === -1 ? BUCKETS_S.length : matchIndex
+    this.#counts[bucketIndex] = (this.#counts[bucketIndex] ?? 0) + times
     this.#sum += seconds * times
   }
 
   samples(labels: Labels): readonly Sample[] {
     let count = 0
-    const buckets = this.#counts.map((more, index): Sample => {
-      count += more
+    const buckets = this.#counts.map((bucketCount, index): Sample => {
+      count += bucketCount
       return { labels: { ...labels, le: String(BUCKETS_S[index] ?? '+Inf') }, value: count, part: '_bucket' }
     })
     // Rounded to microseconds, because floating-point noise would add up to 15 digits to the line.

@@ -32,7 +32,7 @@ interface MeasuredStream {
 }
 
 /** The parts of a client that the store metrics use. */
-export interface Measured {
+export interface StoreSource {
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly clock: Clock
@@ -48,27 +48,27 @@ export interface Measured {
 }
 
 export class StoreMetrics {
-  readonly #source: Measured
-  #counted: { readonly at: number; readonly samples: Samples } | null = null
+  readonly #source: StoreSource
+  #lastCount: { readonly startedAt: number; readonly samples: Samples } | null = null
   #counting: Promise<void> | null = null
 
-  constructor(source: Measured) {
+  constructor(source: StoreSource) {
     this.#source = source
   }
 
   /** Never rejects. */
   async read(): Promise<Samples> {
     const { store, clock } = this.#source
-    if (this.#counted === null || clock.monotonic() - this.#counted.at >= COUNT_EVERY_MS) this.#count()
-    const [isUp] = await Promise.all([this.#inTime(this.#source.ping()), this.#inTime(this.#counting)])
+    if (this.#lastCount === null || clock.monotonic() - this.#lastCount.startedAt >= COUNT_EVERY_MS) this.#startCount()
+    const [isUp] = await Promise.all([this.#succeedsInTime(this.#source.ping()), this.#succeedsInTime(this.#counting)])
     const samples = new Map<MetricName, readonly Sample[]>()
     samples.set('holdfast_store_up', [{ labels: { store }, value: isUp ? 1 : 0 }])
-    const counted = this.#counted
-    if (!isUp || counted === null || clock.monotonic() - counted.at >= COUNT_MAX_AGE_MS) return samples
-    return new Map([...samples, ...counted.samples])
+    const lastCount = this.#lastCount
+    if (!isUp || lastCount === null || clock.monotonic() - lastCount.startedAt >= COUNT_MAX_AGE_MS) return samples
+    return new Map([...samples, ...lastCount.samples])
   }
 
-  #inTime(work: Promise<unknown> | null): Promise<boolean> {
+  #succeedsInTime(work: Promise<unknown> | null): Promise<boolean> {
     return withDeadline(
       Promise.resolve(work),
       TIMEOUT_MS,
@@ -81,12 +81,12 @@ export class StoreMetrics {
   }
 
   /** Starts a count unless one is still running. */
-  #count(): void {
-    const at = this.#source.clock.monotonic()
-    this.#counting ??= samplesOf(this.#source)
+  #startCount(): void {
+    const startedAt = this.#source.clock.monotonic()
+    this.#counting ??= readSamples(this.#source)
       .then(
         (samples) => {
-          this.#counted = { at, samples }
+          this.#lastCount = { startedAt, samples }
         },
         () => undefined,
       )
@@ -96,7 +96,7 @@ export class StoreMetrics {
   }
 }
 
-async function samplesOf(source: Measured): Promise<Samples> {
+async function readSamples(source: StoreSource): Promise<Samples> {
   const [queues, workers, topics, streams] = await Promise.all([
     source.queues({ atMost: COUNT_MAX }),
     source.workers(),
@@ -106,17 +106,17 @@ async function samplesOf(source: Measured): Promise<Samples> {
   ])
   const blockedKeys = await blockedKeySamples(source, queues, topics).catch(() => [])
   return new Map([
-    ...ofQueues(queues),
+    ...queueSamples(queues),
     ...blockedKeys,
-    ...ofWorkers(workers),
-    ...ofTopics(topics),
-    ...ofStreams(streams),
+    ...workerSamples(workers),
+    ...topicSamples(topics),
+    ...streamSamples(streams),
   ])
 }
 
-type Named = readonly (readonly [MetricName, readonly Sample[]])[]
+type NamedSamples = readonly (readonly [MetricName, readonly Sample[]])[]
 
-function ofQueues(queues: readonly QueueStats[]): Named {
+function queueSamples(queues: readonly QueueStats[]): NamedSamples {
   const jobs = new Counts(['queue', 'state'])
   const oldest = new Counts(['queue'])
   const paused = new Counts(['queue'])
@@ -142,10 +142,10 @@ function ofQueues(queues: readonly QueueStats[]): Named {
 }
 
 async function blockedKeySamples(
-  source: Measured,
+  source: StoreSource,
   queues: readonly QueueStats[],
   topics: readonly MeasuredTopic[],
-): Promise<Named> {
+): Promise<NamedSamples> {
   // Topics do not support listing keys.
   const longestQueues = queues
     .filter(({ queue, counts }) => counts.queued > 0 && !topics.some(({ topic }) => topic === queue))
@@ -157,7 +157,7 @@ async function blockedKeySamples(
   return [['holdfast_queue_key_blocked_jobs', blockedJobs.all()]]
 }
 
-function ofWorkers(workers: readonly WorkerInfo[]): Named {
+function workerSamples(workers: readonly WorkerInfo[]): NamedSamples {
   const states = new Counts(['state'])
   for (const state of ['live', 'stopping', 'silent']) states.at(state)
   for (const { isAlive, isStopping } of workers) {
@@ -167,7 +167,7 @@ function ofWorkers(workers: readonly WorkerInfo[]): Named {
   return [['holdfast_workers', states.all()]]
 }
 
-function ofTopics(topics: readonly MeasuredTopic[]): Named {
+function topicSamples(topics: readonly MeasuredTopic[]): NamedSamples {
   const [jobs, active, oldest] = [new Counts(['topic']), new Counts(['topic']), new Counts(['topic'])]
   for (const { topic, partitions, draining } of topics) {
     jobs.at(topic)
@@ -187,7 +187,7 @@ function ofTopics(topics: readonly MeasuredTopic[]): Named {
   ]
 }
 
-function ofStreams(streams: readonly MeasuredStream[]): Named {
+function streamSamples(streams: readonly MeasuredStream[]): NamedSamples {
   const [events, lag] = [new Counts(['stream']), new Counts(['stream', 'group'])]
   for (const { stream, partitions, groups } of streams) {
     events.at(stream).value += partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)

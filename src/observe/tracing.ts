@@ -16,13 +16,13 @@ import { VERSION } from '../core/version.ts'
 type Api = typeof import('@opentelemetry/api')
 
 /** The global key under which every copy of the OpenTelemetry API stores the registered providers. */
-const API = Symbol.for('opentelemetry.js.api.1')
+const API_REGISTRY_KEY = Symbol.for('opentelemetry.js.api.1')
 
 /** The key that `suppressTracing` in `@opentelemetry/core` sets. That package is not a dependency. */
 const SUPPRESS_TRACING = Symbol.for('OpenTelemetry SDK Context Key SUPPRESS_TRACING')
 
 const hasProvider = (): boolean =>
-  (Reflect.get(globalThis, API) as { trace?: unknown } | undefined)?.trace !== undefined
+  (Reflect.get(globalThis, API_REGISTRY_KEY) as { trace?: unknown } | undefined)?.trace !== undefined
 
 export interface Tracing extends Spans, Meter {
   /** Opens a backend whose polling, heartbeats and other background calls create no spans in the database driver. */
@@ -79,7 +79,7 @@ class OpenTelemetry implements Tracing {
     const { context, propagation, SpanKind, trace } = this.#api
     const batch =
       jobs.length === 1 ? { 'messaging.message.id': first.id } : { 'messaging.batch.message_count': jobs.length }
-    const attributes = { ...attributesOf(first, 'enqueue', 'send'), ...batch }
+    const attributes = { ...jobAttributes(first, 'enqueue', 'send'), ...batch }
     const span = this.#tracer.startSpan(`enqueue ${first.type}`, { kind: SpanKind.PRODUCER, attributes })
     const carrier: Record<string, string> = {}
     const inSpan = trace.setSpan(context.active(), span)
@@ -106,23 +106,23 @@ class OpenTelemetry implements Tracing {
   }
 
   #endAfter<T>(span: Span, work: () => T): T {
-    const failed = (error: unknown): void => {
+    const onError = (error: unknown): void => {
       const failure = toFailure(error)
-      if (failure.snoozeScope === undefined) this.#fail(span, failure)
+      if (failure.snoozeScope === undefined) this.#recordFailure(span, failure)
       span.end()
     }
     try {
       const result = work()
-      if (result instanceof Promise) result.then(() => span.end(), failed)
+      if (result instanceof Promise) result.then(() => span.end(), onError)
       else span.end()
       return result
     } catch (error) {
-      failed(error)
+      onError(error)
       throw error
     }
   }
 
-  #fail(span: Span, { code, message, name, stack }: Failure): void {
+  #recordFailure(span: Span, { code, message, name, stack }: Failure): void {
     span.setAttribute('error.type', code)
     span.setStatus({ code: this.#api.SpanStatusCode.ERROR, message })
     span.recordException({ name: name ?? code, message, ...(stack !== undefined && { stack }) })
@@ -133,7 +133,7 @@ class OpenTelemetry implements Tracing {
     const parent = propagation.extract(ROOT_CONTEXT, originOf(job.metadata)?.trace ?? {})
     const startedAt = this.#clock.now()
     const attributes = {
-      ...attributesOf(job, 'process', 'process'),
+      ...jobAttributes(job, 'process', 'process'),
       'messaging.message.id': job.id,
       'holdfast.job.attempt': job.attempt,
     }
@@ -149,7 +149,7 @@ class OpenTelemetry implements Tracing {
     const links = jobs
       .flatMap((job) => this.#attempts.get(job) ?? [])
       .map(({ span }) => ({ context: span.spanContext() }))
-    const attributes = { ...attributesOf(batch, 'process', 'process'), 'messaging.batch.message_count': jobs.length }
+    const attributes = { ...jobAttributes(batch, 'process', 'process'), 'messaging.batch.message_count': jobs.length }
     const span = this.#tracer.startSpan(
       `batch ${batch.type}`,
       { kind: SpanKind.CONSUMER, attributes, links },
@@ -160,7 +160,7 @@ class OpenTelemetry implements Tracing {
 
   endBatch(batch: ClaimedJob, failure: Failure | null): void {
     const span = this.#attempts.get(batch)?.span
-    if (span !== undefined && failure !== null) this.#fail(span, failure)
+    if (span !== undefined && failure !== null) this.#recordFailure(span, failure)
     span?.end()
   }
 
@@ -225,14 +225,14 @@ class OpenTelemetry implements Tracing {
     if (attempt === undefined) return
     const { span, startedAt } = attempt
     span.setAttribute('holdfast.job.state', state)
-    if ('failure' in ack && state !== 'cancelled') this.#fail(span, ack.failure)
+    if ('failure' in ack && state !== 'cancelled') this.#recordFailure(span, ack.failure)
     span.end(startedAt + ack.durationMs)
   }
 
   lost(job: ClaimedJob): void {
     const span = this.#attempts.get(job)?.span
     if (span === undefined) return
-    this.#fail(span, { code: 'LEASE_LOST', message: 'the lease was lost; the outcome was not stored' })
+    this.#recordFailure(span, { code: 'LEASE_LOST', message: 'the lease was lost; the outcome was not stored' })
     span.end()
   }
 
@@ -251,15 +251,19 @@ function parseCarrier(text = '{}'): unknown {
 }
 
 /** Follows the OpenTelemetry semantic conventions for messaging. */
-const messagingAttributes = (destination: string, name: string, kind: string): Attributes => ({
+const messagingAttributes = (destination: string, operationName: string, operationType: string): Attributes => ({
   'messaging.system': 'holdfast',
-  'messaging.operation.name': name,
-  'messaging.operation.type': kind,
+  'messaging.operation.name': operationName,
+  'messaging.operation.type': operationType,
   'messaging.destination.name': destination,
 })
 
-const attributesOf = ({ queue, type }: { queue: string; type: string }, name: string, kind: string): Attributes => ({
-  ...messagingAttributes(queue, name, kind),
+const jobAttributes = (
+  { queue, type }: { queue: string; type: string },
+  operationName: string,
+  operationType: string,
+): Attributes => ({
+  ...messagingAttributes(queue, operationName, operationType),
   'holdfast.job.type': type,
 })
 

@@ -42,7 +42,7 @@ export class Pass implements RunWatcher {
   readonly changedResults = new Map<string, unknown>()
   readonly #handler: InlineHandler<unknown>
   readonly #options: RehearseOptions<unknown>
-  readonly #first: Pass | null
+  readonly #baselinePass: Pass | null
   readonly #store: Backend
   readonly #effectCounts = new Map<string, number>()
   /** The number of the run in which each step last threw. */
@@ -54,11 +54,11 @@ export class Pass implements RunWatcher {
   #runs = 0
   #problem: HoldfastError | null = null
 
-  constructor(handler: InlineHandler<unknown>, options: RehearseOptions<unknown>, first: Pass | null) {
+  constructor(handler: InlineHandler<unknown>, options: RehearseOptions<unknown>, baselinePass: Pass | null) {
     const { topic: _topic, key: _key, ...contract } = handler.contract
     this.queue = contract.queue
     this.#options = options
-    this.#first = first
+    this.#baselinePass = baselinePass
     this.#store = new MemoryBackend('', {
       namespace: 'default',
       clock: this.time,
@@ -93,7 +93,7 @@ export class Pass implements RunWatcher {
     })
     try {
       const id = await this.#enqueue(hf, input)
-      await this.#work(hf, id)
+      await this.#runToCompletion(hf, id)
       const steps = (await hf.steps(id)).map(
         (step): StepRecord => (this.#transactions.has(step.name) ? { ...step, kind: 'transaction' } : step),
       )
@@ -107,7 +107,7 @@ export class Pass implements RunWatcher {
   /** Every pass enqueues the identical job, because its id and step keys may appear in step names and in the output. */
   async #enqueue(hf: Holdfast, input: unknown): Promise<JobId> {
     const { signals = {} } = this.#options
-    this.#enqueued = this.#first === null ? null : this.#first.#enqueued
+    this.#enqueued = this.#baselinePass === null ? null : this.#baselinePass.#enqueued
     if (this.#enqueued !== null) await this.#store.call('job.enqueue', this.#enqueued)
     const { id } =
       this.#enqueued?.jobs[0] ?? (await hf.enqueue(this.#handler.contract, input, { unique: null, debounce: null }))
@@ -116,7 +116,7 @@ export class Pass implements RunWatcher {
     return id
   }
 
-  async #work(hf: Holdfast, id: JobId): Promise<void> {
+  async #runToCompletion(hf: Holdfast, id: JobId): Promise<void> {
     for (;;) {
       await hf.runUntilEmpty<unknown>({ handlers: [this.#handler], context: this.#options.context, concurrency: 1 })
       if (this.#problem !== null) throw this.#problem
@@ -132,7 +132,7 @@ export class Pass implements RunWatcher {
     // job is snoozed instead.
     if (isPause(type, request)) throw new HoldfastError('UNSUPPORTED', 'a rehearsal does not pause its queue')
     if (type === 'job.enqueue') this.#enqueued ??= request as Request<'job.enqueue'>
-    if (type === 'job.update' && this.#first !== null && this.#options.crash !== undefined) {
+    if (type === 'job.update' && this.#baselinePass !== null && this.#options.crash !== undefined) {
       const steps = (request as Request<'job.update'>).updates.flatMap((update) => update.steps ?? [])
       if (steps.map(headOf).some((head) => head.outcome !== 'open' && !isReceipts(head))) this.#run?.kill()
     }
@@ -158,7 +158,7 @@ export class Pass implements RunWatcher {
   recordName(name: string, isTransaction: boolean): void {
     this.names.add(name)
     if (isTransaction) this.#transactions.add(name)
-    if (this.#first?.names.has(name) === false)
+    if (this.#baselinePass?.names.has(name) === false)
       this.#fail(
         mismatchError(
           `the handler calls '${name}', which it did not call without crashes: step names and branches must depend only on the input and on step results`,
@@ -169,9 +169,9 @@ export class Pass implements RunWatcher {
 
   async call(name: string, run: () => unknown): Promise<unknown> {
     const { results = {} } = this.#options
-    const before = this.#first === null ? null : this.#first.#records.get(name)
-    const [number, watched] = [this.#runs, this.#run]
-    if (before === undefined && (this.#thrownIn.get(name) ?? number) < number)
+    const baselineRecord = this.#baselinePass === null ? null : this.#baselinePass.#records.get(name)
+    const [runNumber, watchedRun] = [this.#runs, this.#run]
+    if (baselineRecord === undefined && (this.#thrownIn.get(name) ?? runNumber) < runNumber)
       this.#fail(
         mismatchError(
           `the step '${name}' runs twice: its failure is caught but not stored; give it a \`retry\`, such as retry.none()`,
@@ -182,13 +182,13 @@ export class Pass implements RunWatcher {
       const isStubbed = Object.hasOwn(results, name)
       if (isStubbed && types.isNativeError(results[name])) throw results[name]
       const value = isStubbed ? results[name] : await run()
-      if (before?.outcome !== 'done') return value
-      if (!isDeepStrictEqual(value, before.value)) this.changedResults.set(name, value)
+      if (baselineRecord?.outcome !== 'done') return value
+      if (!isDeepStrictEqual(value, baselineRecord.value)) this.changedResults.set(name, value)
       // Return the first pass's result. The difference may be random, and it must not send this pass down another
       // branch.
-      return before.value
+      return baselineRecord.value
     } catch (error) {
-      if (watched?.context.signal.aborted === false && !watched.isKilled) this.#thrownIn.set(name, number)
+      if (watchedRun?.context.signal.aborted === false && !watchedRun.isKilled) this.#thrownIn.set(name, runNumber)
       throw error
     }
   }
@@ -207,10 +207,10 @@ export class Pass implements RunWatcher {
     return result
   }
 
-  recordEffect(what: string): void {
-    const count = (this.#effectCounts.get(what) ?? 0) + 1
-    this.#effectCounts.set(what, count)
-    if (this.#first !== null && count > (this.#first.#effectCounts.get(what) ?? 0))
-      this.#fail(mismatchError(`${what} more often than without crashes: move that call into a step`))
+  recordEffect(description: string): void {
+    const count = (this.#effectCounts.get(description) ?? 0) + 1
+    this.#effectCounts.set(description, count)
+    if (this.#baselinePass !== null && count > (this.#baselinePass.#effectCounts.get(description) ?? 0))
+      this.#fail(mismatchError(`${description} more often than without crashes: move that call into a step`))
   }
 }

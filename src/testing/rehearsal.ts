@@ -23,8 +23,11 @@ export interface RehearseOptions<Context = AppContext> {
   readonly transaction?: (work: (transaction: unknown) => never) => unknown
 }
 
+/** The result of `rehearse()`. */
 export interface Rehearsal {
+  /** The output of the job. */
   readonly output: unknown
+  /** The stored steps and waits of the job, in order. */
   readonly steps: readonly StepRecord[]
   /** The number of times the handler was called. With `crash`, this counts the pass with simulated crashes. */
   readonly runs: number

@@ -34,38 +34,40 @@ export async function rehearse<Context = AppContext>(
       'handler',
       "a batch handler has no steps to rehearse; test it with runUntilEmpty() on connect('memory:')",
     )
-  check(options)
-  const first = new Pass(handler as InlineHandler<unknown>, options, null)
-  const baseline = await first.play(input)
-  const unused = Object.keys(options.results ?? {}).find((name) => !first.names.has(name))
+  checkOptions(options)
+  const baselinePass = new Pass(handler as InlineHandler<unknown>, options, null)
+  const baseline = await baselinePass.play(input)
+  const unused = Object.keys(options.results ?? {}).find((name) => !baselinePass.names.has(name))
   if (unused !== undefined)
     throw invalidArgument(
       'results',
-      `the handler never called the step '${unused}'; it called ${inspect([...first.names])}`,
+      `the handler never called the step '${unused}'; it called ${inspect([...baselinePass.names])}`,
     )
   const { signals = {} } = options
   for (const [name] of Array.isArray(signals) ? signals : Object.entries(signals))
-    if (!first.signals.has(name))
+    if (!baselinePass.signals.has(name))
       throw invalidArgument(
         'signals',
-        `the handler never waited for the signal '${name}'; it waited for ${inspect([...first.signals])}`,
+        `the handler never waited for the signal '${name}'; it waited for ${inspect([...baselinePass.signals])}`,
       )
   if (options.crash === undefined) return baseline
-  const second = new Pass(handler as InlineHandler<unknown>, options, first)
-  const killed = await second.play(input).catch((error: unknown) => {
+  const crashPass = new Pass(handler as InlineHandler<unknown>, options, baselinePass)
+  const crashResult = await crashPass.play(input).catch((error: unknown) => {
     throw isHoldfastError(error) && error.code === 'JOB_DEAD' ? mismatchError(`the job fails: ${error.message}`) : error
   })
-  const skipped = baseline.steps.find(({ name }) => !second.names.has(name))?.name
+  const skipped = baseline.steps.find(({ name }) => !crashPass.names.has(name))?.name
   const advice = 'return state from a step instead of keeping it in an outer variable'
   if (skipped !== undefined) throw mismatchError(`the handler skips '${skipped}'; ${advice}`, skipped)
-  if (!isDeepStrictEqual(killed.output, baseline.output))
-    throw mismatchError(`the output is ${inspect(killed.output)} instead of ${inspect(baseline.output)}; ${advice}`)
+  if (!isDeepStrictEqual(crashResult.output, baseline.output))
+    throw mismatchError(
+      `the output is ${inspect(crashResult.output)} instead of ${inspect(baseline.output)}; ${advice}`,
+    )
   const { crash: _crash, ...withoutCrash } = options
-  const createPass = (isKilled: boolean) =>
-    new Pass(handler as InlineHandler<unknown>, isKilled ? options : withoutCrash, first)
-  const changed = await findLostState([...second.changedResults.keys()], createPass, input)
-  if (changed === undefined) return killed
-  const actual = inspect(second.changedResults.get(changed))
+  const createPass = (withCrashes: boolean) =>
+    new Pass(handler as InlineHandler<unknown>, withCrashes ? options : withoutCrash, baselinePass)
+  const changed = await findLostState([...crashPass.changedResults.keys()], createPass, input)
+  if (changed === undefined) return crashResult
+  const actual = inspect(crashPass.changedResults.get(changed))
   const expected = inspect(baseline.steps.find(({ name }) => name === changed)?.value)
   throw mismatchError(`the step '${changed}' returns ${actual} instead of ${expected}; ${advice}`, changed)
 }
@@ -74,7 +76,7 @@ export async function rehearse<Context = AppContext>(
  * The sequence of control passes: `c` runs normally and `k` simulates crashes. A random result matches the sequence
  * about once in a million times, and it is aperiodic so that a counter cannot match it.
  */
-const CONTROLS = 'cckckkcckkkcckckkck'
+const CONTROL_SEQUENCE = 'cckckkcckkkcckckkck'
 
 /**
  * Distinguishes lost state from randomness. Returns the first step whose result differs in every pass with crashes and
@@ -82,23 +84,23 @@ const CONTROLS = 'cckckkcckkkcckckkck'
  */
 async function findLostState(
   steps: readonly string[],
-  createPass: (isKilled: boolean) => Pass,
+  createPass: (withCrashes: boolean) => Pass,
   input: unknown,
 ): Promise<string | undefined> {
   let suspects = steps
-  for (const control of CONTROLS) {
+  for (const control of CONTROL_SEQUENCE) {
     if (suspects.length === 0) break
-    const isKilled = control === 'k'
-    const pass = createPass(isKilled)
+    const withCrashes = control === 'k'
+    const pass = createPass(withCrashes)
     const [{ status }] = await Promise.allSettled([pass.play(input)])
     // The result is inconclusive if the steps cannot be repeated this often.
     if (status === 'rejected') return undefined
-    suspects = suspects.filter((name) => pass.changedResults.has(name) === isKilled)
+    suspects = suspects.filter((name) => pass.changedResults.has(name) === withCrashes)
   }
   return suspects[0]
 }
 
-function check(options: RehearseOptions<unknown>): void {
+function checkOptions(options: RehearseOptions<unknown>): void {
   refuseUnknown(options, OPTIONS, 'options')
   const { crash, results = {}, signals = {}, transaction } = options
   if (crash !== undefined && crash !== 'everywhere')

@@ -2,19 +2,19 @@
 import { type Clock, systemClock, systemTimers, type TimerHandle, type Timers } from '../core/clock.ts'
 
 interface Timer {
-  readonly at: number
+  readonly dueAt: number
   readonly run: () => void
   readonly background: boolean
 }
 
 export class SkippingTime implements Clock, Timers {
-  readonly #begin = systemClock.now() - systemClock.monotonic()
+  readonly #epochOffsetMs = systemClock.now() - systemClock.monotonic()
   readonly #timers = new Map<Timer, TimerHandle>()
   #skippedMs = 0
-  #deferred = 0
+  #deferredCount = 0
 
   now(): number {
-    return Math.floor(this.#begin + this.monotonic())
+    return Math.floor(this.#epochOffsetMs + this.monotonic())
   }
 
   monotonic(): number {
@@ -22,7 +22,7 @@ export class SkippingTime implements Clock, Timers {
   }
 
   set(run: () => void, delayMs: number, background = false): TimerHandle {
-    const timer = { at: this.monotonic() + delayMs, run, background }
+    const timer = { dueAt: this.monotonic() + delayMs, run, background }
     this.#arm(timer)
     return timer
   }
@@ -33,9 +33,9 @@ export class SkippingTime implements Clock, Timers {
   }
 
   defer(run: () => void): void {
-    this.#deferred += 1
+    this.#deferredCount += 1
     systemTimers.defer(() => {
-      this.#deferred -= 1
+      this.#deferredCount -= 1
       run()
     })
   }
@@ -47,9 +47,9 @@ export class SkippingTime implements Clock, Timers {
 
   /** Skips to the next timer and fires it, unless deferred callbacks are pending. */
   skipToNext(): void {
-    const [next] = [...this.#timers.keys()].sort((one, other) => one.at - other.at)
-    if (next === undefined || this.#deferred > 0) return
-    this.skip(next.at - this.monotonic())
+    const [next] = [...this.#timers.keys()].sort((a, b) => a.dueAt - b.dueAt)
+    if (next === undefined || this.#deferredCount > 0) return
+    this.skip(next.dueAt - this.monotonic())
     this.#fire(next)
   }
 
@@ -57,7 +57,7 @@ export class SkippingTime implements Clock, Timers {
     systemTimers.clear(this.#timers.get(timer))
     this.#timers.set(
       timer,
-      systemTimers.set(() => this.#fire(timer), timer.at - this.monotonic(), timer.background),
+      systemTimers.set(() => this.#fire(timer), timer.dueAt - this.monotonic(), timer.background),
     )
   }
 

@@ -19,7 +19,7 @@ export interface RunWatcher {
   call(name: string, run: () => unknown): Promise<unknown>
   transact(name: string, run: (transaction: never) => unknown): Promise<unknown>
   /** Records that a job was enqueued or an event was published. */
-  recordEffect(what: string): void
+  recordEffect(description: string): void
 }
 
 const forever = (): Promise<never> => new Promise(() => undefined)
@@ -29,24 +29,26 @@ export class WatchedRun {
   isKilled = false
   readonly #watcher: RunWatcher
   readonly #real: JobContext<unknown>
-  /** The calls that the handler is awaiting. `#working` holds the steps whose functions are running. */
-  readonly #awaited = new Set<object>()
-  readonly #working = new Set<StepInfo>()
+  /** The calls that the handler is awaiting. `#runningSteps` holds the steps whose functions are running. */
+  readonly #awaitedCalls = new Set<object>()
+  readonly #runningSteps = new Set<StepInfo>()
   #hasFinished = false
   #isSkipping = false
-  #die: () => void = () => undefined
+  #resolveAsKilled: () => void = () => undefined
 
   constructor(real: JobContext<unknown>, watcher: RunWatcher) {
     this.#real = real
     this.#watcher = watcher
-    const own = this.#members()
-    this.context = new Proxy(real, { get: (_, key) => Reflect.get(Object.hasOwn(own, key) ? own : real, key) })
+    const overrides = this.#createOverrides()
+    this.context = new Proxy(real, {
+      get: (_, key) => Reflect.get(Object.hasOwn(overrides, key) ? overrides : real, key),
+    })
   }
 
   /** Settles with the handler's outcome, or resolves when the run is killed. */
   outcomeOf(handler: () => unknown): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      this.#die = () => resolve(undefined)
+      this.#resolveAsKilled = () => resolve(undefined)
       Promise.resolve(handler()).then(resolve, reject)
     }).then((output) => {
       this.end()
@@ -62,10 +64,10 @@ export class WatchedRun {
   /** Simulates a process crash: none of the handler's `catch` or `finally` blocks run. */
   kill(): void {
     this.isKilled = true
-    this.#die()
+    this.#resolveAsKilled()
   }
 
-  #members(): Partial<JobContext<unknown>> {
+  #createOverrides(): Partial<JobContext<unknown>> {
     const [real, watcher] = [this.#real, this.#watcher]
     return {
       queue: watcher.queue,
@@ -89,7 +91,7 @@ export class WatchedRun {
       publish: (stream, type, value, options) => {
         // Publishes inside a step are not counted. An interrupted step may publish twice, and no handler can prevent
         // that.
-        if (this.#working.size === 0 && !this.isKilled) watcher.recordEffect(`an event '${type}' was published`)
+        if (this.#runningSteps.size === 0 && !this.isKilled) watcher.recordEffect(`an event '${type}' was published`)
         return this.#unlessKilled(() => real.publish(stream, type, value, options))
       },
     }
@@ -101,13 +103,13 @@ export class WatchedRun {
 
   #step(name: string, run: (info: StepInfo) => unknown, options?: StepOptions): Promise<never> {
     const watched = (info: StepInfo): Promise<unknown> => {
-      const ended = (): void => {
-        this.#working.delete(info)
-        this.#skip()
+      const onStepEnd = (): void => {
+        this.#runningSteps.delete(info)
+        this.#skipTimeIfIdle()
       }
-      this.#working.add(info)
-      if (options?.timeout !== undefined) info.signal.addEventListener('abort', ended)
-      return this.#unlessKilled(() => this.#watcher.call(name, () => run(info))).finally(ended)
+      this.#runningSteps.add(info)
+      if (options?.timeout !== undefined) info.signal.addEventListener('abort', onStepEnd)
+      return this.#unlessKilled(() => this.#watcher.call(name, () => run(info))).finally(onStepEnd)
     }
     return this.#track(name, () => this.#real.step(name, typeof run === 'function' ? watched : run, options))
   }
@@ -117,28 +119,34 @@ export class WatchedRun {
     if (!this.isKilled) this.#watcher.recordName(name, false)
     const pending = this.#unlessKilled(call)
     let isSettled = false
-    const answer = outcomeOf(pending).finally(() => {
+    const outcome = outcomeOf(pending).finally(() => {
       isSettled = true
-      this.#awaited.delete(pending)
+      this.#awaitedCalls.delete(pending)
       return this.isKilled ? forever() : undefined
     })
-    return Awaited.of(answer as Promise<never>, (interest, isNew) => {
+    return Awaited.of(outcome as Promise<never>, (interest, isNew) => {
       if (isSettled) return
       Awaited.relay(pending, interest, isNew)
-      if (interest === 'awaited' || interest === 'racing') this.#awaited.add(pending)
-      else this.#awaited.delete(pending)
-      this.#skip()
+      if (interest === 'awaited' || interest === 'racing') this.#awaitedCalls.add(pending)
+      else this.#awaitedCalls.delete(pending)
+      this.#skipTimeIfIdle()
     })
   }
 
-  #skip(): void {
+  #skipTimeIfIdle(): void {
     if (this.#isSkipping) return
     this.#isSkipping = true
     systemTimers.defer(() => {
       this.#isSkipping = false
-      if (this.#hasFinished || this.#real.signal.aborted || this.#awaited.size === 0 || this.#working.size > 0) return
+      if (
+        this.#hasFinished ||
+        this.#real.signal.aborted ||
+        this.#awaitedCalls.size === 0 ||
+        this.#runningSteps.size > 0
+      )
+        return
       this.#watcher.time.skipToNext()
-      this.#skip()
+      this.#skipTimeIfIdle()
     })
   }
 }

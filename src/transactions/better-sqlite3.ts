@@ -1,10 +1,10 @@
 /** The adapter for a better-sqlite3 `Database` inside a transaction. It writes synchronously. */
 import { type CallerTransaction, hasMethods, memberOf, methodOf, refuse, rowsOf } from './caller-transaction.ts'
 
-type All = (values: readonly unknown[]) => unknown
+type RunStatement = (values: readonly unknown[]) => unknown
 
 /** Caches statements per Database, because preparing a statement costs more than running it. */
-const prepared = new WeakMap<object, Map<string, All>>()
+const statementCaches = new WeakMap<object, Map<string, RunStatement>>()
 
 export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {
   const prepare = methodOf(value, 'prepare')
@@ -24,17 +24,17 @@ export function adaptBetterSqlite3(value: unknown): CallerTransaction | null {
         throw refuse('no transaction is open on this Database; pass it inside db.transaction(…), or after BEGIN')
     },
     execute: (text, values) => {
-      const statements = prepared.get(value) ?? new Map<string, All>()
-      prepared.set(value, statements)
-      const all = statements.get(text) ?? allOf(prepare(text))
-      statements.set(text, all)
-      return rowsOf(all(values))
+      const statements = statementCaches.get(value) ?? new Map<string, RunStatement>()
+      statementCaches.set(value, statements)
+      const runStatement = statements.get(text) ?? toRunner(prepare(text))
+      statements.set(text, runStatement)
+      return rowsOf(runStatement(values))
     },
   }
 }
 
-function allOf(statement: unknown): All {
-  const all = methodOf(statement, 'all')
-  if (all === null) throw refuse('prepare() of this Database did not return a statement')
-  return all
+function toRunner(statement: unknown): RunStatement {
+  const runStatement = methodOf(statement, 'all')
+  if (runStatement === null) throw refuse('prepare() of this Database did not return a statement')
+  return runStatement
 }

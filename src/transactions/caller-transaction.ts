@@ -44,6 +44,7 @@ export type Adapter = (value: unknown) => CallerTransaction | null
 export interface PgTransaction {
   query(text: string, values?: unknown[]): PromiseLike<unknown>
   escapeIdentifier(text: string): string
+  /** Only a `Pool` has this property, so the compiler rejects a pool. */
   readonly totalCount?: never
 }
 
@@ -56,12 +57,14 @@ interface PostgresJsSql {
 
 /** Kysely: the argument of the `db.transaction().execute` callback, or a controlled transaction. */
 export interface KyselyTransaction {
+  /** True only for a transaction, so the compiler rejects the Kysely instance. */
   readonly isTransaction: true
   executeQuery(query: never): PromiseLike<{ readonly rows: readonly unknown[] }>
 }
 
 /** Drizzle on `pg`, `postgres` or `better-sqlite3`: the argument of the `db.transaction` callback. */
 export interface DrizzleTransaction {
+  /** Drizzle's internal state, which identifies the library. */
   readonly _: object
   rollback(): never
 }
@@ -75,11 +78,13 @@ export interface KnexTransaction {
 /** Prisma: the argument of an interactive `$transaction` callback. */
 export interface PrismaTransaction {
   $queryRawUnsafe<T = unknown>(text: string, ...values: (string | number | null)[]): PromiseLike<T>
+  /** Only a `PrismaClient` has this method, so the compiler rejects the client. */
   readonly $connect?: never
 }
 
 /** `better-sqlite3`: a `Database` inside `db.transaction(…)` or after BEGIN. */
 export interface BetterSqlite3Transaction {
+  /** Must be true when Holdfast writes. */
   readonly inTransaction: boolean
   prepare(text: string): object
 }
@@ -119,11 +124,11 @@ export function parseOpenTransaction(value: unknown): OpenTransaction | null {
   throw invalidArgument('transaction', 'expected a function such as (work) => db.transaction().execute(work)')
 }
 
-const NAMES = { postgres: 'PostgreSQL', sqlite: 'SQLite' } as const
+const DIALECT_NAMES = { postgres: 'PostgreSQL', sqlite: 'SQLite' } as const
 
 export function requireDialect({ dialect }: CallerTransaction, storeDialect: Dialect): void {
   if (dialect !== storeDialect)
-    throw refuse(`the transaction is on ${NAMES[dialect]}, but the store is ${NAMES[storeDialect]}`)
+    throw refuse(`the transaction is on ${DIALECT_NAMES[dialect]}, but the store is ${DIALECT_NAMES[storeDialect]}`)
 }
 
 type Method = (...values: readonly unknown[]) => unknown

@@ -15,7 +15,7 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   const name = String(memberOf(memberOf(value, 'client'), 'dialect'))
   const dialect = Object.hasOwn(DIALECTS, name) ? DIALECTS[name] : undefined
   if (dialect === undefined) throw refuse(`unsupported Knex dialect ${name}; use PostgreSQL or SQLite`)
-  const ended = memberOf(value, 'executionPromise')
+  const transactionEnd = memberOf(value, 'executionPromise')
   return {
     dialect,
     isSynchronous: false,
@@ -24,18 +24,20 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
     },
     probe: () => null,
     execute: async (text, values) => {
-      const statement = dialect === 'postgres' ? inOrder(text, values) : { text, values }
+      const statement = dialect === 'postgres' ? toPositional(text, values) : { text, values }
       return rowsOf(await raw(statement.text, statement.values))
     },
-    ...(ended instanceof Promise ? { onEnd: (listener: () => void) => void ended.then(listener, listener) } : {}),
+    ...(transactionEnd instanceof Promise
+      ? { onEnd: (listener: () => void) => void transactionEnd.then(listener, listener) }
+      : {}),
   }
 }
 
 /** Rewrites `$n` placeholders as `?` and lists one value for each occurrence. */
-function inOrder(text: string, values: readonly TransactionValue[]): { text: string; values: TransactionValue[] } {
+function toPositional(text: string, values: readonly TransactionValue[]): { text: string; values: TransactionValue[] } {
   const ordered: TransactionValue[] = []
-  const positional = text.replaceAll(/\?|\$(\d+)/g, (found, number?: string) => {
-    if (number === undefined) return `\\${found}`
+  const positional = text.replaceAll(/\?|\$(\d+)/g, (match, number?: string) => {
+    if (number === undefined) return `\\${match}`
     ordered.push(values[Number(number) - 1] ?? null)
     return '?'
   })

@@ -49,7 +49,7 @@ function oneAtATime<T>(client: object, send: () => Promise<T>): Promise<T> {
 }
 
 /** The callbacks waiting for each client's transaction to end. They share one event listener, which is then removed. */
-const waiting = new WeakMap<object, Set<() => void>>()
+const endListeners = new WeakMap<object, Set<() => void>>()
 
 function onEnd(client: object, listener: () => void): void {
   const status = statusOf(client)
@@ -59,19 +59,19 @@ function onEnd(client: object, listener: () => void): void {
   }
   // Older versions of pg do not report the transaction status.
   if (typeof status !== 'string') return
-  const known = waiting.get(client)
-  if (known !== undefined) {
-    known.add(listener)
+  const existing = endListeners.get(client)
+  if (existing !== undefined) {
+    existing.add(listener)
     return
   }
   const listeners = new Set([listener])
-  waiting.set(client, listeners)
+  endListeners.set(client, listeners)
   // pg emits `drain` when all queries have been answered, before the code that awaits the COMMIT resumes.
   const onDrain = (): void => {
     if (statusOf(client) !== 'I') return
     methodOf(client, 'removeListener')?.('drain', onDrain)
-    waiting.delete(client)
-    for (const each of listeners) each()
+    endListeners.delete(client)
+    for (const endListener of listeners) endListener()
   }
   methodOf(client, 'on')?.('drain', onDrain)
 }

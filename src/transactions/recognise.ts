@@ -11,10 +11,10 @@ import { adaptPg } from './pg.ts'
 import { adaptPostgresJs } from './postgres-js.ts'
 import { adaptPrisma } from './prisma.ts'
 
-const CLIENTS: readonly Adapter[] = [adaptPg, adaptPostgresJs, adaptBetterSqlite3, adaptNodeSqlite]
-const LAYERS: readonly Adapter[] = [adaptHandle, adaptPrisma, adaptKysely, adaptKnex]
+const DRIVER_ADAPTERS: readonly Adapter[] = [adaptPg, adaptPostgresJs, adaptBetterSqlite3, adaptNodeSqlite]
+const WRAPPER_ADAPTERS: readonly Adapter[] = [adaptHandle, adaptPrisma, adaptKysely, adaptKnex]
 
-function firstOf(adapters: readonly Adapter[], value: unknown): CallerTransaction | null {
+function adaptWithFirst(adapters: readonly Adapter[], value: unknown): CallerTransaction | null {
   for (const adapt of adapters) {
     const adapted = adapt(value)
     if (adapted !== null) return adapted
@@ -22,12 +22,12 @@ function firstOf(adapters: readonly Adapter[], value: unknown): CallerTransactio
   return null
 }
 
-const adaptClient: Adapter = (value) => firstOf(CLIENTS, value)
+const adaptClient: Adapter = (value) => adaptWithFirst(DRIVER_ADAPTERS, value)
 
 /** Adapts a caller's transaction. Throws INVALID_ARGUMENT if the value is not a transaction of a supported library. */
 export function recogniseTransaction(value: unknown): CallerTransaction {
-  const known = firstOf(LAYERS, value) ?? adaptDrizzle(value, adaptClient) ?? adaptClient(value)
-  if (known !== null) return known
+  const adapted = adaptWithFirst(WRAPPER_ADAPTERS, value) ?? adaptDrizzle(value, adaptClient) ?? adaptClient(value)
+  if (adapted !== null) return adapted
   throw refuse(
     'expected an open transaction of pg, postgres, Kysely, Drizzle, Knex, Prisma, better-sqlite3 or node:sqlite, or ' +
       `{ dialect, execute } for another library; got ${show(value)}`,

@@ -59,9 +59,9 @@ export interface CommitParts {
  * Errors after which the database has rolled back and the transaction can be retried. Under REPEATABLE READ, a
  * concurrent lease renewal is enough to cause one.
  */
-const CONFLICTS = new Set(['40001', '40P01', 'SQLITE_BUSY_SNAPSHOT'])
+const CONFLICT_CODES = new Set(['40001' /* serialization failure */, '40P01' /* deadlock */, 'SQLITE_BUSY_SNAPSHOT'])
 const TRIES_MAX = 5
-const LATE_WRITES =
+const LATE_WRITES_WARNING =
   'Writes before its first await were rolled back. Writes after an await are outside the transaction and persist: check for such rows before replaying the job'
 
 /** Runs the step's transaction. Whether this resolves or rejects, only the store knows if the transaction committed. */
@@ -78,7 +78,7 @@ export async function commitStep(parts: CommitParts): Promise<void> {
       await open((transaction) => commit.work(transaction) as never)
       return
     } catch (error) {
-      if (tries >= TRIES_MAX || !CONFLICTS.has(driverErrorOf(error).code)) throw error
+      if (tries >= TRIES_MAX || !CONFLICT_CODES.has(driverErrorOf(error).code)) throw error
     } finally {
       commit.hasEnded = true
     }
@@ -120,7 +120,7 @@ class StepCommit {
     if (types.isAsyncFunction(run)) throw refused(`${asyncProblem}. The function was not called`)
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
-    if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES}`)
+    if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES_WARNING}`)
     // The function may have committed the transaction itself. A retry would then write its rows again.
     checked('transaction', order.name, () => this.#requireOpen(caller))
     runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
@@ -152,11 +152,11 @@ class StepCommit {
     const { name, leaseEpoch, write } = this.#parts.order
     const durationMs = Math.round(this.#parts.clock.monotonic() - this.#startedAt)
     const head = headText({ name, kind: 'transaction', outcome: 'done', durationMs, leaseEpoch })
-    const own =
+    const dialectValues =
       write.dialect === 'postgres'
         ? { number: String(number), value: valueText(value) }
         : { number, value: typeof value === 'string' ? value : Buffer.from(value), duration_ms: durationMs }
-    const values: Readonly<Record<string, TransactionValue | undefined>> = { ...write.values, ...own, head }
+    const values: Readonly<Record<string, TransactionValue | undefined>> = { ...write.values, ...dialectValues, head }
     for (const { text, names } of write.statements) {
       const rows = yield { text, values: names.map((each) => values[each] ?? null) }
       if (rows.length === 0)

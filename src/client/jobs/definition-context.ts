@@ -5,14 +5,16 @@ import { requireContinuations } from '../dependencies/parents.ts'
 import { requirePartitions } from '../topics/topic-operations.ts'
 import type { DefinitionContext } from './enqueue.ts'
 
-type Parts = Pick<Engine, 'backend' | 'clock' | 'random' | 'payloadBytesMax'>
+type EngineParts = Pick<Engine, 'backend' | 'clock' | 'random' | 'payloadBytesMax'>
 
 const SENDER_CHARS = 8
 
-export function definitionContext({ backend, clock, random, payloadBytesMax }: Parts): DefinitionContext {
+export function definitionContext({ backend, clock, random, payloadBytesMax }: EngineParts): DefinitionContext {
   let sender: string | null = null
   return {
-    ...{ ulid: createUlidFactory(clock, random), now: () => clock.now(), payloadBytesMax },
+    ulid: createUlidFactory(clock, random),
+    now: () => clock.now(),
+    payloadBytesMax,
     sender: () => (sender ??= nonce(random).slice(0, SENDER_CHARS)),
     requireTopics: () => requirePartitions(backend),
     requireContinuations: () => requireContinuations(backend),

@@ -53,30 +53,34 @@ export interface ListContext {
 }
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
-  const { query, limit, cursor: first, filter, since, withinMs } = parseList(withCurrentNames(options))
+  const { query, limit, cursor: firstCursor, filter, since, withinMs } = parseList(withCurrentNames(options))
   const deadline = clock.monotonic() + withinMs
-  const readPage = (cursor: string | null, size: number): Promise<Reply<'job.list'>> => {
+  const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
     const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, deadline - clock.monotonic()) }
-    return backend.ask('job.list', { ...query, ...budget, limit: size, cursor })
+    return backend.ask('job.list', { ...query, ...budget, limit: pageSize, cursor })
   }
+  const isMatch = filter ?? (() => true)
+  // Without a filter, the first store page that has any jobs is the result.
+  const minJobs = filter === null ? 1 : limit
   const jobs: StoredJob[] = []
-  let cursor = first
+  let cursor = firstCursor
   let scanned = 0
-  let size = filter === null ? limit : Math.max(limit, PAGE_MIN)
+  let pageSize = filter === null ? limit : Math.max(limit, PAGE_MIN)
   do {
-    let page = await readPage(cursor, size)
-    let matches = page.jobs.filter(filter ?? (() => true))
+    let page = await readPage(cursor, pageSize)
+    let matches = page.jobs.filter(isMatch)
     while (matches.length > limit - jobs.length) {
       // Too many jobs match. Read the page again, up to the last match that fits.
-      page = await readPage(cursor, page.jobs.indexOf(matches[limit - jobs.length - 1] as StoredJob) + 1)
-      matches = page.jobs.filter(filter ?? (() => true))
+      const lastMatch = matches[limit - jobs.length - 1] as StoredJob
+      page = await readPage(cursor, page.jobs.indexOf(lastMatch) + 1)
+      matches = page.jobs.filter(isMatch)
     }
     jobs.push(...matches)
     scanned += page.looked ?? page.jobs.length
-    const isPast = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
-    cursor = isPast ? null : page.cursor
-    if (filter !== null) size = LIMITS.listLimit
-  } while (cursor !== null && jobs.length < (filter === null ? 1 : limit) && clock.monotonic() < deadline)
+    const isBeforeSince = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
+    cursor = isBeforeSince ? null : page.cursor
+    if (filter !== null) pageSize = LIMITS.listLimit
+  } while (cursor !== null && jobs.length < minJobs && clock.monotonic() < deadline)
   return { jobs: jobs.map(toRecord), cursor, looked: scanned }
 }
 
@@ -97,13 +101,13 @@ function parseList(options: ListOptions): ParsedList {
     },
     limit: limit === undefined ? DEFAULTS.listLimit : parseInteger(limit, 'limit', 1, LIMITS.listLimit),
     cursor: cursor === null ? null : parseCursor(cursor),
-    filter: filterOf(options, times),
+    filter: buildFilter(options, times),
     since: times.since,
     withinMs: within === undefined ? Number.POSITIVE_INFINITY : parseDuration(within, 'within'),
   }
 }
 
-function filterOf(
+function buildFilter(
   { key, worker, metadata, since, until }: ListOptions,
   times: { readonly since: number; readonly until: number },
 ): Filter | null {
@@ -124,22 +128,25 @@ function filterOf(
   if (metadata !== undefined) {
     const expected = parseMetadata(metadata)
     rules.push((job) => {
-      const own = ownMetadata(job.metadata)
-      return own !== null && expected.every(([name, text]) => Object.hasOwn(own, name) && textOf(own[name]) === text)
+      const userMetadata = ownMetadata(job.metadata)
+      return (
+        userMetadata !== null &&
+        expected.every(([name, text]) => Object.hasOwn(userMetadata, name) && scalarText(userMetadata[name]) === text)
+      )
     })
   }
   return rules.length === 0 ? null : (job) => rules.every((rule) => rule(job))
 }
 
 /** Returns null unless the value is a string, number or boolean. */
-const textOf = (value: unknown): string | null =>
+const scalarText = (value: unknown): string | null =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
 
 function parseMetadata(metadata: unknown): readonly (readonly [name: string, text: string])[] {
   if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata))
     throw invalidArgument('metadata', 'expected an object such as { tenant: 42 }')
   return Object.entries(metadata).map(([name, value]) => {
-    const text = textOf(value)
+    const text = scalarText(value)
     if (text === null)
       throw invalidArgument(`metadata.${name}`, `expected a string, a number or a boolean; got ${show(value)}`)
     return [name, text]

@@ -13,9 +13,10 @@ export interface LogOptions {
 }
 
 const LOG_OPTIONS = new Set(['after', 'limit'])
+/** A cursor is `<lease epoch>.<line number>`. */
 const CURSOR = /^(\d{1,16})\.(\d{1,16})$/
 
-export function queryOf(id: JobId, options: LogOptions): LogQuery {
+export function parseLogQuery(id: JobId, options: LogOptions): LogQuery {
   refuseUnknown(options, LOG_OPTIONS, 'options')
   const { after = null, limit = DEFAULTS.listLimit } = options
   return {

@@ -13,7 +13,7 @@ import type { EnqueueOptions, JobContract } from '../../definitions/job-definiti
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { type Explanation, explainJob } from '../../explain/explain.ts'
-import { contextOf } from '../../explain/explain-context.ts'
+import { readExplainContext } from '../../explain/explain-context.ts'
 import { dependenciesOf, registerWithParents, requireIds, withParents } from '../dependencies/parents.ts'
 import { relativesOf } from '../dependencies/relatives.ts'
 import { replayWithChildren } from '../dependencies/replay-children.ts'
@@ -29,9 +29,9 @@ import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
 import { createHandle, type JobHandle, parseResultTimeout, type ResultOptions } from './job-handle.ts'
 import { isJobId } from './job-id.ts'
 import { listJobs } from './job-list.ts'
-import { type LogOptions, queryOf, toLogLine } from './job-logs.ts'
+import { type LogOptions, parseLogQuery, toLogLine } from './job-logs.ts'
 import { toDetail, toRecord } from './job-record.ts'
-import { replayOf } from './replay.ts'
+import { buildReplay } from './replay.ts'
 
 export interface JobOperationsContext extends EnqueueManyContext {
   readonly results: ResultWaiters
@@ -65,22 +65,23 @@ export class JobOperations {
     this.#context.backend.requireCapacity()
     const target = toTarget(job)
     const definition = prepareJob(target, input, options, this.#context.definition)
-    const checking = validateJob(target, definition)
-    if (checking !== undefined) await checking
-    return await this.#store(definition)
+    const validation = validateJob(target, definition)
+    if (validation !== undefined) await validation
+    return await this.#storeTraced(definition)
   }
 
-  #store(definition: JobDefinition, resend = false): Promise<JobHandle> {
-    const { on } = this.#context.spans
-    if (on === null) return this.#storeOne(definition, resend)
-    return on.enqueue([definition], ([job = definition]) => this.#storeOne(job, resend))
+  /** With `resend`, the store treats an existing job with the same id as this job. */
+  #storeTraced(definition: JobDefinition, resend = false): Promise<JobHandle> {
+    const tracer = this.#context.spans.on
+    if (tracer === null) return this.#storeJob(definition, resend)
+    return tracer.enqueue([definition], ([job = definition]) => this.#storeJob(job, resend))
   }
 
   /**
    * A job with parents is registered with them first. After it is stored, they are checked again in case one just
    * finished.
    */
-  async #storeOne(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
+  async #storeJob(definition: JobDefinition, resend: boolean): Promise<JobHandle> {
     const { backend, dependencyResolver } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
@@ -90,7 +91,7 @@ export class JobOperations {
     const { results } = await backend.ask('job.enqueue', { jobs, resend })
     // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) dependencyResolver.checkParents(dependenciesOf(jobs))
-    return this.#handle(results[0])
+    return this.#toHandle(results[0])
   }
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
@@ -102,14 +103,14 @@ export class JobOperations {
   }
 
   async enqueueMany(requests: readonly EnqueueRequest[]): Promise<JobHandle[]> {
-    return (await enqueueMany(this.#context, requests)).map((result) => this.#handle(result))
+    return (await enqueueMany(this.#context, requests)).map((result) => this.#toHandle(result))
   }
 
   #notFound(id: string): HoldfastError {
     return notFound(id, this.#context.namespace)
   }
 
-  #handle(result: EnqueueResult | undefined): JobHandle {
+  #toHandle(result: EnqueueResult | undefined): JobHandle {
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the store returned no result for an enqueue')
     const { id, outcome, state } = accepted(result)
     return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: true }, this.#context)
@@ -122,17 +123,17 @@ export class JobOperations {
   }
 
   async get(id: JobId): Promise<JobDetail | null> {
-    const job = await this.#stored(id)
+    const job = await this.#findJob(id)
     return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, this.#context.backend)) }
   }
 
-  async #stored(id: unknown): Promise<StoredJob | null> {
+  async #findJob(id: unknown): Promise<StoredJob | null> {
     if (!isJobId(id)) return null
     return (await this.#context.backend.ask('job.get', { ids: [id] })).jobs[0] ?? null
   }
 
-  async #existing(id: unknown): Promise<StoredJob> {
-    const job = await this.#stored(id)
+  async #requireJob(id: unknown): Promise<StoredJob> {
+    const job = await this.#findJob(id)
     if (job === null) throw this.#notFound(String(id))
     return job
   }
@@ -143,7 +144,7 @@ export class JobOperations {
 
   /** Returns the retained lines, oldest first. Empty for an unknown id. */
   async logs(id: JobId, options: LogOptions = {}): Promise<readonly LogLine[]> {
-    const query = queryOf(id, options)
+    const query = parseLogQuery(id, options)
     if (!isJobId(id)) return []
     const { logs } = await this.#context.backend.ask('job.logs', { queries: [query] })
     return (logs[0] ?? []).map(toLogLine)
@@ -151,16 +152,16 @@ export class JobOperations {
 
   /** Returns the attempts, oldest first, including a running attempt. Empty for an unknown id. */
   async attempts(id: JobId): Promise<readonly AttemptRecord[]> {
-    if ((await this.#stored(id)) === null) return []
+    if ((await this.#findJob(id)) === null) return []
     return (await this.#context.backend.ask('job.history', { ids: [id] })).attempts[0] ?? []
   }
 
   async explain(id: JobId): Promise<Explanation | null> {
-    const job = await this.#stored(id)
+    const job = await this.#findJob(id)
     if (job === null) return null
     const { backend } = this.#context
     const [attempts = []] = (await backend.ask('job.history', { ids: [id] })).attempts
-    return explainJob(toRecord(job), attempts, await contextOf(job, attempts, backend))
+    return explainJob(toRecord(job), attempts, await readExplainContext(job, attempts, backend))
   }
 
   /** See `Holdfast.cancel`. The side effects that a running handler has already had are not undone. */
@@ -170,7 +171,7 @@ export class JobOperations {
   ): Promise<'cancelled' | 'requested' | 'already_terminal'> {
     refuseUnknown(options, CANCEL_OPTIONS, 'options')
     const force = parseFlag(options.force, 'force')
-    const job = await this.#existing(id)
+    const job = await this.#requireJob(id)
     const { backend, retention, cancelRunning, results } = this.#context
     const { outcomes } = await backend.ask('job.cancel', {
       ids: [id],
@@ -194,22 +195,22 @@ export class JobOperations {
     const isOnce = parseFlag(options.once, 'once')
     if (isOnce && options.queue !== undefined)
       throw invalidArgument('once', 'cannot be combined with queue; omit one of them')
-    const source = await this.#existing(id)
+    const source = await this.#requireJob(id)
     if (!isTerminal(source.state)) {
       throw new HoldfastError('INVALID_STATE', `the job is ${source.state}; only a finished job can be replayed`, {
         details: { jobId: id, state: source.state },
       })
     }
     const steps = await inheritedSteps(id, options, this.#context.backend)
-    const replay = await replayOf(source, options, this.#context)
-    const first = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
-    if (withChildren) return this.#handle(await replayWithChildren(source, first, this.#context, allowMissing))
-    return isOnce ? this.#storeOnce(first, allowMissing) : this.#storeReplay(first, allowMissing)
+    const replay = await buildReplay(source, options, this.#context)
+    const rootReplay = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
+    if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))
+    return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)
   }
 
   async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {
     const [job = replay] = await retainParents([replay], this.#context.backend, allowMissing)
-    return this.#store(job, resend)
+    return this.#storeTraced(job, resend)
   }
 
   /** If two callers find no replay at the same time, they send the same id and the store accepts only one job. */
@@ -217,11 +218,11 @@ export class JobOperations {
     const [state = null] = (await this.#context.backend.ask('job.states', { ids: [job.id] })).states
     return state === null
       ? this.#storeReplay(job, allowMissing, true)
-      : this.#handle({ outcome: 'deduplicated', id: job.id, state })
+      : this.#toHandle({ outcome: 'deduplicated', id: job.id, state })
   }
 
   async retryNow(id: JobId): Promise<void> {
-    const job = await this.#existing(id)
+    const job = await this.#requireJob(id)
     const { outcomes } = await this.#context.backend.ask('job.promote', { ids: [id] })
     if (outcomes[0] === 'promoted') return
     if (outcomes[0] === 'not_found') throw this.#notFound(id)

@@ -23,7 +23,7 @@ export interface PurgeOptions {
 
 const PURGE_OPTIONS = new Set(['state', 'olderThan'])
 /** Jobs per store call. Each call blocks other clients for a few milliseconds. */
-const STEP = 200
+const PURGE_BATCH_SIZE = 200
 
 export interface RemovalContext {
   readonly namespace: string
@@ -45,7 +45,7 @@ export class Removal {
     // removed.
     const { states } = await backend.ask('job.states', { ids: [id] })
     const { outcomes } = await backend.ask('job.remove', { ids: [id] })
-    if (outcomes[0] === 'running') throw stillRunning(id)
+    if (outcomes[0] === 'running') throw jobRunningError(id)
     if (outcomes[0] === 'not_found' && states[0] === null) throw notFound(id, namespace)
     results.notify(id)
   }
@@ -53,15 +53,15 @@ export class Removal {
   async purge(name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
     const queue = parseName(name, 'queue')
     refuseUnknown(options, PURGE_OPTIONS, 'options')
-    if (options.state === undefined) throw withoutState()
+    if (options.state === undefined) throw missingStateError()
     const states = parseStates(options.state)
-    if (states.includes('running')) throw notWhileRunning()
+    if (states.includes('running')) throw runningStateError()
     const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
     let removed = 0
     let cursor: string | null = null
     do {
-      const step = { queue, states, olderThanMs, limit: STEP, cursor }
-      const reply: Reply<'queue.purge'> = await this.#context.backend.ask('queue.purge', step)
+      const request = { queue, states, olderThanMs, limit: PURGE_BATCH_SIZE, cursor }
+      const reply: Reply<'queue.purge'> = await this.#context.backend.ask('queue.purge', request)
       removed += reply.removed
       cursor = reply.cursor
     } while (cursor !== null)
@@ -69,18 +69,18 @@ export class Removal {
   }
 }
 
-function stillRunning(jobId: JobId): HoldfastError {
+function jobRunningError(jobId: JobId): HoldfastError {
   const state: JobState = 'running'
   const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
   return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
 }
 
-const notWhileRunning = (): HoldfastError =>
+const runningStateError = (): HoldfastError =>
   new HoldfastError('INVALID_STATE', 'state: running jobs cannot be removed; cancel them first', {
     details: { field: 'state' },
   })
 
-const withoutState = (): HoldfastError =>
+const missingStateError = (): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',
     "state is missing: pass the states to delete, such as { state: ['completed', 'dlq'] }",

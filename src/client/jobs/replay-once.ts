@@ -1,7 +1,7 @@
 /**
- * Idempotent bulk replays. The id of each replay is derived from its source and a mark. A repeated request, after a
- * lost reply or from another process, therefore finds the first replay and adds nothing. Bulk replays of dead letters
- * use the same mark for all callers.
+ * Idempotent bulk replays for the dashboard. The id of each replay is derived from its source job and a `mark`, which
+ * identifies the request. A repeated request, after a lost reply or from another process, therefore finds the first
+ * replay and adds nothing. Bulk replays of dead letters use the same mark for all callers.
  */
 import { type BackendActor, weightOf } from '../../actors/kernel/backend-actor.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
@@ -15,49 +15,52 @@ import { retainParents } from '../dependencies/replay-parents.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
-import { replayOf } from './replay.ts'
+import { buildReplay } from './replay.ts'
 
 type Context = Pick<Engine, 'backend' | 'clock' | 'payloadBytesMax'>
 
 /** The batch is small because job records include their inputs and outputs. */
-const SOURCES_AT_ONCE = 50
+const BATCH_SIZE = 50
 
 export async function replayOnce(
   ids: readonly JobId[],
   options: ReplayOnceOptions,
   context: Context,
 ): Promise<readonly ReplayedOnce[]> {
-  const replayed: ReplayedOnce[] = []
-  for (const some of chunksOf(ids, () => 1, { size: SOURCES_AT_ONCE })) {
-    const found = await readJobs(some.filter(isJobId), context.backend)
+  const outcomes: ReplayedOnce[] = []
+  for (const batchIds of chunksOf(ids, () => 1, { size: BATCH_SIZE })) {
+    const sources = await readJobs(batchIds.filter(isJobId), context.backend)
     const planned = await Promise.all(
-      some.map((id, index) => planReplay(found.get(id), { ...options, index: replayed.length + index }, context)),
+      batchIds.map((id, index) => planReplay(sources.get(id), { ...options, index: outcomes.length + index }, context)),
     )
-    const replays = await withoutOlder(planned, options.askedAt, context.backend)
+    const replays = await skipEarlierReplays(planned, options.askedAt, context.backend)
     const jobs = replays.flatMap((job) => (typeof job === 'string' ? [] : [job]))
-    const dropped = await store(await retainParents(jobs, context.backend), context.backend)
-    for (const job of replays)
-      replayed.push(typeof job === 'string' ? job : dropped.has(job.id) ? 'duplicate' : { id: job.id })
+    const dropped = await enqueueReplays(await retainParents(jobs, context.backend), context.backend)
+    for (const job of replays) {
+      if (typeof job === 'string') outcomes.push(job)
+      else outcomes.push(dropped.has(job.id) ? 'duplicate' : { id: job.id })
+    }
   }
-  return replayed
+  return outcomes
 }
 
+/** The job to enqueue, or the reason why the source is not replayed. */
 type PlannedReplay = JobDefinition | Exclude<ReplayedOnce, object>
 
 /**
  * Skips jobs that an earlier request replayed. Dead letters stay listed after a replay, so a user may press the button
  * again.
  */
-async function withoutOlder(
+async function skipEarlierReplays(
   planned: readonly PlannedReplay[],
   askedAt: number | undefined,
   backend: BackendActor,
 ): Promise<readonly PlannedReplay[]> {
   if (askedAt === undefined) return planned
   const ids = planned.flatMap((job) => (typeof job === 'string' ? [] : [job.id]))
-  const known = await readJobs(ids, backend)
+  const storedReplays = await readJobs(ids, backend)
   return planned.map((job) =>
-    typeof job !== 'string' && (known.get(job.id)?.createdAt ?? askedAt) < askedAt ? 'before' : job,
+    typeof job !== 'string' && (storedReplays.get(job.id)?.createdAt ?? askedAt) < askedAt ? 'before' : job,
   )
 }
 
@@ -68,22 +71,25 @@ async function planReplay(
 ): Promise<PlannedReplay> {
   if (source === undefined) return 'gone'
   if (!isTerminal(source.state)) return 'open'
-  const isForAll = askedAt !== undefined && source.state === 'dlq'
-  const at = runAt?.(index) ?? null
-  const job = await replayOf(
+  const usesSharedMark = askedAt !== undefined && source.state === 'dlq'
+  const startAt = runAt?.(index) ?? null
+  const job = await buildReplay(
     source,
-    { ...options, ...(at !== null && { runAt: at }) },
+    { ...options, ...(startAt !== null && { runAt: startAt }) },
     {
       backend,
       clock,
-      definition: { payloadBytesMax, ulid: () => replayUlid(source, isForAll ? SHARED_SALT : mark) },
+      definition: { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) },
     },
   )
   return { ...job, ...(await inheritedSteps(source.id, options, backend)) }
 }
 
 /** Returns the ids of the replays that were dropped because another job holds their key. */
-async function store(definitions: readonly JobDefinition[], backend: BackendActor): Promise<ReadonlySet<JobId>> {
+async function enqueueReplays(
+  definitions: readonly JobDefinition[],
+  backend: BackendActor,
+): Promise<ReadonlySet<JobId>> {
   const dropped = new Set<JobId>()
   for (const jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs })) {
     const { results } = await backend.ask('job.enqueue', { jobs, resend: true })

@@ -16,7 +16,7 @@ export interface ReplayContext extends Pick<EnqueueManyContext, 'backend'> {
 }
 
 /** The replay inherits the children of its source, so that its output is retained for those that wait for the source. */
-export async function replayOf(
+export async function buildReplay(
   source: StoredJob,
   options: ReplayOptions,
   context: ReplayContext,
@@ -26,6 +26,7 @@ export async function replayOf(
   return children.length === 0 ? replay : { ...replay, children }
 }
 
+/** Copies the source's settings into a new job, and applies the replay options. */
 export function replayed(
   source: StoredJob,
   options: ReplayOptions,
@@ -35,7 +36,7 @@ export function replayed(
   // In another queue the replay is an ordinary job, so a different topic rejects it.
   const { keyHash } = queue === source.queue ? source : {}
   const { deduplication } = source
-  const isPast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
+  const isDeadlinePast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
   return {
     id: `${queue}/${definition.ulid()}`,
     type: source.type,
@@ -45,7 +46,7 @@ export function replayed(
     runAt: options.runAt === undefined ? null : parseRunAt(options.runAt, 'runAt', clock.now()),
     delayMs: 0,
     // An expired deadline would dead-letter the replay before it could start.
-    deadlineAt: isPast ? null : source.deadlineAt,
+    deadlineAt: isDeadlinePast ? null : source.deadlineAt,
     timeoutMs: source.timeoutMs,
     maxAttempts: source.maxAttempts,
     maxAttemptsFixed: source.maxAttemptsFixed,

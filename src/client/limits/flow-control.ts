@@ -1,4 +1,7 @@
-/** Client operations that limit, pause and resume queues and their concurrency keys. */
+/**
+ * Client operations that limit, pause and resume queues and their concurrency keys. After a change, `recallJobs` makes
+ * the workers of this process release the jobs that they have prefetched but not started.
+ */
 import { recallJobs } from '../../actors/dispatch/recall.ts'
 import type { KeyChange, PolicyChange } from '../../backends/protocol/index.ts'
 import { NO_LIMITS } from '../../backends/shared/limits.ts'
@@ -67,11 +70,15 @@ export const flowControlCalls = (context: Context): FlowControlClient => ({
   setPolicy: async (queue, policy) => setPolicy(context, parsePolicy(queue, policy)),
   setKeyPolicy: async (queue, key, policy) =>
     setKeyPolicy(context, parseName(queue, 'queue'), parseKeyPolicy(key, policy)),
-  policy: async (queue) => policyOf(context, parseName(queue, 'queue')),
+  policy: async (queue) => readPolicy(context, parseName(queue, 'queue')),
   policies: async () => (await context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane),
   keys: async (queue, options = {}) => {
     const query = parseKeyQuery(queue, options)
-    await requireKeys(context, query.queue, { field: 'queue', feature: 'hf.keys', instead: 'Use hf.topics()' })
+    await requireKeySupport(context, query.queue, {
+      field: 'queue',
+      feature: 'hf.keys',
+      alternative: 'Use hf.topics()',
+    })
     const page = await context.backend.ask('key.list', query)
     return { ...page, keys: page.keys.map(keyInfoOf) }
   },
@@ -80,8 +87,8 @@ export const flowControlCalls = (context: Context): FlowControlClient => ({
 async function setPaused(context: Context, { queue, key, change }: PauseRequest): Promise<void> {
   if (key === undefined) await context.backend.ask('queue.policy', { changes: [{ queue, ...change }] })
   else {
-    const instead = 'A paused key would block its whole partition. Pause the topic instead'
-    await requireKeys(context, queue, { field: 'key', feature: 'pausing a key', instead })
+    const alternative = 'A paused key would block its whole partition. Pause the topic instead'
+    await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', alternative })
     await context.backend.ask('key.change', { queue, changes: [{ key, ...change }] })
   }
   if (change.paused === true) recallJobs(context.clock, queue, 'paused', key)
@@ -89,32 +96,33 @@ async function setPaused(context: Context, { queue, key, change }: PauseRequest)
 
 async function setPolicy(context: Context, change: PolicyChange): Promise<void> {
   const { queue, fair = false, ratePerKey = null } = change
-  requireLimits(context)
+  requireLimitSupport(context)
   if (fair || ratePerKey !== null) {
     const field = fair ? 'fair' : 'ratePerKey'
-    await requireKeys(context, queue, { field, feature: field, instead: USE_A_QUEUE })
+    await requireKeySupport(context, queue, { field, feature: field, alternative: USE_A_QUEUE })
   }
   let reply = await context.backend.ask('queue.policy', { changes: [change] })
   recallJobs(context.clock, queue, 'limited')
+  // A store indexes an existing backlog by key in batches. Repeating the change processes the next batch.
   while (reply.isIndexing === true) reply = await context.backend.ask('queue.policy', { changes: [change] })
 }
 
 async function setKeyPolicy(context: Context, queue: string, change: KeyChange): Promise<void> {
-  await requireKeys(context, queue, { field: 'queue', feature: 'setKeyPolicy', instead: USE_A_QUEUE })
+  await requireKeySupport(context, queue, { field: 'queue', feature: 'setKeyPolicy', alternative: USE_A_QUEUE })
   await context.backend.ask('key.change', { queue, changes: [change] })
   recallJobs(context.clock, queue, 'limited', change.key)
 }
 
-async function policyOf(context: Context, queue: string): Promise<QueuePolicyReport> {
-  requireLimits(context)
+async function readPolicy(context: Context, queue: string): Promise<QueuePolicyReport> {
+  requireLimitSupport(context)
   const { policies, usage } = await context.backend.ask('queue.policy', { changes: [], usage: [queue] })
   const policy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
-  const [used] = usage
-  if (used === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
-  return withLane({ ...policy, ...used })
+  const [queueUsage] = usage
+  if (queueUsage === undefined) throw new HoldfastError('INTERNAL', 'the store returned no usage for the queue')
+  return withLane({ ...policy, ...queueUsage })
 }
 
-function requireLimits({ backend: { backend } }: Context): void {
+function requireLimitSupport({ backend: { backend } }: Context): void {
   if (backend.capabilities.rateLimits) return
   const details = { capability: 'rateLimits' }
   throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} does not support queue limits`, { details })
@@ -125,14 +133,18 @@ const USE_A_QUEUE = 'A topic runs the jobs of a partition in order, whatever the
 interface KeyFeature {
   readonly field: string
   readonly feature: string
-  readonly instead: string
+  readonly alternative: string
 }
 
 /** Throws unless the queue supports flow control per key. Topics do not. */
-async function requireKeys(context: Context, queue: string, { field, feature, instead }: KeyFeature): Promise<void> {
-  requireLimits(context)
+async function requireKeySupport(
+  context: Context,
+  queue: string,
+  { field, feature, alternative }: KeyFeature,
+): Promise<void> {
+  requireLimitSupport(context)
   if (!context.backend.backend.capabilities.partitions) return
   const { topics } = await context.backend.ask('topic.describe', { changes: [], lines: [] })
   if (topics.some(({ topic }) => topic === queue))
-    throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${instead}`)
+    throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${alternative}`)
 }

@@ -13,13 +13,13 @@ import { ResultHints } from './result-hints.ts'
 import { notFound } from './result-outcome.ts'
 import type { ResultWaitersOptions, Wait } from './result-waiters.ts'
 
-const PAUSE_FIRST_MS = 100
-const PAUSE_MAX_MS = 1_000
-const PAUSE_GROWTH = 1.5
-const GAP_MS = 20
-const JOBS_MAX = 100
+const BACKOFF_FIRST_MS = 100
+const BACKOFF_MAX_MS = 1_000
+const BACKOFF_FACTOR = 1.5
+const POLL_GAP_MS = 20
+const POLL_BATCH_MAX = 100
 /** How long a job that was enqueued in a transaction may take to become visible. */
-const APPEARS_MS = 60_000
+const COMMIT_WAIT_MS = 60_000
 
 /**
  * Iterates over a job's progress, starting with the latest value, until the job finishes. A value that is replaced
@@ -42,12 +42,12 @@ class Feed implements ProgressFeed {
   /** Until this monotonic time, a missing job is not an error. */
   readonly appearsBy: number
   wasSeen: boolean
-  pauseMs = PAUSE_FIRST_MS
-  dueAt: number
+  backoffMs = BACKOFF_FIRST_MS
+  pollAt: number
   /** The pending call of `next()`. */
-  private waiting: { resolve(next: Next): void; reject(error: HoldfastError): void } | null = null
-  private last: Promise<unknown> = Promise.resolve()
-  private seen: Payload | null = null
+  private pendingNext: { resolve(next: Next): void; reject(error: HoldfastError): void } | null = null
+  private lastNextCall: Promise<unknown> = Promise.resolve()
+  private lastProgress: Payload | null = null
   private hasEnded = false
 
   constructor(
@@ -57,8 +57,8 @@ class Feed implements ProgressFeed {
   ) {
     this.id = id
     this.wasSeen = wasSeen
-    this.dueAt = now
-    this.appearsBy = mayAppear ? now + APPEARS_MS : now
+    this.pollAt = now
+    this.appearsBy = mayAppear ? now + COMMIT_WAIT_MS : now
   }
 
   /** Concurrent calls are answered in order. */
@@ -67,11 +67,11 @@ class Feed implements ProgressFeed {
       this.hasEnded
         ? Promise.resolve(DONE)
         : new Promise((resolve, reject) => {
-            this.waiting = { resolve, reject }
-            this.owner.follow(this)
+            this.pendingNext = { resolve, reject }
+            this.owner.startPolling(this)
           })
-    const reply = this.last.then(next, next)
-    this.last = reply
+    const reply = this.lastNextCall.then(next, next)
+    this.lastNextCall = reply
     return reply
   }
 
@@ -85,45 +85,45 @@ class Feed implements ProgressFeed {
   }
 
   /** Applies the state and progress that a poll returned. */
-  found(state: JobState, progress: Payload | null): void {
+  update(state: JobState, progress: Payload | null): void {
     this.wasSeen = true
-    const isNew = progress !== null && !isSame(progress, this.seen)
+    const isNew = progress !== null && !isSamePayload(progress, this.lastProgress)
     if (isNew) {
-      this.seen = progress
-      this.pauseMs = PAUSE_FIRST_MS
-      this.answer({ done: false, value: decodeValue(progress) })
+      this.lastProgress = progress
+      this.backoffMs = BACKOFF_FIRST_MS
+      this.resolvePending({ done: false, value: decodeValue(progress) })
     }
     if (isTerminal(state)) this.end()
   }
 
   end(): void {
     this.hasEnded = true
-    this.answer(DONE)
+    this.resolvePending(DONE)
   }
 
   fail(error: HoldfastError): void {
-    const { waiting } = this
-    this.waiting = null
+    const { pendingNext } = this
+    this.pendingNext = null
     this.end()
-    waiting?.reject(error)
+    pendingNext?.reject(error)
   }
 
-  private answer(next: Next): void {
-    const { waiting } = this
-    this.waiting = null
-    this.owner.leave(this)
-    waiting?.resolve(next)
+  private resolvePending(next: Next): void {
+    const { pendingNext } = this
+    this.pendingNext = null
+    this.owner.stopPolling(this)
+    pendingNext?.resolve(next)
   }
 }
 
-function isSame(a: Payload, b: Payload | null): boolean {
+function isSamePayload(a: Payload, b: Payload | null): boolean {
   if (typeof a === 'string' || typeof b === 'string' || b === null) return a === b
   return Buffer.compare(a, b) === 0
 }
 
 export class ProgressFeeds {
   /** The feeds with a pending `next()`. */
-  private readonly waiting = new Set<Feed>()
+  private readonly waitingFeeds = new Set<Feed>()
   private readonly hints: ResultHints
   private timer: TimerHandle = null
   private polledAt = Number.NEGATIVE_INFINITY
@@ -135,7 +135,7 @@ export class ProgressFeeds {
     this.hints = new ResultHints({
       backend: backend.backend,
       clock,
-      onHint: (queue, at) => this.pollEarly((id) => id.startsWith(`${queue}/`), at),
+      onHint: (queue, earlyAt) => this.pollEarly((id) => id.startsWith(`${queue}/`), earlyAt),
     })
   }
 
@@ -151,64 +151,64 @@ export class ProgressFeeds {
 
   /** Called when a job has finished, to poll it immediately. */
   notify(finishedId: JobId): void {
-    if (this.waiting.size > 0) this.pollEarly((id) => id === finishedId, this.options.clock.monotonic())
+    if (this.waitingFeeds.size > 0) this.pollEarly((id) => id === finishedId, this.options.clock.monotonic())
   }
 
   close(): void {
     this.isClosed = true
     this.options.timers.clear(this.timer)
-    for (const feed of [...this.waiting]) feed.fail(closedError())
+    for (const feed of [...this.waitingFeeds]) feed.fail(closedError())
     this.hints.close()
   }
 
-  follow(feed: Feed): void {
+  startPolling(feed: Feed): void {
     if (this.isClosed) {
       feed.fail(closedError())
       return
     }
-    this.waiting.add(feed)
+    this.waitingFeeds.add(feed)
     this.hints.add(feed.id)
-    this.arm()
+    this.resetTimer()
   }
 
-  leave(feed: Feed): void {
-    if (this.waiting.delete(feed)) this.hints.remove(feed.id)
+  stopPolling(feed: Feed): void {
+    if (this.waitingFeeds.delete(feed)) this.hints.remove(feed.id)
   }
 
-  private pollEarly(matches: (id: JobId) => boolean, at: number): void {
-    for (const feed of this.waiting) if (matches(feed.id)) feed.dueAt = Math.min(feed.dueAt, at)
-    this.arm()
+  private pollEarly(matches: (id: JobId) => boolean, earlyAt: number): void {
+    for (const feed of this.waitingFeeds) if (matches(feed.id)) feed.pollAt = Math.min(feed.pollAt, earlyAt)
+    this.resetTimer()
   }
 
-  private arm(): void {
+  private resetTimer(): void {
     const { clock, timers } = this.options
     timers.clear(this.timer)
-    if (this.isPolling || this.isClosed || this.waiting.size === 0) return
-    const first = Math.min(...Array.from(this.waiting, ({ dueAt }) => dueAt))
-    const waitMs = Math.max(first, this.polledAt + GAP_MS) - clock.monotonic()
+    if (this.isPolling || this.isClosed || this.waitingFeeds.size === 0) return
+    const earliestPollAt = Math.min(...Array.from(this.waitingFeeds, ({ pollAt }) => pollAt))
+    const waitMs = Math.max(earliestPollAt, this.polledAt + POLL_GAP_MS) - clock.monotonic()
     this.timer = timers.set(() => this.poll(), Math.max(0, waitMs))
   }
 
   private poll(): void {
     const now = this.options.clock.monotonic()
-    const due = [...this.waiting].filter(({ dueAt }) => dueAt <= now + GAP_MS)
-    const ids = [...new Set(due.map(({ id }) => id))].slice(0, JOBS_MAX)
-    const feeds = due.filter(({ id }) => ids.includes(id))
+    const dueFeeds = [...this.waitingFeeds].filter(({ pollAt }) => pollAt <= now + POLL_GAP_MS)
+    const ids = [...new Set(dueFeeds.map(({ id }) => id))].slice(0, POLL_BATCH_MAX)
+    const feeds = dueFeeds.filter(({ id }) => ids.includes(id))
     this.isPolling = true
     this.polledAt = now
     for (const feed of feeds) {
-      feed.dueAt = now + feed.pauseMs
-      feed.pauseMs = Math.min(PAUSE_MAX_MS, feed.pauseMs * PAUSE_GROWTH)
+      feed.pollAt = now + feed.backoffMs
+      feed.backoffMs = Math.min(BACKOFF_MAX_MS, feed.backoffMs * BACKOFF_FACTOR)
     }
     const onDone = (): void => {
       this.isPolling = false
-      this.arm()
+      this.resetTimer()
     }
     this.options.backend.ask('job.states', { ids, withProgress: true }).then(
       ({ states, progress }) => {
         for (const feed of feeds) {
-          const place = ids.indexOf(feed.id)
-          this.onPolled(feed, states[place] ?? null, progress?.[place] ?? null)
+          const index = ids.indexOf(feed.id)
+          this.onPolled(feed, states[index] ?? null, progress?.[index] ?? null)
         }
         onDone()
       },
@@ -221,8 +221,8 @@ export class ProgressFeeds {
   }
 
   private onPolled(feed: Feed, state: JobState | null, progress: Payload | null): void {
-    if (!this.waiting.has(feed)) return
-    if (state !== null) feed.found(state, progress)
+    if (!this.waitingFeeds.has(feed)) return
+    if (state !== null) feed.update(state, progress)
     else if (feed.wasSeen) feed.end()
     else if (this.polledAt >= feed.appearsBy) feed.fail(notFound(feed.id, this.options.namespace))
   }

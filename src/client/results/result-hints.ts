@@ -4,6 +4,7 @@
  * load of a waiter on a busy store low.
  */
 import type { Backend } from '../../backends/backend.ts'
+import { queueOf } from '../../backends/shared/retention.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
 
@@ -15,17 +16,15 @@ interface QueueHints {
   gapMs: number
   /** When the latest poll that a notification triggered is or was due. */
   dueAt: number
-  readonly stop: () => void
+  readonly unsubscribe: () => void
 }
 
 export interface ResultHintsOptions {
   readonly backend: Pick<Backend, 'onJobsFinished'>
   readonly clock: Clock
-  /** Requests a poll of the awaited jobs in this queue at the monotonic time `at`. */
-  readonly onHint: (queue: string, at: number) => void
+  /** Requests a poll of the awaited jobs in this queue at the monotonic time `pollAt`. */
+  readonly onHint: (queue: string, pollAt: number) => void
 }
-
-const queueOf = (id: JobId): string => id.slice(0, id.indexOf('/'))
 
 export class ResultHints {
   private readonly queues = new Map<string, QueueHints>()
@@ -34,13 +33,13 @@ export class ResultHints {
 
   add(id: JobId): void {
     const queue = queueOf(id)
-    const known = this.queues.get(queue)
-    if (known !== undefined) {
-      known.waiters += 1
+    const hints = this.queues.get(queue)
+    if (hints !== undefined) {
+      hints.waiters += 1
       return
     }
-    const stop = this.options.backend.onJobsFinished(queue, () => this.onNotification(queue))
-    this.queues.set(queue, { waiters: 1, gapMs: GAP_MIN_MS, dueAt: Number.NEGATIVE_INFINITY, stop })
+    const unsubscribe = this.options.backend.onJobsFinished(queue, () => this.onNotification(queue))
+    this.queues.set(queue, { waiters: 1, gapMs: GAP_MIN_MS, dueAt: Number.NEGATIVE_INFINITY, unsubscribe })
   }
 
   remove(id: JobId): void {
@@ -49,18 +48,18 @@ export class ResultHints {
     if (hints === undefined) return
     hints.waiters -= 1
     if (hints.waiters > 0) return
-    hints.stop()
+    hints.unsubscribe()
     this.queues.delete(queue)
   }
 
   /** An awaited job has finished, so the backoff is reset. */
-  ended(id: JobId): void {
+  resetBackoff(id: JobId): void {
     const hints = this.queues.get(queueOf(id))
     if (hints !== undefined) hints.gapMs = GAP_MIN_MS
   }
 
   close(): void {
-    for (const { stop } of this.queues.values()) stop()
+    for (const { unsubscribe } of this.queues.values()) unsubscribe()
     this.queues.clear()
   }
 

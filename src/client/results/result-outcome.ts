@@ -6,14 +6,14 @@ import type { Failure, JobId, JobState } from '../../core/job.ts'
 import { show } from '../../core/options/config.ts'
 
 /** Returns the job's output. Throws JOB_CANCELLED, JOB_DEAD with the failure, or RESULT_NOT_KEPT. */
-export function outcomeOf(job: StoredJob): unknown {
+export function outputOrThrow(job: StoredJob): unknown {
   const { id: jobId, state, lastFailure: failure } = job
   switch (state) {
     case 'completed':
       if (job.output === null) throw outputMissing(job)
       return decodeValue(job.output)
     case 'cancelled':
-      throw new HoldfastError('JOB_CANCELLED', `the job was cancelled${reasonOf(failure)}`, {
+      throw new HoldfastError('JOB_CANCELLED', `the job was cancelled${cancelReason(failure)}`, {
         details: { jobId, failure },
       })
     default: {
@@ -25,7 +25,7 @@ export function outcomeOf(job: StoredJob): unknown {
 }
 
 /** Explains a cancellation that a failed parent caused. */
-const reasonOf = (failure: Failure | null): string =>
+const cancelReason = (failure: Failure | null): string =>
   failure?.code === 'PARENT_FAILED' ? ` because ${failure.message}` : ''
 
 /** The message names the namespace, because a wrong namespace is a common cause. */
@@ -38,12 +38,9 @@ export const notFound = (id: string, namespace: string): HoldfastError =>
 function outputMissing({ id: jobId, keepResultMs }: StoredJob): HoldfastError {
   const dropped =
     'is larger than payloadBytesMax or cannot be serialized. The job log has the reason. Raise payloadBytesMax in connect(), or store the output elsewhere and return its location'
-  const cause =
-    keepResultMs === null
-      ? `Its output ${dropped}`
-      : keepResultMs === 0
-        ? 'The job has keepResult: 0'
-        : `Its output has expired (keepResult is ${keepResultMs} ms), or it ${dropped}`
+  let cause = `Its output has expired (keepResult is ${keepResultMs} ms), or it ${dropped}`
+  if (keepResultMs === null) cause = `Its output ${dropped}`
+  if (keepResultMs === 0) cause = 'The job has keepResult: 0'
   return new HoldfastError('RESULT_NOT_KEPT', `the job completed, but its result was not kept. ${cause}.`, {
     details: { jobId },
   })
@@ -67,11 +64,9 @@ export function resultTimedOut(
   state: JobState | null,
   failure: Failure | null,
 ): HoldfastError {
-  const problem =
-    state !== null
-      ? `the job is ${state}; it did not finish within ${timeoutMs} ms${failure === null ? '' : `; its last failure was ${failure.code}: ${failure.message}`}`
-      : mayAppear
-        ? `the transaction of the job was not committed within ${timeoutMs} ms`
-        : `could not read the job's state from the store within ${timeoutMs} ms`
+  const lastFailure = failure === null ? '' : `; its last failure was ${failure.code}: ${failure.message}`
+  let problem = `could not read the job's state from the store within ${timeoutMs} ms`
+  if (state !== null) problem = `the job is ${state}; it did not finish within ${timeoutMs} ms${lastFailure}`
+  else if (mayAppear) problem = `the transaction of the job was not committed within ${timeoutMs} ms`
   return new HoldfastError('RESULT_TIMEOUT', problem, { details: { jobId, state, failure } })
 }

@@ -1,6 +1,6 @@
 /**
  * Serves all pending `result()` calls of a client through shared polls. However many calls are waiting, at most one
- * poll is in flight, and polls start at least `GAP_MS` apart. A job is read immediately when it finishes in this
+ * poll is in flight, and polls start at least `POLL_GAP_MS` apart. A job is read immediately when it finishes in this
  * process or the store sends a notification. Polling with backoff is the fallback.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
@@ -10,17 +10,17 @@ import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { ResultHints } from './result-hints.ts'
-import { notFound, outcomeOf, resultLost, resultTimedOut } from './result-outcome.ts'
+import { notFound, outputOrThrow, resultLost, resultTimedOut } from './result-outcome.ts'
 
-const PAUSE_FIRST_MS = 20
-const PAUSE_MAX_MS = 1_000
-const PAUSE_GROWTH = 1.5
+const BACKOFF_FIRST_MS = 20
+const BACKOFF_MAX_MS = 1_000
+const BACKOFF_FACTOR = 1.5
 /** A waiter joins a poll early if at most this fraction of its interval remains. */
-const EARLY = 0.3
-const GAP_MS = 20
-const STATES_MAX = 1_000
+const EARLY_POLL_FRACTION = 0.3
+const POLL_GAP_MS = 20
+const POLL_BATCH_MAX = 1_000
 /** Maximum number of jobs per read that includes outputs, which can be large. */
-const JOBS_MAX = 50
+const FETCH_BATCH_MAX = 50
 /**
  * States in which a timeout error includes the job's last failure. Queued jobs can be numerous, so they are not read
  * for it.
@@ -40,12 +40,16 @@ export interface Wait {
 
 interface Waiter {
   readonly wait: Wait
-  readonly untilMs: number
+  /** This and `pollAt` are monotonic times. */
+  readonly timeoutAt: number
   wasSeen: boolean
+  /** The state from the last poll. */
   state: JobState | null
-  pauseMs: number
-  dueAt: number
-  isLate: boolean
+  backoffMs: number
+  /** Infinity while the job is being fetched. */
+  pollAt: number
+  /** The waiter gets one more poll before it is rejected. */
+  hasTimedOut: boolean
   readonly resolve: (output: unknown) => void
   readonly reject: (error: HoldfastError) => void
 }
@@ -59,7 +63,7 @@ export interface ResultWaitersOptions {
 
 export class ResultWaiters {
   private readonly waiters = new Map<JobId, Set<Waiter>>()
-  private readonly ended = new Set<JobId>()
+  private readonly idsToFetch = new Set<JobId>()
   private readonly hints: ResultHints
   private timer: TimerHandle = null
   private timerAt = Number.POSITIVE_INFINITY
@@ -73,7 +77,7 @@ export class ResultWaiters {
     this.hints = new ResultHints({
       backend: options.backend.backend,
       clock,
-      onHint: (queue, at) => this.hinted(`${queue}/`, at),
+      onHint: (queue, wakeAt) => this.pollEarly(`${queue}/`, wakeAt),
     })
   }
 
@@ -86,9 +90,9 @@ export class ResultWaiters {
       }
       const now = this.options.clock.monotonic()
       const { wasSeen, timeoutMs } = wait
-      const times = { untilMs: now + timeoutMs, pauseMs: PAUSE_FIRST_MS / PAUSE_GROWTH, dueAt: now }
-      this.add({ wait, wasSeen, state: null, isLate: false, ...times, resolve, reject })
-      this.armFor(now)
+      const times = { timeoutAt: now + timeoutMs, backoffMs: BACKOFF_FIRST_MS / BACKOFF_FACTOR, pollAt: now }
+      this.add({ wait, wasSeen, state: null, hasTimedOut: false, ...times, resolve, reject })
+      this.wakeBy(now)
     })
   }
 
@@ -108,7 +112,7 @@ export class ResultWaiters {
     this.options.timers.clear(this.timer)
     for (const waiters of this.waiters.values()) for (const waiter of waiters) waiter.reject(closedError())
     this.waiters.clear()
-    this.ended.clear()
+    this.idsToFetch.clear()
     this.hints.close()
   }
 
@@ -128,72 +132,76 @@ export class ResultWaiters {
     this.hints.remove(id)
   }
 
-  private hinted(prefix: string, at: number): void {
-    for (const waiter of this.all()) {
-      const isFetched = waiter.dueAt === Number.POSITIVE_INFINITY
-      if (!isFetched && waiter.wait.id.startsWith(prefix)) waiter.dueAt = Math.min(waiter.dueAt, at)
+  private pollEarly(prefix: string, wakeAt: number): void {
+    for (const waiter of this.allWaiters()) {
+      const isBeingFetched = waiter.pollAt === Number.POSITIVE_INFINITY
+      if (!isBeingFetched && waiter.wait.id.startsWith(prefix)) waiter.pollAt = Math.min(waiter.pollAt, wakeAt)
     }
-    this.armFor(at)
+    this.wakeBy(wakeAt)
   }
 
-  private *all(): Generator<Waiter> {
+  private *allWaiters(): Generator<Waiter> {
     for (const waiters of this.waiters.values()) yield* waiters
   }
 
   /** Sets the timer for the next poll or the next timeout, whichever is first. */
-  private arm(): void {
+  private resetTimer(): void {
     const { timers } = this.options
-    let at = Number.POSITIVE_INFINITY
-    for (const { dueAt, untilMs, isLate } of this.all()) {
-      const isInFlight = this.isPolling || dueAt === Number.POSITIVE_INFINITY
-      at = Math.min(at, isInFlight ? Number.POSITIVE_INFINITY : dueAt, isLate ? untilMs + LAST_POLL_MS : untilMs)
+    let wakeAt = Number.POSITIVE_INFINITY
+    for (const { pollAt, timeoutAt, hasTimedOut } of this.allWaiters()) {
+      const isInFlight = this.isPolling || pollAt === Number.POSITIVE_INFINITY
+      wakeAt = Math.min(
+        wakeAt,
+        isInFlight ? Number.POSITIVE_INFINITY : pollAt,
+        hasTimedOut ? timeoutAt + LAST_POLL_MS : timeoutAt,
+      )
     }
     timers.clear(this.timer)
     this.timerAt = Number.POSITIVE_INFINITY
-    if (at < Number.POSITIVE_INFINITY) this.armFor(at)
+    if (wakeAt < Number.POSITIVE_INFINITY) this.wakeBy(wakeAt)
   }
 
   /** Sets the timer, unless it is already set for an earlier time. */
-  private armFor(time: number): void {
+  private wakeBy(time: number): void {
     const { clock, timers } = this.options
-    const at = Math.max(time, this.polledAt + GAP_MS)
-    if (at >= this.timerAt) return
+    const wakeAt = Math.max(time, this.polledAt + POLL_GAP_MS)
+    if (wakeAt >= this.timerAt) return
     timers.clear(this.timer)
-    this.timerAt = at
+    this.timerAt = wakeAt
     this.timer = timers.set(
       () => {
         this.timerAt = Number.POSITIVE_INFINITY
         this.tick()
       },
-      Math.max(0, at - clock.monotonic()),
+      Math.max(0, wakeAt - clock.monotonic()),
     )
   }
 
   private tick(): void {
     const now = this.options.clock.monotonic()
-    for (const waiter of this.all()) {
-      if (waiter.isLate && waiter.untilMs + LAST_POLL_MS <= now) this.giveUp(waiter)
-      else if (!waiter.isLate && waiter.untilMs <= now) {
-        waiter.isLate = true
-        waiter.dueAt = now
+    for (const waiter of this.allWaiters()) {
+      if (waiter.hasTimedOut && waiter.timeoutAt + LAST_POLL_MS <= now) this.rejectTimedOut(waiter)
+      else if (!waiter.hasTimedOut && waiter.timeoutAt <= now) {
+        waiter.hasTimedOut = true
+        waiter.pollAt = now
       }
     }
     if (!this.isPolling) this.poll(now)
-    this.arm()
+    this.resetTimer()
   }
 
   private poll(now: number): void {
     const ids: JobId[] = []
     for (const [id, waiters] of this.waiters) {
-      if (ids.length >= STATES_MAX) break
-      if ([...waiters].some(({ dueAt, pauseMs }) => dueAt - pauseMs * EARLY <= now)) ids.push(id)
+      if (ids.length >= POLL_BATCH_MAX) break
+      if ([...waiters].some(({ pollAt, backoffMs }) => pollAt - backoffMs * EARLY_POLL_FRACTION <= now)) ids.push(id)
     }
     if (ids.length === 0) return
     this.isPolling = true
     this.polledAt = now
     const onDone = (): void => {
       this.isPolling = false
-      this.arm()
+      this.resetTimer()
     }
     this.options.backend.ask('job.states', { ids }).then(
       ({ states }) => {
@@ -201,7 +209,7 @@ export class ResultWaiters {
         onDone()
       },
       (error: HoldfastError) => {
-        this.failed(ids, error)
+        this.onReadFailed(ids, error)
         onDone()
       },
     )
@@ -210,8 +218,9 @@ export class ResultWaiters {
   private onPolled(id: JobId, state: JobState | null): void {
     const waiters = this.waiters.get(id) ?? new Set()
     const hasFinished = state !== null && isTerminal(state)
-    if (hasFinished) this.hints.ended(id)
-    const needsFailure = state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ isLate }) => isLate)
+    if (hasFinished) this.hints.resetBackoff(id)
+    const needsFailure =
+      state !== null && MAY_HAVE_FAILED.has(state) && [...waiters].some(({ hasTimedOut }) => hasTimedOut)
     if (hasFinished || needsFailure) this.fetch(id)
     else for (const waiter of waiters) this.keepWaiting(waiter, state)
   }
@@ -219,69 +228,69 @@ export class ResultWaiters {
   /** Handles a job that is unfinished or missing. */
   private keepWaiting(waiter: Waiter, state: JobState | null, lastFailure: Failure | null = null): void {
     const { id, mayAppear } = waiter.wait
-    if (state === null && waiter.wasSeen) this.end(waiter, resultLost(id))
-    else if (state === null && !mayAppear) this.end(waiter, notFound(id, this.options.namespace))
+    if (state === null && waiter.wasSeen) this.rejectWaiter(waiter, resultLost(id))
+    else if (state === null && !mayAppear) this.rejectWaiter(waiter, notFound(id, this.options.namespace))
     else {
       waiter.wasSeen ||= state !== null
       waiter.state = state
-      if (waiter.isLate) this.giveUp(waiter, lastFailure)
+      if (waiter.hasTimedOut) this.rejectTimedOut(waiter, lastFailure)
       else this.backOff(waiter)
     }
   }
 
   private backOff(waiter: Waiter): void {
-    waiter.pauseMs = Math.min(PAUSE_MAX_MS, waiter.pauseMs * PAUSE_GROWTH)
-    waiter.dueAt = this.options.clock.monotonic() + waiter.pauseMs
+    waiter.backoffMs = Math.min(BACKOFF_MAX_MS, waiter.backoffMs * BACKOFF_FACTOR)
+    waiter.pollAt = this.options.clock.monotonic() + waiter.backoffMs
   }
 
-  private giveUp(waiter: Waiter, lastFailure: Failure | null = null): void {
-    this.end(waiter, resultTimedOut(waiter.wait, waiter.state, lastFailure))
+  private rejectTimedOut(waiter: Waiter, lastFailure: Failure | null = null): void {
+    this.rejectWaiter(waiter, resultTimedOut(waiter.wait, waiter.state, lastFailure))
   }
 
-  private end(waiter: Waiter, error: HoldfastError): void {
+  private rejectWaiter(waiter: Waiter, error: HoldfastError): void {
     this.remove(waiter)
     waiter.reject(error)
   }
 
   /** After a retryable error, such as an outage, waiters keep polling until their timeout. */
-  private failed(ids: readonly JobId[], error: HoldfastError): void {
+  private onReadFailed(ids: readonly JobId[], error: HoldfastError): void {
     for (const waiter of ids.flatMap((id) => [...(this.waiters.get(id) ?? [])])) {
-      if (!error.retryable) this.end(waiter, error)
-      else if (waiter.isLate) this.giveUp(waiter)
+      if (!error.retryable) this.rejectWaiter(waiter, error)
+      else if (waiter.hasTimedOut) this.rejectTimedOut(waiter)
       else this.backOff(waiter)
     }
   }
 
   /** Reads a finished job. Jobs that finish in the same tick share one read. */
   private fetch(id: JobId): void {
-    for (const waiter of this.waiters.get(id) ?? []) waiter.dueAt = Number.POSITIVE_INFINITY
-    this.ended.add(id)
+    for (const waiter of this.waiters.get(id) ?? []) waiter.pollAt = Number.POSITIVE_INFINITY
+    this.idsToFetch.add(id)
     if (this.isFetching) return
     this.isFetching = true
     this.options.timers.defer(() => this.fetchNext())
   }
 
   private fetchNext(): void {
-    const ids = [...this.ended].slice(0, JOBS_MAX)
-    for (const id of ids) this.ended.delete(id)
+    const ids = [...this.idsToFetch].slice(0, FETCH_BATCH_MAX)
+    for (const id of ids) this.idsToFetch.delete(id)
     this.isFetching = ids.length > 0
     if (ids.length === 0) {
-      if (!this.isClosed) this.arm()
+      if (!this.isClosed) this.resetTimer()
       return
     }
     this.options.backend.ask('job.get', { ids }).then(
       ({ jobs }) => {
-        for (const [index, id] of ids.entries()) this.fetched(id, jobs[index] ?? null)
+        for (const [index, id] of ids.entries()) this.onFetched(id, jobs[index] ?? null)
         this.fetchNext()
       },
       (error: HoldfastError) => {
-        this.failed(ids, error)
+        this.onReadFailed(ids, error)
         this.fetchNext()
       },
     )
   }
 
-  private fetched(id: JobId, job: StoredJob | null): void {
+  private onFetched(id: JobId, job: StoredJob | null): void {
     for (const waiter of this.waiters.get(id) ?? []) {
       if (job === null || !isTerminal(job.state)) {
         this.keepWaiting(waiter, job?.state ?? null, job?.lastFailure)
@@ -289,7 +298,7 @@ export class ResultWaiters {
       }
       this.remove(waiter)
       try {
-        waiter.resolve(outcomeOf(job))
+        waiter.resolve(outputOrThrow(job))
       } catch (error) {
         waiter.reject(error as HoldfastError)
       }

@@ -1,4 +1,7 @@
-/** Creates, updates, lists, pauses, runs and removes schedules. Workers fire their ticks. */
+/**
+ * Creates, updates, lists, pauses, runs and removes schedules. A stored schedule has a `plan` (its timing and job) and
+ * `progress` (its next tick and unfinished jobs). Workers fire the ticks.
+ */
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
@@ -34,6 +37,7 @@ import { createHandle, type JobHandle, type Waiters } from '../jobs/job-handle.t
 
 /** The result of `hf.schedule()`. */
 export interface Scheduled {
+  /** The id of the schedule. */
   readonly id: string
   /** `unchanged` means that an identical schedule already existed. */
   readonly outcome: 'created' | 'changed' | 'unchanged'
@@ -59,15 +63,15 @@ export interface ScheduleOperationsContext extends Pick<Engine, 'backend' | 'ran
 interface ScheduleUpdate<T> {
   readonly to?: Schedule | null
   readonly jobs?: readonly JobDefinition[]
-  readonly answer: T
+  readonly result: T
 }
 
 const LIST_OPTIONS = new Set(['next'])
-const PAGE = 500
-const NEXT_MAX = 100
+const LIST_PAGE_SIZE = 500
+const UPCOMING_TICKS_MAX = 100
 /** Limits the retries after conflicts with other processes. Every tick also updates the schedule. */
 const TRIES_MAX = 20
-/** The default deadline of a store call. */
+/** A `startAt` that is at most this old means "now". It equals the default deadline of a store call. */
 const JUST_NOW_MS = 10_000
 /** An application may read the clock when it starts and register its schedules this much later. */
 const STARTUP_MS = 300_000
@@ -85,26 +89,29 @@ export class ScheduleOperations {
     checkNames(options, ENQUEUE_OPTIONS)
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
     const behaviour = parseBehaviour(options, parseTiming(options, 0, cron))
-    const template = await this.#template(job, input, options)
-    const { answer: reply } = await this.#change<Scheduled>(name, async (found, now) => {
-      const timing = timingFrom(found, parseTiming(options, now, cron), [now, this.#context.definition.now()])
+    const template = await this.#buildJobTemplate(job, input, options)
+    const { result: scheduled } = await this.#compareAndSet<Scheduled>(name, async (current, now) => {
+      const timing = preserveStart(current, parseTiming(options, now, cron), [now, this.#context.definition.now()])
       const plan = { ...timing, ...behaviour, job: template }
-      const { outcome, schedule } = registered(found, plan, now)
+      const { outcome, schedule } = applyPlan(current, plan, now)
       return {
-        ...(outcome !== 'unchanged' && { to: await this.#withUntrackedJobs(name, found, schedule) }),
-        answer: { id: name, outcome, nextAt: nextOf(schedule) },
+        ...(outcome !== 'unchanged' && { to: await this.#withUntrackedJobs(name, current, schedule) }),
+        result: { id: name, outcome, nextAt: nextTickOf(schedule) },
       }
     })
-    if (reply.outcome === 'changed')
-      this.#context.logger.info({ schedule_id: name, next_at: reply.nextAt }, 'a schedule was changed by this process')
-    return reply
+    if (scheduled.outcome === 'changed')
+      this.#context.logger.info(
+        { schedule_id: name, next_at: scheduled.nextAt },
+        'a schedule was changed by this process',
+      )
+    return scheduled
   }
 
   /** Jobs from before overlap was forbidden, or from a removed schedule with this id, also have to finish before the next tick. */
-  async #withUntrackedJobs(id: string, found: ScheduleWithRevision | null, schedule: Schedule): Promise<Schedule> {
+  async #withUntrackedJobs(id: string, current: ScheduleWithRevision | null, schedule: Schedule): Promise<Schedule> {
     const { plan, progress } = schedule
-    if (plan.overlap === 'allow' || (found !== null && found.schedule.plan.overlap !== 'allow')) return schedule
-    const running = await searchUnfinished(this.#context.backend, id, found?.schedule ?? schedule)
+    if (plan.overlap === 'allow' || (current !== null && current.schedule.plan.overlap !== 'allow')) return schedule
+    const running = await searchUnfinished(this.#context.backend, id, current?.schedule ?? schedule)
     return { plan, progress: { ...progress, running } }
   }
 
@@ -118,15 +125,15 @@ export class ScheduleOperations {
       if (warning !== null) warn(warning)
       return cron
     } catch (error) {
-      const { found } = await readSchedule(this.#context.backend, id)
-      const rule = found?.schedule.plan.rule
+      const { found: current } = await readSchedule(this.#context.backend, id)
+      const rule = current?.schedule.plan.rule
       if (rule === undefined || !('cron' in rule) || rule.cron !== cronText(value)) throw error
       warn(toFailure(error).message)
       return rule.cron
     }
   }
 
-  async #template(job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<JobTemplate> {
+  async #buildJobTemplate(job: JobContract | string, input: unknown, options: ScheduleOptions): Promise<JobTemplate> {
     const { definition: context, checkTopics } = this.#context
     const target = toTarget(job)
     // A schedule tracks its jobs by their ids, so every tick must create a job of its own.
@@ -149,39 +156,39 @@ export class ScheduleOperations {
   async list(options: ScheduleListOptions = {}): Promise<readonly ScheduleInfo[]> {
     this.#requireSchedules()
     refuseUnknown(options, LIST_OPTIONS, 'options')
-    const count = options.next === undefined ? 1 : parseInteger(options.next, 'next', 0, NEXT_MAX)
-    const all: ScheduleInfo[] = []
+    const count = options.next === undefined ? 1 : parseInteger(options.next, 'next', 0, UPCOMING_TICKS_MAX)
+    const infos: ScheduleInfo[] = []
     for (let after: string | null = null; ; ) {
-      const query: Request<'schedule.list'> = { due: false, after, limit: PAGE }
+      const query: Request<'schedule.list'> = { due: false, after, limit: LIST_PAGE_SIZE }
       const { schedules }: Reply<'schedule.list'> = await this.#context.backend.ask('schedule.list', query)
-      all.push(...schedules.map((stored) => infoOf(stored.id, readRecord(stored), count)))
-      if (schedules.length < PAGE) return all
+      infos.push(...schedules.map((stored) => infoOf(stored.id, readRecord(stored), count)))
+      if (schedules.length < LIST_PAGE_SIZE) return infos
       after = schedules.at(-1)?.id ?? null
     }
   }
 
   async remove(id: string): Promise<boolean> {
-    const { answer: reply } = await this.#change(parseId(id), (found) =>
-      found === null ? { answer: false } : { to: null, answer: true },
+    const { result: wasRemoved } = await this.#compareAndSet(parseId(id), (current) =>
+      current === null ? { result: false } : { to: null, result: true },
     )
-    return reply
+    return wasRemoved
   }
 
   async pause(id: string): Promise<void> {
-    await this.#change(parseId(id), (found) => {
-      const { plan, progress } = existing(found, id)
-      return { ...(!progress.isPaused && { to: { plan, progress: { ...progress, isPaused: true } } }), answer: null }
+    await this.#compareAndSet(parseId(id), (current) => {
+      const { plan, progress } = requireSchedule(current, id)
+      return { ...(!progress.isPaused && { to: { plan, progress: { ...progress, isPaused: true } } }), result: null }
     })
   }
 
   async resume(id: string): Promise<void> {
-    await this.#change(parseId(id), (found, now) => {
-      const { plan, progress } = existing(found, id)
-      if (!progress.isPaused) return { answer: null }
+    await this.#compareAndSet(parseId(id), (current, now) => {
+      const { plan, progress } = requireSchedule(current, id)
+      if (!progress.isPaused) return { result: null }
       const nextAt = tickAfter(plan, now)
       return {
         to: { plan, progress: { ...progress, nextAt, isPaused: false, isHeld: false, caughtUp: 0 } },
-        answer: null,
+        result: null,
       }
     })
   }
@@ -189,18 +196,18 @@ export class ScheduleOperations {
   /** Enqueues the schedule's job now, without changing its ticks. */
   async run(id: string): Promise<JobHandle> {
     const { backend, random, waiters } = this.#context
-    const mark = nonce(random)
-    const { answer: reply, isRefused } = await this.#change(parseId(id), (found, now) => {
-      const { plan, progress } = existing(found, id)
-      const atOnce = { ...plan, jitterMs: 0, job: { ...plan.job, delayMs: 0 } }
-      const job = occurrenceOf(atOnce, { scheduleId: id, at: now, now, mark })
-      const after = fired(plan, progress, { at: now, ids: [job.id] })
-      return { to: { plan, progress: after }, jobs: [job], answer: job }
+    const runNonce = nonce(random)
+    const { result: manualJob, isRefused } = await this.#compareAndSet(parseId(id), (current, now) => {
+      const { plan, progress } = requireSchedule(current, id)
+      const undelayedPlan = { ...plan, jitterMs: 0, job: { ...plan.job, delayMs: 0 } }
+      const job = occurrenceOf(undelayedPlan, { scheduleId: id, at: now, now, mark: runNonce })
+      const newProgress = fired(plan, progress, { at: now, ids: [job.id] })
+      return { to: { plan, progress: newProgress }, jobs: [job], result: job }
     })
     // A direct enqueue gives the reason why the queue rejected the job.
-    const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [reply] })).results : []
+    const results = isRefused ? (await backend.ask('job.enqueue', { jobs: [manualJob] })).results : []
     requireAccepted(results)
-    return createHandle({ id: reply.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
+    return createHandle({ id: manualJob.id, deduplicated: false, state: 'queued', isCommitted: true }, waiters)
   }
 
   /** Fires the ticks that are due at the start of the call. Ticks that become due during the call are not fired. */
@@ -208,9 +215,9 @@ export class ScheduleOperations {
     if (!this.#context.backend.backend.capabilities.schedules) return 0
     let { jobs, due, nowMs: until } = await fireDue(this.#context)
     while (due > 0) {
-      const more = await fireDue(this.#context, { until })
-      jobs += more.jobs
-      due = more.due
+      const nextRound = await fireDue(this.#context, { until })
+      jobs += nextRound.jobs
+      due = nextRound.due
     }
     return jobs
   }
@@ -220,19 +227,19 @@ export class ScheduleOperations {
   }
 
   /** Updates a schedule with compare-and-set. After a conflict, it reads the schedule and calls `decide` again. */
-  async #change<T>(
+  async #compareAndSet<T>(
     id: string,
-    decide: (found: ScheduleWithRevision | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
+    decide: (current: ScheduleWithRevision | null, now: number) => ScheduleUpdate<T> | Promise<ScheduleUpdate<T>>,
   ): Promise<ScheduleUpdate<T> & { readonly isRefused: boolean }> {
     this.#requireSchedules()
     const { backend, random, onChanged } = this.#context
     for (let tries = 0; tries < TRIES_MAX; tries += 1) {
-      const { found, nowMs } = await readSchedule(backend, id)
-      const update = await decide(found, nowMs)
+      const { found: current, nowMs } = await readSchedule(backend, id)
+      const update = await decide(current, nowMs)
       const { to, jobs = [] } = update
       if (to === undefined) return { ...update, isRefused: false }
       const record = to === null ? null : toRecord(to, nonce(random), nowMs)
-      const change = { id, from: found?.revision ?? null, to: record, jobs }
+      const change = { id, from: current?.revision ?? null, to: record, jobs }
       const { outcomes } = await backend.ask('schedule.change', { changes: [change] })
       if (outcomes[0] === 'conflict') continue
       if (record !== null && record.checkAt !== null) onChanged(record.checkAt - nowMs)
@@ -246,12 +253,12 @@ export class ScheduleOperations {
 
 const parseId = (id: unknown): string => parseText(id, 'id', LIMITS.nameChars)
 
-function existing(found: ScheduleWithRevision | null, id: string): Schedule {
-  if (found !== null) return found.schedule
+function requireSchedule(current: ScheduleWithRevision | null, id: string): Schedule {
+  if (current !== null) return current.schedule
   throw new HoldfastError('SCHEDULE_NOT_FOUND', `there is no schedule ${id}`, { details: { id } })
 }
 
-const nextOf = ({ progress }: Schedule): number | null => (progress.isPaused ? null : progress.nextAt)
+const nextTickOf = ({ progress }: Schedule): number | null => (progress.isPaused ? null : progress.nextAt)
 
 /**
  * Keeps the stored start of a running schedule if the caller passes the same rule with no start, or with the current time as its
@@ -259,18 +266,15 @@ const nextOf = ({ progress }: Schedule): number | null => (progress.isPaused ? n
  *
  * `clocks` has the current time of the store and of this process, which can differ.
  */
-function timingFrom(found: ScheduleWithRevision | null, timing: Timing, clocks: readonly number[]): Timing {
-  if (found === null) return timing
-  const { plan: before, progress } = found.schedule
+function preserveStart(current: ScheduleWithRevision | null, timing: Timing, clocks: readonly number[]): Timing {
+  if (current === null) return timing
+  const { plan: storedPlan, progress } = current.schedule
   const { startAt } = timing
-  const continues =
-    startAt === null
-      ? before.startAt === null
-      : clocks.some((now) => startAt <= now && now - startAt < STARTUP_MS) &&
-        (before.startAt ?? 0) <= Math.max(...clocks) &&
-        progress.nextAt !== null
-  const isSameRule = isSamePart(withoutStart(timing.rule), withoutStart(before.rule))
-  return continues && isSameRule ? { ...timing, rule: before.rule, startAt: before.startAt } : timing
+  const startsNow = startAt !== null && clocks.some((now) => startAt <= now && now - startAt < STARTUP_MS)
+  const isRunning = (storedPlan.startAt ?? 0) <= Math.max(...clocks) && progress.nextAt !== null
+  const keepsTicks = startAt === null ? storedPlan.startAt === null : startsNow && isRunning
+  const isSameRule = isSamePart(withoutStart(timing.rule), withoutStart(storedPlan.rule))
+  return keepsTicks && isSameRule ? { ...timing, rule: storedPlan.rule, startAt: storedPlan.startAt } : timing
 }
 
 const withoutStart = (rule: Timing['rule']): unknown => ('cron' in rule ? rule : rule.everyMs)
@@ -278,25 +282,26 @@ const withoutStart = (rule: Timing['rule']): unknown => ('cron' in rule ? rule :
 /** A `startAt` of "now" is already in the past when the store is called, but it still counts as the first tick. */
 function firstTick(plan: Plan, now: number): number | null {
   const { startAt } = plan
-  const isOfNow = startAt !== null && startAt <= now && now - startAt < JUST_NOW_MS
-  return tickAfter(plan, isOfNow ? startAt - 1 : now)
+  const startsNow = startAt !== null && startAt <= now && now - startAt < JUST_NOW_MS
+  return tickAfter(plan, startsNow ? startAt - 1 : now)
 }
 
-function registered(
-  found: ScheduleWithRevision | null,
+/** Returns the schedule to store for `plan`. The next tick is kept unless the timing has changed. */
+function applyPlan(
+  current: ScheduleWithRevision | null,
   plan: Plan,
   now: number,
 ): { readonly outcome: Scheduled['outcome']; readonly schedule: Schedule } {
-  if (found === null)
+  if (current === null)
     return { outcome: 'created', schedule: { plan, progress: { ...INITIAL_PROGRESS, nextAt: firstTick(plan, now) } } }
-  const { plan: before, progress } = found.schedule
-  if (isSamePart(plan, before)) return { outcome: 'unchanged', schedule: found.schedule }
-  const continues =
-    isSamePart([plan.rule, plan.startAt], [before.rule, before.startAt]) &&
+  const { plan: storedPlan, progress } = current.schedule
+  if (isSamePart(plan, storedPlan)) return { outcome: 'unchanged', schedule: current.schedule }
+  const keepsTicks =
+    isSamePart([plan.rule, plan.startAt], [storedPlan.rule, storedPlan.startAt]) &&
     progress.nextAt !== null &&
     progress.nextAt <= (plan.endAt ?? progress.nextAt)
-  if (continues) return { outcome: 'changed', schedule: { plan, progress } }
-  const hasStarted = before.startAt === null || before.startAt <= now
+  if (keepsTicks) return { outcome: 'changed', schedule: { plan, progress } }
+  const hasStarted = storedPlan.startAt === null || storedPlan.startAt <= now
   const nextAt = hasStarted ? tickAfter(plan, now) : firstTick(plan, now)
   return { outcome: 'changed', schedule: { plan, progress: { ...progress, nextAt, isHeld: false, caughtUp: 0 } } }
 }

@@ -1,4 +1,7 @@
-/** Selects the checkpoints and signals that a replay inherits from its source. */
+/**
+ * Selects the checkpoints and signals that a replay inherits from its source job. The `head` of a checkpoint is its
+ * metadata: the step's name, outcome and lease epoch.
+ */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
@@ -22,13 +25,13 @@ export async function inheritedSteps(
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
   requireFeature('steps', backend.backend, 'steps')
-  // Receipts are keyed by the id of the source, so they are of no use to the replay.
-  const stored = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
-  const inherited = fromStep === undefined ? succeeded(stored) : before(stored, fromStep)
-  const marked = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
+  // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
+  const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
+  const inherited = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
+  const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
   return {
-    steps: inherited.map((step) => ({ number: step.number, head: marked(step), value: step.value })),
-    signals: await unconsumedSignals(source, stored.at(-1)?.number ?? 0, backend),
+    steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),
+    signals: await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend),
   }
 }
 
@@ -44,22 +47,22 @@ async function unconsumedSignals(
 }
 
 /** Drops failed steps and unfinished waits, so that the replay runs them again. */
-function succeeded(stored: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
-  const heads = stored.map(headOf)
+function succeededSteps(checkpoints: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
+  const heads = checkpoints.map(headOf)
   const finished = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
-  return stored.filter((_, index) => {
+  return checkpoints.filter((_, index) => {
     const head = heads[index]
     return head !== undefined && head.outcome !== 'failed' && finished.has(head.name)
   })
 }
 
-function before(stored: readonly StoredCheckpoint[], name: unknown): readonly StoredCheckpoint[] {
-  const names = stored.map((step) => headOf(step).name)
-  const place = names.indexOf(String(name))
-  if (place >= 0) return stored.slice(0, place)
-  const known = [...new Set(names)].slice(0, NAMES_MAX).join(', ')
+function stepsBefore(checkpoints: readonly StoredCheckpoint[], name: unknown): readonly StoredCheckpoint[] {
+  const names = checkpoints.map((step) => headOf(step).name)
+  const stepIndex = names.indexOf(String(name))
+  if (stepIndex >= 0) return checkpoints.slice(0, stepIndex)
+  const knownNames = [...new Set(names)].slice(0, NAMES_MAX).join(', ')
   throw invalidArgument(
     'fromStep',
-    `the job has no step ${show(name)}; it has ${known === '' ? 'none' : known}. A step that failed is not stored; to continue at it, use resume: true`,
+    `the job has no step ${show(name)}; it has ${knownNames === '' ? 'none' : knownNames}. A step that failed is not stored; to continue at it, use resume: true`,
   )
 }

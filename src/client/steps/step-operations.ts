@@ -57,12 +57,13 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       const signal = {
         id,
         name: parseStepName(name),
-        // A generated key deduplicates the signal if it is resent after a lost reply.
+        // A generated key deduplicates the signal if it is resent after a lost reply. The prefixes keep generated
+        // keys and the caller's keys apart.
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,
         value: encodeValue(value ?? null, 'value', context.payloadBytesMax),
       }
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
-      return sent(await send(signal, backend), id, context.namespace)
+      return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
     },
     steps: async (id) => {
       requireSteps()
@@ -74,17 +75,21 @@ export function stepCalls(context: StepOperationsContext): StepClient {
 type FinalOutcome = Extract<SignalOutcome, string>
 
 /** When several replays continue one job, the first of these that any of them reports is the result. */
-const REPORTED_FIRST: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
+const OUTCOME_PRECEDENCE: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
 
 /** Sends a signal to a job. If the job has finished, forwards the signal to every replay that continues it. */
-async function send(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
+async function sendSignal(signal: NewSignal, backend: BackendActor): Promise<FinalOutcome> {
   const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals: [signal] })).outcomes
   if (typeof outcome === 'string') return outcome
-  const forwarded = await Promise.all(outcome.forwardTo.map((id) => send({ ...signal, id }, backend)))
-  return REPORTED_FIRST.find((each) => forwarded.includes(each)) ?? 'already_terminal'
+  const forwarded = await Promise.all(outcome.forwardTo.map((id) => sendSignal({ ...signal, id }, backend)))
+  return OUTCOME_PRECEDENCE.find((each) => forwarded.includes(each)) ?? 'already_terminal'
 }
 
-function sent(outcome: FinalOutcome, id: JobId, namespace: string): 'delivered' | 'stored' | 'already_terminal' {
+function requireAccepted(
+  outcome: FinalOutcome,
+  id: JobId,
+  namespace: string,
+): 'delivered' | 'stored' | 'already_terminal' {
   if (outcome === 'not_found') throw notFound(id, namespace)
   if (outcome !== 'full') return outcome
   const problem = `the job has reached the limit of unconsumed signals (${SIGNALS_MAX}, or 64 MiB on SQLite and PostgreSQL). Check that it waits for these signal names.`

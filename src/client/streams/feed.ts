@@ -6,23 +6,23 @@ import type { ParsedFeed } from '../../definitions/feed.ts'
 
 /** Up to this many consumers of a group can share the feed. */
 const PARTITIONS = 8
-const DAY_MS = 86_400_000
-const EVENTS = 1_000_000
+const DEFAULT_AGE_MS = 86_400_000
+const DEFAULT_MAX_EVENTS = 1_000_000
 
 /** After this resolves, the new settings apply to every job. */
 export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
   if (isOn) requireFeature('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return
   const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
-  const stored = streams[0]?.keep
-  if (!isOn && stored === undefined) return
+  const storedRetention = streams[0]?.keep
+  if (!isOn && storedRetention === undefined) return
   const keep = {
-    ageMs: keepMs ?? stored?.ageMs ?? DAY_MS,
-    events: max === null ? (stored?.events ?? EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
+    ageMs: keepMs ?? storedRetention?.ageMs ?? DEFAULT_AGE_MS,
+    events: max === null ? (storedRetention?.events ?? DEFAULT_MAX_EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
   }
-  const moves = changes === null ? {} : { hasMoves: changes === 'all' }
+  const changeMode = changes === null ? {} : { hasMoves: changes === 'all' }
   await backend.ask('stream.describe', {
-    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...moves }],
+    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...changeMode }],
     names: [],
   })
 }

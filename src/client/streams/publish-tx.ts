@@ -18,23 +18,23 @@ interface Prepared {
   readonly events: readonly UnplacedEvent[]
 }
 
-type Placed = readonly TransactionalPublished[]
+type Positions = readonly TransactionalPublished[]
 
 /**
- * `take` validates the caller's arguments before anything is written. Errors are thrown inside an open synchronous
+ * `prepare` validates the caller's arguments before anything is written. Errors are thrown inside an open synchronous
  * transaction, and are rejections otherwise.
  */
-export const publishTx = (backend: BackendActor, transaction: unknown, take: () => Prepared): Promise<Placed> =>
+export const publishTx = (backend: BackendActor, transaction: unknown, prepare: () => Prepared): Promise<Positions> =>
   throughTransaction(backend, transaction, {
-    now: (caller) => traced(take(), (taken) => publishNow(backend, caller, taken)),
-    later: async (caller) => traced(take(), (taken) => publishLater(backend, caller, taken)),
+    now: (caller) => traced(prepare(), (prepared) => publishSync(backend, caller, prepared)),
+    later: async (caller) => traced(prepare(), (prepared) => publishAsync(backend, caller, prepared)),
   })
 
-const traced = <T>({ log, events }: Prepared, store: (taken: Prepared) => T): T =>
+const traced = <T>({ log, events }: Prepared, store: (prepared: Prepared) => T): T =>
   log.traced(events, (withTrace) => store({ log, events: withTrace }))
 
 /** Events without a key all go to one partition, which preserves their order. */
-function eventsOf({ log, events }: Prepared): readonly TransactionalEvent[] {
+function withPartitionHashes({ log, events }: Prepared): readonly TransactionalEvent[] {
   const keylessHash = log.nextKeylessHash()
   return events.map((event) => {
     const hash = event.key === null ? keylessHash : hashOfKey(event.key)
@@ -42,39 +42,43 @@ function eventsOf({ log, events }: Prepared): readonly TransactionalEvent[] {
   })
 }
 
-function publishNow(backend: BackendActor, caller: SynchronousTransaction, taken: Prepared): Placed {
+function publishSync(backend: BackendActor, caller: SynchronousTransaction, prepared: Prepared): Positions {
   const store = storeOf(backend, caller)
-  const events = eventsOf(taken)
+  const events = withPartitionHashes(prepared)
   const [event] = events
   if (event === undefined) return []
   try {
-    const placed = runSteps(store.publish(events), caller.execute)
-    if (placed === null) throw noStream(event.stream)
+    const positions = runSteps(store.publish(events), caller.execute)
+    if (positions === null) throw noStream(event.stream)
     store.published?.(event, null)
-    return placed
+    return positions
   } catch (error) {
     throw toHoldfastError(store, error)
   }
 }
 
-async function publishLater(backend: BackendActor, caller: AsynchronousTransaction, taken: Prepared): Promise<Placed> {
+async function publishAsync(
+  backend: BackendActor,
+  caller: AsynchronousTransaction,
+  prepared: Prepared,
+): Promise<Positions> {
   const store = storeOf(backend, caller)
-  const events = eventsOf(taken)
+  const events = withPartitionHashes(prepared)
   const [event] = events
   if (event === undefined) return []
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
-    let placed = await awaitSteps(store.publish(events), caller.execute)
-    if (placed === null && store.dialect === 'postgres') {
+    let positions = await awaitSteps(store.publish(events), caller.execute)
+    if (positions === null && store.dialect === 'postgres') {
       // On PostgreSQL, creating the stream does not wait for the caller's transaction. That transaction sees the new
       // stream unless it uses a stricter isolation level.
-      await taken.log.open()
-      placed = await awaitSteps(store.publish(events), caller.execute)
+      await prepared.log.open()
+      positions = await awaitSteps(store.publish(events), caller.execute)
     }
-    if (placed === null) throw noStream(event.stream)
+    if (positions === null) throw noStream(event.stream)
     store.published?.(event, caller.onEnd ?? null)
-    return placed
+    return positions
   } catch (error) {
     throw toHoldfastError(store, error)
   }

@@ -93,15 +93,15 @@ export class StreamConsumers {
       onMembershipChanged: () => this.#membersChanged(runtime),
     })
     this.#runtimes.add(runtime)
-    let replays: Worker | null = null
+    let deadLetterWorker: Worker | null = null
     const stop = async (deadlineMs: number): Promise<void> => {
-      await Promise.all([runtime.stop(deadlineMs), replays?.stop({ deadline: deadlineMs })])
+      await Promise.all([runtime.stop(deadlineMs), deadLetterWorker?.stop({ deadline: deadlineMs })])
       this.#runtimes.delete(runtime)
     }
     try {
       if (contract !== null) {
-        const own = replayWorker(contract, { id, stream: log.name, group, settings, handler })
-        replays = (await startWorker(own, false)).worker
+        const workerOptions = replayWorkerOptions(contract, { id, stream: log.name, group, settings, handler })
+        deadLetterWorker = (await startWorker(workerOptions, false)).worker
       }
       await runtime.start()
     } catch (error) {
@@ -118,8 +118,8 @@ export class StreamConsumers {
     if (signal !== undefined && !(signal instanceof AbortSignal))
       throw invalidArgument('signal', `expected an AbortSignal; got ${show(signal)}`)
     return new StreamLoop(signal ?? null, async (handler, onStopped) => {
-      const own = { ...consumeOptions, concurrency: 1, killGrace: 0 }
-      const { runtime, consumer } = await this.#start(log, { group, handler, options: own })
+      const loopOptions = { ...consumeOptions, concurrency: 1, killGrace: 0 }
+      const { runtime, consumer } = await this.#start(log, { group, handler, options: loopOptions })
       void runtime.ended.then(onStopped)
       return consumer
     })
@@ -181,20 +181,20 @@ async function deadLetterEvent(
 }
 
 /** Returns the options of the worker that runs the replays of a group's dead letters. */
-function replayWorker(
+function replayWorkerOptions(
   contract: JobContract,
-  { id, stream, group, settings, handler }: Replaying,
+  { id, stream, group, settings, handler }: ReplayConfig,
 ): WorkerOptions<unknown> {
-  const run = handle(contract as JobContract<StreamEvent, StreamEvent>, async (event, ctx) => {
+  const replayHandler = handle(contract as JobContract<StreamEvent, StreamEvent>, async (event, ctx) => {
     const { attempt, isLastAttempt, leaseEpoch: epoch, signal, log } = ctx
-    const place = { stream, group, partition: event.partition }
-    await handler([event], { ...place, attempt, isLastAttempt, epoch, missed: 0, signal, log })
+    const origin = { stream, group, partition: event.partition }
+    await handler([event], { ...origin, attempt, isLastAttempt, epoch, missed: 0, signal, log })
   })
   return {
-    ...{ id: `${id}.replays`, handlers: [run as InlineHandler<unknown>], concurrency: 1, prefetch: 0 },
+    ...{ id: `${id}.replays`, handlers: [replayHandler as InlineHandler<unknown>], concurrency: 1, prefetch: 0 },
     killGrace: settings.killGraceMs,
     maxBlocked: settings.maxBlockedMs,
   }
 }
 
-type Replaying = Pick<ConsumerConfig, 'id' | 'stream' | 'group' | 'settings' | 'handler'>
+type ReplayConfig = Pick<ConsumerConfig, 'id' | 'stream' | 'group' | 'settings' | 'handler'>

@@ -37,17 +37,17 @@ const READ_BYTES_MAX = 16 * 1024 * 1024
 export const parseLimit = (limit: unknown): number =>
   Math.min(READ_MAX, Math.max(1, parseInteger(limit, 'limit', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)))
 
-export const infoOf = ({ partitions, groups }: Pick<Stream, 'partitions' | 'groups'>): readonly GroupInfo[] =>
+export const toGroupInfos = ({ partitions, groups }: Pick<Stream, 'partitions' | 'groups'>): readonly GroupInfo[] =>
   groups.map(({ group, positions }) => {
-    const own = positions.map(({ offset, holder }, partition): GroupPartition => {
+    const groupPartitions = positions.map(({ offset, holder }, partition): GroupPartition => {
       const { first = 1, end = 0 } = partitions[partition] ?? {}
       const missed = Math.max(0, first - 1 - offset)
       return { partition, offset, lag: Math.max(0, end - offset - missed), missed, ...readHolder(holder) }
     })
-    return { group, lag: own.reduce((sum, { lag }) => sum + lag, 0), partitions: own }
+    return { group, lag: groupPartitions.reduce((sum, { lag }) => sum + lag, 0), partitions: groupPartitions }
   })
 
-interface Part {
+interface PartitionRead {
   readonly partition: number
   readonly after: number
   readonly read: EventsRead
@@ -57,7 +57,7 @@ export class StreamGroups {
   readonly #log: StreamLog
   readonly #backend: BackendActor
   /** Caches the groups that are known to exist. */
-  readonly #joined = new Set<string>()
+  readonly #knownGroups = new Set<string>()
 
   constructor(log: StreamLog, backend: BackendActor) {
     this.#log = log
@@ -68,7 +68,7 @@ export class StreamGroups {
     const stream = this.#log.name
     const requests = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
     const { parts } = await this.#backend.ask('stream.read', { reads: requests })
-    return parts.map((part, index): Part => {
+    return parts.map((part, index): PartitionRead => {
       const { partition = 0, after = 0 } = reads[index] ?? {}
       return { partition, after, read: part ?? { events: [], first: 1, end: 0 } }
     })
@@ -81,12 +81,12 @@ export class StreamGroups {
 
   /** Returns the group's positions, and creates the group if it does not exist. */
   async #positions(group: string): Promise<readonly GroupPosition[]> {
-    if (this.#joined.has(group)) {
+    if (this.#knownGroups.has(group)) {
       const { positions } = await this.#change(group, [])
       if (positions.length > 0) return positions
     }
     const { positions } = await this.#change(group, [{ kind: 'join', from: 'start' }])
-    this.#joined.add(group)
+    this.#knownGroups.add(group)
     return positions
   }
 
@@ -99,13 +99,13 @@ export class StreamGroups {
     )
     const missed = parts.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
     const events = parts.map(({ read }) => [...read.events])
-    let left = limit - events.reduce((sum, { length }) => sum + length, 0)
+    let remaining = limit - events.reduce((sum, { length }) => sum + length, 0)
     for (const { partition, read } of parts) {
-      const last = read.events.at(-1)?.offset ?? read.end
-      if (left <= 0 || last >= read.end) continue
-      const [more] = await this.read([{ partition, after: last, limit: left }])
-      events[partition]?.push(...(more?.read.events ?? []))
-      left -= more?.read.events.length ?? 0
+      const lastOffset = read.events.at(-1)?.offset ?? read.end
+      if (remaining <= 0 || lastOffset >= read.end) continue
+      const [extraRead] = await this.read([{ partition, after: lastOffset, limit: remaining }])
+      events[partition]?.push(...(extraRead?.read.events ?? []))
+      remaining -= extraRead?.read.events.length ?? 0
     }
     const batch = events
       .flat()
@@ -117,32 +117,36 @@ export class StreamGroups {
   /** Acknowledges the highest given offset of each partition. */
   async ack(name: string, events: EventPlace | readonly EventPlace[]): Promise<void> {
     const group = parseName(name, 'group')
-    const last = new Map<number, number>()
-    for (const { partition, offset } of toPlaces(events, 'events'))
-      last.set(partition, Math.max(offset, last.get(partition) ?? 0))
-    if (last.size === 0) return
-    const changes = [...last].map(([partition, offset]) => ({ kind: 'ack', partition, offset, epoch: null }) as const)
+    const highestOffsets = new Map<number, number>()
+    for (const { partition, offset } of parsePositions(events, 'events'))
+      highestOffsets.set(partition, Math.max(offset, highestOffsets.get(partition) ?? 0))
+    if (highestOffsets.size === 0) return
+    const changes = [...highestOffsets].map(
+      ([partition, offset]) => ({ kind: 'ack', partition, offset, epoch: null }) as const,
+    )
     const { outcomes, positions } = await this.#change(group, changes)
-    for (const [index, change] of changes.entries()) this.#require(outcomes[index], { group, ...change, positions })
+    for (const [index, change] of changes.entries()) this.#requireDone(outcomes[index], { group, ...change, positions })
     this.#log.applyRetention()
   }
 
   async seek(name: string, to: 'start' | 'end' | EventPlace): Promise<void> {
     const group = parseName(name, 'group')
     const partitions = await this.#log.open()
-    const all = Array.from({ length: partitions }, (_, partition) => partition)
-    const places =
+    const partitionNumbers = Array.from({ length: partitions }, (_, partition) => partition)
+    const targets =
       to === 'start' || to === 'end'
-        ? all.map((partition) => ({ partition, offset: to }))
-        : toPlaces(to, 'to').slice(0, 1)
-    const changes = places.map((place) => ({ kind: 'seek', ...place }) as const)
+        ? partitionNumbers.map((partition) => ({ partition, offset: to }))
+        : parsePositions(to, 'to').slice(0, 1)
+    const changes = targets.map((target) => ({ kind: 'seek', ...target }) as const)
     const { outcomes, positions } = await this.#change(group, [{ kind: 'join', from: 'start' }, ...changes])
-    for (const [index, change] of changes.entries()) this.#require(outcomes[index + 1], { group, ...change, positions })
+    // The first outcome belongs to the join.
+    for (const [index, change] of changes.entries())
+      this.#requireDone(outcomes[index + 1], { group, ...change, positions })
   }
 
   async drop(name: string): Promise<boolean> {
     const group = parseName(name, 'group')
-    this.#joined.delete(group)
+    this.#knownGroups.delete(group)
     const exists = (await this.#log.describe()).groups.some((each) => each.group === group)
     if (exists) await this.#change(group, [{ kind: 'drop' }])
     return exists
@@ -150,9 +154,9 @@ export class StreamGroups {
 
   async lag(name: string): Promise<number> {
     const group = parseName(name, 'group')
-    const found = infoOf(await this.#log.describe()).find((each) => each.group === group)
-    if (found === undefined) throw this.#noGroup(group)
-    return found.lag
+    const info = toGroupInfos(await this.#log.describe()).find((each) => each.group === group)
+    if (info === undefined) throw this.#noGroup(group)
+    return info.lag
   }
 
   #noGroup(group: string): HoldfastError {
@@ -160,16 +164,16 @@ export class StreamGroups {
     return invalidArgument('group', problem)
   }
 
-  #require(outcome: GroupOutcome | undefined, request: GroupRequest): void {
+  #requireDone(outcome: GroupOutcome | undefined, request: GroupRequest): void {
     if (outcome === 'done') return
     const { group, partition, offset, positions } = request
     if (positions.length === 0) throw this.#noGroup(group)
-    const place = `partition ${partition} of ${this.#log.name}`
+    const partitionName = `partition ${partition} of ${this.#log.name}`
     const details = { stream: this.#log.name, group, partition }
-    if (outcome === 'unknown') throw invalidArgument('partition', `there is no ${place}`, details)
-    if (outcome === 'beyond') throw invalidArgument('offset', `${place} has no event ${offset}`, details)
+    if (outcome === 'unknown') throw invalidArgument('partition', `there is no ${partitionName}`, details)
+    if (outcome === 'beyond') throw invalidArgument('offset', `${partitionName} has no event ${offset}`, details)
     const { consumer } = readHolder(positions[partition]?.holder ?? null)
-    const problem = `${place} is held by consumer ${consumer ?? ''} of the group ${group}. Stop the consumer before acknowledging manually`
+    const problem = `${partitionName} is held by consumer ${consumer ?? ''} of the group ${group}. Stop the consumer before acknowledging manually`
     throw new HoldfastError('INVALID_STATE', problem, { details: { ...details, consumer } })
   }
 }
@@ -182,12 +186,12 @@ interface GroupRequest {
 }
 
 /** Parses one position or an array of positions. An event is also a valid position. */
-export function toPlaces(rawValue: unknown, field: string): readonly EventPlace[] {
-  const places: readonly unknown[] = Array.isArray(rawValue) ? rawValue : [rawValue]
-  return places.map((place) => {
-    if (typeof place !== 'object' || place === null)
-      throw invalidArgument(field, `expected events, or { partition, offset }; got ${show(place)}`)
-    const { partition, offset } = place as Partial<EventPlace>
+export function parsePositions(rawValue: unknown, field: string): readonly EventPlace[] {
+  const targets: readonly unknown[] = Array.isArray(rawValue) ? rawValue : [rawValue]
+  return targets.map((target) => {
+    if (typeof target !== 'object' || target === null)
+      throw invalidArgument(field, `expected events, or { partition, offset }; got ${show(target)}`)
+    const { partition, offset } = target as Partial<EventPlace>
     return {
       partition: parseInteger(partition, `${field}.partition`, 0, Number.MAX_SAFE_INTEGER),
       offset: parseInteger(offset, `${field}.offset`, 0, Number.MAX_SAFE_INTEGER),

@@ -8,7 +8,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { nonce } from '../../core/random.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { EventPlace, ParsedStream, UnplacedEvent } from '../../definitions/stream.ts'
-import { hashOfKey, partitionOf } from '../../partitions/partition.ts'
+import { hashOfKey, PARTITIONS_MAX, partitionOf } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
 
 export type StreamContext = Pick<Engine, 'backend' | 'clock' | 'random' | 'warn' | 'spans' | 'payloadBytesMax'>
@@ -24,7 +24,7 @@ export interface PruneResult {
 
 const RETENTION_INTERVAL_MS = 60_000
 /** Maximum number of events that one store call deletes. */
-const PRUNE_STEP = 10_000
+const PRUNE_BATCH_SIZE = 10_000
 
 export class StreamLog {
   readonly #options: ParsedStream
@@ -41,7 +41,7 @@ export class StreamLog {
   ) {
     this.#options = options
     this.#context = context
-    this.#keylessHash = Math.floor(context.random.next() * 256)
+    this.#keylessHash = Math.floor(context.random.next() * PARTITIONS_MAX)
   }
 
   /**
@@ -59,14 +59,14 @@ export class StreamLog {
   async #register(): Promise<number> {
     const { partitions, keep } = this.#options
     if (this.name === FEED) await this.#requireFeed()
-    const found = await this.#describe([{ stream: this.name, partitions, keep }])
-    const stored = found.partitions.length
-    if (partitions !== null && stored !== partitions)
-      throw invalidArgument('partitions', `the stream ${this.name} has ${stored} partitions, not ${partitions}`, {
-        stored,
+    const described = await this.#describe([{ stream: this.name, partitions, keep }])
+    const storedCount = described.partitions.length
+    if (partitions !== null && storedCount !== partitions)
+      throw invalidArgument('partitions', `the stream ${this.name} has ${storedCount} partitions, not ${partitions}`, {
+        stored: storedCount,
       })
-    if (isForever(found)) this.#prunedAt = this.#context.clock.monotonic()
-    return stored
+    if (isRetainedForever(described)) this.#prunedAt = this.#context.clock.monotonic()
+    return storedCount
   }
 
   async #requireFeed(): Promise<void> {
@@ -96,9 +96,9 @@ export class StreamLog {
 
   /** If the application traces, calls `store` in a producer span, with events that carry its context. */
   traced<T>(events: readonly UnplacedEvent[], store: (events: readonly UnplacedEvent[]) => T): T {
-    const { on } = this.#context.spans
-    if (on === null || events.length === 0) return store(events)
-    return on.publish(this.name, events.length, (trace) => store(events.map((event) => ({ ...event, trace }))))
+    const tracer = this.#context.spans.on
+    if (tracer === null || events.length === 0) return store(events)
+    return tracer.publish(this.name, events.length, (trace) => store(events.map((event) => ({ ...event, trace }))))
   }
 
   publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
@@ -108,16 +108,16 @@ export class StreamLog {
   /** A batch above the store's limit is split into several calls. */
   async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
     const keylessHash = this.nextKeylessHash()
-    const count = await this.open()
-    const placed = events.map((event) => ({
+    const partitionCount = await this.open()
+    const partitionedEvents = events.map((event) => ({
       ...event,
-      partition: partitionOf(event.key === null ? keylessHash : hashOfKey(event.key), count),
+      partition: partitionOf(event.key === null ? keylessHash : hashOfKey(event.key), partitionCount),
     }))
-    const places: EventPlace[] = []
+    const positions: EventPlace[] = []
     const size = this.#context.backend.backend.limits.enqueueJobs
-    for (const some of chunksOf(placed, weightOf, { size })) places.push(...(await this.#store(some)))
+    for (const batch of chunksOf(partitionedEvents, weightOf, { size })) positions.push(...(await this.#store(batch)))
     this.applyRetention()
-    return places
+    return positions
   }
 
   async #store(events: readonly NewEvent[]): Promise<readonly EventPlace[]> {
@@ -137,7 +137,7 @@ export class StreamLog {
     const { backend } = this.#context
     const missed = new Map<string, number>()
     for (let removed = 0; ; ) {
-      const reply = await backend.ask('stream.prune', { stream: this.name, ...bounds, limit: PRUNE_STEP })
+      const reply = await backend.ask('stream.prune', { stream: this.name, ...bounds, limit: PRUNE_BATCH_SIZE })
       removed += reply.removed
       for (const { group, events } of reply.missed) missed.set(group, (missed.get(group) ?? 0) + events)
       if (!reply.more) return { removed, missed: [...missed].map(([group, events]) => ({ group, events })) }
@@ -157,11 +157,11 @@ export class StreamLog {
 
   /** Applies the stored retention settings, which another process may have changed. */
   async pruneOld(force = false): Promise<PruneResult> {
-    const found = await this.describe()
-    if (isForever(found)) return { removed: 0, missed: [] }
-    const { ageMs: olderThanMs, events } = found.keep
+    const described = await this.describe()
+    if (isRetainedForever(described)) return { removed: 0, missed: [] }
+    const { ageMs: olderThanMs, events } = described.keep
     return this.prune({ through: null, olderThanMs, events, force })
   }
 }
 
-const isForever = ({ keep }: Stream): boolean => keep.ageMs === null && keep.events === null
+const isRetainedForever = ({ keep }: Stream): boolean => keep.ageMs === null && keep.events === null

@@ -28,7 +28,7 @@ const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
 
 interface PendingEvent {
   readonly event: StreamEvent
-  readonly taken: () => void
+  readonly acknowledge: () => void
   readonly signal: AbortSignal
 }
 
@@ -38,32 +38,33 @@ export type StartLoop = (handler: ConsumeHandler, onStopped: () => void) => Prom
 export class StreamLoop implements EventLoop {
   readonly #start: StartLoop
   #consumer: Promise<Consumer> | null = null
+  /** The event that the consumer has delivered and the loop has not requested yet. */
   #pending: PendingEvent | null = null
   /** The event that the loop body is processing. */
   #current: PendingEvent | null = null
-  #waiting: ((next: Next) => void) | null = null
-  #last: Promise<unknown> = Promise.resolve()
+  #resolveNext: ((next: Next) => void) | null = null
+  #lastNextCall: Promise<unknown> = Promise.resolve()
   #isFinished = false
 
-  readonly #cancel: AbortSignal | null
+  readonly #cancelSignal: AbortSignal | null
   /** Backs `signal`. It is created on first use, once for each event. */
   #controller: AbortController | null = null
 
-  constructor(cancel: AbortSignal | null, start: StartLoop) {
-    this.#cancel = cancel
+  constructor(cancelSignal: AbortSignal | null, start: StartLoop) {
+    this.#cancelSignal = cancelSignal
     this.#start = start
   }
 
   get signal(): AbortSignal {
     this.#controller ??= new AbortController()
-    const aborted = [this.#current?.signal, this.#cancel].find((each) => each?.aborted)
+    const aborted = [this.#current?.signal, this.#cancelSignal].find((each) => each?.aborted)
     if (aborted) this.#controller.abort(aborted.reason)
     return this.#controller.signal
   }
 
   /** The event in the loop body gets the default stop deadline to finish. Without one, the consumer stops at once. */
   readonly #onCancel = (): void => {
-    this.#controller?.abort(this.#cancel?.reason)
+    this.#controller?.abort(this.#cancelSignal?.reason)
     const options = this.#current === null ? { deadline: 0 } : {}
     this.#end()
     // If the consumer could not start, `next` reports the error.
@@ -73,74 +74,74 @@ export class StreamLoop implements EventLoop {
   /** Concurrent calls are answered in order. */
   next(): Promise<Next> {
     const next = (): Promise<Next> => this.#next()
-    const reply = this.#last.then(next, next)
-    this.#last = reply
+    const reply = this.#lastNextCall.then(next, next)
+    this.#lastNextCall = reply
     return reply
   }
 
   async #next(): Promise<Next> {
-    this.#current?.taken()
+    this.#current?.acknowledge()
     this.#current = null
-    const next = this.#isFinished || this.#cancel?.aborted ? DONE : await this.#nextPending()
+    const next = this.#isFinished || this.#cancelSignal?.aborted ? DONE : await this.#nextPending()
     // A cancelled loop ends only after its acknowledgements are stored and its partitions are released.
-    return next.done && this.#cancel?.aborted ? this.return() : next
+    return next.done && this.#cancelSignal?.aborted ? this.return() : next
   }
 
   async #nextPending(): Promise<Next> {
     this.#consumer ??= this.#startConsumer()
     await this.#consumer
     return new Promise((resolve) => {
-      this.#waiting = resolve
-      this.#match()
+      this.#resolveNext = resolve
+      this.#deliverPending()
     })
   }
 
   async #startConsumer(): Promise<Consumer> {
-    this.#cancel?.addEventListener('abort', this.#onCancel)
+    this.#cancelSignal?.addEventListener('abort', this.#onCancel)
     try {
       return await this.#start(
-        ([event], context) => this.#take(event as StreamEvent, context),
+        ([event], context) => this.#handOver(event as StreamEvent, context),
         () => this.#end(),
       )
     } catch (error) {
-      this.#cancel?.removeEventListener('abort', this.#onCancel)
+      this.#cancelSignal?.removeEventListener('abort', this.#onCancel)
       throw error
     }
   }
 
   /** Resolves when the loop has finished processing the event. */
-  #take(event: StreamEvent, { signal }: ConsumeContext): Promise<void> {
+  #handOver(event: StreamEvent, { signal }: ConsumeContext): Promise<void> {
     return new Promise((resolve, reject) => {
-      const pending = { event, taken: resolve, signal }
+      const pending = { event, acknowledge: resolve, signal }
       this.#pending = pending
       signal.addEventListener('abort', () => {
         if (this.#pending === pending) this.#pending = null
         if (this.#current === pending) this.#controller?.abort(signal.reason)
         reject(signal.reason)
       })
-      this.#match()
+      this.#deliverPending()
     })
   }
 
-  #match(): void {
-    const [waiting, pending] = [this.#waiting, this.#pending]
-    if (waiting === null) return
+  #deliverPending(): void {
+    const [resolveNext, pending] = [this.#resolveNext, this.#pending]
+    if (resolveNext === null) return
     if (this.#isFinished) {
-      this.#waiting = null
-      waiting(DONE)
+      this.#resolveNext = null
+      resolveNext(DONE)
     } else if (pending !== null) {
-      this.#waiting = null
+      this.#resolveNext = null
       this.#pending = null
       this.#current = pending
       this.#controller = null
-      waiting({ done: false, value: pending.event })
+      resolveNext({ done: false, value: pending.event })
     }
   }
 
   #end(): void {
     this.#isFinished = true
-    this.#cancel?.removeEventListener('abort', this.#onCancel)
-    this.#match()
+    this.#cancelSignal?.removeEventListener('abort', this.#onCancel)
+    this.#deliverPending()
   }
 
   async return(): Promise<IteratorReturnResult<void>> {

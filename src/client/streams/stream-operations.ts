@@ -28,18 +28,19 @@ import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { publishTx } from './publish-tx.ts'
 import type { EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
-import { infoOf, parseLimit, READ_DEFAULT, StreamGroups, toPlaces } from './stream-groups.ts'
+import { parseLimit, parsePositions, READ_DEFAULT, StreamGroups, toGroupInfos } from './stream-groups.ts'
 import { type PruneResult, type StreamContext, StreamLog } from './stream-log.ts'
 
+const PUBLISH_MANY_MAX = LIMITS.enqueueBatch * 100
 const READ_OPTIONS = new Set(['partition', 'after', 'limit'])
 const PRUNE_OPTIONS = new Set(['through', 'olderThan', 'force'])
 
-interface Opened {
+interface OpenedStream {
   readonly log: StreamLog
   readonly groups: StreamGroups
 }
 
-interface Checked {
+interface ValidatedStream {
   readonly log: StreamLog
   /** If absent, any value is accepted. */
   readonly schemas?: EventSchemas | undefined
@@ -48,18 +49,18 @@ interface Checked {
 export class StreamOperations {
   readonly #context: StreamContext
   /** Caches streams by name and options, so that calling `hf.stream()` repeatedly is cheap. */
-  readonly #opened = new Map<string, Opened>()
+  readonly #opened = new Map<string, OpenedStream>()
 
   constructor(context: StreamContext) {
     this.#context = context
   }
 
-  #require(): void {
+  #requireStreams(): void {
     requireFeature('streams', this.#context.backend.backend, 'streams')
   }
 
-  #open(name: string, options: StreamOptions): Opened {
-    this.#require()
+  #open(name: string, options: StreamOptions): OpenedStream {
+    this.#requireStreams()
     const stream = name === FEED ? name : parseName(name, 'stream')
     const parsed = parseStream(options)
     if (stream === FEED && (parsed.partitions !== null || parsed.keep !== null))
@@ -68,8 +69,8 @@ export class StreamOperations {
         `partitions and keep cannot be set for ${FEED}. Set its retention with the feed option of connect()`,
       )
     const key = JSON.stringify([stream, parsed])
-    const known = this.#opened.get(key)
-    if (known !== undefined) return known
+    const cached = this.#opened.get(key)
+    if (cached !== undefined) return cached
     const log = new StreamLog(stream, parsed, this.#context)
     const opened = { log, groups: new StreamGroups(log, this.#context.backend) }
     this.#opened.set(key, opened)
@@ -78,22 +79,23 @@ export class StreamOperations {
 
   stream(name: string, options: StreamOptions, consumers: StreamConsumers): EventStream {
     const { log, groups } = this.#open(name, options)
-    const checked = { log, schemas: options.events }
+    const validated = { log, schemas: options.events }
     return Object.freeze({
       name: log.name,
-      publish: (type: string, value: unknown, own?: PublishOptions) => this.#publish(checked, { type, value }, own),
-      publishMany: (events: readonly NewStreamEvent[]) => this.#publishMany(checked, events),
-      read: (own?: ReadOptions) => read(log, groups, own),
+      publish: (type: string, value: unknown, callOptions?: PublishOptions) =>
+        this.#publish(validated, { type, value }, callOptions),
+      publishMany: (events: readonly NewStreamEvent[]) => this.#publishMany(validated, events),
+      read: (callOptions?: ReadOptions) => read(log, groups, callOptions),
       readNext: async (group: string, limit: number = READ_DEFAULT) => groups.next(group, parseLimit(limit)),
       ack: (group: string, events: EventPlace | readonly EventPlace[]) => groups.ack(group, events),
-      consume: (group: string, handler: ConsumeHandler, own: ConsumeOptions = {}) =>
-        consumers.consume(log, { group, handler, options: own }),
-      each: (group: string, own: LoopOptions = {}) => consumers.loop(log, group, own),
+      consume: (group: string, handler: ConsumeHandler, callOptions: ConsumeOptions = {}) =>
+        consumers.consume(log, { group, handler, options: callOptions }),
+      each: (group: string, callOptions: LoopOptions = {}) => consumers.loop(log, group, callOptions),
       lag: (group: string) => groups.lag(group),
-      groups: async () => infoOf(await log.describe()),
+      groups: async () => toGroupInfos(await log.describe()),
       seek: (group: string, to: 'start' | 'end' | EventPlace) => groups.seek(group, to),
       dropGroup: (group: string) => groups.drop(group),
-      prune: (own?: PruneOptions) => prune(log, own),
+      prune: (callOptions?: PruneOptions) => prune(log, callOptions),
     })
   }
 
@@ -105,13 +107,13 @@ export class StreamOperations {
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   publishTx(transaction: unknown, stream: string, event: NewStreamEvent, options: PublishOptions = {}) {
     const { backend, payloadBytesMax } = this.#context
-    const take = () => {
+    const prepare = () => {
       const { log } = this.#open(stream, {})
       refuseFeed(log)
       checkPublishOptions(options)
       return { log, events: [prepareEvent({ ...event, ...options }, payloadBytesMax)] }
     }
-    return publishTx(backend, transaction, take).then(onlyOf)
+    return publishTx(backend, transaction, prepare).then(firstPosition)
   }
 
   publishManyTx(transaction: unknown, stream: string, events: readonly NewStreamEvent[]) {
@@ -123,67 +125,73 @@ export class StreamOperations {
     })
   }
 
-  async #publish({ log, schemas }: Checked, event: NewStreamEvent, options: PublishOptions = {}): Promise<EventPlace> {
+  async #publish(
+    { log, schemas }: ValidatedStream,
+    event: NewStreamEvent,
+    options: PublishOptions = {},
+  ): Promise<EventPlace> {
     refuseFeed(log)
     checkPublishOptions(options)
-    const taken = prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
-    const checking = checkEvent(schemas, taken)
-    if (checking !== undefined) await checking
-    return onlyOf(await log.publish([taken]))
+    const prepared = prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
+    const validation = checkEvent(schemas, prepared)
+    if (validation !== undefined) await validation
+    return firstPosition(await log.publish([prepared]))
   }
 
-  async #publishMany({ log, schemas }: Checked, events: readonly NewStreamEvent[]): Promise<readonly EventPlace[]> {
+  async #publishMany(
+    { log, schemas }: ValidatedStream,
+    events: readonly NewStreamEvent[],
+  ): Promise<readonly EventPlace[]> {
     refuseFeed(log)
-    const taken = prepareEvents(events, this.#context.payloadBytesMax)
-    for (const [index, event] of schemas === undefined ? [] : taken.entries()) {
+    const prepared = prepareEvents(events, this.#context.payloadBytesMax)
+    for (const [index, event] of schemas === undefined ? [] : prepared.entries()) {
       try {
         await checkEvent(schemas, event)
       } catch (error) {
-        throw inEntry(index, error)
+        throw withEntryIndex(index, error)
       }
     }
-    return taken.length === 0 ? [] : log.publish(taken)
+    return prepared.length === 0 ? [] : log.publish(prepared)
   }
 
   async list(): Promise<readonly StreamInfo[]> {
-    this.#require()
+    this.#requireStreams()
     const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: null })
-    return streams.map((found) => ({
-      stream: found.stream,
-      keep: found.keep,
-      partitions: found.partitions.map(({ first, end }, partition) => ({ partition, first, end })),
-      groups: infoOf(found),
+    return streams.map((described) => ({
+      stream: described.stream,
+      keep: described.keep,
+      partitions: described.partitions.map(({ first, end }, partition) => ({ partition, first, end })),
+      groups: toGroupInfos(described),
     }))
   }
 }
 
 function prepareEvents(events: readonly NewStreamEvent[], payloadBytesMax: number) {
   if (!Array.isArray(events)) throw invalidArgument('events', 'expected an array')
-  if (events.length > LIMITS.enqueueBatch * 100)
-    throw invalidArgument('events', `at most ${LIMITS.enqueueBatch * 100} events per call`)
+  if (events.length > PUBLISH_MANY_MAX) throw invalidArgument('events', `at most ${PUBLISH_MANY_MAX} events per call`)
   const sizeGuard = new BatchSizeGuard(payloadBytesMax)
   return events.map((event, index) => {
     try {
       checkEventInput(event)
-      const own = prepareEvent(event, payloadBytesMax)
-      sizeGuard.take(own.payload)
-      return own
+      const prepared = prepareEvent(event, payloadBytesMax)
+      sizeGuard.take(prepared.payload)
+      return prepared
     } catch (error) {
-      throw inEntry(index, error)
+      throw withEntryIndex(index, error)
     }
   })
 }
 
-function onlyOf<Place>([place]: readonly Place[]): Place {
-  if (place === undefined) throw new HoldfastError('INTERNAL', 'the store returned no offset for an event')
-  return place
+function firstPosition<Position>([position]: readonly Position[]): Position {
+  if (position === undefined) throw new HoldfastError('INTERNAL', 'the store returned no offset for an event')
+  return position
 }
 
 function refuseFeed({ name }: StreamLog): void {
   if (name === FEED) throw invalidArgument('stream', `cannot publish to ${FEED}: the job event feed is read-only`)
 }
 
-function inEntry(index: number, error: unknown): unknown {
+function withEntryIndex(index: number, error: unknown): unknown {
   if (!(error instanceof HoldfastError)) return error
   const details = { ...error.details, index }
   return new HoldfastError(error.code, `events[${index}]: ${error.message}`, { details, cause: error })
@@ -193,14 +201,14 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
   refuseUnknown(options, READ_OPTIONS, 'options')
   const { partition, after = 0, limit = READ_DEFAULT } = options
   const bounds = { after: parseInteger(after, 'after', 0, Number.MAX_SAFE_INTEGER), limit: parseLimit(limit) }
-  const count = await log.open()
-  if (partition === undefined && count > 1)
+  const partitionCount = await log.open()
+  if (partition === undefined && partitionCount > 1)
     throw invalidArgument(
       'partition',
-      `the stream ${log.name} has ${count} partitions. Pass a partition, or use readNext with a group`,
+      `the stream ${log.name} has ${partitionCount} partitions. Pass a partition, or use readNext with a group`,
     )
-  const chosen = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, count - 1)
-  const [part] = await groups.read([{ partition: chosen, ...bounds }])
+  const partitionNumber = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, partitionCount - 1)
+  const [part] = await groups.read([{ partition: partitionNumber, ...bounds }])
   return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name))
 }
 
@@ -210,20 +218,20 @@ async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneR
   const force = parseFlag(options.force, 'force')
   const olderThanMs = olderThan === undefined ? null : parseDuration(olderThan, 'olderThan')
   if (through === undefined && olderThan === undefined) return log.pruneOld(force)
-  const upTo = through === undefined ? null : throughOf(through, await log.open())
-  return log.prune({ through: upTo, olderThanMs, events: null, force })
+  const lastOffsets = through === undefined ? null : lastOffsetsToPrune(through, await log.open())
+  return log.prune({ through: lastOffsets, olderThanMs, events: null, force })
 }
 
 /** Returns the last offset to delete in each partition. */
-function throughOf(through: NonNullable<PruneOptions['through']>, count: number): readonly number[] {
+function lastOffsetsToPrune(through: NonNullable<PruneOptions['through']>, partitionCount: number): readonly number[] {
   if (typeof through !== 'object')
-    return Array<number>(count).fill(parseInteger(through, 'through', 0, Number.MAX_SAFE_INTEGER))
-  const upTo = Array<number>(count).fill(0)
-  for (const { partition, offset } of toPlaces(through, 'through')) {
-    parseInteger(partition, 'through.partition', 0, count - 1)
-    upTo[partition] = Math.max(upTo[partition] ?? 0, offset)
+    return Array<number>(partitionCount).fill(parseInteger(through, 'through', 0, Number.MAX_SAFE_INTEGER))
+  const lastOffsets = Array<number>(partitionCount).fill(0)
+  for (const { partition, offset } of parsePositions(through, 'through')) {
+    parseInteger(partition, 'through.partition', 0, partitionCount - 1)
+    lastOffsets[partition] = Math.max(lastOffsets[partition] ?? 0, offset)
   }
-  return upTo
+  return lastOffsets
 }
 
 export const streamCalls = (streams: StreamOperations, consumers: StreamConsumers): StreamClient => ({

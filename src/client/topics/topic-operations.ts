@@ -1,4 +1,8 @@
-/** Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. */
+/**
+ * Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. The
+ * head of a partition is its oldest unfinished job, and the other jobs wait for it. The protocol calls the backlog of a
+ * partition a `line`.
+ */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
@@ -34,12 +38,12 @@ export interface TopicOperationsContext {
 const FAIL_HEAD_OPTIONS = new Set(['reason', 'id'])
 const REASON_CHARS = 2_000
 /** The head can finish between reading it and failing it. `failHead` then tries the next head. */
-const TRIES = 10
+const FAIL_HEAD_TRIES = 10
 
 export class TopicOperations {
   readonly #context: TopicOperationsContext
   /** Caches the names that the store has confirmed as topics. */
-  readonly #known = new Set<string>()
+  readonly #confirmedTopics = new Set<string>()
 
   constructor(context: TopicOperationsContext) {
     this.#context = context
@@ -50,11 +54,11 @@ export class TopicOperations {
     return this.#context.topics
   }
 
-  async #describe(changes: readonly TopicChange[], lines: readonly string[] | null): Promise<readonly Topic[]> {
+  async #describe(changes: readonly TopicChange[], backlogsOf: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
     requirePartitions(backend)
-    const { topics } = await backend.ask('topic.describe', { changes, lines })
-    for (const { topic } of topics) this.#known.add(topic)
+    const { topics } = await backend.ask('topic.describe', { changes, lines: backlogsOf })
+    for (const { topic } of topics) this.#confirmedTopics.add(topic)
     return topics
   }
 
@@ -79,10 +83,12 @@ export class TopicOperations {
 
   /** Rejects a whole batch before it is written if any job is known to confuse a topic with an ordinary queue. */
   async check(definitions: readonly JobDefinition[]): Promise<void> {
-    if (definitions.some(({ queue, keyHash }) => keyHash !== undefined && !this.#known.has(queue)))
+    if (definitions.some(({ queue, keyHash }) => keyHash !== undefined && !this.#confirmedTopics.has(queue)))
       await this.#describe([], [])
-    const wrong = definitions.find(({ queue, keyHash }) => this.#known.has(queue) !== (keyHash !== undefined))
-    if (wrong !== undefined) throw misplaced(wrong.queue, wrong.keyHash === undefined)
+    const misplacedJob = definitions.find(
+      ({ queue, keyHash }) => this.#confirmedTopics.has(queue) !== (keyHash !== undefined),
+    )
+    if (misplacedJob !== undefined) throw misplaced(misplacedJob.queue, misplacedJob.keyHash === undefined)
   }
 
   async list(): Promise<readonly TopicInfo[]> {
@@ -90,28 +96,32 @@ export class TopicOperations {
     if (topics.length === 0) return []
     const { ownerSilentMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
     const { workers } = await this.#context.backend.ask('worker.list', { forgetAfterMs, limit })
-    const choose = await loadRendezvous()
+    const rendezvous = await loadRendezvous()
     return topics.map((topic) => {
       const { topic: name, partitions, lines = [] } = topic
-      const winners = new PartitionOwners(name, choose).among(membersOf(name, workers), countOf(topic))
-      const infoOf = (partition: number, line: PartitionBacklog | undefined): PartitionInfo => {
-        const { id, state, ageMs, workerId = null, leaseEpoch = null } = line?.head ?? {}
+      const assignedWorkers = new PartitionOwners(name, rendezvous).among(membersOf(name, workers), countOf(topic))
+      const toPartitionInfo = (partition: number, backlog: PartitionBacklog | undefined): PartitionInfo => {
+        const { id, state, ageMs, workerId = null, leaseEpoch = null } = backlog?.head ?? {}
         const head = id === undefined || state === undefined || ageMs === undefined ? null : { id, state, ageMs }
-        const owner = workerId ?? winners[partition] ?? null
-        return { partition, depth: line?.depth ?? 0, head, owner, epoch: leaseEpoch }
+        const owner = workerId ?? assignedWorkers[partition] ?? null
+        return { partition, depth: backlog?.depth ?? 0, head, owner, epoch: leaseEpoch }
       }
       const current = Array.from({ length: partitions }, (_, partition) =>
-        infoOf(
+        toPartitionInfo(
           partition,
-          lines.find((line) => !line.isOld && line.partition === partition),
+          lines.find((backlog) => !backlog.isOld && backlog.partition === partition),
         ),
       )
-      const old = lines.filter(({ isOld }) => isOld)
-      return { topic: name, partitions: current, draining: old.map((line) => infoOf(line.partition, line)) }
+      const drainingBacklogs = lines.filter(({ isOld }) => isOld)
+      return {
+        topic: name,
+        partitions: current,
+        draining: drainingBacklogs.map((backlog) => toPartitionInfo(backlog.partition, backlog)),
+      }
     })
   }
 
-  async #withPartitions(name: string): Promise<Topic> {
+  async #describeWithBacklogs(name: string): Promise<Topic> {
     const topic = (await this.#describe([], [name])).find((each) => each.topic === name)
     if (topic === undefined) throw misplaced(name, false)
     return topic
@@ -121,12 +131,12 @@ export class TopicOperations {
     const topic = parseName(name, 'topic')
     const requested = parseInteger(partitions, 'partitions', 1, PARTITIONS_MAX)
     const topics = await this.#describe([{ topic, partitions: requested, kind: 'repartition' }], [topic])
-    const now = topics.find((each) => each.topic === topic)
-    if (now === undefined) throw misplaced(topic, false)
-    if (now.partitions === requested) return
-    const left = (now.lines ?? []).filter(({ isOld }) => isOld).reduce((sum, { depth }) => sum + depth, 0)
-    const problem = `topic ${topic} still has ${left} jobs in its previous ${now.partitionsBefore} partitions. Wait for them to finish before repartitioning again`
-    throw new HoldfastError('INVALID_STATE', problem, { details: { topic, left } })
+    const updated = topics.find((each) => each.topic === topic)
+    if (updated === undefined) throw misplaced(topic, false)
+    if (updated.partitions === requested) return
+    const drainingJobs = (updated.lines ?? []).filter(({ isOld }) => isOld).reduce((sum, { depth }) => sum + depth, 0)
+    const problem = `topic ${topic} still has ${drainingJobs} jobs in its previous ${updated.partitionsBefore} partitions. Wait for them to finish before repartitioning again`
+    throw new HoldfastError('INVALID_STATE', problem, { details: { topic, left: drainingJobs } })
   }
 
   async failHead(name: string, partition: number, options: FailHeadOptions = {}): Promise<JobId> {
@@ -134,13 +144,15 @@ export class TopicOperations {
     const topic = parseName(name, 'topic')
     const { id, reason } = options
     const message = reason === undefined ? 'failed manually' : parseText(reason, 'reason', REASON_CHARS)
-    for (let tries = 0; tries < TRIES; tries += 1) {
-      const found = await this.#withPartitions(topic)
-      parseInteger(partition, 'partition', 0, countOf(found) - 1)
-      const heads = (found.lines ?? []).filter((line) => line.partition === partition).map(({ head }) => head.id)
+    for (let tries = 0; tries < FAIL_HEAD_TRIES; tries += 1) {
+      const described = await this.#describeWithBacklogs(topic)
+      parseInteger(partition, 'partition', 0, countOf(described) - 1)
+      const heads = (described.lines ?? [])
+        .filter((backlog) => backlog.partition === partition)
+        .map(({ head }) => head.id)
       const head = heads.find((each) => id === undefined || each === id)
       if (head === undefined) throw noHead({ topic, partition, heads, id })
-      if (await this.#fail(head, message)) return head
+      if (await this.#deadLetter(head, message)) return head
     }
     throw new HoldfastError(
       'INVALID_STATE',
@@ -149,7 +161,7 @@ export class TopicOperations {
   }
 
   /** Returns false if the job finished by itself first. */
-  async #fail(id: JobId, message: string): Promise<boolean> {
+  async #deadLetter(id: JobId, message: string): Promise<boolean> {
     const { backend, retention, cancelRunning, onFinished } = this.#context
     const keepMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
@@ -157,8 +169,8 @@ export class TopicOperations {
     // The call may be a resend after a lost reply. If the job has our code or is no longer stored, the call counts as
     // successful, so that the next head is not failed as well.
     if (outcomes[0] !== 'cancelled') {
-      const [ended = null] = (await backend.ask('job.get', { ids: [id] })).jobs
-      if (ended !== null && ended.dlqCode !== dead.code) return false
+      const [finishedJob = null] = (await backend.ask('job.get', { ids: [id] })).jobs
+      if (finishedJob !== null && finishedJob.dlqCode !== dead.code) return false
     }
     cancelRunning(id)
     onFinished(id)
