@@ -87,7 +87,7 @@ export function requireCapabilities(available: Capabilities, required: Partial<C
 
 /** Throws UNSUPPORTED naming the capability that a call needs. */
 export function requireFeature(
-  name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue',
+  name: 'schedules' | 'continuations' | 'partitions' | 'streams' | 'steps' | 'transactionalEnqueue' | 'rateLimits',
   store: { readonly name: string; readonly capabilities: Capabilities },
   feature: string,
 ): void {

@@ -42,24 +42,21 @@ export function polledCounts(
 
 /** The cached counts for one value of `atMost`. */
 class CachedCount {
-  readonly #count: Count
-  readonly #atMost: number
-  readonly #clock: Pick<Clock, 'monotonic'>
   #cached: { readonly queues: Queues; readonly countedAt: number; readonly tookMs: number } | null = null
   #isRefreshing = false
 
-  constructor(count: Count, atMost: number, clock: Pick<Clock, 'monotonic'>) {
-    this.#count = count
-    this.#atMost = atMost
-    this.#clock = clock
-  }
+  constructor(
+    private readonly count: Count,
+    private readonly atMost: number,
+    private readonly clock: Pick<Clock, 'monotonic'>,
+  ) {}
 
   async read(): Promise<Queues> {
     const cached = this.#cached
     if (cached === null || cached.tookMs < SLOW.ms) return this.#countFully()
-    const ageMs = this.#clock.monotonic() - cached.countedAt
+    const ageMs = this.clock.monotonic() - cached.countedAt
     if (ageMs >= MAX_AGE_MS) return this.#countFully()
-    const quickCounts = await this.#count(QUICK_LIMIT)
+    const quickCounts = await this.count(QUICK_LIMIT)
     if (!quickCounts.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(CAPPED)))
       return quickCounts
     const queues = fillCappedCounts(quickCounts, cached.queues)
@@ -78,9 +75,9 @@ class CachedCount {
   }
 
   async #countFully(): Promise<Queues> {
-    const countedAt = this.#clock.monotonic()
-    const queues = await this.#count(this.#atMost)
-    this.#cached = { queues, countedAt, tookMs: this.#clock.monotonic() - countedAt }
+    const countedAt = this.clock.monotonic()
+    const queues = await this.count(this.atMost)
+    this.#cached = { queues, countedAt, tookMs: this.clock.monotonic() - countedAt }
     return queues
   }
 }

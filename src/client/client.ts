@@ -16,7 +16,6 @@ import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
 import type { DashboardClient } from '../dashboard/server/dashboard.ts'
-import type { ParsedFeed } from '../definitions/feed.ts'
 import type { AppContext, EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 import type {
   EnqueueRequest,
@@ -27,7 +26,6 @@ import type {
   ReplayOptions,
 } from '../definitions/job-requests.ts'
 import type { Explanation } from '../explain/explain.ts'
-import type { Metrics } from '../observe/metrics.ts'
 import { findTracing } from '../observe/tracing.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -48,11 +46,10 @@ import { type DeduplicationClient, deduplicationCalls } from './deduplication/de
 import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
 import { definitionContext } from './jobs/definition-context.ts'
-import type { DefinitionContext } from './jobs/enqueue.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
-import { type PurgeOptions, Removal } from './jobs/removal.ts'
+import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
 import { createMetrics, type MetricsClient } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
@@ -204,7 +201,7 @@ export interface Holdfast
  * - a URL: `memory:`, `sqlite:PATH`, `sqlite::memory:`, `postgres://HOST/DATABASE`, `redis://HOST:PORT/DB`, `rediss:`,
  * `redis+cluster:` or `redis+sentinel:`
  * - an ioredis client. Holdfast copies its connection settings, and neither uses nor closes the client.
- * - a pg pool. Holdfast uses the pool and never attemptCounts it.
+ * - a pg pool. Holdfast uses the pool and never ends it.
  *
  * Waits up to `callDeadline` for the server. Rejects with INVALID_URL, INVALID_ARGUMENT, INVALID_NAME, STORE_DENIED,
  * UNSUPPORTED, STORE_UNAVAILABLE, STORE_FULL, STORE_READONLY, STORE_CORRUPT, STORE_SCHEMA_TOO_NEW, DEPENDENCY_MISSING
@@ -231,10 +228,11 @@ export async function connect(
 
 /** Builds a client, registers its topics and applies its `feed` option. */
 export async function openClient(platform: Platform): Promise<Holdfast> {
-  const { client, topics, backend, feed } = build(platform)
+  const services = createServices(platform)
+  const client = createClient(services)
   try {
-    await topics.register()
-    if (feed !== null) await switchFeed(backend, feed)
+    await services.topics.register()
+    if (services.feed !== null) await switchFeed(services.backend, services.feed)
   } catch (error) {
     await client.close()
     throw error
@@ -243,17 +241,10 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
 }
 
 /** Builds a client on the given backend, clock, timers and random source. Simulations use it to run in virtual time. */
-export const connectWith = (platform: Platform): Holdfast => build(platform).client
-
-interface BuiltClient {
-  readonly client: Holdfast
-  readonly topics: TopicOperations
-  readonly backend: BackendActor
-  readonly feed: ParsedFeed | null
-}
+export const connectWith = (platform: Platform): Holdfast => createClient(createServices(platform))
 
 /** Creates the services of a client and connects them to each other. */
-function build(platform: Platform): BuiltClient {
+function createServices(platform: Platform) {
   const { clock, timers, random } = platform
   const options = parseConnectOptions(platform.options ?? {})
   const { namespace, retention, unknownTypeMs, payloadBytesMax } = options
@@ -320,32 +311,25 @@ function build(platform: Platform): BuiltClient {
   const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
   const metrics = createMetrics({ ...metricsContext, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
-  const parts = { namespace, backend, ...operations, engine, results, feeds, runtimes, metrics, definition }
-  return { client: assemble(parts), topics, backend, feed: options.feed }
-}
-
-interface ClientParts {
-  readonly namespace: string
-  readonly backend: BackendActor
-  readonly jobs: JobOperations
-  readonly schedules: ScheduleOperations
-  readonly store: StoreOperations
-  readonly engine: Engine
-  readonly results: ResultWaiters
-  readonly feeds: ProgressFeeds
-  readonly runtimes: Set<Runtime>
-  readonly topics: TopicOperations
-  readonly streams: StreamOperations
-  readonly definition: DefinitionContext
-  readonly metrics: Metrics
+  return {
+    namespace,
+    backend,
+    ...operations,
+    engine,
+    results,
+    feeds,
+    runtimes,
+    metrics,
+    definition,
+    feed: options.feed,
+  }
 }
 
 /** Maps each public method to the service that implements it. */
-function assemble(parts: ClientParts): Holdfast {
-  const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = parts
-  const { definition, results, feeds, metrics } = parts
+function createClient(services: ReturnType<typeof createServices>): Holdfast {
+  const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = services
+  const { definition, results, feeds, metrics } = services
   const { capabilities } = backend.backend
-  const removal = new Removal({ namespace, backend, results })
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
   const consumers = new StreamConsumers({ engine, startWorker, backend, retention: engine.retention, definition })
@@ -365,8 +349,8 @@ function assemble(parts: ClientParts): Holdfast {
     progress: (id: JobId) => feeds.find(id),
     logs: (id: JobId, options?: LogOptions) => jobs.logs(id, options),
     cancel: (id: JobId, options?: { readonly force?: boolean }) => jobs.cancel(id, options),
-    remove: (id: JobId) => removal.remove(id),
-    purge: (queue: string, options: PurgeOptions) => removal.purge(queue, options),
+    remove: (id: JobId) => removeJob(id, { namespace, backend, results }),
+    purge: (queue: string, options: PurgeOptions) => purgeJobs(backend, queue, options),
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),
     ...storeCalls(store),

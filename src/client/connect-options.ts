@@ -126,25 +126,20 @@ const PAYLOAD_BYTES_LIMIT = 256 * 1024 * 1024
 /** Throws INVALID_ARGUMENT, INVALID_NAME or INVALID_DURATION naming the option. */
 export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   refuseUnknown(options, OPTIONS, 'options')
+  const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options
   const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
   return {
     namespace: options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace'),
     logger,
     inspect: options.inspect === undefined ? null : guardInspect(parseInspect(options.inspect), logger),
     metrics: options.metrics === undefined ? null : parseRegistry(options.metrics),
-    payloadBytesMax:
-      options.payloadBytesMax === undefined
-        ? LIMITS.payloadBytes
-        : parseInteger(options.payloadBytesMax, 'payloadBytesMax', 1, PAYLOAD_BYTES_LIMIT),
+    payloadBytesMax: parseInteger(payloadBytesMax, 'payloadBytesMax', 1, PAYLOAD_BYTES_LIMIT),
     retention: parseRetention(options),
     topics: parseTopics(options.topics),
     feed: parseFeed(options.feed),
     release: options.release === undefined ? releaseFromEnv() : parseText(options.release, 'release', LIMITS.nameChars),
     unknownTypeMs: parseUnknownTypeAfter(options.unknownTypeAfter),
-    callDeadlineMs:
-      options.callDeadline === undefined
-        ? DEFAULTS.callDeadlineMs
-        : Math.max(1, parseDuration(options.callDeadline, 'callDeadline')),
+    callDeadlineMs: Math.max(1, parseDuration(callDeadline, 'callDeadline')),
   }
 }
 

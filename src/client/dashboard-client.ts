@@ -9,18 +9,15 @@ import { polledCounts } from './cached-counts.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './jobs/replay-once.ts'
 
-type EngineParts = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
+type Context = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
-export const finalizeClient = <Calls extends ClientMethods>(
-  engine: EngineParts,
-  calls: Calls,
-): Calls & DashboardClient =>
+export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>
   Object.freeze(withForeignCalls({ ...calls, dashboard: dashboards(dataSourceOf(calls, engine), engine.logger) }))
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, payloadBytesMax }: Omit<EngineParts, 'logger'>,
+  { backend, clock, payloadBytesMax }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
@@ -35,9 +32,8 @@ export const dataSourceOf = (
   },
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []
-    const { parts } = await backend.ask('stream.read', {
-      reads: positions.map((position) => ({ ...position, limit: 1 })),
-    })
+    const reads = positions.map((position) => ({ ...position, limit: 1 }))
+    const { parts } = await backend.ask('stream.read', { reads })
     return parts.map((part) => part?.events[0]?.at ?? null)
   },
   series: (request) => backend.ask('store.series', request),

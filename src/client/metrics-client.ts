@@ -28,18 +28,8 @@ interface MetricsContext extends Pick<Engine, 'backend' | 'clock' | 'timers' | '
   readonly registry: MetricsRegistry | null
 }
 
-export function createMetrics({
-  namespace,
-  backend,
-  clock,
-  timers,
-  topics,
-  streams,
-  runtimes,
-  meter,
-  attemptCounts,
-  registry,
-}: MetricsContext): Metrics {
+export function createMetrics(context: MetricsContext): Metrics {
+  const { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts, registry } = context
   const source = {
     ended: () => attemptCounts.all(),
     ...{ namespace, clock, timers, store: backend.backend.name },

@@ -2,7 +2,7 @@
 import { migrateStore, planStore } from '../backends/migrate.ts'
 import { systemClock } from '../core/clock.ts'
 import { invalidArgument } from '../core/errors.ts'
-import { DEFAULTS, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
+import { DEFAULTS, parseFlag, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { systemRandom } from '../core/random.ts'
 import { createLogger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
@@ -44,8 +44,7 @@ const ROLE_CHARS_MAX = 63
 export async function migrate(url: string, options: MigrateOptions = {}): Promise<Migrated> {
   if (typeof url !== 'string') throw invalidArgument('url', 'expected the URL of a store')
   refuseUnknown(options, OPTIONS, 'migrate')
-  const { dryRun = false } = options
-  if (typeof dryRun !== 'boolean') throw invalidArgument('dryRun', 'expected true or false')
+  const dryRun = parseFlag(options.dryRun, 'dryRun')
   const request = {
     url,
     role: options.role === undefined ? undefined : parseText(options.role, 'role', ROLE_CHARS_MAX),

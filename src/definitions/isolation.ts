@@ -68,13 +68,8 @@ const STACK_MB_MAX = { thread: 64, process: 4 }
 const IDLE_MS_MAX = 24 * 86_400_000
 const JOBS_MAX = 1_000_000_000
 
-function parseOptionalInteger(
-  value: number | undefined,
-  field: string,
-  [min, max]: readonly [number, number],
-): number | null {
-  return value === undefined ? null : parseInteger(value, field, min, max)
-}
+const parseLimit = (value: number | undefined, field: string, [min, max]: readonly [number, number]): number | null =>
+  value === undefined ? null : parseInteger(value, field, min, max)
 
 function parseIdleTimeout(value: Duration | undefined): number | null {
   if (value === undefined) return null
@@ -90,11 +85,11 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
   if (kind !== 'thread' && kind !== 'process') throw invalidArgument('isolation', `expected 'thread' or 'process'`)
   const limits = {
     kind,
-    maxHeapMb: parseOptionalInteger(options.maxHeapMb, 'maxHeapMb', [HEAP_MB.min, HEAP_MB.max]),
-    maxYoungHeapMb: parseOptionalInteger(options.maxYoungHeapMb, 'maxYoungHeapMb', [1, YOUNG_MB_MAX]),
-    stackMb: parseOptionalInteger(options.stackMb, 'stackMb', [1, STACK_MB_MAX[kind]]),
+    maxHeapMb: parseLimit(options.maxHeapMb, 'maxHeapMb', [HEAP_MB.min, HEAP_MB.max]),
+    maxYoungHeapMb: parseLimit(options.maxYoungHeapMb, 'maxYoungHeapMb', [1, YOUNG_MB_MAX]),
+    stackMb: parseLimit(options.stackMb, 'stackMb', [1, STACK_MB_MAX[kind]]),
     idleTimeoutMs: parseIdleTimeout(options.idleTimeout),
-    maxJobs: parseOptionalInteger(options.maxJobsPerThread, 'maxJobsPerThread', [1, JOBS_MAX]),
+    maxJobs: parseLimit(options.maxJobsPerThread, 'maxJobsPerThread', [1, JOBS_MAX]),
   } as const
   return Object.freeze({ ...limits, key: Object.values(limits).join() })
 }

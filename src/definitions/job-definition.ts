@@ -193,16 +193,14 @@ export function defineJob<Input = unknown, Output = unknown>(
 export function defineJob(type: string, options: ContractOptions = {}): JobContract {
   parseJobType(type)
   refuseUnknown(options, CONTRACT_OPTIONS, `defineJob('${type}')`)
+  const { maxCrashes = DEFAULTS.maxCrashes } = options
   const topic = parseTopicContract(options, type)
   return Object.freeze({
     type,
     queue: options.queue === undefined ? (topic.topic ?? DEFAULTS.queue) : parseName(options.queue, 'queue'),
     retry: options.retry === undefined ? null : parseRetryOption(options.retry),
     timeoutMs: options.timeout === undefined ? null : parseTimeout(options.timeout, 'timeout'),
-    maxCrashes:
-      options.maxCrashes === undefined
-        ? DEFAULTS.maxCrashes
-        : parseInteger(options.maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
+    maxCrashes: parseInteger(maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
     keepResultMs: options.keepResult === undefined ? null : parseDuration(options.keepResult, 'keepResult'),
     leaseMs: options.lease === undefined ? null : parseLease(options.lease, 'lease'),
     input: options.input === undefined ? null : parseSchema(options.input, 'input'),
@@ -434,13 +432,9 @@ export const retry = {
     } = {},
   ): RetryPolicy {
     refuseUnknown(options, new Set(['attempts', 'base', 'cap', 'jitter']), 'retry.exponential')
-    return createPolicy(
-      'exponential',
-      options.attempts ?? DEFAULTS.attempts,
-      options.base ?? DEFAULTS.retryBaseMs,
-      options.cap ?? DEFAULTS.retryCapMs,
-      options.jitter ?? DEFAULTS.retryJitter,
-    )
+    const attempts = options.attempts ?? DEFAULTS.attempts
+    const [base, cap] = [options.base ?? DEFAULTS.retryBaseMs, options.cap ?? DEFAULTS.retryCapMs]
+    return createPolicy('exponential', attempts, base, cap, options.jitter ?? DEFAULTS.retryJitter)
   },
   /** Retries with the same delay after every failure. */
   fixed: (attempts: number, delay: Duration): RetryPolicy => createPolicy('fixed', attempts, delay, delay, 0),

@@ -92,7 +92,8 @@ const DEFAULT_RETENTION: QueueRetention = {
   deadCount: null,
 }
 
-const STATES = new Set(['completed', 'cancelled', 'dead'])
+const RETAINED_STATES = ['completed', 'cancelled', 'dead'] as const
+const STATES = new Set<string>(RETAINED_STATES)
 const OPTIONS = new Set([...STATES, 'queues'])
 const LIMIT_OPTIONS = new Set(['age', 'count'])
 
@@ -107,17 +108,13 @@ export interface RetentionSettings {
  * `keepCompleted` is short for `retention.completed`, and likewise for the other states. Only one form per state is
  * allowed. Throws INVALID_ARGUMENT, INVALID_DURATION or INVALID_NAME.
  */
-export function parseRetention({
-  keepCompleted,
-  keepCancelled,
-  keepDead,
-  retention: input = {},
-}: RetentionSettings): Retention {
+export function parseRetention(settings: RetentionSettings): Retention {
+  const { keepCompleted, keepCancelled, keepDead, retention: input = {} } = settings
   const retention = withCurrentNames(input)
   refuseUnknown(retention, OPTIONS, 'retention')
   const { queues = {}, ...longForm } = retention
   const shortForm = { completed: keepCompleted, cancelled: keepCancelled, dead: keepDead }
-  for (const state of ['completed', 'cancelled', 'dead'] as const) {
+  for (const state of RETAINED_STATES) {
     if (shortForm[state] !== undefined && longForm[state] !== undefined)
       throw invalidArgument(shortOptionName(state), `set either ${shortOptionName(state)} or retention.${state}`)
   }
@@ -127,10 +124,8 @@ export function parseRetention({
   const byQueue = Object.entries(queues).map(([queue, options]): [string, QueueRetention] => {
     const field = `retention.queues.${queue}`
     refuseUnknown(options, STATES, field)
-    return [
-      parseName(queue, 'retention.queues'),
-      parseQueueRetention(forAllQueues, options, (state) => `${field}.${state}`),
-    ]
+    const name = parseName(queue, 'retention.queues')
+    return [name, parseQueueRetention(forAllQueues, options, (state) => `${field}.${state}`)]
   })
   const overrides = new Map(byQueue)
   return { ...forAllQueues, queues: overrides, lanes: overrides }
@@ -141,44 +136,28 @@ const shortOptionName = (state: RetainedState): string => `keep${state[0]?.toUpp
 
 type RetentionInput = { readonly [S in RetainedState]?: Keep | undefined }
 
+/** Applies the limits in `input` on top of `base`. `nameOf` returns the option name to use in errors. */
 function parseQueueRetention(
   base: QueueRetention,
   input: RetentionInput,
   nameOf: (state: RetainedState) => string,
 ): QueueRetention {
-  const completed = parseRetentionOption(input.completed, nameOf('completed'), {
-    ms: base.completedMs,
-    count: base.completedCount,
-  })
-  const cancelled = parseRetentionOption(input.cancelled, nameOf('cancelled'), {
-    ms: base.cancelledMs,
-    count: base.cancelledCount,
-  })
-  const dead = parseRetentionOption(input.dead, nameOf('dead'), { ms: base.deadMs, count: base.deadCount })
-  return {
-    completedMs: completed.ms,
-    cancelledMs: cancelled.ms,
-    deadMs: dead.ms,
-    completedCount: completed.count,
-    cancelledCount: cancelled.count,
-    deadCount: dead.count,
+  const retention = { ...base }
+  for (const state of RETAINED_STATES) {
+    const [value, field] = [input[state], nameOf(state)]
+    if (value === undefined) continue
+    if (typeof value !== 'object' || value === null) {
+      // A bare age also removes an inherited count limit.
+      retention[`${state}Ms`] = parseAge(value, field)
+      retention[`${state}Count`] = null
+      continue
+    }
+    refuseUnknown(value, LIMIT_OPTIONS, field)
+    const { age, count } = value
+    if (age !== undefined) retention[`${state}Ms`] = parseAge(age, `${field}.age`)
+    if (count !== undefined) retention[`${state}Count`] = parseInteger(count, `${field}.count`, 0, LIMITS.keepCount)
   }
-}
-
-interface RetentionLimit {
-  readonly ms: number | null
-  readonly count: number | null
-}
-
-function parseRetentionOption(value: Keep | undefined, field: string, base: RetentionLimit): RetentionLimit {
-  if (value === undefined) return base
-  if (typeof value !== 'object' || value === null) return { ms: parseAge(value, field), count: null }
-  refuseUnknown(value, LIMIT_OPTIONS, field)
-  const { age, count } = value
-  return {
-    ms: age === undefined ? base.ms : parseAge(age, `${field}.age`),
-    count: count === undefined ? base.count : parseInteger(count, `${field}.count`, 0, LIMITS.keepCount),
-  }
+  return retention
 }
 
 const parseAge = (value: Duration | 'forever', field: string): number | null =>

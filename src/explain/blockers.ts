@@ -277,12 +277,8 @@ function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: Explain
   if (ahead !== null && ahead.count > 0) {
     const isMore = ahead.count >= ahead.max
     const jobsAhead = isMore ? `${ahead.max} or more jobs` : pluralize(ahead.count, 'job')
-    blockers.push({
-      kind: 'behind',
-      ahead: ahead.count,
-      isMore,
-      text: `${jobsAhead} ${ahead.count === 1 ? 'is' : 'are'} ahead of it in the queue`,
-    })
+    const text = `${jobsAhead} ${ahead.count === 1 ? 'is' : 'are'} ahead of it in the queue`
+    blockers.push({ kind: 'behind', ahead: ahead.count, isMore, text })
   }
   return blockers
 }
@@ -332,10 +328,7 @@ function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, contex
 
 function parentBlocker(parents: readonly JobRelative[]): Blocker {
   const parentTexts = parents.map(({ id, state }) => `${id} (${state ?? 'not found'})`)
-  const text =
-    parentTexts.length === 0
-      ? 'it is waiting for its parent to complete'
-      : `it is waiting for ${listNames(parentTexts)}`
+  const text = `it is waiting for ${parents.length === 0 ? 'its parent to complete' : listNames(parentTexts)}`
   return { kind: 'waiting_for_parent', parents, text }
 }
 

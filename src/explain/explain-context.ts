@@ -47,10 +47,8 @@ export async function readExplainContext(
     job.partition === null ? null : orNull(readBlockingHead(job, job.partition, backend)),
   ])
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
-  const steps = await readStepStatus(job, backend, {
-    running: runningSteps(job, owner, workerList?.nowMs ?? nowMs),
-    attempts,
-  })
+  const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
+  const steps = await readStepStatus(job, backend, { running, attempts })
   return {
     ...baseContext,
     workers: workerList && infosOf(workerList),
@@ -61,11 +59,7 @@ export async function readExplainContext(
   }
 }
 
-async function readStepStatus(
-  job: StoredJob,
-  backend: BackendActor,
-  runs: Runs,
-): Promise<Pick<ExplainContext, 'steps'>> {
+async function readStepStatus(job: StoredJob, backend: BackendActor, runs: Runs) {
   if (!backend.backend.capabilities.steps) return {}
   const steps = await orNull(readHeads(job, backend).then((heads) => stepStatus(job, heads, runs)))
   return steps === null ? {} : { steps }

@@ -298,34 +298,21 @@ function buildTimeline(
   const events: ExplainEvent[] = [{ ...emptyEvent, at: job.createdAt, kind: 'enqueued', state }]
   for (const { attempt, workerId, startedAt, finishedAt, durationMs, outcome, failure, omittedBefore } of attempts) {
     const omitted = omittedBefore === undefined ? {} : { omittedBefore }
-    events.push({
-      ...emptyEvent,
-      at: startedAt,
-      kind: 'attempt_started',
-      state: 'running',
-      attempt,
-      workerId,
-      ...omitted,
-    })
+    const attemptEvent = { ...emptyEvent, attempt, workerId }
+    events.push({ ...attemptEvent, at: startedAt, kind: 'attempt_started', state: 'running', ...omitted })
     if (finishedAt !== null)
       events.push({
         at: finishedAt,
         kind: 'attempt_ended',
         state: outcome,
-        attempt,
-        workerId,
+        ...attemptEvent,
         durationMs,
         error: failure,
       })
   }
   if (isTerminal(job.state)) {
-    events.push({
-      ...emptyEvent,
-      at: job.finishedAt ?? job.updatedAt,
-      kind: 'ended',
-      state: job.state,
-      error: job.state === 'dlq' ? job.lastFailure : null,
-    })
+    const error = job.state === 'dlq' ? job.lastFailure : null
+    events.push({ ...emptyEvent, at: job.finishedAt ?? job.updatedAt, kind: 'ended', state: job.state, error })
   }
   return events
 }
@@ -352,9 +339,7 @@ function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'retry_wait':
       return `${attemptText} failed with ${error}; retries in ${timeUntilDue}${reason}`
     case 'completed':
-      return job.attempts <= 1
-        ? `completed at the first attempt on ${job.workerId ?? 'a worker'}`
-        : `completed at ${attemptText} on ${job.workerId ?? 'a worker'}`
+      return `completed at ${job.attempts <= 1 ? 'the first attempt' : attemptText} on ${job.workerId ?? 'a worker'}`
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
       if (steps?.suspended.isLast === true) return 'cancelled while suspended'

@@ -24,6 +24,7 @@ const counter = metric('counter', 'process', 'sum')
 const histogram = metric('histogram', 'process', 'sum')
 const processGauge = metric('gauge', 'process', 'sum')
 const storeGauge = metric('gauge', 'store', 'max')
+const storeUpGauge = metric('gauge', 'store', 'min')
 
 export const METRICS = {
   holdfast_jobs_enqueued_total: counter(
@@ -67,11 +68,10 @@ export const METRICS = {
     ['state'],
     'Worker slots by state: busy, free or lost (to a handler that cannot be stopped)',
   ),
-  holdfast_store_up: metric(
-    'gauge',
-    'store',
-    'min',
-  )(['store'], '1 if the store responds, otherwise 0. While it is 0, the other store metrics are absent'),
+  holdfast_store_up: storeUpGauge(
+    ['store'],
+    '1 if the store responds, otherwise 0. While it is 0, the other store metrics are absent',
+  ),
   holdfast_queue_jobs: storeGauge(['queue', 'state'], 'Stored jobs by state. A store may stop counting at 100,000'),
   holdfast_queue_oldest_ready_seconds: storeGauge(
     ['queue'],

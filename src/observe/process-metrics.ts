@@ -216,7 +216,7 @@ export class Tally implements Meter {
     this.#metrics.holdfast_main_loop_blocked_seconds_total.at().value += ms / 1_000
   }
 
-  onStoreCall<T extends MessageType>(type: T, request: Request<T>, pendingReply: Promise<Reply<T>>): void {
+  asked<T extends MessageType>(type: T, request: Request<T>, pendingReply: Promise<Reply<T>>): void {
     if (!this.#declaredCalls.has(type)) {
       this.#declaredCalls.add(type)
       for (const code of OUTAGE_CODES) this.#metrics.holdfast_store_errors_total.declare(type.replace('.', '_'), code)

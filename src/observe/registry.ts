@@ -110,10 +110,8 @@ class MergedSamples {
 function mergeSample(byLabels: Map<string, Sample>, sample: Sample, aggregation: MetricKind['aggregation']): void {
   const key = seriesKey(sample.labels, sample.part)
   const existing = byLabels.get(key)
-  byLabels.set(
-    key,
-    existing === undefined ? sample : { ...sample, value: AGGREGATORS[aggregation](existing.value, sample.value) },
-  )
+  const value = existing === undefined ? sample.value : AGGREGATORS[aggregation](existing.value, sample.value)
+  byLabels.set(key, { ...sample, value })
 }
 
 const seriesKey = (labels: Labels, part = ''): string => [part, ...Object.values(labels)].join('\n')

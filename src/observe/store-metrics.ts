@@ -5,6 +5,8 @@
 import type { QueueStats } from '../backends/protocol/index.ts'
 import { type Clock, type Timers, withDeadline } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
+import type { StreamInfo } from '../definitions/stream.ts'
+import type { TopicInfo } from '../definitions/topic.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
 import { Counts } from './series.ts'
@@ -19,18 +21,6 @@ const COUNT_MAX_AGE_MS = 60_000
 /** Keeps a scrape under one second. */
 const TIMEOUT_MS = 900
 
-interface MeasuredTopic {
-  readonly topic: string
-  readonly partitions: readonly { readonly depth: number; readonly head: { readonly ageMs: number } | null }[]
-  readonly draining: MeasuredTopic['partitions']
-}
-
-interface MeasuredStream {
-  readonly stream: string
-  readonly partitions: readonly { readonly first: number; readonly end: number }[]
-  readonly groups: readonly { readonly group: string; readonly lag: number }[]
-}
-
 /** The parts of a client that the store metrics use. */
 export interface StoreSource {
   /** `memory`, `sqlite`, `postgres` or `redis`. */
@@ -43,8 +33,8 @@ export interface StoreSource {
   /** Returns the number of ready jobs with a blocked concurrency key, by queue. A queue without any may be absent. */
   keyBlockedJobs(queues: readonly string[]): Promise<ReadonlyMap<string, number>>
   workers(): Promise<readonly WorkerInfo[]>
-  topics(): Promise<readonly MeasuredTopic[]>
-  streams(): Promise<readonly MeasuredStream[]>
+  topics(): Promise<readonly TopicInfo[]>
+  streams(): Promise<readonly StreamInfo[]>
 }
 
 export class StoreMetrics {
@@ -69,12 +59,8 @@ export class StoreMetrics {
   }
 
   #succeedsInTime(work: Promise<unknown> | null): Promise<boolean> {
-    return withDeadline(
-      Promise.resolve(work),
-      TIMEOUT_MS,
-      this.#source.timers,
-      () => new Error('the store did not respond in time'),
-    ).then(
+    const timedOut = (): Error => new Error('the store did not respond in time')
+    return withDeadline(Promise.resolve(work), TIMEOUT_MS, this.#source.timers, timedOut).then(
       () => true,
       () => false,
     )
@@ -144,7 +130,7 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
 async function blockedKeySamples(
   source: StoreSource,
   queues: readonly QueueStats[],
-  topics: readonly MeasuredTopic[],
+  topics: readonly TopicInfo[],
 ): Promise<NamedSamples> {
   // Topics do not support listing keys.
   const longestQueues = queues
@@ -167,7 +153,7 @@ function workerSamples(workers: readonly WorkerInfo[]): NamedSamples {
   return [['holdfast_workers', states.all()]]
 }
 
-function topicSamples(topics: readonly MeasuredTopic[]): NamedSamples {
+function topicSamples(topics: readonly TopicInfo[]): NamedSamples {
   const [jobs, active, oldest] = [new Counts(['topic']), new Counts(['topic']), new Counts(['topic'])]
   for (const { topic, partitions, draining } of topics) {
     jobs.at(topic)
@@ -187,7 +173,7 @@ function topicSamples(topics: readonly MeasuredTopic[]): NamedSamples {
   ]
 }
 
-function streamSamples(streams: readonly MeasuredStream[]): NamedSamples {
+function streamSamples(streams: readonly StreamInfo[]): NamedSamples {
   const [events, lag] = [new Counts(['stream']), new Counts(['stream', 'group'])]
   for (const { stream, partitions, groups } of streams) {
     events.at(stream).value += partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)

@@ -12,6 +12,7 @@ import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
 import { originOf, withOrigin } from '../core/origin.ts'
 import { VERSION } from '../core/version.ts'
+import type { QueueAndType } from './process-metrics.ts'
 
 type Api = typeof import('@opentelemetry/api')
 
@@ -238,7 +239,7 @@ class OpenTelemetry implements Tracing {
 
   stepped(): void {}
   blocked(): void {}
-  onStoreCall(): void {}
+  asked(): void {}
 }
 
 /** A damaged trace context must not make the event fail. */
@@ -258,13 +259,9 @@ const messagingAttributes = (destination: string, operationName: string, operati
   'messaging.destination.name': destination,
 })
 
-const jobAttributes = (
-  { queue, type }: { queue: string; type: string },
-  operationName: string,
-  operationType: string,
-): Attributes => ({
-  ...messagingAttributes(queue, operationName, operationType),
-  'holdfast.job.type': type,
+const jobAttributes = (job: QueueAndType, operationName: string, operationType: string): Attributes => ({
+  ...messagingAttributes(job.queue, operationName, operationType),
+  'holdfast.job.type': job.type,
 })
 
 interface TraceControl {

@@ -138,13 +138,8 @@ export class WatchedRun {
     this.#isSkipping = true
     systemTimers.defer(() => {
       this.#isSkipping = false
-      if (
-        this.#hasFinished ||
-        this.#real.signal.aborted ||
-        this.#awaitedCalls.size === 0 ||
-        this.#runningSteps.size > 0
-      )
-        return
+      const isOnlyWaiting = this.#awaitedCalls.size > 0 && this.#runningSteps.size === 0
+      if (this.#hasFinished || this.#real.signal.aborted || !isOnlyWaiting) return
       this.#watcher.time.skipToNext()
       this.#skipTimeIfIdle()
     })

@@ -15,7 +15,7 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   const name = String(memberOf(memberOf(value, 'client'), 'dialect'))
   const dialect = Object.hasOwn(DIALECTS, name) ? DIALECTS[name] : undefined
   if (dialect === undefined) throw refuse(`unsupported Knex dialect ${name}; use PostgreSQL or SQLite`)
-  const transactionEnd = memberOf(value, 'executionPromise')
+  const finished = memberOf(value, 'executionPromise')
   return {
     dialect,
     isSynchronous: false,
@@ -27,9 +27,7 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
       const statement = dialect === 'postgres' ? toPositional(text, values) : { text, values }
       return rowsOf(await raw(statement.text, statement.values))
     },
-    ...(transactionEnd instanceof Promise
-      ? { onEnd: (listener: () => void) => void transactionEnd.then(listener, listener) }
-      : {}),
+    ...(finished instanceof Promise && { onEnd: (listener: () => void) => void finished.then(listener, listener) }),
   }
 }
 

@@ -194,6 +194,13 @@ describe('a registry', () => {
     expect(valueIn(await hf.metrics(), 'holdfast_attempts_total', { outcome: 'lost' })).toBe(1)
   })
 
+  it('keeps the method names that clients of earlier releases call on a shared registry', async () => {
+    const { collectorOf } = await import('#dist/src/observe/registry.js')
+    const tally = collectorOf(new Registry()).tallyOf('default')
+    const released = ['declare', 'begin', 'ended', 'lost', 'stepped', 'blocked', 'asked', 'samples']
+    expect(released.filter((name) => typeof Reflect.get(tally, name) !== 'function')).toEqual([])
+  })
+
   it('is rejected unless it is a prom-client Registry', async () => {
     const error = await rejection(connect('memory:', { metrics: {} as Registry }))
     expect(error).toMatchObject({ code: 'INVALID_ARGUMENT', message: expect.stringContaining('prom-client') })

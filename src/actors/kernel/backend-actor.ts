@@ -208,7 +208,7 @@ export class BackendActor {
   /** Sends one message and waits up to `callDeadlineMs` for the reply. Rejects with a HoldfastError. */
   ask<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     const reply = this.send(type, request)
-    this.meter.on?.onStoreCall(type, request, reply)
+    this.meter.on?.asked(type, request, reply)
     return reply
   }
 

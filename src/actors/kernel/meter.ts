@@ -5,6 +5,9 @@
 import type { Ack, ClaimedJob, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
 
+/**
+ * Do not rename these methods. Clients of different releases that share a prom-client registry also share one meter.
+ */
 export interface Meter {
   /** The store accepted the ack of an attempt. `state` is the job's new state. */
   ended(job: ClaimedJob, ack: Ack, state: JobState): void
@@ -15,7 +18,7 @@ export interface Meter {
   /** The event loop was blocked for `ms` milliseconds. */
   blocked(ms: number): void
   /** Called for every store call, with the promise of its reply. */
-  onStoreCall<T extends MessageType>(type: T, request: Request<T>, reply: Promise<Reply<T>>): void
+  asked<T extends MessageType>(type: T, request: Request<T>, reply: Promise<Reply<T>>): void
 }
 
 export interface MeterSwitch {
@@ -45,8 +48,8 @@ const combineMeters = (first: Meter, second: Meter): Meter => ({
     first.blocked(ms)
     second.blocked(ms)
   },
-  onStoreCall(type, request, reply) {
-    first.onStoreCall(type, request, reply)
-    second.onStoreCall(type, request, reply)
+  asked(type, request, reply) {
+    first.asked(type, request, reply)
+    second.asked(type, request, reply)
   },
 })

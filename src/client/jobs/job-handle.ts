@@ -46,10 +46,7 @@ export interface JobHandle<Output = unknown> {
  * The enqueued job that a handle refers to. `isCommitted` is false if the job becomes visible only when its transaction
  * commits.
  */
-export interface Enqueued {
-  readonly id: JobId
-  readonly deduplicated: boolean
-  readonly state: JobState
+export interface Enqueued extends Pick<JobHandle, 'id' | 'deduplicated' | 'state'> {
   readonly isCommitted: boolean
 }
 
@@ -83,11 +80,8 @@ class Handle<Output> implements JobHandle<Output> {
   }
 
   progress<Value>(): ProgressFeed<Value> {
-    return this.#feeds.open({
-      id: this.id,
-      mayAppear: !this.#isCommitted,
-      wasSeen: this.#isCommitted,
-    }) as ProgressFeed<Value>
+    const followed = { id: this.id, mayAppear: !this.#isCommitted, wasSeen: this.#isCommitted }
+    return this.#feeds.open(followed) as ProgressFeed<Value>
   }
 }
 

@@ -4,9 +4,7 @@
  * job.
  */
 
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { ListQuery, Reply, StoredJob } from '../../backends/protocol/index.ts'
-import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { JOB_STATES, type JobState, parseJobState } from '../../core/job.ts'
 import { withCurrentNames } from '../../core/lane-aliases.ts'
@@ -25,6 +23,7 @@ import { parseDuration } from '../../core/time/duration.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
+import type { Engine } from '../../worker/engine.ts'
 import { toRecord } from './job-record.ts'
 
 const OPTIONS = new Set([
@@ -47,10 +46,7 @@ interface ParsedList {
   readonly withinMs: number
 }
 
-export interface ListContext {
-  readonly backend: BackendActor
-  readonly clock: Clock
-}
+type ListContext = Pick<Engine, 'backend' | 'clock'>
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
   const { query, limit, cursor: firstCursor, filter, since, withinMs } = parseList(withCurrentNames(options))
@@ -87,7 +83,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
 /** Validates the options before the store is called. */
 function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
-  const { queue, state, type, limit, cursor = null, since, until, within } = options
+  const { queue, state, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
   const times = {
     since: since === undefined ? Number.NEGATIVE_INFINITY : parseInstant(since, 'since'),
     until: until === undefined ? Number.POSITIVE_INFINITY : parseInstant(until, 'until'),
@@ -99,7 +95,7 @@ function parseList(options: ListOptions): ParsedList {
       states: state === undefined ? null : parseStates(state),
       type: type === undefined ? null : parseJobType(type),
     },
-    limit: limit === undefined ? DEFAULTS.listLimit : parseInteger(limit, 'limit', 1, LIMITS.listLimit),
+    limit: parseInteger(limit, 'limit', 1, LIMITS.listLimit),
     cursor: cursor === null ? null : parseCursor(cursor),
     filter: buildFilter(options, times),
     since: times.since,
@@ -128,25 +124,23 @@ function buildFilter(
   if (metadata !== undefined) {
     const expected = parseMetadata(metadata)
     rules.push((job) => {
-      const userMetadata = ownMetadata(job.metadata)
-      return (
-        userMetadata !== null &&
-        expected.every(([name, text]) => Object.hasOwn(userMetadata, name) && scalarText(userMetadata[name]) === text)
-      )
+      const actual = ownMetadata(job.metadata)
+      if (actual === null) return false
+      return expected.every(([name, text]) => Object.hasOwn(actual, name) && toText(actual[name]) === text)
     })
   }
   return rules.length === 0 ? null : (job) => rules.every((rule) => rule(job))
 }
 
 /** Returns null unless the value is a string, number or boolean. */
-const scalarText = (value: unknown): string | null =>
+const toText = (value: unknown): string | null =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
 
 function parseMetadata(metadata: unknown): readonly (readonly [name: string, text: string])[] {
   if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata))
     throw invalidArgument('metadata', 'expected an object such as { tenant: 42 }')
   return Object.entries(metadata).map(([name, value]) => {
-    const text = scalarText(value)
+    const text = toText(value)
     if (text === null)
       throw invalidArgument(`metadata.${name}`, `expected a string, a number or a boolean; got ${show(value)}`)
     return [name, text]

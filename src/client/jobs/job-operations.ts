@@ -96,10 +96,7 @@ export class JobOperations {
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
   enqueueTx(transaction: unknown, request: EnqueueTxRequest): Promise<JobHandle> {
-    return enqueueTx(this.#context, transaction, request).then((result) => {
-      const { id, outcome, state } = accepted(result)
-      return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: false }, this.#context)
-    })
+    return enqueueTx(this.#context, transaction, request).then((result) => this.#toHandle(result, false))
   }
 
   async enqueueMany(requests: readonly EnqueueRequest[]): Promise<JobHandle[]> {
@@ -110,10 +107,10 @@ export class JobOperations {
     return notFound(id, this.#context.namespace)
   }
 
-  #toHandle(result: EnqueueResult | undefined): JobHandle {
+  #toHandle(result: EnqueueResult | undefined, isCommitted = true): JobHandle {
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the store returned no result for an enqueue')
     const { id, outcome, state } = accepted(result)
-    return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted: true }, this.#context)
+    return createHandle({ id, deduplicated: outcome === 'deduplicated', state, isCommitted }, this.#context)
   }
 
   async result(id: JobId, options: ResultOptions = {}): Promise<unknown> {

@@ -31,60 +31,42 @@ export interface RemovalContext {
   readonly results: ResultWaiters
 }
 
-export class Removal {
-  readonly #context: RemovalContext
-
-  constructor(context: RemovalContext) {
-    this.#context = context
+export async function removeJob(id: JobId, { namespace, backend, results }: RemovalContext): Promise<void> {
+  if (!isJobId(id)) throw notFound(id, namespace)
+  // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
+  // removed.
+  const { states } = await backend.ask('job.states', { ids: [id] })
+  const { outcomes } = await backend.ask('job.remove', { ids: [id] })
+  if (outcomes[0] === 'running') {
+    const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
+    throw invalidState(problem, { jobId: id, state: 'running' })
   }
-
-  async remove(id: JobId): Promise<void> {
-    const { namespace, backend, results } = this.#context
-    if (!isJobId(id)) throw notFound(id, namespace)
-    // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
-    // removed.
-    const { states } = await backend.ask('job.states', { ids: [id] })
-    const { outcomes } = await backend.ask('job.remove', { ids: [id] })
-    if (outcomes[0] === 'running') throw jobRunningError(id)
-    if (outcomes[0] === 'not_found' && states[0] === null) throw notFound(id, namespace)
-    results.notify(id)
-  }
-
-  async purge(name: string, options: Partial<PurgeOptions> = {}): Promise<number> {
-    const queue = parseName(name, 'queue')
-    refuseUnknown(options, PURGE_OPTIONS, 'options')
-    if (options.state === undefined) throw missingStateError()
-    const states = parseStates(options.state)
-    if (states.includes('running')) throw runningStateError()
-    const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
-    let removed = 0
-    let cursor: string | null = null
-    do {
-      const request = { queue, states, olderThanMs, limit: PURGE_BATCH_SIZE, cursor }
-      const reply: Reply<'queue.purge'> = await this.#context.backend.ask('queue.purge', request)
-      removed += reply.removed
-      cursor = reply.cursor
-    } while (cursor !== null)
-    return removed
-  }
+  if (outcomes[0] === 'not_found' && states[0] === null) throw notFound(id, namespace)
+  results.notify(id)
 }
 
-function jobRunningError(jobId: JobId): HoldfastError {
-  const state: JobState = 'running'
-  const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
-  return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
+export async function purgeJobs(
+  backend: BackendActor,
+  name: string,
+  options: Partial<PurgeOptions> = {},
+): Promise<number> {
+  const queue = parseName(name, 'queue')
+  refuseUnknown(options, PURGE_OPTIONS, 'options')
+  if (options.state === undefined)
+    throw invalidState("state is missing: pass the states to delete, such as { state: ['completed', 'dlq'] }")
+  const states = parseStates(options.state)
+  if (states.includes('running')) throw invalidState('state: running jobs cannot be removed; cancel them first')
+  const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
+  let removed = 0
+  let cursor: string | null = null
+  do {
+    const request = { queue, states, olderThanMs, limit: PURGE_BATCH_SIZE, cursor }
+    const reply: Reply<'queue.purge'> = await backend.ask('queue.purge', request)
+    removed += reply.removed
+    cursor = reply.cursor
+  } while (cursor !== null)
+  return removed
 }
 
-const runningStateError = (): HoldfastError =>
-  new HoldfastError('INVALID_STATE', 'state: running jobs cannot be removed; cancel them first', {
-    details: { field: 'state' },
-  })
-
-const missingStateError = (): HoldfastError =>
-  new HoldfastError(
-    'INVALID_STATE',
-    "state is missing: pass the states to delete, such as { state: ['completed', 'dlq'] }",
-    {
-      details: { field: 'state' },
-    },
-  )
+const invalidState = (problem: string, details: Record<string, unknown> = { field: 'state' }): HoldfastError =>
+  new HoldfastError('INVALID_STATE', problem, { details })

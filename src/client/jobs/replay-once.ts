@@ -73,25 +73,16 @@ async function planReplay(
   if (!isTerminal(source.state)) return 'open'
   const usesSharedMark = askedAt !== undefined && source.state === 'dlq'
   const startAt = runAt?.(index) ?? null
-  const job = await buildReplay(
-    source,
-    { ...options, ...(startAt !== null && { runAt: startAt }) },
-    {
-      backend,
-      clock,
-      definition: { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) },
-    },
-  )
+  const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
+  const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
+  const job = await buildReplay(source, replayOptions, { backend, clock, definition })
   return { ...job, ...(await inheritedSteps(source.id, options, backend)) }
 }
 
 /** Returns the ids of the replays that were dropped because another job holds their key. */
-async function enqueueReplays(
-  definitions: readonly JobDefinition[],
-  backend: BackendActor,
-): Promise<ReadonlySet<JobId>> {
+async function enqueueReplays(replays: readonly JobDefinition[], backend: BackendActor): Promise<Set<JobId>> {
   const dropped = new Set<JobId>()
-  for (const jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs })) {
+  for (const jobs of chunksOf(replays, weightOf, { size: backend.backend.limits.enqueueJobs })) {
     const { results } = await backend.ask('job.enqueue', { jobs, resend: true })
     requireAccepted(results)
     for (const [index, { id }] of jobs.entries()) if (results[index]?.outcome === 'deduplicated') dropped.add(id)

@@ -3,6 +3,7 @@
  * the workers of this process release the jobs that they have prefetched but not started.
  */
 import { recallJobs } from '../../actors/dispatch/recall.ts'
+import { requireFeature } from '../../backends/capabilities.ts'
 import type { KeyChange, PolicyChange } from '../../backends/protocol/index.ts'
 import { NO_LIMITS } from '../../backends/shared/limits.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -74,11 +75,7 @@ export const flowControlCalls = (context: Context): FlowControlClient => ({
   policies: async () => (await context.backend.ask('queue.policy', { changes: [] })).policies.map(withLane),
   keys: async (queue, options = {}) => {
     const query = parseKeyQuery(queue, options)
-    await requireKeySupport(context, query.queue, {
-      field: 'queue',
-      feature: 'hf.keys',
-      alternative: 'Use hf.topics()',
-    })
+    await requireKeySupport(context, query.queue, { field: 'queue', feature: 'hf.keys', fix: 'Use hf.topics()' })
     const page = await context.backend.ask('key.list', query)
     return { ...page, keys: page.keys.map(keyInfoOf) }
   },
@@ -87,8 +84,8 @@ export const flowControlCalls = (context: Context): FlowControlClient => ({
 async function setPaused(context: Context, { queue, key, change }: PauseRequest): Promise<void> {
   if (key === undefined) await context.backend.ask('queue.policy', { changes: [{ queue, ...change }] })
   else {
-    const alternative = 'A paused key would block its whole partition. Pause the topic instead'
-    await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', alternative })
+    const fix = 'A paused key would block its whole partition. Pause the topic instead'
+    await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', fix })
     await context.backend.ask('key.change', { queue, changes: [{ key, ...change }] })
   }
   if (change.paused === true) recallJobs(context.clock, queue, 'paused', key)
@@ -99,7 +96,7 @@ async function setPolicy(context: Context, change: PolicyChange): Promise<void> 
   requireLimitSupport(context)
   if (fair || ratePerKey !== null) {
     const field = fair ? 'fair' : 'ratePerKey'
-    await requireKeySupport(context, queue, { field, feature: field, alternative: USE_A_QUEUE })
+    await requireKeySupport(context, queue, { field, feature: field, fix: USE_A_QUEUE })
   }
   let reply = await context.backend.ask('queue.policy', { changes: [change] })
   recallJobs(context.clock, queue, 'limited')
@@ -108,7 +105,7 @@ async function setPolicy(context: Context, change: PolicyChange): Promise<void> 
 }
 
 async function setKeyPolicy(context: Context, queue: string, change: KeyChange): Promise<void> {
-  await requireKeySupport(context, queue, { field: 'queue', feature: 'setKeyPolicy', alternative: USE_A_QUEUE })
+  await requireKeySupport(context, queue, { field: 'queue', feature: 'setKeyPolicy', fix: USE_A_QUEUE })
   await context.backend.ask('key.change', { queue, changes: [change] })
   recallJobs(context.clock, queue, 'limited', change.key)
 }
@@ -122,29 +119,23 @@ async function readPolicy(context: Context, queue: string): Promise<QueuePolicyR
   return withLane({ ...policy, ...queueUsage })
 }
 
-function requireLimitSupport({ backend: { backend } }: Context): void {
-  if (backend.capabilities.rateLimits) return
-  const details = { capability: 'rateLimits' }
-  throw new HoldfastError('UNSUPPORTED', `the store ${backend.name} does not support queue limits`, { details })
-}
+const requireLimitSupport = ({ backend }: Context): void =>
+  requireFeature('rateLimits', backend.backend, 'queue limits')
 
 const USE_A_QUEUE = 'A topic runs the jobs of a partition in order, whatever their key. Use an ordinary queue'
 
 interface KeyFeature {
   readonly field: string
   readonly feature: string
-  readonly alternative: string
+  readonly fix: string
 }
 
 /** Throws unless the queue supports flow control per key. Topics do not. */
-async function requireKeySupport(
-  context: Context,
-  queue: string,
-  { field, feature, alternative }: KeyFeature,
-): Promise<void> {
+async function requireKeySupport(context: Context, queue: string, keyFeature: KeyFeature): Promise<void> {
+  const { field, feature, fix } = keyFeature
   requireLimitSupport(context)
   if (!context.backend.backend.capabilities.partitions) return
   const { topics } = await context.backend.ask('topic.describe', { changes: [], lines: [] })
   if (topics.some(({ topic }) => topic === queue))
-    throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${alternative}`)
+    throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${fix}`)
 }

@@ -46,14 +46,11 @@ function outputMissing({ id: jobId, keepResultMs }: StoredJob): HoldfastError {
   })
 }
 
-export const resultLost = (jobId: JobId): HoldfastError =>
-  new HoldfastError(
-    'RESULT_NOT_KEPT',
-    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect() to retain finished jobs.',
-    {
-      details: { jobId },
-    },
-  )
+export function resultLost(jobId: JobId): HoldfastError {
+  const problem =
+    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect() to retain finished jobs.'
+  return new HoldfastError('RESULT_NOT_KEPT', problem, { details: { jobId } })
+}
 
 /**
  * `state` is the last state that was read, or null if the job was missing or could not be read. `failure` is the job's

@@ -3,12 +3,12 @@
  * poll is in flight, and polls start at least `POLL_GAP_MS` apart. A job is read immediately when it finishes in this
  * process or the store sends a notification. Polling with backoff is the fallback.
  */
-import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
-import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import type { Engine } from '../../worker/engine.ts'
 import { ResultHints } from './result-hints.ts'
 import { notFound, outputOrThrow, resultLost, resultTimedOut } from './result-outcome.ts'
 
@@ -54,11 +54,8 @@ interface Waiter {
   readonly reject: (error: HoldfastError) => void
 }
 
-export interface ResultWaitersOptions {
+export interface ResultWaitersOptions extends Pick<Engine, 'backend' | 'clock' | 'timers'> {
   readonly namespace: string
-  readonly backend: BackendActor
-  readonly clock: Clock
-  readonly timers: Timers
 }
 
 export class ResultWaiters {
@@ -83,11 +80,8 @@ export class ResultWaiters {
 
   /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */
   wait(wait: Wait): Promise<unknown> {
+    if (this.isClosed) return Promise.reject(closedError())
     return new Promise((resolve, reject) => {
-      if (this.isClosed) {
-        reject(closedError())
-        return
-      }
       const now = this.options.clock.monotonic()
       const { wasSeen, timeoutMs } = wait
       const times = { timeoutAt: now + timeoutMs, backoffMs: BACKOFF_FIRST_MS / BACKOFF_FACTOR, pollAt: now }
@@ -110,7 +104,7 @@ export class ResultWaiters {
   close(): void {
     this.isClosed = true
     this.options.timers.clear(this.timer)
-    for (const waiters of this.waiters.values()) for (const waiter of waiters) waiter.reject(closedError())
+    for (const waiter of this.allWaiters()) waiter.reject(closedError())
     this.waiters.clear()
     this.idsToFetch.clear()
     this.hints.close()
@@ -118,9 +112,7 @@ export class ResultWaiters {
 
   private add(waiter: Waiter): void {
     const { id } = waiter.wait
-    const waiters = this.waiters.get(id)
-    if (waiters === undefined) this.waiters.set(id, new Set([waiter]))
-    else waiters.add(waiter)
+    this.waiters.set(id, (this.waiters.get(id) ?? new Set<Waiter>()).add(waiter))
     this.hints.add(id)
   }
 
@@ -150,11 +142,8 @@ export class ResultWaiters {
     let wakeAt = Number.POSITIVE_INFINITY
     for (const { pollAt, timeoutAt, hasTimedOut } of this.allWaiters()) {
       const isInFlight = this.isPolling || pollAt === Number.POSITIVE_INFINITY
-      wakeAt = Math.min(
-        wakeAt,
-        isInFlight ? Number.POSITIVE_INFINITY : pollAt,
-        hasTimedOut ? timeoutAt + LAST_POLL_MS : timeoutAt,
-      )
+      if (!isInFlight) wakeAt = Math.min(wakeAt, pollAt)
+      wakeAt = Math.min(wakeAt, hasTimedOut ? timeoutAt + LAST_POLL_MS : timeoutAt)
     }
     timers.clear(this.timer)
     this.timerAt = Number.POSITIVE_INFINITY

@@ -99,11 +99,8 @@ export class ScheduleOperations {
         result: { id: name, outcome, nextAt: nextTickOf(schedule) },
       }
     })
-    if (scheduled.outcome === 'changed')
-      this.#context.logger.info(
-        { schedule_id: name, next_at: scheduled.nextAt },
-        'a schedule was changed by this process',
-      )
+    const logFields = { schedule_id: name, next_at: scheduled.nextAt }
+    if (scheduled.outcome === 'changed') this.#context.logger.info(logFields, 'a schedule was changed by this process')
     return scheduled
   }
 

@@ -73,6 +73,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
 }
 
 type FinalOutcome = Extract<SignalOutcome, string>
+type SignalResult = Awaited<ReturnType<StepClient['signal']>>
 
 /** When several replays continue one job, the first of these that any of them reports is the result. */
 const OUTCOME_PRECEDENCE: readonly FinalOutcome[] = ['full', 'delivered', 'stored']
@@ -85,11 +86,7 @@ async function sendSignal(signal: NewSignal, backend: BackendActor): Promise<Fin
   return OUTCOME_PRECEDENCE.find((each) => forwarded.includes(each)) ?? 'already_terminal'
 }
 
-function requireAccepted(
-  outcome: FinalOutcome,
-  id: JobId,
-  namespace: string,
-): 'delivered' | 'stored' | 'already_terminal' {
+function requireAccepted(outcome: FinalOutcome, id: JobId, namespace: string): SignalResult {
   if (outcome === 'not_found') throw notFound(id, namespace)
   if (outcome !== 'full') return outcome
   const problem = `the job has reached the limit of unconsumed signals (${SIGNALS_MAX}, or 64 MiB on SQLite and PostgreSQL). Check that it waits for these signal names.`

@@ -40,7 +40,7 @@ interface OpenedStream {
   readonly groups: StreamGroups
 }
 
-interface ValidatedStream {
+interface TypedStream {
   readonly log: StreamLog
   /** If absent, any value is accepted. */
   readonly schemas?: EventSchemas | undefined
@@ -79,12 +79,12 @@ export class StreamOperations {
 
   stream(name: string, options: StreamOptions, consumers: StreamConsumers): EventStream {
     const { log, groups } = this.#open(name, options)
-    const validated = { log, schemas: options.events }
+    const typedStream = { log, schemas: options.events }
     return Object.freeze({
       name: log.name,
       publish: (type: string, value: unknown, callOptions?: PublishOptions) =>
-        this.#publish(validated, { type, value }, callOptions),
-      publishMany: (events: readonly NewStreamEvent[]) => this.#publishMany(validated, events),
+        this.#publish(typedStream, { type, value }, callOptions),
+      publishMany: (events: readonly NewStreamEvent[]) => this.#publishMany(typedStream, events),
       read: (callOptions?: ReadOptions) => read(log, groups, callOptions),
       readNext: async (group: string, limit: number = READ_DEFAULT) => groups.next(group, parseLimit(limit)),
       ack: (group: string, events: EventPlace | readonly EventPlace[]) => groups.ack(group, events),
@@ -125,11 +125,7 @@ export class StreamOperations {
     })
   }
 
-  async #publish(
-    { log, schemas }: ValidatedStream,
-    event: NewStreamEvent,
-    options: PublishOptions = {},
-  ): Promise<EventPlace> {
+  async #publish({ log, schemas }: TypedStream, event: NewStreamEvent, options: PublishOptions = {}) {
     refuseFeed(log)
     checkPublishOptions(options)
     const prepared = prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
@@ -138,10 +134,7 @@ export class StreamOperations {
     return firstPosition(await log.publish([prepared]))
   }
 
-  async #publishMany(
-    { log, schemas }: ValidatedStream,
-    events: readonly NewStreamEvent[],
-  ): Promise<readonly EventPlace[]> {
+  async #publishMany({ log, schemas }: TypedStream, events: readonly NewStreamEvent[]) {
     refuseFeed(log)
     const prepared = prepareEvents(events, this.#context.payloadBytesMax)
     for (const [index, event] of schemas === undefined ? [] : prepared.entries()) {

@@ -106,18 +106,10 @@ export class TopicOperations {
         const owner = workerId ?? assignedWorkers[partition] ?? null
         return { partition, depth: backlog?.depth ?? 0, head, owner, epoch: leaseEpoch }
       }
-      const current = Array.from({ length: partitions }, (_, partition) =>
-        toPartitionInfo(
-          partition,
-          lines.find((backlog) => !backlog.isOld && backlog.partition === partition),
-        ),
-      )
-      const drainingBacklogs = lines.filter(({ isOld }) => isOld)
-      return {
-        topic: name,
-        partitions: current,
-        draining: drainingBacklogs.map((backlog) => toPartitionInfo(backlog.partition, backlog)),
-      }
+      const backlogOf = (partition: number) => lines.find((each) => !each.isOld && each.partition === partition)
+      const current = Array.from({ length: partitions }, (_, index) => toPartitionInfo(index, backlogOf(index)))
+      const draining = lines.filter(({ isOld }) => isOld).map((backlog) => toPartitionInfo(backlog.partition, backlog))
+      return { topic: name, partitions: current, draining }
     })
   }
 
@@ -151,7 +143,11 @@ export class TopicOperations {
         .filter((backlog) => backlog.partition === partition)
         .map(({ head }) => head.id)
       const head = heads.find((each) => id === undefined || each === id)
-      if (head === undefined) throw noHead({ topic, partition, heads, id })
+      if (head === undefined) {
+        const problem = heads[0] === undefined ? 'is empty' : `has the head ${heads[0]}, not ${id}`
+        const details = { topic, partition, head: heads[0] ?? null }
+        throw new HoldfastError('INVALID_STATE', `partition ${partition} of ${topic} ${problem}`, { details })
+      }
       if (await this.#deadLetter(head, message)) return head
     }
     throw new HoldfastError(
@@ -176,19 +172,6 @@ export class TopicOperations {
     onFinished(id)
     return true
   }
-}
-
-interface NoHead {
-  readonly topic: string
-  readonly partition: number
-  readonly heads: readonly JobId[]
-  readonly id: JobId | undefined
-}
-
-function noHead({ topic, partition, heads: [head], id }: NoHead): HoldfastError {
-  const description = head === undefined ? 'is empty' : `has the head ${head}, not ${id}`
-  const details = { topic, partition, head: head ?? null }
-  return new HoldfastError('INVALID_STATE', `partition ${partition} of ${topic} ${description}`, { details })
 }
 
 /** Throws UNSUPPORTED if the store does not support topics. */
