@@ -34,7 +34,7 @@ afterAll(async () => {
   await clock.remove()
 })
 
-const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, wakeOthers: () => {}, soon: () => {} }
+const QUEUES = { listFor: () => null, ready: () => {}, workRemains: () => {}, wakeOthers: () => {}, soon: () => {} }
 const STORE = { clock: systemClock, timers: systemTimers, queues: QUEUES, onFinished: () => {} }
 const fresh = (): string => `test-${randomBytes(6).toString('hex')}`
 

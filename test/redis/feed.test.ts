@@ -13,7 +13,7 @@ import { RedisServer } from '../support/redis-server.ts'
 import { open } from './opening.ts'
 import { job } from './support.ts'
 
-const QUEUES = { listFor: () => null, ready: () => {}, left: () => {}, wakeOthers: () => {}, soon: () => {} }
+const QUEUES = { listFor: () => null, ready: () => {}, workRemains: () => {}, wakeOthers: () => {}, soon: () => {} }
 /** Disables timers, so that events are relayed only by reads. */
 const timers = { ...systemTimers, set: () => null }
 const OPTIONS = { clock: systemClock, timers, queues: QUEUES, onFinished: () => {} }

@@ -81,9 +81,9 @@ test('wakes all idle workers in all processes for a topic job, because only one 
 test('passes a token on when a worker leaves jobs behind, but not on every claim of a busy worker', () => {
   const own = start()
   worker(own, ['a'])
-  own.wake.left('a', false)
-  own.wake.left('a', false)
-  own.wake.left('a', true)
+  own.wake.workRemains('a', false)
+  own.wake.workRemains('a', false)
+  own.wake.workRemains('a', true)
   expect(own.tokens()).toEqual(['a', 'a'])
 })
 

@@ -36,15 +36,15 @@ export const REDIS_CAPABILITIES: Capabilities = Object.freeze({
  * Derives the durability from the server's settings, or from the value that the user declared for a managed host. Jobs
  * are durable only if writes are persisted and the server does not evict them.
  */
-function capabilitiesOf(facts: ServerFacts, declared: RedisLocation['durability']): Capabilities {
+function deriveCapabilities(facts: ServerFacts, declared: RedisLocation['durability']): Capabilities {
   const { maxmemoryPolicy, waitReplicas } = facts
   const isEvicting = maxmemoryPolicy !== 'noeviction' && !maxmemoryPolicy.startsWith('volatile-')
-  const persisted = declared ?? durabilityOf(facts)
+  const persisted = declared ?? deriveDurability(facts)
   const durability = isEvicting || persisted === 'none' ? 'none' : waitReplicas > 0 ? 'replicated' : persisted
   return Object.freeze({ ...REDIS_CAPABILITIES, durableJobs: durability !== 'none', durability })
 }
 
-function durabilityOf({ host, isAofEnabled, appendFsync }: ServerFacts): Capabilities['durability'] {
+function deriveDurability({ host, isAofEnabled, appendFsync }: ServerFacts): Capabilities['durability'] {
   // MemoryDB writes to a multi-zone log before it replies, but does not report an append-only file.
   if (host === 'MemoryDB') return 'replicated'
   if (!isAofEnabled || appendFsync === 'no') return 'none'
@@ -55,12 +55,12 @@ export interface RedisBackendOptions extends BackendOptions {
   readonly location: RedisLocation
 }
 
-function notMigrated(namespace: string): HoldfastError {
+function migrationTimeoutError(namespace: string): HoldfastError {
   const message = `another process is migrating the keyspace of namespace '${namespace}'; try again`
   return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone' } })
 }
 
-interface Parts {
+interface BackendParts {
   readonly servers: RedisServers
   readonly store: RedisStore
   readonly wake: Wake
@@ -81,9 +81,9 @@ export class RedisBackend implements Backend {
   }
   private isClosed = false
 
-  private constructor(private readonly parts: Parts) {
+  private constructor(private readonly parts: BackendParts) {
     this.capabilities = Object.freeze({
-      ...capabilitiesOf(parts.servers.facts(), parts.location.durability),
+      ...deriveCapabilities(parts.servers.facts(), parts.location.durability),
       leaseKeeper: parts.leases === null ? 'main' : 'thread',
     })
     parts.servers.onChange(() => {
@@ -103,23 +103,26 @@ export class RedisBackend implements Backend {
     const servers = await openServers(location, { ...options, timers })
     try {
       const opening = openKeyspace(servers, { namespace, timers, random })
-      await withDeadline(opening, options.openDeadlineMs, timers, () => notMigrated(namespace))
+      await withDeadline(opening, options.openDeadlineMs, timers, () => migrationTimeoutError(namespace))
     } catch (error) {
       await servers.close()
       throw error
     }
     const session = new RedisSession(servers, namespace)
     const wake = new Wake({ session, clock, timers, random })
-    const placesOf = (stream: string) => store.streams.placesOf(stream)
-    const finishNotifications = new FinishNotifications({ session, clock, timers, placesOf })
+    const partitionQueuesOf = (stream: string) => store.streams.partitionQueuesOf(stream)
+    const finishNotifications = new FinishNotifications({ session, clock, timers, partitionQueuesOf })
     const store = new RedisStore(session, {
       clock,
       timers,
       queues: wake,
       onFinished: (queue) => finishNotifications.ended(queue),
     })
-    const { login, ...plain } = location
-    const leases = openLeaseThread({ kind: 'redis', location: plain, namespace }, { ...options, timers, login })
+    const { login, ...locationWithoutLogin } = location
+    const leases = openLeaseThread(
+      { kind: 'redis', location: locationWithoutLogin, namespace },
+      { ...options, timers, login },
+    )
     return new RedisBackend({ servers, store, wake, finishNotifications, leases, location })
   }
 

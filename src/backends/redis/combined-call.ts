@@ -7,12 +7,12 @@ const isNotDone = (error: unknown): error is HoldfastError =>
 /** Waits for all calls. If one was not applied but others may have been, the outcome of the whole call is `unknown`. */
 export async function awaitAll<T>(calls: readonly Promise<T>[]): Promise<readonly T[]> {
   const outcomes = await Promise.allSettled(calls)
-  const failures = outcomes.flatMap((each) => (each.status === 'rejected' ? [each.reason as unknown] : []))
+  const failures = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason as unknown] : []))
   if (failures.length === 0) return Promise.all(calls)
-  const isInPart = failures.length < calls.length || !failures.every(isNotDone)
+  const mayBePartlyApplied = failures.length < calls.length || !failures.every(isNotDone)
   const [failure] = failures
   // @guard redis-reports-partial-enqueue
-  if (!isInPart || !isNotDone(failure)) throw failure
+  if (!mayBePartlyApplied || !isNotDone(failure)) throw failure
   throw new HoldfastError(failure.code, failure.message, {
     details: { ...failure.details, outcome: 'unknown' },
     cause: failure,

@@ -19,9 +19,9 @@ export const streamsKey = (namespace: string): string => `${PREFIX}{${namespace}
 export const feedKey = (namespace: string): string => `${PREFIX}{${namespace}}:feed`
 /** The queues and job types that have time series data. */
 export const seriesNamesKey = (namespace: string): string => `${PREFIX}{${namespace}}:series_names`
-/** The time series bucket of length `everyMs` that starts at `at`. */
-export const seriesKey = (namespace: string, everyMs: number, at: number): string =>
-  `${PREFIX}{${namespace}}:series:${everyMs}:${at}`
+/** The time series bucket of length `everyMs` that starts at `startsAt`. */
+export const seriesKey = (namespace: string, everyMs: number, startsAt: number): string =>
+  `${PREFIX}{${namespace}}:series:${everyMs}:${startsAt}`
 export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:keyspace`
 /** The namespace-level keys that a script declares. Each key is named after its role. */
 export const namespaceKeys = (namespace: string, { keys }: LuaScript): readonly string[] =>
@@ -49,8 +49,8 @@ export const keyPatterns = (namespace: string): readonly string[] => [
  */
 export class QueueKeys {
   readonly isTopic: boolean
-  private readonly tag: string
-  private readonly lists = new Map<LuaScript, readonly string[]>()
+  private readonly prefix: string
+  private readonly keysByScript = new Map<LuaScript, readonly string[]>()
 
   constructor(
     namespace: string,
@@ -58,18 +58,18 @@ export class QueueKeys {
     isTopic = false,
   ) {
     this.isTopic = isTopic
-    this.tag = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
+    this.prefix = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
   }
 
   key(role: string): string {
-    return this.tag + role
+    return this.prefix + role
   }
 
   of(script: LuaScript): readonly string[] {
-    let list = this.lists.get(script)
+    let list = this.keysByScript.get(script)
     if (list === undefined) {
-      list = script.keys.map((role) => this.tag + role)
-      this.lists.set(script, list)
+      list = script.keys.map((role) => this.prefix + role)
+      this.keysByScript.set(script, list)
     }
     return list
   }

@@ -56,16 +56,16 @@ async function migrateOnce(servers: RedisServers, migration: Migration): Promise
   const token = nonce(random)
   const hasLock = (await servers.command('SET', lock, [lock, token, 'NX', 'PX', LOCK_MS])) !== null
   if (!hasLock) return delay(LOCK_POLL_MS, timers)
-  let next: number | '' = ''
+  let nextVersion: number | '' = ''
   try {
-    const found = Number(optionalText(await servers.command('GET', key, [key])))
+    const storedVersion = Number(optionalText(await servers.command('GET', key, [key])))
     const step = steps[version - 1]
-    if (found !== version || step === undefined) return
+    if (storedVersion !== version || step === undefined) return
     await step(servers, namespace)
-    next = version + 1
+    nextVersion = version + 1
   } finally {
     // The script guards the write, so a process whose lock expired cannot undo a version that others have advanced.
-    await servers.run(loadCatalog().keyspace_step, [key, lock], [token, version, next])
+    await servers.run(loadCatalog().keyspace_step, [key, lock], [token, version, nextVersion])
   }
 }
 

@@ -14,23 +14,24 @@ import type { RedisSession } from './session.ts'
 const REGISTER_INTERVAL_MS = 3_600_000
 /** A queue that was registered this recently cannot have been dropped. */
 const FRESH_MS = 60_000
-const DROPPED_AFTER_MS = 48 * 3_600_000
+const DROP_AFTER_MS = 48 * 3_600_000
 
 const FEED_ON = 'on'
 const FEED_MOVES = 'moves'
 
-const isName = (_: string, index: number): boolean => index % 2 === 0
+/** Selects the names from a list of alternating names and timestamps. */
+const isNameElement = (_: string, index: number): boolean => index % 2 === 0
 
 export class QueueRegistry {
   private readonly key: string
   /** When this process registered each queue, on the monotonic clock. */
   private readonly registeredAt = new Map<string, number>()
-  /** The queue list from the last scan of all queues, with a marker that shows whether the list is still current. */
-  remembered: { readonly queues: readonly string[]; readonly mark: string } | null = null
+  /** The queue list from the last scan of all queues, with the registry version that it belongs to. */
+  cachedList: { readonly queues: readonly string[]; readonly version: string } | null = null
 
   /** The queue names and timestamps at the time when the topics were last read. */
-  private seen = ''
-  private names: readonly string[] = []
+  private lastListing = ''
+  private topicNames: readonly string[] = []
   private withDependencies: readonly string[] = []
   /** When this process registered each queue that has job dependencies. */
   private readonly dependenciesRegisteredAt = new Map<string, number>()
@@ -44,17 +45,20 @@ export class QueueRegistry {
 
   /** Resolves once the queue is registered. Returns null if it was registered within the last hour. */
   register(queue: string): Promise<void> | null {
-    const at = this.registeredAt.get(queue)
-    return at !== undefined && this.clock.monotonic() - at < REGISTER_INTERVAL_MS ? null : this.write(queue)
+    const registeredAt = this.registeredAt.get(queue)
+    return registeredAt !== undefined && this.clock.monotonic() - registeredAt < REGISTER_INTERVAL_MS
+      ? null
+      : this.writeRegistration(queue)
   }
 
-  private async write(queue: string): Promise<void> {
-    const at = this.clock.monotonic()
+  private async writeRegistration(queue: string): Promise<void> {
+    const startedAt = this.clock.monotonic()
     // Enabling the feed sets the flag first and lists the queues afterwards. So either that process sees this queue, or
     // this call sees the flag.
     const feedMode = numberOf(await this.addMember(this.key, queue))
+    // The mode is 0 (disabled), 1 (finished jobs) or 2 (all state changes). `-` leaves the queue's setting unchanged.
     if (feedMode > 0) await this.session.run('queue_feed', queue, [1, feedMode === 2 ? 1 : '-'])
-    this.registeredAt.set(queue, at)
+    this.registeredAt.set(queue, startedAt)
   }
 
   private addMember(key: string, name: string): Promise<RedisReply> {
@@ -67,40 +71,40 @@ export class QueueRegistry {
    * queue has been dropped since (the server's clock may have jumped), so it is registered again. If that fails, the
    * next enqueue retries it.
    */
-  async isFirst(queue: string): Promise<void> {
-    const at = this.registeredAt.get(queue)
-    if (at === undefined || this.clock.monotonic() - at < FRESH_MS) return
+  async onFirstJob(queue: string): Promise<void> {
+    const registeredAt = this.registeredAt.get(queue)
+    if (registeredAt === undefined || this.clock.monotonic() - registeredAt < FRESH_MS) return
     this.registeredAt.delete(queue)
-    await this.write(queue).catch(() => {})
+    await this.writeRegistration(queue).catch(() => {})
   }
 
   /** Clears the caches after a server change, because registrations may have been lost. */
   forget(): void {
     this.registeredAt.clear()
     this.dependenciesRegisteredAt.clear()
-    this.seen = ''
-    this.remembered = null
+    this.lastListing = ''
+    this.cachedList = null
   }
 
   /** Writes the topic list first, because other processes reread it only when the queue list changes. */
   async registerTopic(topic: string): Promise<void> {
     await this.addMember(topicsKey(this.session.namespace), topic)
-    await this.write(topic)
+    await this.writeRegistration(topic)
   }
 
   /**
    * Stores the feed settings that apply to queues registered from now on. An undefined `hasMoves` is left unchanged.
    */
-  async feed(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
-    if (hasMoves !== undefined) await this.markFeed(FEED_MOVES, hasMoves)
-    await this.markFeed(FEED_ON, isOn)
+  async setFeed(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
+    if (hasMoves !== undefined) await this.setFeedFlag(FEED_MOVES, hasMoves)
+    await this.setFeedFlag(FEED_ON, isOn)
   }
 
-  private async markFeed(mark: string, isOn: boolean): Promise<void> {
+  private async setFeedFlag(flag: string, isOn: boolean): Promise<void> {
     const { servers, scripts, namespace } = this.session
     const feed = feedKey(namespace)
-    if (isOn) await this.addMember(feed, mark)
-    else await servers.run(scripts.queue_forget, [feed], [mark, Number.MAX_SAFE_INTEGER])
+    if (isOn) await this.addMember(feed, flag)
+    else await servers.run(scripts.queue_forget, [feed], [flag, Number.MAX_SAFE_INTEGER])
   }
 
   /**
@@ -108,16 +112,16 @@ export class QueueRegistry {
    * is the same as for topics. Returns null if the queue is already registered.
    */
   registerDependencies(queue: string): Promise<void> | null {
-    const at = this.clock.monotonic()
-    return at - (this.dependenciesRegisteredAt.get(queue) ?? Number.NEGATIVE_INFINITY) < REGISTER_INTERVAL_MS
+    const now = this.clock.monotonic()
+    return now - (this.dependenciesRegisteredAt.get(queue) ?? Number.NEGATIVE_INFINITY) < REGISTER_INTERVAL_MS
       ? null
-      : this.writeDependencies(queue, at)
+      : this.writeDependencies(queue, now)
   }
 
-  private async writeDependencies(queue: string, at: number): Promise<void> {
+  private async writeDependencies(queue: string, startedAt: number): Promise<void> {
     await this.addMember(dependencyQueuesKey(this.session.namespace), queue)
-    await this.write(queue)
-    this.dependenciesRegisteredAt.set(queue, at)
+    await this.writeRegistration(queue)
+    this.dependenciesRegisteredAt.set(queue, startedAt)
   }
 
   /** The queues that recently had dependencies, as of the last call to `list`. */
@@ -127,42 +131,44 @@ export class QueueRegistry {
 
   /** Returns all queues sorted by name, and refreshes the lists of topics and of queues with dependencies. */
   async list(): Promise<readonly string[]> {
-    const queues = await this.read(this.key)
-    const state = queues.join()
-    if (state !== this.seen) {
-      const names = (await this.read(topicsKey(this.session.namespace))).filter(isName)
+    const queues = await this.readWithTimes(this.key)
+    const listing = queues.join()
+    if (listing !== this.lastListing) {
+      const names = (await this.readWithTimes(topicsKey(this.session.namespace))).filter(isNameElement)
       for (const topic of names) this.session.markTopic(topic)
-      this.names = names.sort()
-      this.withDependencies = (await this.read(dependencyQueuesKey(this.session.namespace))).filter(isName)
-      this.seen = state
+      this.topicNames = names.sort()
+      this.withDependencies = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(
+        isNameElement,
+      )
+      this.lastListing = listing
     }
-    return queues.filter(isName).sort()
+    return queues.filter(isNameElement).sort()
   }
 
   /** Returns the names of all topics, sorted. */
   async topics(): Promise<readonly string[]> {
     await this.list()
-    return this.names
+    return this.topicNames
   }
 
   /** Returns alternating names and timestamps. */
-  private async read(key: string): Promise<readonly string[]> {
+  private async readWithTimes(key: string): Promise<readonly string[]> {
     return listOf(await this.session.servers.command('ZRANGE', key, [key, 0, -1, 'WITHSCORES'])).map(textOf)
   }
 
   /** Drops queues that are empty and unused. `nowMs` is the server's time. */
   async dropUnused(nowMs: number): Promise<void> {
     const { servers, scripts, namespace } = this.session
-    const before = nowMs - DROPPED_AFTER_MS
-    const unused = await servers.command('ZRANGEBYSCORE', this.key, [this.key, '-inf', before, 'LIMIT', 0, 100])
+    const cutoff = nowMs - DROP_AFTER_MS
+    const unused = await servers.command('ZRANGEBYSCORE', this.key, [this.key, '-inf', cutoff, 'LIMIT', 0, 100])
     for (const queue of listOf(unused).map(textOf)) {
       const isDropped = numberOf(await this.session.run('queue_drop', queue, [])) === 1
-      if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, before])
+      if (isDropped) await servers.run(scripts.queue_forget, [this.key], [queue, cutoff])
     }
     for (const queue of this.withDependencies) {
       const meta = this.session.keys(queue).key('meta')
       const hasDependencies = numberOf(await servers.command('HEXISTS', meta, [meta, 'linked'])) === 1
-      if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, before])
+      if (!hasDependencies) await servers.run(scripts.queue_forget, [dependencyQueuesKey(namespace)], [queue, cutoff])
     }
   }
 }

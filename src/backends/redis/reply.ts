@@ -65,7 +65,7 @@ export function meaningOf<T>(meanings: Readonly<Record<string, T>>, letter: stri
 /** For scripts that return one letter per job: `n` means that a job was not found, and `g` that it is gone. */
 export const hasMissing = (reply: RedisReply): boolean => textOf(reply).includes('n')
 export const hasGoneFlag = (reply: RedisReply): boolean => textOf(reply).includes('g')
-/** For scripts that finish jobs: `!` after the letters means that a follow-up was released. */
+/** For scripts that finish jobs: a final `!` means that a job which waited for a deduplication key can now run. */
 export const hasReleased = (letters: string): boolean => letters.endsWith('!')
 /** For scripts that return a list: a nil entry means that a job was not found. */
 export const hasNone = (reply: RedisReply): boolean => listOf(reply).includes(null)

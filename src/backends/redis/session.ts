@@ -27,11 +27,13 @@ export const BATCH = {
   claimJobs: 200,
   leases: 500,
   updates: 100,
+  /** Jobs that one call cancels, promotes, removes or signals. */
   moves: 50,
   deadLetters: 50,
   /** Children that are notified of a finished parent, each of which may change state. */
   notifications: 100,
   reads: 100,
+  /** Jobs that are read with their payloads, logs or progress. */
   values: 20,
   bytes: 524_288,
 } as const
@@ -39,7 +41,7 @@ export const BATCH = {
 export class RedisSession {
   readonly scripts: LuaCatalog = loadCatalog()
   readonly dependencyQueues = new DependencyQueues()
-  private readonly queues = new Map<string, QueueKeys>()
+  private readonly keysByQueue = new Map<string, QueueKeys>()
 
   constructor(
     readonly servers: RedisServers,
@@ -47,10 +49,10 @@ export class RedisSession {
   ) {}
 
   keys(queue: string): QueueKeys {
-    let keys = this.queues.get(queue)
+    let keys = this.keysByQueue.get(queue)
     if (keys === undefined) {
       keys = new QueueKeys(this.namespace, queue)
-      this.queues.set(queue, keys)
+      this.keysByQueue.set(queue, keys)
     }
     return keys
   }
@@ -62,7 +64,7 @@ export class RedisSession {
 
   /** Records that the queue is a topic. A topic never becomes a plain queue again. */
   markTopic(queue: string): void {
-    if (!this.isTopic(queue)) this.queues.set(queue, new QueueKeys(this.namespace, queue, true))
+    if (!this.isTopic(queue)) this.keysByQueue.set(queue, new QueueKeys(this.namespace, queue, true))
   }
 
   /** Returns whether the queue is a topic, querying Redis unless that is already known. */
@@ -77,7 +79,7 @@ export class RedisSession {
    * Runs a script that addresses jobs by id. If jobs are missing, the queue may be a topic that this process has not
    * seen yet. In that case the script is run again with the topic's keys.
    */
-  async runNamed(
+  async runOnJobs(
     name: ScriptName,
     queue: string,
     args: readonly RedisArgument[] | (() => readonly RedisArgument[]),
@@ -85,16 +87,16 @@ export class RedisSession {
   ): Promise<RedisReply> {
     const wasTopic = this.isTopic(queue)
     const argsOf = typeof args === 'function' ? args : () => args
-    const reply = await this.end(name, queue, argsOf)
+    const reply = await this.runFinishing(name, queue, argsOf)
     if (wasTopic || !isMissing(reply) || !(await this.detectTopic(queue))) return reply
-    return this.end(name, queue, argsOf)
+    return this.runFinishing(name, queue, argsOf)
   }
 
   /**
    * Runs a script that may finish jobs. In a queue with dependencies, the plain variant fails with HOLDFAST_LINKED and
    * changes nothing. This process then remembers the queue and runs the dependency-aware variant.
    */
-  async end(name: ScriptName, queue: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
+  async runFinishing(name: ScriptName, queue: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
     try {
       return await this.run(name, queue, argsOf())
     } catch (error) {
@@ -110,21 +112,21 @@ export class RedisSession {
     return this.servers.run(script, namespaceKeys(this.namespace, script), args)
   }
 
-  /** Runs a script on the keys of a queue. `further` is an additional key for scripts that accept one. */
+  /** Runs a script on the keys of a queue. `extraKey` is an additional key for scripts that accept one. */
   run(
     name: ScriptName,
     queue: string,
     args: readonly RedisArgument[],
-    further: string | null = null,
+    extraKey: string | null = null,
   ): Promise<RedisReply> {
-    const queues = this.keys(queue)
+    const queueKeys = this.keys(queue)
     if (this.dependencyQueues.has(queue) || name === 'dependency_notify') {
-      const variant = loadDependencyCatalog(queues.isTopic).ending.get(name)
-      if (variant !== undefined) return this.runWithDependencies(variant, queues, args)
+      const variant = loadDependencyCatalog(queueKeys.isTopic).ending.get(name)
+      if (variant !== undefined) return this.runWithDependencies(variant, queueKeys, args)
     }
-    const script = queues.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
-    const keys = queues.of(script)
-    return this.servers.run(script, further === null ? keys : [...keys, further], args)
+    const script = queueKeys.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
+    const keys = queueKeys.of(script)
+    return this.servers.run(script, extraKey === null ? keys : [...keys, extraKey], args)
   }
 
   /** Enqueues a batch in which some jobs have dependencies. The dependency arguments follow the job arguments. */
@@ -199,9 +201,34 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
   return [...groups.values()]
 }
 
+interface BatchOptions<T, R> {
+  readonly idOf: (item: T) => string
+  readonly maxItems: number
+  readonly sizeOf?: (item: T) => number
+  /** The result for an item whose id has no queue. */
+  readonly fallback: R
+}
+
+/** Makes one concurrent `call` per chunk of a queue's items, and returns their results in the order of `items`. */
+export async function mapInBatches<T, R>(
+  items: readonly T[],
+  { idOf, maxItems, sizeOf, fallback }: BatchOptions<T, R>,
+  call: (queue: string, chunk: readonly QueueGroup<T>['items'][number][]) => Promise<readonly R[]>,
+): Promise<readonly R[]> {
+  const results = items.map(() => fallback)
+  const calls = groupByQueue(items, idOf).flatMap((group) =>
+    chunksOf(group.items, maxItems, ({ item }) => sizeOf?.(item) ?? 0).map(async (chunk) => {
+      const chunkResults = await call(group.queue, chunk)
+      for (const [position, { index }] of chunk.entries()) results[index] = chunkResults[position] ?? fallback
+    }),
+  )
+  await Promise.all(calls)
+  return results
+}
+
 /** Splits items into chunks of at most `count` items and roughly `BATCH.bytes` bytes. */
 export const chunksOf = <T>(
   items: readonly T[],
   count: number,
-  sizeOf: (item: T) => number,
+  sizeOf: (item: T) => number = () => 0,
 ): readonly (readonly T[])[] => inChunks(items, sizeOf, { count, size: BATCH.bytes })

@@ -45,7 +45,7 @@ export class RedisStore {
   readonly streams: Streams
   private readonly queues: QueueListener
   private readonly clock: Clock
-  private readonly enqueuing: ScheduleContext
+  private readonly enqueueContext: ScheduleContext
   private readonly claimListener: ClaimListener
 
   constructor(
@@ -56,20 +56,20 @@ export class RedisStore {
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
     this.queues = queues
     this.clock = clock
-    this.enqueuing = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
+    this.enqueueContext = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
     this.claimListener = {
-      left: (queue, isClaimed) => queues.left(queue, isClaimed),
-      headReady: (queue) => queues.ready(queue),
-      ended: onFinished,
-      parked: (queue) => queues.wakeOthers(queue),
-      mixed: new MixedQueues(clock),
+      onWorkRemaining: (queue, isClaimed) => queues.workRemains(queue, isClaimed),
+      onJobUnblocked: (queue) => queues.ready(queue),
+      onJobsFinished: onFinished,
+      onTypeParked: (queue) => queues.wakeOthers(queue),
+      mixedQueues: new MixedQueues(clock),
     }
   }
 
   private readonly onReady = (queue: string): void => this.queues.ready(queue)
 
   private readonly onRemoved = (queue: string, hasReleased: boolean): void => {
-    this.claimListener.ended(queue)
+    this.claimListener.onJobsFinished(queue)
     // The next job in the partition, or a follow-up, can start now.
     if (hasReleased || this.session.isTopic(queue)) this.queues.ready(queue)
   }
@@ -78,7 +78,7 @@ export class RedisStore {
 
   readonly handlers = {
     'job.enqueue': (request) =>
-      (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueuing, request),
+      (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.enqueueContext, request),
     'job.ackAndClaim': async (request) => {
       // After a server change, leases must be renewed before any job is claimed.
       // @guard redis-renews-before-claiming
@@ -119,11 +119,11 @@ export class RedisStore {
       return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
     },
     'topic.describe': (request) => describeTopics(this.context, request),
-    'schedule.change': (request) => changeSchedules(this.enqueuing, request),
-    'schedule.list': (request) => listSchedules(this.enqueuing, request),
+    'schedule.change': (request) => changeSchedules(this.enqueueContext, request),
+    'schedule.list': (request) => listSchedules(this.enqueueContext, request),
     'dependency.create': (request) => createDependencies(this.context, request),
     'dependency.notify': (request) =>
-      notifyChildren({ ...this.context, queues: this.queues, onFinished: this.claimListener.ended }, request),
+      notifyChildren({ ...this.context, queues: this.queues, onFinished: this.claimListener.onJobsFinished }, request),
     'dependency.due': (request) => dependenciesDue(this.context, request),
     'worker.heartbeat': async (request) => {
       const reply = await heartbeat(this.session, request)

@@ -37,20 +37,20 @@ const DRIVER_OPTIONS = [
 
 /** Throws INVALID_ARGUMENT for an invalid option. */
 export function locationOfClient(client: RedisClient, clientOptions?: ClientOptions): RedisLocation {
-  return { ...placeOf(client), ...parseClientOptions(clientOptions) }
+  return { ...readClientLocation(client), ...parseClientOptions(clientOptions) }
 }
 
-type Place = Omit<RedisLocation, keyof ClientSettings>
+type ClientLocation = Omit<RedisLocation, keyof ClientSettings>
 
-function placeOf(client: RedisClient): Place {
+function readClientLocation(client: RedisClient): ClientLocation {
   if ('startupNodes' in client && Array.isArray(client.startupNodes))
     return clusterLocation(client.startupNodes, client)
   const options: RedisOptions = client.options
-  refusePrefix(options.keyPrefix)
+  rejectKeyPrefix(options.keyPrefix)
   const sentinels = options.sentinels ?? []
   return {
-    ...settingsOf(options),
-    login: () => loginOf(client.options),
+    ...readSettings(options),
+    login: () => readLogin(client.options),
     topology: sentinels.length > 0 ? 'sentinel' : 'single',
     endpoints:
       sentinels.length > 0
@@ -60,13 +60,13 @@ function placeOf(client: RedisClient): Place {
   }
 }
 
-function clusterLocation(nodes: readonly unknown[], client: RedisClient): Place {
+function clusterLocation(nodes: readonly unknown[], client: RedisClient): ClientLocation {
   const options: { redisOptions?: RedisOptions; natMap?: RedisOptions['natMap']; keyPrefix?: string } = client.options
-  refusePrefix(options.keyPrefix ?? options.redisOptions?.keyPrefix)
-  const { driver, ...settings } = settingsOf(options.redisOptions ?? {})
+  rejectKeyPrefix(options.keyPrefix ?? options.redisOptions?.keyPrefix)
+  const { driver, ...settings } = readSettings(options.redisOptions ?? {})
   return {
     ...settings,
-    login: () => loginOf(options.redisOptions ?? {}),
+    login: () => readLogin(options.redisOptions ?? {}),
     topology: 'cluster',
     endpoints: nodes.map(startupNode),
     database: 0,
@@ -74,7 +74,7 @@ function clusterLocation(nodes: readonly unknown[], client: RedisClient): Place 
   }
 }
 
-function settingsOf(options: RedisOptions): Omit<Place, 'topology' | 'endpoints' | 'database'> {
+function readSettings(options: RedisOptions): Omit<ClientLocation, 'topology' | 'endpoints' | 'database'> {
   const driver = Object.fromEntries(
     DRIVER_OPTIONS.map((name) => [name, options[name]]).filter(([, value]) => value !== undefined && value !== null),
   )
@@ -90,7 +90,7 @@ function settingsOf(options: RedisOptions): Omit<Place, 'topology' | 'endpoints'
  * Reads the current credentials. Applications with token passwords update the options, or set a function that fetches
  * one.
  */
-async function loginOf({ username, password }: RedisOptions): Promise<Login> {
+async function readLogin({ username, password }: RedisOptions): Promise<Login> {
   return { username: username ?? undefined, password: await passwordIn(password) }
 }
 
@@ -108,6 +108,6 @@ function startupNode(node: unknown): Endpoint {
   return { host: typeof host === 'string' ? host : '127.0.0.1', port: Number(port ?? 6379) }
 }
 
-function refusePrefix(prefix: string | undefined): void {
+function rejectKeyPrefix(prefix: string | undefined): void {
   if (prefix) throw invalidArgument('store', 'a client with keyPrefix is not supported; use the namespace option')
 }

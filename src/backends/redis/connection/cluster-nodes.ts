@@ -50,15 +50,15 @@ export class ClusterNodes {
   }
 
   targetOf(address: string): Target {
-    return targetOf(this.location, this.translated(address))
+    return targetOf(this.location, this.translateAddress(address))
   }
 
   connectionTo(address: string): ReconnectingConnection {
-    const known = this.connections.get(address)
-    if (known !== undefined) return known
+    const existing = this.connections.get(address)
+    if (existing !== undefined) return existing
     const connection = new ReconnectingConnection(this.targetOf(address), this.wiring, {
       onReady: (report, hasServerChanged) => {
-        this.wiring.settings.again(address, report)
+        this.wiring.settings.afterHandshake(address, report)
         if (hasServerChanged) this.changes.announce()
       },
       onLost: () => this.refreshSoon(),
@@ -93,13 +93,13 @@ export class ClusterNodes {
   /** Connects to all primaries. Rejects if none is reachable, or if any fails with a permanent error. */
   async connect(): Promise<readonly ServerReport[]> {
     await this.refresh()
-    const tries = await Promise.allSettled(
+    const attempts = await Promise.allSettled(
       [...this.map.addresses()].map((address) => this.connectionTo(address).nextAttempt()),
     )
-    const failures = tries.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
-    const worst = failures.find(isFinal) ?? (failures.length === tries.length ? failures[0] : undefined)
-    if (worst !== undefined) throw worst
-    if (tries.length === 0) throw notConnected(this.name, new Error('no node owns a slot'))
+    const failures = attempts.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []))
+    const failure = failures.find(isFinal) ?? (failures.length === attempts.length ? failures[0] : undefined)
+    if (failure !== undefined) throw failure
+    if (attempts.length === 0) throw notConnected(this.name, new Error('no node owns a slot'))
     return this.reports()
   }
 
@@ -122,17 +122,20 @@ export class ClusterNodes {
     let failure: unknown
     for (const [address, connection] of this.shuffled(ready)) {
       try {
-        this.take(SlotMap.read(await connection.send('CLUSTER', ['SLOTS']), this.translated(address)))
+        this.replaceSlotMap(SlotMap.read(await connection.send('CLUSTER', ['SLOTS']), this.translateAddress(address)))
         return
       } catch (error) {
         failure = error
       }
     }
-    const others = [...this.location.endpoints, ...[...this.map.addresses()].map((address) => this.translated(address))]
+    const others = [
+      ...this.location.endpoints,
+      ...[...this.map.addresses()].map((address) => this.translateAddress(address)),
+    ]
     for (const endpoint of this.shuffled(others)) {
       if (this.isClosed) return
       try {
-        this.take(SlotMap.read(await this.ask(endpoint), endpoint))
+        this.replaceSlotMap(SlotMap.read(await this.requestSlots(endpoint), endpoint))
         return
       } catch (error) {
         failure = isFinal(failure) ? failure : error
@@ -142,7 +145,7 @@ export class ClusterNodes {
   }
 
   /** Requests the slot map on a temporary connection, because the node may be a replica. */
-  private async ask(endpoint: Endpoint): Promise<RedisReply> {
+  private async requestSlots(endpoint: Endpoint): Promise<RedisReply> {
     const target = targetOf(this.location, endpoint)
     const probe = new Connection(target, this.wiring, { number: 0 })
     this.probe = probe
@@ -157,7 +160,7 @@ export class ClusterNodes {
     }
   }
 
-  private take(next: SlotMap): void {
+  private replaceSlotMap(next: SlotMap): void {
     const addresses = next.addresses()
     // A node that has not learned any slots yet must not erase the current map.
     if (addresses.size === 0) return
@@ -172,7 +175,7 @@ export class ClusterNodes {
   }
 
   /** Translates the address that a node announces through `natMap`. */
-  private translated(address: string): Endpoint {
+  private translateAddress(address: string): Endpoint {
     const { natMap } = this.location.driver
     const mapped = typeof natMap === 'function' ? natMap(address) : natMap?.[address]
     return mapped ?? endpointOf(address)

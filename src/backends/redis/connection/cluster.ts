@@ -27,15 +27,15 @@ const REDIRECTS_MAX = 5
 const SEND_TIME_MIN_MS = 100
 const TRY_AGAIN_MS = 50
 
-interface Sending {
+interface SendOptions {
   readonly isAsking: boolean
   readonly timeoutMs: number
 }
 
-type Work = (connection: ReconnectingConnection, sending: Sending) => Promise<RedisReply>
+type Send = (connection: ReconnectingConnection, sendOptions: SendOptions) => Promise<RedisReply>
 
 /** The destination of a call's next try. */
-interface Step {
+interface Destination {
   readonly address: string | undefined
   readonly isAsking: boolean
   readonly redirects: number
@@ -77,8 +77,8 @@ export class Cluster implements RedisServers {
 
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
     const { waitReplicas } = this
-    return this.route(slotOf(keys[0] ?? ''), (connection, sending) =>
-      runScript(connection, { script, keys, args, waitReplicas, ...sending }),
+    return this.route(slotOf(keys[0] ?? ''), (connection, sendOptions) =>
+      runScript(connection, { script, keys, args, waitReplicas, ...sendOptions }),
     )
   }
 
@@ -118,40 +118,40 @@ export class Cluster implements RedisServers {
     await Promise.all([this.nodes.close(), this.waiter.close(), this.subscriber.close()])
   }
 
-  private async route(slot: number, work: Work): Promise<RedisReply> {
-    const untilMs = this.wiring.clock.monotonic() + this.wiring.callTimeoutMs
-    let step: Step = { address: this.nodes.ownerOf(slot), isAsking: false, redirects: 0 }
+  private async route(slot: number, send: Send): Promise<RedisReply> {
+    const deadline = this.wiring.clock.monotonic() + this.wiring.callTimeoutMs
+    let destination: Destination = { address: this.nodes.ownerOf(slot), isAsking: false, redirects: 0 }
     for (;;) {
       try {
-        return await this.take(step, work, untilMs)
+        return await this.sendTo(destination, send, deadline)
       } catch (error) {
-        step = await this.nextStep(step, slot, error)
-        if (this.leftMs(untilMs) < SEND_TIME_MIN_MS) throw error
+        destination = await this.nextDestination(destination, slot, error)
+        if (this.remainingMs(deadline) < SEND_TIME_MIN_MS) throw error
       }
     }
   }
 
-  private async take({ address, isAsking }: Step, work: Work, untilMs: number): Promise<RedisReply> {
+  private async sendTo({ address, isAsking }: Destination, send: Send, deadline: number): Promise<RedisReply> {
     if (address === undefined) throw noOwner(this.nodes.name)
     const connection = this.nodes.connectionTo(address)
     if (!connection.isReady) {
-      const late = () => notConnected(connection.server, new Error('connecting timed out'))
-      await withDeadline(connection.reach(), this.leftMs(untilMs), this.wiring.timers, late)
+      const timeoutError = () => notConnected(connection.server, new Error('connecting timed out'))
+      await withDeadline(connection.reach(), this.remainingMs(deadline), this.wiring.timers, timeoutError)
     }
-    return work(connection, { isAsking, timeoutMs: this.leftMs(untilMs) })
+    return send(connection, { isAsking, timeoutMs: this.remainingMs(deadline) })
   }
 
   /** Returns the next destination after an error. Rethrows the error if the call must not be retried. */
-  private async nextStep({ redirects }: Step, slot: number, error: unknown): Promise<Step> {
+  private async nextDestination({ redirects }: Destination, slot: number, error: unknown): Promise<Destination> {
     this.updateSlotMap(slot, error)
-    const word = replyWordOf(error)
-    if (word === 'TRYAGAIN' || word === 'CLUSTERDOWN') {
+    const errorPrefix = replyWordOf(error)
+    if (errorPrefix === 'TRYAGAIN' || errorPrefix === 'CLUSTERDOWN') {
       await delay(TRY_AGAIN_MS * (0.5 + this.wiring.random.next()), this.wiring.timers)
       return { address: this.nodes.ownerOf(slot), isAsking: false, redirects }
     }
     const address = redirectOf(error)
     if (address === undefined || redirects === REDIRECTS_MAX) throw error
-    return { address, isAsking: word === 'ASK', redirects: redirects + 1 }
+    return { address, isAsking: errorPrefix === 'ASK', redirects: redirects + 1 }
   }
 
   /** Updates or refreshes the slot map after an error. */
@@ -161,14 +161,14 @@ export class Cluster implements RedisServers {
     else if (replyWordOf(error) !== 'ASK' && error instanceof HoldfastError && error.retryable) this.nodes.refreshSoon()
   }
 
-  private ownerOf(list: string): Target {
-    const address = this.nodes.ownerOf(slotOf(list))
+  private ownerOf(key: string): Target {
+    const address = this.nodes.ownerOf(slotOf(key))
     if (address === undefined) throw noOwner(this.nodes.name)
     return this.nodes.targetOf(address)
   }
 
-  private leftMs(untilMs: number): number {
-    return untilMs - this.wiring.clock.monotonic()
+  private remainingMs(deadline: number): number {
+    return deadline - this.wiring.clock.monotonic()
   }
 }
 
@@ -177,10 +177,10 @@ export class Cluster implements RedisServers {
  * host.
  */
 function redirectOf(error: unknown): string | undefined {
-  const word = replyWordOf(error)
-  if (!(error instanceof HoldfastError) || (word !== 'MOVED' && word !== 'ASK')) return undefined
-  const { said, server } = error.details
-  const address = String(said).split(' ')[2] ?? ''
+  const errorPrefix = replyWordOf(error)
+  if (!(error instanceof HoldfastError) || (errorPrefix !== 'MOVED' && errorPrefix !== 'ASK')) return undefined
+  const { said: replyText, server } = error.details
+  const address = String(replyText).split(' ')[2] ?? ''
   return address.startsWith(':') ? `${String(server).replace(/:\d+$/, '')}${address}` : address
 }
 

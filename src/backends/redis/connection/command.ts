@@ -11,7 +11,7 @@ class TextCommand extends Command {
 
   constructor(name: string, args: readonly (string | number)[]) {
     super(name, [], AS_BUFFERS)
-    this.text = textOf(name, args)
+    this.text = serialize(name, args)
   }
 
   override toWritable(): string {
@@ -23,7 +23,7 @@ class TextCommand extends Command {
 const AS_BUFFERS = { replyEncoding: null }
 
 export function commandOf(name: string, args: readonly RedisArgument[]): Command {
-  return isText(args) ? new TextCommand(name, args) : new Command(name, args.map(bytesOf), AS_BUFFERS)
+  return isText(args) ? new TextCommand(name, args) : new Command(name, args.map(toDriverArgument), AS_BUFFERS)
 }
 
 function isText(args: readonly RedisArgument[]): args is readonly (string | number)[] {
@@ -35,30 +35,34 @@ function isText(args: readonly RedisArgument[]): args is readonly (string | numb
  * nearly always ASCII, so one byte length check of the whole command replaces a check per argument. An ack-and-claim of
  * 100 jobs then costs 21 µs instead of 42 µs, including the write (measured 2026-11-30).
  */
-function textOf(name: string, args: readonly (string | number)[]): string {
-  const text = lineOf(name, args, ({ length }) => length)
-  return Buffer.byteLength(text) === text.length ? text : lineOf(name, args, Buffer.byteLength)
+function serialize(name: string, args: readonly (string | number)[]): string {
+  const text = joinArguments(name, args, ({ length }) => length)
+  return Buffer.byteLength(text) === text.length ? text : joinArguments(name, args, Buffer.byteLength)
 }
 
 /**
  * The separator before an argument. It is precomputed for short lengths, so each argument adds two string pieces, not
  * five.
  */
-const between = (bytes: number): string => `\r\n$${bytes}\r\n`
-const BETWEEN = Array.from({ length: 256 }, (_, bytes) => between(bytes))
+const separator = (bytes: number): string => `\r\n$${bytes}\r\n`
+const SEPARATORS = Array.from({ length: 256 }, (_, bytes) => separator(bytes))
 
-function lineOf(name: string, args: readonly (string | number)[], bytesIn: (text: string) => number): string {
-  let line = `*${args.length + 1}\r\n$${name.length}\r\n${name}`
+function joinArguments(
+  name: string,
+  args: readonly (string | number)[],
+  byteLengthOf: (text: string) => number,
+): string {
+  let serialized = `*${args.length + 1}\r\n$${name.length}\r\n${name}`
   for (const argument of args) {
     const text = typeof argument === 'string' ? argument : String(argument)
-    const bytes = bytesIn(text)
-    line += (bytes < BETWEEN.length ? BETWEEN[bytes] : between(bytes)) + text
+    const bytes = byteLengthOf(text)
+    serialized += (bytes < SEPARATORS.length ? SEPARATORS[bytes] : separator(bytes)) + text
   }
-  return `${line}\r\n`
+  return `${serialized}\r\n`
 }
 
 /** ioredis treats byte arrays other than Buffer as text. */
-function bytesOf(argument: RedisArgument): string | number | Buffer {
+function toDriverArgument(argument: RedisArgument): string | number | Buffer {
   if (typeof argument !== 'object' || Buffer.isBuffer(argument)) return argument
   return Buffer.from(argument.buffer, argument.byteOffset, argument.byteLength)
 }

@@ -29,13 +29,13 @@ export interface ServersOptions extends BackendOptions {
 }
 
 /** `RedisServers` with the `connect` method that is called before first use. */
-interface Opening extends RedisServers {
+interface UnconnectedServers extends RedisServers {
   connect(): Promise<readonly ServerReport[]>
 }
 
 export async function openServers(location: RedisLocation, options: ServersOptions): Promise<RedisServers> {
-  const trusted = await withCertificates(location)
-  const settings = new SettingsCheck(trusted, options.warn)
+  const resolvedLocation = await withCertificates(location)
+  const settings = new SettingsCheck(resolvedLocation, options.warn)
   const wiring: Wiring = {
     clock: options.clock,
     timers: options.timers ?? systemTimers,
@@ -44,10 +44,12 @@ export async function openServers(location: RedisLocation, options: ServersOptio
     clientName: `holdfast:${options.namespace}${options.purpose === undefined ? '' : `:${options.purpose}`}`,
     settings,
   }
-  const servers: Opening =
-    trusted.topology === 'cluster' ? new Cluster(trusted, wiring) : new Standalone(trusted, wiring)
+  const servers: UnconnectedServers =
+    resolvedLocation.topology === 'cluster'
+      ? new Cluster(resolvedLocation, wiring)
+      : new Standalone(resolvedLocation, wiring)
   try {
-    settings.atOpening(await untilConnected(servers, wiring, options.openDeadlineMs, trusted))
+    settings.onOpen(await untilConnected(servers, wiring, options.openDeadlineMs, resolvedLocation))
     return servers
   } catch (error) {
     await servers.close()
@@ -56,22 +58,22 @@ export async function openServers(location: RedisLocation, options: ServersOptio
 }
 
 async function untilConnected(
-  servers: Opening,
+  servers: UnconnectedServers,
   { clock, timers }: Wiring,
   timeoutMs: number,
   { driver }: RedisLocation,
 ): Promise<readonly ServerReport[]> {
-  const untilMs = clock.monotonic() + timeoutMs
-  const late = new Error(`the server did not answer${driver.tls === undefined ? '' : NO_TLS_HINT}`)
-  let last: Error = late
+  const deadline = clock.monotonic() + timeoutMs
+  const timeoutError = new Error(`the server did not answer${driver.tls === undefined ? '' : NO_TLS_HINT}`)
+  let lastError: Error = timeoutError
   for (;;) {
     try {
-      const leftMs = Math.max(0, untilMs - clock.monotonic())
-      return await withDeadline(servers.connect(), leftMs, timers, () => late)
+      const remainingMs = Math.max(0, deadline - clock.monotonic())
+      return await withDeadline(servers.connect(), remainingMs, timers, () => timeoutError)
     } catch (error) {
       if (isFinal(error)) throw error
-      if (error !== late && error instanceof Error) last = error
-      if (error === late || clock.monotonic() >= untilMs) throw connectTimeout(timeoutMs, last)
+      if (error !== timeoutError && error instanceof Error) lastError = error
+      if (error === timeoutError || clock.monotonic() >= deadline) throw connectTimeout(timeoutMs, lastError)
     }
   }
 }

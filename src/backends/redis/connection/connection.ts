@@ -48,7 +48,7 @@ export class Connection {
   private isDropped = false
   /** The root cause of a failure. Later driver errors are only its consequences. */
   private firstError: unknown
-  private end: () => void = () => {}
+  private resolveEnded: () => void = () => {}
   private readonly deadlines: Deadlines
   private readonly replicaWaits = new Map<number, ReplicaWait>()
 
@@ -60,7 +60,7 @@ export class Connection {
     this.deadlines = new Deadlines(wiring.clock, wiring.timers)
     this.redis = new Redis(driverOptions(target.driver(number), wiring.callTimeoutMs))
     this.ended = new Promise((resolve) => {
-      this.end = resolve
+      this.resolveEnded = resolve
     })
     this.redis.on('error', (error: unknown) => {
       this.firstError ??= error
@@ -68,7 +68,7 @@ export class Connection {
     if (onMessage !== undefined) this.redis.on('message', (_channel: string, message: string) => onMessage(message))
     this.redis.on('end', () => {
       this.deadlines.clear()
-      this.end()
+      this.resolveEnded()
     })
   }
 
@@ -84,8 +84,8 @@ export class Connection {
     let timer: TimerHandle = null
     try {
       // Wait one event loop tick, so that the server's last reply is processed first.
-      const lost = this.ended.then(() => new Promise<void>((resolve) => timers.defer(resolve)))
-      const closed = lost.then((): never => {
+      const socketClosed = this.ended.then(() => new Promise<void>((resolve) => timers.defer(resolve)))
+      const closed = socketClosed.then((): never => {
         throw new Error('closed')
       })
       closed.catch(() => {})
@@ -123,7 +123,7 @@ export class Connection {
     const report = readReport(info.value, fsync?.status === 'fulfilled' ? fsync.value : null)
     checkVersion(report, server)
     if (hello?.status === 'rejected') throw hello.reason
-    if (select?.status === 'rejected') throw noDatabase(database, select.reason)
+    if (select?.status === 'rejected') throw missingDatabaseError(database, select.reason)
     if (report.isLoading) throw replyError(new Error('LOADING'), server)
     // @guard redis-rejects-replica
     if (!report.isPrimary && !acceptsReplica) throw replyError(new Error('READONLY role: replica'), server)
@@ -155,9 +155,9 @@ export class Connection {
         (error: unknown) => {
           isSettled = true
           this.deadlines.delete(deadline)
-          const known = commandError(error, server)
-          if (replyWordOf(known) === 'READONLY') this.drop()
-          reject(known)
+          const holdfastError = commandError(error, server)
+          if (replyWordOf(holdfastError) === 'READONLY') this.drop()
+          reject(holdfastError)
         },
       )
     })
@@ -181,7 +181,7 @@ export class Connection {
     if (this.isDropped) return
     this.isDropped = true
     this.redis.disconnect()
-    const timer = this.wiring.timers.set(() => this.end(), DROP_WAIT_MS, true)
+    const timer = this.wiring.timers.set(() => this.resolveEnded(), DROP_WAIT_MS, true)
     this.redis.once('end', () => this.wiring.timers.clear(timer))
   }
 }
@@ -194,7 +194,7 @@ function isUnknownCommand(error: unknown): boolean {
   return replyWordOf(error) === 'ERR' && isFinal(error)
 }
 
-function noDatabase(database: number, cause: unknown): unknown {
+function missingDatabaseError(database: number, cause: unknown): unknown {
   if (replyWordOf(cause) !== 'ERR') return cause
   return new HoldfastError('INVALID_URL', `url: the server has no database ${database}`, {
     details: { field: 'url', outcome: 'refused' },

@@ -68,7 +68,7 @@ const DENIED_IN_SCRIPT = rule(
 )
 
 /** Returns the prefix of an error reply, or `ERR` if it has none. */
-function wordOf(message: string): string {
+function errorPrefixOf(message: string): string {
   return /^([A-Z_]+)\b/.exec(message)?.[1] ?? 'ERR'
 }
 
@@ -76,7 +76,7 @@ function ruleOf(message: string): ReplyRule {
   if (message.includes('max number of clients')) return TOO_MANY_CLIENTS
   if (/The user executing the script can't|ACL failure in script/.test(message)) return DENIED_IN_SCRIPT
   if (message.includes('ID specified in XADD')) return ID_TAKEN
-  return REPLIES[wordOf(message)] ?? FAILED
+  return REPLIES[errorPrefixOf(message)] ?? FAILED
 }
 
 /** Copies a driver error without its command arguments, which must not reach a log. */
@@ -90,20 +90,21 @@ function withoutArguments(error: Error): Error {
 export function replyError(error: Error, server: string): HoldfastError {
   const { code, outcome, advice } = ruleOf(error.message)
   return new HoldfastError(code, `Redis at ${server} ${advice} (${error.message})`, {
-    details: { outcome, server, reply: wordOf(error.message), said: error.message },
+    details: { outcome, server, reply: errorPrefixOf(error.message), said: error.message },
     cause: withoutArguments(error),
   })
 }
 
 /** Converts a command's rejection, which is either an error reply or a lost connection. */
 export function commandError(error: unknown, server: string): HoldfastError {
-  const known = error instanceof Error ? error : new Error(String(error))
-  if (known.name === 'ReplyError' || known.message.includes('max number of clients')) return replyError(known, server)
-  if (known.message.includes("isn't writeable")) return notConnected(server, known)
+  const driverError = error instanceof Error ? error : new Error(String(error))
+  if (driverError.name === 'ReplyError' || driverError.message.includes('max number of clients'))
+    return replyError(driverError, server)
+  if (driverError.message.includes("isn't writeable")) return notConnected(server, driverError)
   return new HoldfastError(
     'STORE_UNAVAILABLE',
-    `Redis at ${server}: the connection was lost while a command was in flight (${known.message})`,
-    { details: { outcome: 'unknown', server }, cause: withoutArguments(known) },
+    `Redis at ${server}: the connection was lost while a command was in flight (${driverError.message})`,
+    { details: { outcome: 'unknown', server }, cause: withoutArguments(driverError) },
   )
 }
 
@@ -122,7 +123,6 @@ export const REJECTED_HINT = '; it may have reached its connection limit (maxcli
  * rejects.
  */
 export const NO_TLS_HINT = '; if it does not use TLS, use redis:// instead of rediss://'
-const NO_TLS = 'EPROTO'
 
 const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
   name: 'the certificate is for another host name; pass that name with servername=NAME',
@@ -131,18 +131,23 @@ const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
     'the certificate authority is not trusted; pass its certificate with ca=FILE (or tls.ca on an ioredis client)',
 }
 
-const REJECTIONS: ReadonlySet<string> = new Set(['EPIPE', 'ECONNRESET'])
+/** Hints by the error code of a failed connection attempt. */
+const CONNECT_HINTS: Readonly<Record<string, string>> = {
+  EPROTO: NO_TLS_HINT,
+  EPIPE: REJECTED_HINT,
+  ECONNRESET: REJECTED_HINT,
+}
 
 /** Converts a failed connection attempt. No command was sent, so the call is safe to retry. */
 export function cannotConnect(server: string, cause: unknown): HoldfastError {
-  const known = cause instanceof Error ? cause : new Error(String(cause))
-  const error = known.message.includes('max number of clients') ? replyError(known, server) : known
+  const driverError = cause instanceof Error ? cause : new Error(String(cause))
+  const error = driverError.message.includes('max number of clients') ? replyError(driverError, server) : driverError
   if (isFinal(error)) return error
   const problem = certificateProblem(error)
-  if (problem !== null) return untrusted(server, error, CERTIFICATE_ADVICE[problem])
+  if (problem !== null) return certificateError(server, error, CERTIFICATE_ADVICE[problem])
   // When all addresses of a host name fail, Node's error has a code but no message.
   const driverCode = 'code' in error ? String(error.code) : ''
-  const reason = `${error.message || driverCode || error.name}${driverCode === NO_TLS ? NO_TLS_HINT : REJECTIONS.has(driverCode) ? REJECTED_HINT : ''}`
+  const reason = `${error.message || driverCode || error.name}${CONNECT_HINTS[driverCode] ?? ''}`
   const message = error instanceof HoldfastError ? reason : `Redis at ${server} cannot be reached: ${reason}`
   return new HoldfastError('STORE_UNAVAILABLE', message, {
     details: { ...(error instanceof HoldfastError ? error.details : {}), outcome: 'notDone', server },
@@ -150,7 +155,7 @@ export function cannotConnect(server: string, cause: unknown): HoldfastError {
   })
 }
 
-function untrusted(server: string, error: Error, advice: string): HoldfastError {
+function certificateError(server: string, error: Error, advice: string): HoldfastError {
   const message = `could not verify the TLS certificate of Redis at ${server} (${error.message}): ${advice}`
   return new HoldfastError('STORE_DENIED', message, {
     details: { outcome: 'refused', server },

@@ -47,6 +47,6 @@ export function addressOf({ host, port }: Endpoint): string {
 
 /** Parses `host:port`, `[::1]:port` and the `::1:port` form that Redis uses. */
 export function endpointOf(address: string): Endpoint {
-  const at = address.lastIndexOf(':')
-  return { host: address.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(address.slice(at + 1)) }
+  const colon = address.lastIndexOf(':')
+  return { host: address.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(address.slice(colon + 1)) }
 }

@@ -51,7 +51,7 @@ export class ReconnectingConnection {
   private connection: Connection | undefined
   private attempt = newAttempt()
   private lastError: unknown
-  private wake: () => void = () => {}
+  private endPause: () => void = () => {}
   private runLoop: Promise<void> = Promise.resolve()
   private lastReport: ServerReport | undefined
 
@@ -76,7 +76,7 @@ export class ReconnectingConnection {
   nextAttempt(): Promise<void> {
     if (this.state === 'closed') return Promise.reject(closed(`Redis at ${this.server}`))
     if (this.isReady) return Promise.resolve()
-    if (this.state === 'idle') this.runLoop = this.live()
+    if (this.state === 'idle') this.runLoop = this.reconnectLoop()
     return this.attempt.outcome
   }
 
@@ -105,15 +105,15 @@ export class ReconnectingConnection {
     this.state = 'closed'
     this.attempt.fail(closed(`Redis at ${this.server}`))
     this.connection?.drop()
-    this.wake()
+    this.endPause()
     await this.runLoop
   }
 
-  private async live(): Promise<void> {
+  private async reconnectLoop(): Promise<void> {
     let failures = 0
-    for (let number = 0; this.state !== 'closed'; number += 1) {
+    for (let attemptNumber = 0; this.state !== 'closed'; attemptNumber += 1) {
       const startedMs = this.wiring.clock.monotonic()
-      await this.liveOnce(number)
+      await this.runConnection(attemptNumber)
       if (this.isClosed()) return
       const wasSteady = this.lastError === undefined && this.wiring.clock.monotonic() - startedMs > STEADY_MS
       if (wasSteady) failures = 0
@@ -124,11 +124,11 @@ export class ReconnectingConnection {
   }
 
   /** Runs one connection from its handshake until it closes. */
-  private async liveOnce(number: number): Promise<void> {
+  private async runConnection(attemptNumber: number): Promise<void> {
     this.state = 'connecting'
     let connection: Connection | undefined
     try {
-      connection = new Connection(this.target, this.wiring, { number, onMessage: this.events.onMessage })
+      connection = new Connection(this.target, this.wiring, { number: attemptNumber, onMessage: this.events.onMessage })
       this.connection = connection
       const report = await connection.open()
       if (this.isClosed()) return
@@ -160,7 +160,7 @@ export class ReconnectingConnection {
   private pause(delayMs: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.wiring.timers.set(resolve, delayMs)
-      this.wake = () => {
+      this.endPause = () => {
         this.wiring.timers.clear(timer)
         resolve()
       }

@@ -10,7 +10,7 @@ import type { RedisSession } from '../session.ts'
  * Each command with its minimum number of arguments, where K stands for a key or any value. With too few arguments,
  * some servers report the command as denied, and others read past the end and may crash (Redis 7.0 with EVAL).
  */
-const FORMS = [
+const COMMAND_FORMS = [
   ...['blpop K K', 'del K', 'eval K 1 K', 'evalsha K 1 K', 'exists K', 'get K', 'hdel K K', 'hexists K K', 'hget K K'],
   ...['hincrby K K K', 'hlen K', 'hmget K K', 'hset K K K', 'hsetnx K K K', 'info', 'lindex K K', 'llen K'],
   ...['lrange K K K', 'lset K K K', 'ltrim K K K', 'pexpire K K', 'rpush K K', 'set K K', 'time', 'zadd K K K'],
@@ -20,7 +20,7 @@ const FORMS = [
 /** Needed only for streams. */
 const STREAM_FORMS = ['hgetall K', 'unlink K', 'xadd K K K K', 'xlen K', 'xrange K K K', 'xtrim K K K']
 
-export const ALL_FORMS: readonly string[] = [...FORMS, ...STREAM_FORMS]
+export const ALL_FORMS: readonly string[] = [...COMMAND_FORMS, ...STREAM_FORMS]
 
 const nameOf = (form: string): string => form.replace(/ .*/, '')
 
@@ -28,7 +28,7 @@ const nameOf = (form: string): string => form.replace(/ .*/, '')
  * The required commands. A test compares this list and `docs/reference/redis-keys.md` with the commands that the code sends.
  * PUBLISH and SUBSCRIBE are optional: without them, results are polled.
  */
-export const NEEDED_COMMANDS: readonly string[] = FORMS.map(nameOf)
+export const NEEDED_COMMANDS: readonly string[] = COMMAND_FORMS.map(nameOf)
 export const STREAM_COMMANDS: readonly string[] = STREAM_FORMS.map(nameOf)
 
 /** An unused queue name, for testing access to the key pattern of queues. */
@@ -45,7 +45,7 @@ export async function missingRights(session: RedisSession): Promise<MissingRight
   const keys = [registryKey(session.namespace), session.keys(NO_QUEUE).key('meta')]
   const replies = await Promise.all(keys.map((key) => session.servers.run(script, [key], ALL_FORMS)))
   const missing = new Set(replies.flatMap((reply) => listOf(reply).map(textOf)))
-  const among = (names: readonly string[]): string =>
+  const formatMissing = (names: readonly string[]): string =>
     names.flatMap((name) => (missing.has(name) ? [`+${name}`] : [])).join(', ')
-  return { missingRights: among(NEEDED_COMMANDS), missingStreamRights: among(STREAM_COMMANDS) }
+  return { missingRights: formatMissing(NEEDED_COMMANDS), missingStreamRights: formatMissing(STREAM_COMMANDS) }
 }

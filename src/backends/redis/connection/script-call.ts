@@ -22,11 +22,11 @@ export interface ScriptCall {
 export function runScript(connection: ReconnectingConnection, call: ScriptCall): Promise<RedisReply> {
   const { script, keys, args } = call
   const head: RedisArgument[] = [script.sha1, keys.length]
-  const line = head.concat(keys, args)
-  return execute(connection, 'EVALSHA', line, call).catch((error: unknown) => {
+  const commandArguments = head.concat(keys, args)
+  return execute(connection, 'EVALSHA', commandArguments, call).catch((error: unknown) => {
     if (replyWordOf(error) !== 'NOSCRIPT') throw error
-    line[0] = script.source
-    return execute(connection, 'EVAL', line, call)
+    commandArguments[0] = script.source
+    return execute(connection, 'EVAL', commandArguments, call)
   })
 }
 

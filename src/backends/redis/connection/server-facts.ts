@@ -37,12 +37,12 @@ export function readReport(info: RedisReply, appendFsync: RedisReply): ServerRep
       maxmemoryPolicy: text('maxmemory_policy') || 'noeviction',
       isAofEnabled: text('aof_enabled') === '1',
       appendFsync: readFsync(appendFsync),
-      ...hostIn(text('os')),
+      ...detectManagedHost(text('os')),
     },
   }
 }
 
-function hostIn(system: string): Pick<ServerFacts, 'host'> {
+function detectManagedHost(system: string): Pick<ServerFacts, 'host'> {
   const host = /^Amazon (MemoryDB|ElastiCache)/.exec(system)?.[1]
   return host === 'MemoryDB' || host === 'ElastiCache' ? { host } : {}
 }
@@ -71,21 +71,21 @@ const FSYNC_STRENGTH: readonly ServerFacts['appendFsync'][] = ['unknown', 'no', 
 export function weakest(reports: readonly ServerReport[], waitReplicas: number): ServerFacts {
   const [first, ...others] = reports.map(({ facts }) => facts)
   if (first === undefined) return { ...DEFAULT_FACTS, waitReplicas }
-  const joined = others.reduce(
-    (all, one) => ({
-      version: compareVersions(one.version, all.version) < 0 ? one.version : all.version,
-      isCluster: all.isCluster && one.isCluster,
-      maxmemoryPolicy: all.maxmemoryPolicy === 'noeviction' ? one.maxmemoryPolicy : all.maxmemoryPolicy,
-      isAofEnabled: all.isAofEnabled && one.isAofEnabled,
+  const weakestFacts = others.reduce(
+    (merged, node) => ({
+      version: compareVersions(node.version, merged.version) < 0 ? node.version : merged.version,
+      isCluster: merged.isCluster && node.isCluster,
+      maxmemoryPolicy: merged.maxmemoryPolicy === 'noeviction' ? node.maxmemoryPolicy : merged.maxmemoryPolicy,
+      isAofEnabled: merged.isAofEnabled && node.isAofEnabled,
       appendFsync:
-        FSYNC_STRENGTH.indexOf(one.appendFsync) < FSYNC_STRENGTH.indexOf(all.appendFsync)
-          ? one.appendFsync
-          : all.appendFsync,
-      ...(all.host === undefined || all.host !== one.host ? {} : { host: all.host }),
+        FSYNC_STRENGTH.indexOf(node.appendFsync) < FSYNC_STRENGTH.indexOf(merged.appendFsync)
+          ? node.appendFsync
+          : merged.appendFsync,
+      ...(merged.host === undefined || merged.host !== node.host ? {} : { host: merged.host }),
     }),
     first,
   )
-  return { ...joined, waitReplicas }
+  return { ...weakestFacts, waitReplicas }
 }
 
 const DEFAULT_FACTS: Omit<ServerFacts, 'waitReplicas'> = {

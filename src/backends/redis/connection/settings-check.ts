@@ -19,7 +19,7 @@ interface Problem {
 
 export class SettingsCheck {
   /** The problem codes that the last check found on each server. */
-  private readonly known = new Map<string, ReadonlySet<string>>()
+  private readonly problemsByServer = new Map<string, ReadonlySet<string>>()
   private isOpened = false
 
   constructor(
@@ -28,25 +28,25 @@ export class SettingsCheck {
   ) {}
 
   /** Checks all servers after the initial connection. Throws UNSUPPORTED. */
-  atOpening(reports: readonly ServerReport[]): void {
+  onOpen(reports: readonly ServerReport[]): void {
     checkSettings(reports, this.location, this.warn)
     this.isOpened = true
   }
 
   /** Checks one server after each handshake, and warns only about new problems. */
-  again(server: string, report: ServerReport): void {
-    const before = this.known.get(server)
-    const problems = problemsOf([report], this.location, server)
-    this.known.set(server, new Set(problems.map(({ code }) => code)))
+  afterHandshake(server: string, report: ServerReport): void {
+    const previousCodes = this.problemsByServer.get(server)
+    const problems = findProblems([report], this.location, server)
+    this.problemsByServer.set(server, new Set(problems.map(({ code }) => code)))
     if (!this.isOpened) return
-    for (const { code, fields, message } of problems) if (!before?.has(code)) this.warn(fields, message)
+    for (const { code, fields, message } of problems) if (!previousCodes?.has(code)) this.warn(fields, message)
   }
 }
 
 export function checkSettings(reports: readonly ServerReport[], location: RedisLocation, warn: Warn): void {
   const server = location.endpoints.map(addressOf).join(', ')
   checkTopology(reports, location, server)
-  for (const { code, fields, message, isRefused } of problemsOf(reports, location, server)) {
+  for (const { code, fields, message, isRefused } of findProblems(reports, location, server)) {
     if (isRefused) throw unsupported(code, `${message}, or pass allowEviction=true to accept losing jobs`, server)
     warn(fields, message)
   }
@@ -68,7 +68,7 @@ export function checkTopology(reports: readonly ServerReport[], { topology }: Re
 }
 
 /** Holdfast sets no expiry on jobs, so `volatile-*` policies never evict them. `allkeys-*` policies do. */
-function problemsOf(reports: readonly ServerReport[], location: RedisLocation, server: string): readonly Problem[] {
+function findProblems(reports: readonly ServerReport[], location: RedisLocation, server: string): readonly Problem[] {
   const problems: Problem[] = []
   const evicting = reports.find(({ facts, maxmemory }) => maxmemory > 0 && facts.maxmemoryPolicy !== 'noeviction')
   if (evicting !== undefined) {

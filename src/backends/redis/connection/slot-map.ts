@@ -18,9 +18,9 @@ export class SlotMap {
   /** `queried` is the node that replied. It reports no host for itself until it has learned its own address. */
   static read(reply: RedisReply, queried: Endpoint): SlotMap {
     const owners = new Array<string | undefined>(SLOTS)
-    for (const range of list(reply)) {
-      const [first, last, owner] = list(range)
-      const [host, port] = list(owner)
+    for (const range of toList(reply)) {
+      const [first, last, owner] = toList(range)
+      const [host, port] = toList(owner)
       const name = host === null || host === undefined ? '' : String(host)
       const address = addressOf({ host: name === '' || name === '?' ? queried.host : name, port: Number(port) })
       owners.fill(address, Number(first), Number(last) + 1)
@@ -34,9 +34,9 @@ export class SlotMap {
 
   /** Sets the slot's owner, and returns true if the owner changed. */
   assign(slot: number, address: string): boolean {
-    const before = this.owners[slot]
+    const previousOwner = this.owners[slot]
     this.owners[slot] = address
-    return before !== address
+    return previousOwner !== address
   }
 
   /** Returns the distinct owners. */
@@ -50,6 +50,6 @@ export class SlotMap {
   }
 }
 
-function list(reply: RedisReply | undefined): readonly RedisReply[] {
+function toList(reply: RedisReply | undefined): readonly RedisReply[] {
   return Array.isArray(reply) ? reply : []
 }

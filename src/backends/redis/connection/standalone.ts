@@ -25,14 +25,14 @@ export class Standalone implements RedisServers {
   /** True for a service that shards keys behind one address, so that a script can only access the keys of one queue. */
   private isSharded = false
   /** Caches the facts of the last report, because every enqueue reads them. */
-  private known: { readonly report: ServerReport | undefined; readonly facts: ServerFacts } | undefined
+  private cachedFacts: { readonly report: ServerReport | undefined; readonly facts: ServerFacts } | undefined
 
   constructor(location: RedisLocation, wiring: Wiring) {
     const target = targetOf(location)
     this.changes = new Changes(wiring.timers)
     this.connection = new ReconnectingConnection(target, wiring, {
       onReady: (report, hasServerChanged) => {
-        wiring.settings.again(target.server, report)
+        wiring.settings.afterHandshake(target.server, report)
         if (hasServerChanged) this.changes.announce()
       },
     })
@@ -58,7 +58,7 @@ export class Standalone implements RedisServers {
   /** The script did not run. From now on, keys are grouped as for a Cluster, so retrying the call will succeed. */
   private switchToSharded(cause: unknown): HoldfastError {
     this.isSharded = true
-    this.known = undefined
+    this.cachedFacts = undefined
     const { server } = this.connection
     return new HoldfastError(
       'STORE_UNAVAILABLE',
@@ -96,11 +96,11 @@ export class Standalone implements RedisServers {
 
   facts(): ServerFacts {
     const { report } = this.connection
-    if (this.known === undefined || this.known.report !== report) {
+    if (this.cachedFacts === undefined || this.cachedFacts.report !== report) {
       const facts = weakest(report === undefined ? [] : [report], this.waitReplicas)
-      this.known = { report, facts: this.isSharded ? { ...facts, isCluster: true } : facts }
+      this.cachedFacts = { report, facts: this.isSharded ? { ...facts, isCluster: true } : facts }
     }
-    return this.known.facts
+    return this.cachedFacts.facts
   }
 
   async close(): Promise<void> {

@@ -97,12 +97,13 @@ interface Parameters extends Pick<RedisLocation, 'caFile' | 'waitReplicas' | 'al
 
 function readQuery(query: string, isTls: boolean): Parameters {
   const parameters = new URLSearchParams(query)
-  const known = ['waitReplicas', 'allowEviction', 'durability', 'family', ...(isTls ? ['ca', 'servername'] : [])]
+  const validNames = ['waitReplicas', 'allowEviction', 'durability', 'family', ...(isTls ? ['ca', 'servername'] : [])]
   for (const name of parameters.keys()) {
     // Text that does not look like a parameter may be part of a password, so the error must not quote it.
-    if (!known.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
+    if (!validNames.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
       throw refuseUrl("invalid query parameters; write a '?' in the user or password as %3F")
-    if (!known.includes(name)) throw refuseUrl(`unknown parameter '${name}'; valid options: ${known.join(', ')}`)
+    if (!validNames.includes(name))
+      throw refuseUrl(`unknown parameter '${name}'; valid options: ${validNames.join(', ')}`)
     if (parameters.getAll(name).length > 1) throw refuseUrl(`parameter '${name}' is given twice`)
   }
   const replicas = parameters.get('waitReplicas') ?? '0'
@@ -115,11 +116,11 @@ function readQuery(query: string, isTls: boolean): Parameters {
   const family = parameters.get('family')
   if (family !== null && !/^[046]$/.test(family)) throw refuseUrl('family must be 4, 6, or 0 for either')
   return {
-    caFile: wordIn(parameters, 'ca', 'the path of a file'),
+    caFile: nonEmptyParameter(parameters, 'ca', 'the path of a file'),
     waitReplicas: Number(replicas),
     allowEviction: eviction === 'true',
     ...(durability === null ? {} : { durability }),
-    servername: wordIn(parameters, 'servername', 'the host name in the certificate'),
+    servername: nonEmptyParameter(parameters, 'servername', 'the host name in the certificate'),
     family: family === null ? undefined : Number(family),
   }
 }
@@ -127,7 +128,7 @@ function readQuery(query: string, isTls: boolean): Parameters {
 const isHostDurability = (word: string): word is HostDurability =>
   HOST_DURABILITIES.some((durability) => durability === word)
 
-function wordIn(parameters: URLSearchParams, name: string, subject: string): string | undefined {
+function nonEmptyParameter(parameters: URLSearchParams, name: string, subject: string): string | undefined {
   const value = parameters.get(name) ?? undefined
   if (value === '') throw refuseUrl(`${name} must be ${subject}`)
   return value

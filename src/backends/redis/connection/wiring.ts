@@ -38,22 +38,27 @@ export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   }
   const { host, port } = endpoint ?? endpoints[0] ?? { host: 'localhost', port: 6379 }
   const server = driver.path ?? addressOf({ host, port })
-  const { name: _, natMap: __, ...plain } = driver
-  return { login, database, server, driver: () => ({ ...plain, ...named(plain.tls, host), host, port }) }
+  const { name: _, natMap: __, ...directOptions } = driver
+  return {
+    login,
+    database,
+    server,
+    driver: () => ({ ...directOptions, ...withServerName(directOptions.tls, host), host, port }),
+  }
 }
 
 /**
  * Sets the TLS server name (SNI). Node does not send it by default, and hosts that route by SNI drop connections
  * without it.
  */
-function named(tls: RedisOptions['tls'] | string, host: string): Pick<RedisOptions, 'tls'> {
+function withServerName(tls: RedisOptions['tls'] | string, host: string): Pick<RedisOptions, 'tls'> {
   if (typeof tls !== 'object' || isIP(host) !== 0) return {}
   return { tls: { servername: host, ...tls } }
 }
 
 /** Rotates the list, so that an unreachable Sentinel is not always tried first. */
-function rotated<T>(items: readonly T[], by: number): T[] {
-  return items.map((_, index) => items[(index + by) % items.length] as T)
+function rotated<T>(items: readonly T[], offset: number): T[] {
+  return items.map((_, index) => items[(index + offset) % items.length] as T)
 }
 
 /** Exponential backoff with full jitter. */

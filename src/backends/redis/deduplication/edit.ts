@@ -31,7 +31,7 @@ export async function edit(
     metadata === undefined ? '' : JSON.stringify(metadata),
   ]
   const [letter, stateLetter] = textOf(
-    await session.runNamed('job_edit', name.queue, args, (reply) => textOf(reply) === 'n'),
+    await session.runOnJobs('job_edit', name.queue, args, (reply) => textOf(reply) === 'n'),
   )
   const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
   const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)

@@ -24,6 +24,6 @@ export async function keyHolders(
   { queue, type, key }: Request<'job.keyHolders'>,
 ): Promise<Reply<'job.keyHolders'>> {
   const fields = [fieldOf('unique', type, key), fieldOf('throttle', type, key)]
-  const ids = listOf(await session.runNamed('job_key_holders', queue, fields, (reply) => listOf(reply).length === 0))
+  const ids = listOf(await session.runOnJobs('job_key_holders', queue, fields, (reply) => listOf(reply).length === 0))
   return { ids: ids.map((id) => `${queue}/${textOf(id)}`) }
 }

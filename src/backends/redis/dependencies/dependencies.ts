@@ -39,7 +39,7 @@ export async function createDependencies(
     for (const chunk of chunksOf(items, BATCH.claimJobs, () => 0)) {
       const args = chunk.flatMap(({ item, local }) => [local, item.child])
       const isUnknown = (reply: unknown): boolean => listOf(reply as never).some((each) => textOf(each) === 'n')
-      const replies = listOf(await session.runNamed('dependency_create', queue, args, isUnknown)).map(textOf)
+      const replies = listOf(await session.runOnJobs('dependency_create', queue, args, isUnknown)).map(textOf)
       chunk.forEach(({ index }, place) => {
         const code = replies[place] ?? ''
         const state = meaningOf(STATES, code[0])
@@ -90,7 +90,7 @@ export async function notifyChildren(
   const calls = groupByQueue(notifications, ({ child }) => child).map(async ({ queue, items }) => {
     for (const chunk of chunksOf(items, BATCH.notifications, ({ item }) => bytesOf(item))) {
       const args = chunk.flatMap(({ item, local }) => [local, ...notificationArguments(item)])
-      const notifying = session.runNamed('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGoneFlag)
+      const notifying = session.runOnJobs('dependency_notify', queue, [queue, lostAfterMs, ...args], hasGoneFlag)
       queues.soon(queue)
       const letters = textOf(await notifying)
       chunk.forEach(({ index }, place) => {

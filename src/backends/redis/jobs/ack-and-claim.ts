@@ -30,7 +30,7 @@ import {
   NO_CLAIM,
   sendOtherAcks,
 } from './ack.ts'
-import { type ClaimReply, ClaimState, type QueueView, readClaimReply, readLeasedJob } from './claim.ts'
+import { type ClaimReply, ClaimState, type QueueCallResult, readClaimReply, readLeasedJob } from './claim.ts'
 import { probe } from './lease.ts'
 import { type MixedQueues, refundKeyTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
 import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'
@@ -46,14 +46,14 @@ interface QueueClaim {
 /** Receives the events of a call that other workers or clients may need to know about. */
 export interface ClaimListener {
   /** The queue still has runnable jobs that another worker could take. */
-  left(queue: string, isClaimed: boolean): void
-  /** A finished job unblocked one that may be for another worker: the next job of its partition, or its follow-up. */
-  headReady(queue: string): void
+  onWorkRemaining(queue: string, isClaimed: boolean): void
+  /** A finished job unblocked one that may be for another worker: the next job with its partition or key. */
+  onJobUnblocked(queue: string): void
   /** Jobs finished while a client waits for results from this queue. */
-  ended(queue: string): void
-  /** The first job of a type that this worker does not handle was parked. */
-  parked(queue: string): void
-  readonly mixed: MixedQueues
+  onJobsFinished(queue: string): void
+  /** The first job of a type that this worker does not handle was parked (set aside for other workers). */
+  onTypeParked(queue: string): void
+  readonly mixedQueues: MixedQueues
 }
 
 export class AckAndClaimCall {
@@ -71,13 +71,14 @@ export class AckAndClaimCall {
     const { claims, resend } = this.request
     const topics = claims.flatMap(({ partitions }) => Object.keys(partitions ?? {}))
     for (const queue of topics) if (!this.session.isTopic(queue)) await this.session.detectTopic(queue)
-    const [first] = claims
-    const isOnly = first !== undefined && claims.length === 1 && !resend
-    const only = isOnly && !this.listener.mixed.isMixed(first, first.queues[0] ?? '') ? first : null
-    const joined = await this.applyAcks(only)
+    const [firstClaim] = claims
+    const isSingleClaim = firstClaim !== undefined && claims.length === 1 && !resend
+    const claimWithAcks =
+      isSingleClaim && !this.listener.mixedQueues.isMixed(firstClaim, firstClaim.queues[0] ?? '') ? firstClaim : null
+    const claimedWithAcks = await this.applyAcks(claimWithAcks)
     const claimResults: ClaimResult[] = []
     try {
-      for (const claim of claims) claimResults.push(await this.claim(claim, joined))
+      for (const claim of claims) claimResults.push(await this.claim(claim, claimedWithAcks))
     } catch (error) {
       throw this.withUnknownOutcome(error)
     }
@@ -96,57 +97,60 @@ export class AckAndClaimCall {
   }
 
   /** Applies all acks. If the request has a single claim, the last call on that claim's first queue also claims. */
-  private async applyAcks(only: Claim | null): Promise<QueueView | null> {
-    const queue = only?.queues[0]
+  private async applyAcks(claimWithAcks: Claim | null): Promise<QueueCallResult | null> {
+    const queue = claimWithAcks?.queues[0]
     const groups = groupByQueue(this.request.acks, ({ id }) => id)
-    const ofClaim = groups.find((group) => group.queue === queue)
+    const claimQueueGroup = groups.find((group) => group.queue === queue)
     await Promise.all(
-      groups.filter((group) => group !== ofClaim).map(({ queue, items }) => this.ackQueue(queue, items)),
+      groups.filter((group) => group !== claimQueueGroup).map(({ queue, items }) => this.ackQueue(queue, items)),
     )
-    if (ofClaim === undefined) return null
-    const last = await this.ackQueue(ofClaim.queue, ofClaim.items, only)
-    return last
+    if (claimQueueGroup === undefined) return null
+    return this.ackQueue(claimQueueGroup.queue, claimQueueGroup.items, claimWithAcks)
   }
 
   private async ackQueue(
     queue: string,
     items: readonly LocalAck[],
     claim: Claim | null = null,
-  ): Promise<QueueView | null> {
-    const rounds = withoutRepeats(items).flatMap((round) => chunksOf(round, BATCH.acks, ackBytes))
+  ): Promise<QueueCallResult | null> {
+    const batches = splitRepeatedJobs(items).flatMap((batch) => chunksOf(batch, BATCH.acks, ackBytes))
     const hadDependencies = this.session.dependencyQueues.has(queue)
-    let view: QueueView | null = null
-    for (const [index, round] of rounds.entries()) {
-      const isLast = claim !== null && index === rounds.length - 1
+    let result: QueueCallResult | null = null
+    for (const [index, batch] of batches.entries()) {
+      const isLast = claim !== null && index === batches.length - 1
       const limit = isLast ? Math.min(claim.limit, BATCH.claimJobs) : -1
-      view = await this.call(queue, round, isLast ? { claim, queue, limit, ordinal: 0 } : null)
-      if (isLast || !view.more || this.session.isTopic(queue)) continue
+      result = await this.runScript(queue, batch, isLast ? { claim, queue, limit, ordinal: 0 } : null)
+      if (isLast || !result.more || this.session.isTopic(queue)) continue
       // Wake another worker only if these acks could have made a job runnable. Otherwise a busy worker would make three
       // calls instead of two.
-      const mayFree =
-        view.isLimited ||
+      const mayHaveUnblockedJob =
+        result.isLimited ||
         hadDependencies ||
         this.session.dependencyQueues.has(queue) ||
-        round.some(({ item }) => item.kind !== 'complete')
-      this.listener.left(queue, claim !== null || !mayFree)
+        batch.some(({ item }) => item.kind !== 'complete')
+      this.listener.onWorkRemaining(queue, claim !== null || !mayHaveUnblockedJob)
     }
-    return view
+    return result
   }
 
   /** Runs one script, and stores its ack results. */
-  private async call(queue: string, items: readonly LocalAck[], claim: QueueClaim | null): Promise<QueueView> {
+  private async runScript(
+    queue: string,
+    items: readonly LocalAck[],
+    claim: QueueClaim | null,
+  ): Promise<QueueCallResult> {
     const { workerId, nonce, leaseMs } = claim?.claim ?? NO_CLAIM
     const { ordinal, limit: count } = claim ?? NO_CLAIM
     const isTopic = this.session.isTopic(queue)
-    const limit = isTopic ? limitInTopic(claim ?? this.laterClaim(queue)) : count
+    const limit = isTopic ? topicLimitArgument(claim ?? this.laterClaim(queue)) : count
     const claimArgs: ClaimArguments = { limit, workerId, nonce, leaseMs, ordinal }
-    const types = claim === null ? [] : this.listener.mixed.typesFor(claim.claim, queue)
+    const types = claim === null ? [] : this.listener.mixedQueues.typesFor(claim.claim, queue)
     const reply = listOf(
       items.length === 0 && !isTopic
         ? await this.session.run('job_claim', queue, [...claimArguments(claimArgs), ...types])
         : await this.runAckAndClaim(queue, items, claimArgs),
     )
-    return this.view(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
+    return this.handleReply(queue, readClaimReply(reply, { queue, workerId, nonce, ordinal }), claim?.claim ?? null)
   }
 
   /** An empty claim that names the partitions which this request claims later, so no other worker is woken for them. */
@@ -167,77 +171,79 @@ export class AckAndClaimCall {
       return ackAndClaimArguments(claimArgs, sections)
     }
     const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes('g')
-    const reply = await this.session.runNamed('job_ack_and_claim', queue, argsOf, isGone)
+    const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone)
     const letters = textOf(listOf(reply)[0])
-    sections.order.forEach((index, place) => {
-      this.ackResults[index] = meaningOf(ACK_RESULTS, letters[place])
+    sections.order.forEach((index, position) => {
+      this.ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
     })
     return reply
   }
 
-  private async view(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueView> {
-    const { jobs, damaged, flags, nextDueAt, nowMs } = reply
-    if (flags.includes('w')) this.listener.ended(queue)
-    if (damaged.length > 0) await this.deadLetterCorrupt(queue, damaged)
-    if (flags.includes('t')) this.listener.mixed.met(queue)
-    if (flags.includes('a')) this.listener.parked(queue)
-    if (flags.includes('o')) this.listener.headReady(queue)
+  private async handleReply(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueCallResult> {
+    const { jobs, corruptJobs, flags, nextDueAt, nowMs } = reply
+    // The flags are w (a client waits for results), t (jobs for other workers are parked), a (the first job of a type
+    // was parked), o (a job was unblocked), l (the queue has limits), m (more could run) and d (a deadline has passed).
+    if (flags.includes('w')) this.listener.onJobsFinished(queue)
+    if (corruptJobs.length > 0) await this.deadLetterCorrupt(queue, corruptJobs)
+    if (flags.includes('t')) this.listener.mixedQueues.markMixed(queue)
+    if (flags.includes('a')) this.listener.onTypeParked(queue)
+    if (flags.includes('o')) this.listener.onJobUnblocked(queue)
     const unhandled = claim === null ? [] : unhandledIn(jobs, claim)
     if (unhandled.length > 0 && flags.includes('l')) await refundKeyTokens(this.session, queue, unhandled)
     if (unhandled.length > 0) await this.releaseUnhandled(queue, unhandled)
     return {
       more: flags.includes('m') || unhandled.length > 0,
-      isDeadlined: flags.includes('d'),
+      hasPassedDeadline: flags.includes('d'),
       dueInMs: nextDueAt === null ? null : Math.max(0, nextDueAt - nowMs),
       isLimited: flags.includes('l'),
-      throttle: throttleOf(queue, reply.throttle),
+      throttle: parseThrottle(queue, reply.throttle),
       jobs: unhandled.length === 0 ? jobs : jobs.filter((job) => !unhandled.includes(job)),
     }
   }
 
   /** Releases jobs that this worker has no handler for. The next claim parks them. */
   private async releaseUnhandled(queue: string, unhandled: readonly ClaimedJob[]): Promise<void> {
-    this.listener.mixed.met(queue)
+    this.listener.mixedQueues.markMixed(queue)
     await releaseJobs(this.session, queue, unhandled)
   }
 
   /** Dead-letters jobs whose records are corrupt, so that they do not block their queue. */
   private async deadLetterCorrupt(
     queue: string,
-    damaged: readonly { readonly local: string; readonly token: string }[],
+    corruptJobs: readonly { readonly local: string; readonly token: string }[],
   ): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'The stored record of the job is corrupt' }
     const dead = { kind: 'dead', durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 } as const
-    const acks = damaged.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
+    const acks = corruptJobs.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
     await sendOtherAcks(this.session, queue, acks)
   }
 
-  private async claim(claim: Claim, joined: QueueView | null): Promise<ClaimResult> {
+  private async claim(claim: Claim, claimedWithAcks: QueueCallResult | null): Promise<ClaimResult> {
     // @guard redis-resent-claim-finds-its-jobs
     const leased = this.request.resend ? await this.findLeased(claim) : []
     const state = new ClaimState(claim, leased)
-    const [first, ...others] = claim.queues
+    const [firstQueue, ...otherQueues] = claim.queues
     // An idle worker probes all of its queues in one call. After an ack, the first queue has already been claimed.
-    const isFirstSeen = joined !== null || others.length === 0 || state.isFull
-    if (first !== undefined && isFirstSeen) await this.claimQueue(first, state, joined)
-    if (others.length > 0) await this.claimQueues(isFirstSeen ? others : claim.queues, state)
+    const skipsProbeOfFirst = claimedWithAcks !== null || otherQueues.length === 0 || state.isFull
+    if (firstQueue !== undefined && skipsProbeOfFirst) await this.claimQueue(firstQueue, state, claimedWithAcks)
+    if (otherQueues.length > 0) await this.claimQueues(skipsProbeOfFirst ? otherQueues : claim.queues, state)
     return state.result()
   }
 
   /** Visits the queues in growing groups, so later queues cost nothing if the first ones fill the claim. */
   private async claimQueues(queues: readonly string[], state: ClaimState): Promise<void> {
-    for (let from = 0, size = FIRST_QUEUES; from < queues.length; from += size, size *= 4) {
+    for (let from = 0, size = FIRST_GROUP_SIZE; from < queues.length; from += size, size *= 4) {
       for (const queue of await this.withRunnableJobs(queues.slice(from, from + size), state)) {
-        if (state.isFull) return state.unvisited()
+        if (state.isFull) return state.markQueueSkipped()
         await this.claimQueue(queue, state, null)
       }
     }
   }
 
   /** Probes several queues on one server in one call, and returns those that have runnable jobs. */
-  private async withRunnableJobs(all: readonly string[], state: ClaimState): Promise<readonly string[]> {
-    if (all.length < 2 || state.isFull || this.session.servers.facts().isCluster) return all
-    const queues = await nonEmptyQueues(this.session, all, WAITING)
+  private async withRunnableJobs(candidates: readonly string[], state: ClaimState): Promise<readonly string[]> {
+    if (candidates.length < 2 || state.isFull || this.session.servers.facts().isCluster) return candidates
+    const queues = await nonEmptyQueues(this.session, candidates, WAITING)
     if (queues.length === 0) return queues
     const { probes } = await probe(this.session, queues)
     return queues.filter((_queue, index) => {
@@ -248,22 +254,22 @@ export class AckAndClaimCall {
     })
   }
 
-  private async claimQueue(queue: string, state: ClaimState, joined: QueueView | null): Promise<void> {
-    let view = joined
+  private async claimQueue(queue: string, state: ClaimState, claimedWithAcks: QueueCallResult | null): Promise<void> {
+    let result = claimedWithAcks
     for (let round = 0; ; round += 1) {
-      const limit = Math.min(state.left, BATCH.claimJobs)
-      view ??= await this.call(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
-      state.add(view.jobs)
-      state.limits(queue, view)
-      const { isDeadlined, more, dueInMs } = view
-      view = null
-      if (isDeadlined) {
+      const limit = Math.min(state.remaining, BATCH.claimJobs)
+      result ??= await this.runScript(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
+      state.add(result.jobs)
+      state.addLimits(queue, result)
+      const { hasPassedDeadline, more, dueInMs } = result
+      result = null
+      if (hasPassedDeadline) {
         state.deadlined.push(...(await expireDeadlines(this.session, queue, deadRetentionIn(state.claim, queue))))
         if (round < ROUNDS_MAX) continue
       }
-      if (more && state.left > 0 && round < ROUNDS_MAX) continue
+      if (more && state.remaining > 0 && round < ROUNDS_MAX) continue
       state.addRemainingWork(more, dueInMs)
-      if (more && !this.session.isTopic(queue)) this.listener.left(queue, true)
+      if (more && !this.session.isTopic(queue)) this.listener.onWorkRemaining(queue, true)
       return
     }
   }
@@ -272,14 +278,15 @@ export class AckAndClaimCall {
   private async findLeased(claim: Claim): Promise<readonly ClaimedJob[]> {
     const { queues, workerId, nonce } = claim
     const owner = `:${workerId}:${nonce}.`
-    const found: ClaimedJob[] = []
+    const leasedJobs: ClaimedJob[] = []
     for (const queue of queues) {
-      for (let from = 0; ; from += BATCH.leases) {
-        const reply = listOf(await this.session.run('lease_find', queue, [owner, from, BATCH.leases]))
-        const nowMs = Math.floor(numberOf(reply[0]) / 1000)
-        const [ids = [], definitions, runs, terms, stepped] = reply.slice(2).map(listOf)
+      for (let firstRank = 0; ; firstRank += BATCH.leases) {
+        const reply = await this.session.run('lease_find', queue, [owner, firstRank, BATCH.leases])
+        const [nowUs, scannedCount, ...columns] = listOf(reply)
+        const nowMs = Math.floor(numberOf(nowUs) / 1000)
+        const [ids = [], definitions, runs, terms, stepped] = columns.map(listOf)
         ids.forEach((id, index) => {
-          found.push(
+          leasedJobs.push(
             readLeasedJob([id, definitions?.[index] ?? null, runs?.[index] ?? null, terms?.[index] ?? null], {
               queue,
               nowMs,
@@ -288,37 +295,37 @@ export class AckAndClaimCall {
           )
         })
         // @guard redis-resent-claim-reads-all-leases
-        if (numberOf(reply[1]) < BATCH.leases) break
+        if (numberOf(scannedCount) < BATCH.leases) break
       }
     }
-    const unhandled = unhandledIn(found, claim)
+    const unhandled = unhandledIn(leasedJobs, claim)
     for (const queue of new Set(unhandled.map((job) => job.queue)))
       await this.releaseUnhandled(
         queue,
         unhandled.filter((job) => job.queue === queue),
       )
-    return found.filter((job) => !unhandled.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
+    return leasedJobs.filter((job) => !unhandled.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   }
 }
 
 /** The most claims on one queue per request. Each round moves or removes jobs, and the next request continues. */
 const ROUNDS_MAX = 100
-const FIRST_QUEUES = 32
+const FIRST_GROUP_SIZE = 32
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 
 /** Encodes the count, partitions and types of a topic claim, as `claim_heads.lua` reads them. */
-function limitInTopic(queueClaim: QueueClaim | null): string {
+function topicLimitArgument(queueClaim: QueueClaim | null): string {
   if (queueClaim === null) return '-1'
   const { claim, queue, limit } = queueClaim
   const { partitions, types } = claim
-  const named = (partitions?.[queue] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
-  const known = types?.length === 0 ? [''] : (types ?? [])
-  return [limit, ...named, ...known.map((type) => `\n${type}`)].join('')
+  const partitionTexts = (partitions?.[queue] ?? []).map((number) => `,${number.toString(16).padStart(2, '0')}`)
+  const typeNames = types?.length === 0 ? [''] : (types ?? [])
+  return [limit, ...partitionTexts, ...typeNames.map((type) => `\n${type}`)].join('')
 }
 
 /** A script compares all tokens before it writes, so two acks for the same job need separate calls. */
-function withoutRepeats(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
+function splitRepeatedJobs(items: readonly LocalAck[]): readonly (readonly LocalAck[])[] {
   if (new Set(items.map(({ local }) => local)).size === items.length) return items.length === 0 ? [] : [items]
   return items.map((item) => [item])
 }
@@ -330,7 +337,7 @@ const REASONS: Readonly<Record<string, ThrottleReason>> = {
 }
 
 /** Parses a throttle reason: a letter, followed by the milliseconds until the next start if that is known. */
-function throttleOf(queue: string, text: string | null): Throttle | null {
+function parseThrottle(queue: string, text: string | null): Throttle | null {
   if (text === null) return null
   return { queue, reason: meaningOf(REASONS, text[0]), inMs: text.length > 1 ? Number(text.slice(1)) : null }
 }

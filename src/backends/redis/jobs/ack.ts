@@ -12,6 +12,7 @@ import { BATCH, type RedisSession } from '../session.ts'
 import { outcomeOf, termsText } from './record.ts'
 import { updateArguments, updateBytes } from './update.ts'
 
+/** An ack with its job's id within the queue (`local`), and its index in the request. */
 export interface LocalAck {
   readonly item: Ack
   readonly local: string
@@ -32,11 +33,12 @@ const DEADLINE_PASSED = JSON.stringify({
   message: 'the deadline passed before the job could start',
 })
 
-const text = (value: number | null): RedisArgument => (value === null ? '' : value)
+const numberOrEmpty = (value: number | null): RedisArgument => (value === null ? '' : value)
 
 type Completion = Extract<Ack, { kind: 'complete' }>
 type OtherAck = Exclude<Ack, Completion>
 
+/** Encodes an output as `=`, the letter of its kind (u undefined, j JSON, b bytes) and the data. */
 function outputArgument(output: Payload | null): RedisArgument {
   if (output === null) return ''
   if (typeof output === 'string') return output === '' ? '=u' : `=j${output}`
@@ -44,19 +46,19 @@ function outputArgument(output: Payload | null): RedisArgument {
 }
 
 /** The cost of an ack other than a completion, expressed in bytes of output. */
-const OTHER_BYTES = BATCH.bytes / BATCH.otherAcks
+const OTHER_ACK_BYTES = BATCH.bytes / BATCH.otherAcks
 
 /** Estimates how much an ack adds to the size of a call. */
 export function ackBytes({ item }: LocalAck): number {
   const update = item.update === undefined ? 0 : updateBytes(item.update)
-  if (item.kind !== 'complete') return OTHER_BYTES + update
+  if (item.kind !== 'complete') return OTHER_ACK_BYTES + update
   return (item.output === null ? 0 : item.output.length) + update
 }
 
 interface RetainedGroup {
   readonly keepMs: number | null
   readonly keepOutputMs: number | null
-  readonly items: { readonly ack: Completion; readonly local: string }[]
+  readonly items: { readonly ack: Completion; readonly local: string; readonly index: number }[]
 }
 
 /** Sorts acks into the script's sections. `order` gives the index in the request of each result. */
@@ -66,7 +68,6 @@ export class AckSections {
   private updateCount = 0
   private readonly unretained: RedisArgument[] = []
   private readonly retained = new Map<string, RetainedGroup>()
-  private readonly retainedOrder = new Map<string, number[]>()
   private readonly others: RedisArgument[] = []
   private readonly othersOrder: number[] = []
 
@@ -83,7 +84,7 @@ export class AckSections {
         this.order.push(index)
       } else this.addRetained(item, local, index)
     }
-    for (const indexes of this.retainedOrder.values()) this.order.push(...indexes)
+    for (const { items } of this.retained.values()) for (const { index } of items) this.order.push(index)
     this.order.push(...this.othersOrder)
   }
 
@@ -99,10 +100,8 @@ export class AckSections {
     if (group === undefined) {
       group = { keepMs, keepOutputMs, items: [] }
       this.retained.set(key, group)
-      this.retainedOrder.set(key, [])
     }
-    group.items.push({ ack, local })
-    this.retainedOrder.get(key)?.push(index)
+    group.items.push({ ack, local, index })
   }
 
   private addOther(item: OtherAck, local: string, index: number): void {
@@ -118,8 +117,8 @@ export class AckSections {
   get arguments(): readonly RedisArgument[] {
     if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
     const retained = [...this.retained.values()].flatMap(({ keepMs, keepOutputMs, items }) => [
-      text(keepMs),
-      text(keepOutputMs),
+      numberOrEmpty(keepMs),
+      numberOrEmpty(keepOutputMs),
       items.length,
       ...items.flatMap(({ ack: { token, durationMs, output }, local }) => [
         local,
@@ -157,14 +156,14 @@ export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): 
 export async function sendOtherAcks(session: RedisSession, queue: string, acks: readonly OtherAck[]): Promise<void> {
   const items = acks.map((item, index) => ({ item, local: item.id.slice(queue.length + 1), index }))
   const args = ackAndClaimArguments(NO_CLAIM, new AckSections(items, false))
-  await session.end('job_ack_and_claim', queue, () => args)
+  await session.runFinishing('job_ack_and_claim', queue, () => args)
 }
 
 /** Dead-letters one batch of jobs whose deadline has passed, and returns their ids. */
 export async function expireDeadlines(session: RedisSession, queue: string, keepMs: number | null): Promise<string[]> {
-  const ids = await session.end('queue_expire_deadlines', queue, () => [
+  const ids = await session.runFinishing('queue_expire_deadlines', queue, () => [
     BATCH.deadLetters,
-    text(keepMs),
+    numberOrEmpty(keepMs),
     DEADLINE_PASSED,
   ])
   return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
@@ -173,10 +172,15 @@ export async function expireDeadlines(session: RedisSession, queue: string, keep
 /** The failure to record if a job is released or suspended after its cancellation was requested. */
 const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cancelled on request' })
 
-function termsOf(item: Ack): string {
+function termsArgument(item: Ack): string {
   if ('isUnhandled' in item) return 'unhandled'
   if (item.kind === 'wait') return [item.seen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
   return item.kind === 'retry' ? termsText(item) : ''
+}
+
+function delayOrCode(item: OtherAck): RedisArgument {
+  if ('delayMs' in item) return item.delayMs ?? ''
+  return item.kind === 'dead' ? item.code : ''
 }
 
 /** Encodes an ack other than a completion as the ten arguments that `ack_other_arguments.lua` decodes. */
@@ -186,12 +190,12 @@ export function otherAckArguments(item: OtherAck, local: string): readonly Redis
     item.kind,
     local,
     item.token,
-    text(item.keepMs),
+    numberOrEmpty(item.keepMs),
     item.durationMs,
     outcomeOf(item),
     'crashes' in item ? item.crashes : '',
     failure,
-    termsOf(item),
-    'delayMs' in item ? (item.delayMs ?? '') : item.kind === 'dead' ? item.code : '',
+    termsArgument(item),
+    delayOrCode(item),
   ]
 }

@@ -12,17 +12,16 @@ import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from
 import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
 import { parseRun, parseTerms, type Run, type Terms } from './record.ts'
 
-/** The parts of a lease token. `nowUs` is the server's time. */
-export interface Claimant {
+/** The parts of a lease token that the claim chose. */
+interface Claimant {
   readonly queue: string
   readonly workerId: string
   readonly nonce: string
   /** The ordinal of the first job. */
   readonly ordinal: number
-  readonly nowUs: number
 }
 
-interface Leased {
+interface LeaseDetails {
   readonly id: string
   readonly queue: string
   readonly token: string
@@ -37,41 +36,38 @@ interface Leased {
   readonly isResumed: boolean
 }
 
-function claimedJob(definition: ClaimedDefinition, leased: Leased): ClaimedJob {
+function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): ClaimedJob {
   const { options, deadlineAt } = definition
-  const { terms } = leased
+  const { terms } = lease
   const job: ClaimedJob & { concurrencyKey?: string } = {
-    id: leased.id,
+    id: lease.id,
     type: definition.type,
-    queue: leased.queue,
+    queue: lease.queue,
     payload: definition.payload,
-    token: leased.token,
-    attempt: leased.attempt,
+    token: lease.token,
+    attempt: lease.attempt,
     maxAttempts: terms?.maxAttempts ?? definition.maxAttempts,
     maxAttemptsFixed: options.maxAttemptsFixed ?? false,
-    crashes: leased.crashes,
+    crashes: lease.crashes,
     maxCrashes: definition.maxCrashes,
     retry: terms?.retry ?? options.retry ?? null,
     timeoutMs: options.timeoutMs ?? null,
     deadlineAt,
-    deadlineInMs: deadlineAt === null ? null : deadlineAt - leased.nowMs,
+    deadlineInMs: deadlineAt === null ? null : deadlineAt - lease.nowMs,
     metadata: options.metadata ?? null,
     traceId: options.traceId ?? null,
     keepResultMs: options.keepResultMs ?? null,
-    waitedMs: Math.max(0, leased.startedAt - (leased.runAt ?? definition.runAt)),
+    waitedMs: Math.max(0, lease.startedAt - (lease.runAt ?? definition.runAt)),
   }
   if (typeof options.concurrencyKey === 'string') job.concurrencyKey = options.concurrencyKey
-  return leased.isResumed || options.resumed === true ? { ...job, resumed: true } : job
-}
-
-/** The jobs of a claim. For a corrupt job, only its id and token are known. */
-export interface ParsedClaimResult {
-  readonly jobs: readonly ClaimedJob[]
-  readonly damaged: readonly { readonly local: string; readonly token: string }[]
+  return lease.isResumed || options.resumed === true ? { ...job, resumed: true } : job
 }
 
 /** The reply of `job_claim.lua` and `job_ack_and_claim.lua`, apart from the ack results. */
-export interface ClaimReply extends ParsedClaimResult {
+export interface ClaimReply {
+  readonly jobs: readonly ClaimedJob[]
+  /** Leased jobs whose records could not be decoded. */
+  readonly corruptJobs: readonly { readonly local: string; readonly token: string }[]
   readonly nowMs: number
   /** The letters are listed in `claim_and_reply.lua`, `claim_heads.lua` and `job_ack_and_claim.lua`. */
   readonly flags: string
@@ -79,49 +75,29 @@ export interface ClaimReply extends ParsedClaimResult {
   readonly throttle: string | null
 }
 
-export function readClaimReply(reply: readonly RedisReply[], claimant: Omit<Claimant, 'nowUs'>): ClaimReply {
-  const [, time, flags, nextDue, ids, definitions, previousRuns, terms, throttle] = reply
+export function readClaimReply(reply: readonly RedisReply[], claimant: Claimant): ClaimReply {
+  const [, time, flags, nextDue, idList, definitionList, previousRunList, termsList, throttle] = reply
+  // `previousRuns` and `terms` are empty if no job has run before.
+  const [ids = [], definitions, previousRuns, terms] = [idList, definitionList, previousRunList, termsList].map(listOf)
   const { queue, workerId, nonce, ordinal } = claimant
   const nowUs = numberOf(time)
-  const dueAt = optionalNumber(nextDue)
-  const { jobs, damaged } = readClaimResult([ids, definitions, previousRuns, terms], {
-    queue,
-    workerId,
-    nonce,
-    ordinal,
-    nowUs,
-  })
-  return {
-    jobs,
-    damaged,
-    nowMs: Math.floor(nowUs / 1000),
-    flags: textOf(flags),
-    nextDueAt: dueAt === NEVER ? null : dueAt,
-    throttle: optionalText(throttle),
-  }
-}
-
-/** Decodes `ids, definitions, previous runs, terms`. The last two are empty if no job has run before. */
-export function readClaimResult(reply: readonly (RedisReply | undefined)[], claimant: Claimant): ParsedClaimResult {
-  const { queue, workerId, nonce, ordinal, nowUs } = claimant
-  const [ids = [], definitions, before, terms] = reply.map(listOf)
   const nowMs = Math.floor(nowUs / 1000)
   const jobs: ClaimedJob[] = []
-  const damaged: { local: string; token: string }[] = []
+  const corruptJobs: { local: string; token: string }[] = []
   ids.forEach((id, index) => {
-    const previous = optionalText(before?.[index])
+    const previous = optionalText(previousRuns?.[index])
     const run = previous === null || previous === '' ? null : parseRun(previous)
     const token = leaseToken(nextEpochUs(run?.leaseEpoch ?? 0, nowUs), workerId, nonce, ordinal + index)
     const local = textOf(id)
     try {
       jobs.push(
-        claimedJob(unpackClaimed(bufferOf(definitions?.[index])), {
+        toClaimedJob(unpackClaimed(bufferOf(definitions?.[index])), {
           id: `${queue}/${local}`,
           queue,
           token,
           attempt: (run?.attempts ?? 0) + 1,
           crashes: run?.crashes ?? 0,
-          terms: termsOf(terms?.[index]),
+          terms: readTerms(terms?.[index]),
           nowMs,
           startedAt: nowMs,
           runAt: run?.runAt ?? null,
@@ -129,13 +105,15 @@ export function readClaimResult(reply: readonly (RedisReply | undefined)[], clai
         }),
       )
     } catch {
-      damaged.push({ local, token })
+      corruptJobs.push({ local, token })
     }
   })
-  return { jobs, damaged }
+  const dueAt = optionalNumber(nextDue)
+  const nextDueAt = dueAt === NEVER ? null : dueAt
+  return { jobs, corruptJobs, nowMs, flags: textOf(flags), nextDueAt, throttle: optionalText(throttle) }
 }
 
-function termsOf(reply: RedisReply | undefined): Terms | null {
+function readTerms(reply: RedisReply | undefined): Terms | null {
   const text = optionalText(reply)
   return text === null ? null : parseTerms(text)
 }
@@ -143,36 +121,35 @@ function termsOf(reply: RedisReply | undefined): Terms | null {
 /** Decodes a job that an earlier claim already leased. */
 export function readLeasedJob(
   parts: readonly [id: RedisReply, definition: RedisReply, run: RedisReply, terms: RedisReply],
-  at: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },
+  context: { readonly queue: string; readonly nowMs: number; readonly isResumed: boolean },
 ): ClaimedJob {
   const [id, definition, runText, terms] = parts
   const run: Run = parseRun(textOf(runText))
-  return claimedJob(unpackClaimed(bufferOf(definition)), {
-    id: `${at.queue}/${textOf(id)}`,
-    queue: at.queue,
+  return toClaimedJob(unpackClaimed(bufferOf(definition)), {
+    id: `${context.queue}/${textOf(id)}`,
+    queue: context.queue,
     token: run.token,
     attempt: run.attempts,
     crashes: run.crashes,
-    terms: termsOf(terms),
-    nowMs: at.nowMs,
-    startedAt: run.startedAt ?? at.nowMs,
+    terms: readTerms(terms),
+    nowMs: context.nowMs,
+    startedAt: run.startedAt ?? context.nowMs,
     runAt: run.runAt,
-    isResumed: at.isResumed,
+    isResumed: context.isResumed,
   })
 }
 
-// Accumulates the result of one claim across its queues.
-
 /** The claimed jobs and the state of a queue after one script call. */
-export interface QueueView {
+export interface QueueCallResult {
   readonly more: boolean
   readonly dueInMs: number | null
-  readonly isDeadlined: boolean
+  readonly hasPassedDeadline: boolean
   readonly isLimited: boolean
   readonly throttle: Throttle | null
   readonly jobs: readonly ClaimedJob[]
 }
 
+/** Accumulates the result of one claim across its queues. */
 export class ClaimState {
   readonly deadlined: JobId[] = []
   private readonly jobs: ClaimedJob[]
@@ -196,12 +173,12 @@ export class ClaimState {
     return this.jobs.length
   }
 
-  get left(): number {
+  get remaining(): number {
     return this.load.isFull ? 0 : this.limit - this.jobs.length
   }
 
   get isFull(): boolean {
-    return this.left <= 0
+    return this.remaining <= 0
   }
 
   add(jobs: readonly ClaimedJob[]): void {
@@ -209,7 +186,7 @@ export class ClaimState {
     for (const { payload } of jobs) this.load.add(payload.length)
   }
 
-  limits(queue: string, { isLimited, throttle }: QueueView): void {
+  addLimits(queue: string, { isLimited, throttle }: QueueCallResult): void {
     if (isLimited) this.limited.add(queue)
     if (throttle !== null) this.throttled.push(throttle)
   }
@@ -220,7 +197,7 @@ export class ClaimState {
   }
 
   /** Records that a queue was skipped, so more jobs may be available. */
-  unvisited(): void {
+  markQueueSkipped(): void {
     this.more = true
   }
 

@@ -24,20 +24,20 @@ import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '
 import { expireDeadlines } from './ack.ts'
 
 // The scripts reply with one letter per job. These tables map each letter to an outcome.
-const CANCELLED: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
+const CANCEL_OUTCOMES: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
   c: 'cancelled',
   r: 'requested',
   t: 'already_terminal',
   n: 'not_found',
   x: 'damaged',
 }
-const PROMOTED: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
+const PROMOTE_OUTCOMES: Readonly<Record<string, PromoteOutcome | 'damaged'>> = {
   p: 'promoted',
   i: 'invalid_state',
   n: 'not_found',
   x: 'damaged',
 }
-const BY_FORCE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
+const FORCE_CANCEL_FAILURE = JSON.stringify({ code: 'CANCELLED', message: 'cancelled by force while it ran' })
 
 export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobId): T {
   if (outcome !== 'damaged') return outcome as T
@@ -47,7 +47,7 @@ export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobI
 }
 
 /** Builds the arguments that make `job_cancel.lua` dead-letter the jobs. `1=CODE` means by force, with that code. */
-const asDead = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
+const deadLetterArguments = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
   `1=${dead.code}`,
   keepMs ?? '',
   JSON.stringify(dead),
@@ -61,13 +61,14 @@ export async function cancel(
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
-    for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
-      const cancelArguments = dead === undefined ? [force ? 1 : 0, keepMs ?? '', BY_FORCE] : asDead(dead, keepMs)
+    for (const chunk of chunksOf(items, BATCH.moves)) {
+      const cancelArguments =
+        dead === undefined ? [force ? 1 : 0, keepMs ?? '', FORCE_CANCEL_FAILURE] : deadLetterArguments(dead, keepMs)
       const args = [...cancelArguments, ...chunk.map(({ local }) => local)]
-      const letters = textOf(await session.runNamed('job_cancel', queue, args, hasMissing))
+      const letters = textOf(await session.runOnJobs('job_cancel', queue, args, hasMissing))
       if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
-      chunk.forEach(({ item, index }, place) => {
-        outcomes[index] = unlessCorrupt(meaningOf(CANCELLED, letters[place]), item)
+      chunk.forEach(({ item, index }, position) => {
+        outcomes[index] = unlessCorrupt(meaningOf(CANCEL_OUTCOMES, letters[position]), item)
       })
     }
   }
@@ -82,12 +83,12 @@ export async function promote(
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
-    for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
+    for (const chunk of chunksOf(items, BATCH.moves)) {
       const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runNamed('job_promote', queue, args, hasMissing))
+      const letters = textOf(await session.runOnJobs('job_promote', queue, args, hasMissing))
       if (letters.includes('p')) onReady(queue)
-      chunk.forEach(({ item, index }, place) => {
-        outcomes[index] = unlessCorrupt(meaningOf(PROMOTED, letters[place]), item)
+      chunk.forEach(({ item, index }, position) => {
+        outcomes[index] = unlessCorrupt(meaningOf(PROMOTE_OUTCOMES, letters[position]), item)
       })
     }
   }
@@ -111,33 +112,35 @@ export async function maintain(
   const unknownDead: JobId[] = []
   const overdue: JobId[] = []
   for (const queue of await registry.list()) {
-    const left = limit - total.pruned - total.outputsDropped
-    if (left <= 0) {
+    const remainingLimit = limit - total.pruned - total.outputsDropped
+    if (remainingLimit <= 0) {
       total.more = true
       break
     }
-    const dead = overdue.length + unknownDead.length
-    const reply = listOf(await session.end('queue_maintain', queue, () => [Math.min(left, BATCH.acks)]))
+    const previousDeadCount = overdue.length + unknownDead.length
+    const reply = listOf(
+      await session.runFinishing('queue_maintain', queue, () => [Math.min(remainingLimit, BATCH.acks)]),
+    )
     const [
       pruned = 0,
-      dropped = 0,
+      outputsDropped = 0,
       promoted = 0,
-      isMore = 0,
-      hasDeadlines = 0,
+      hasMore = 0,
+      hasPassedDeadline = 0,
       hasParked = 0,
       isKeyed = 0,
-      isReleased = 0,
+      hasReleasedFollowUp = 0,
     ] = reply.map(numberOf)
     total.pruned += pruned
-    total.outputsDropped += dropped
+    total.outputsDropped += outputsDropped
     total.promoted += promoted
-    total.more ||= isMore === 1 || promoted >= PROMOTED_MAX
-    if (promoted > 0 || isReleased === 1) onReady(queue)
-    const remaining = Math.min(left - pruned - dropped, BATCH.acks)
-    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: remaining })
+    total.more ||= hasMore === 1 || promoted >= PROMOTED_MAX
+    if (promoted > 0 || hasReleasedFollowUp === 1) onReady(queue)
+    const trimLimit = Math.min(remainingLimit - pruned - outputsDropped, BATCH.acks)
+    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: trimLimit })
     total.pruned += trimmed
-    total.more ||= trimmed > 0 && trimmed >= remaining
-    if (hasDeadlines === 1) {
+    total.more ||= trimmed > 0 && trimmed >= trimLimit
+    if (hasPassedDeadline === 1) {
       const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
       total.deadlined += expired.length
       overdue.push(...expired)
@@ -152,8 +155,8 @@ export async function maintain(
     }
     if (isKeyed === 1 && (await maintainKeys(session, queue))) total.more = true
     // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
-    const hasFreed = overdue.length + unknownDead.length > dead
-    if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasFreed) onReady(queue)
+    const hasDeadLettered = overdue.length + unknownDead.length > previousDeadCount
+    if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
   return {
@@ -168,16 +171,18 @@ export async function maintain(
 const repairTopic = async (session: RedisSession, topic: string): Promise<boolean> =>
   numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
 
-interface Trim {
+interface TrimOptions {
   readonly counts: StateCounts | null
   readonly limit: number
 }
 
-async function trim(session: RedisSession, queue: string, { counts, limit }: Trim): Promise<number> {
+async function trim(session: RedisSession, queue: string, { counts, limit }: TrimOptions): Promise<number> {
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
   if (completed === null && cancelled === null && dlq === null) return 0
-  return numberOf(await session.end('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
+  return numberOf(
+    await session.runFinishing('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]),
+  )
 }
 
 /** The most jobs that `queue_maintain.lua` promotes from each of `scheduled` and `retrying`. */
@@ -207,7 +212,7 @@ export async function health(
 
 // Removes jobs that are not running: by id, or by purging the old jobs of a queue in batches.
 
-const REMOVED: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
+const REMOVE_OUTCOMES: Readonly<Record<string, RemoveOutcome>> = { m: 'removed', r: 'running', n: 'not_found' }
 
 /** Is called for a queue in which jobs were removed. `hasReleased` is true if that released a follow-up. */
 type OnRemoved = (queue: string, hasReleased: boolean) => void
@@ -221,12 +226,12 @@ export async function remove(
   const outcomes: RemoveOutcome[] = ids.map(() => 'not_found')
   for (const { queue, items } of groupByQueue(ids, (id) => id)) {
     let isReleased = false
-    for (const chunk of chunksOf(items, BATCH.moves, () => 0)) {
+    for (const chunk of chunksOf(items, BATCH.moves)) {
       const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runNamed('job_remove', queue, args, hasMissing))
+      const letters = textOf(await session.runOnJobs('job_remove', queue, args, hasMissing))
       isReleased ||= hasReleased(letters)
-      chunk.forEach(({ index }, place) => {
-        outcomes[index] = meaningOf(REMOVED, letters[place])
+      chunk.forEach(({ index }, position) => {
+        outcomes[index] = meaningOf(REMOVE_OUTCOMES, letters[position])
       })
     }
     onRemoved(queue, isReleased)
@@ -243,7 +248,7 @@ const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])
   ['d', ['dlq']],
 ]
 /** The letters by which `queue_purge.lua` selects the states of unfinished jobs. */
-const LETTERS: Readonly<Partial<Record<JobState, string>>> = {
+const STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   queued: 'q',
   scheduled: 's',
@@ -259,13 +264,13 @@ export async function purge(
   const sources = SOURCES.filter(([, sourceStates]) => sourceStates.some((state) => states.includes(state)))
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
-  const most = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
-  const letters = states.map((state) => LETTERS[state] ?? '').join('')
-  const args = [source, after, most, olderThanMs, SET_BACK_MS, letters]
-  const [removed, last, isReleased] = listOf(
-    await session.runNamed('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
+  const maxJobs = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
+  const letters = states.map((state) => STATE_LETTERS[state] ?? '').join('')
+  const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, letters]
+  const [removed, lastSequence, isReleased] = listOf(
+    await session.runOnJobs('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
-  const next = textOf(last) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(last) }
+  const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
   return { removed: numberOf(removed), cursor: next.order < sources.length ? cursorAt(next) : null }
 }

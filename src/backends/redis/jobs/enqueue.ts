@@ -43,7 +43,7 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
   if (!reply.startsWith('q')) return enqueueMany(context, { jobs: [job] })
   if (list === null && reply.includes('w')) context.queues.ready(queue)
-  if (reply.includes('n')) await context.registry.isFirst(queue)
+  if (reply.includes('n')) await context.registry.onFirstJob(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
 
@@ -134,7 +134,7 @@ async function store(context: EnqueueContext, queue: string, storing: Storing): 
   readStored(reply, queue, storing)
   const flags = textOf(reply[2])
   if (list === null && flags.includes('w')) queues.ready(queue)
-  if (flags.includes('n')) await registry.isFirst(queue)
+  if (flags.includes('n')) await registry.onFirstJob(queue)
 }
 
 /** Stores one batch after the other, because the last input of a debounce key must be applied last. */

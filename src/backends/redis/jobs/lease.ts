@@ -4,15 +4,25 @@ import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { bufferOf, hasGoneFlag, hasReleased, listOf, meaningOf, numberOf, optionalText, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+import {
+  bufferOf,
+  hasGoneFlag,
+  hasReleased,
+  listOf,
+  meaningOf,
+  numberOf,
+  optionalNumber,
+  optionalText,
+  textOf,
+} from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { ACK_RESULTS, otherAckArguments } from './ack.ts'
 import type { ControlContext } from './control.ts'
 import { unpackClaimed } from './definition.ts'
 import { nonEmptyQueues } from './non-empty-queues.ts'
 import { parseRun, parseTerms } from './record.ts'
 
-const RENEWED: Readonly<Record<string, RenewOutcome>> = {
+const RENEW_OUTCOMES: Readonly<Record<string, RenewOutcome>> = {
   r: 'renewed',
   c: 'cancelRequested',
   l: 'leaseLost',
@@ -23,17 +33,12 @@ export async function renew(
   session: RedisSession,
   { leases, leaseMs }: Request<'lease.renew'>,
 ): Promise<Reply<'lease.renew'>> {
-  const outcomes: RenewOutcome[] = leases.map(() => 'gone')
-  const calls = groupByQueue(leases, ({ id }) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
-      const args = chunk.flatMap(({ item, local }) => [local, item.token])
-      const letters = textOf(await session.runNamed('lease_renew', queue, [leaseMs, ...args], hasGoneFlag))
-      chunk.forEach(({ index }, place) => {
-        outcomes[index] = meaningOf(RENEWED, letters[place])
-      })
-    }),
-  )
-  await Promise.all(calls)
+  const batching = { idOf: ({ id }: (typeof leases)[number]) => id, maxItems: BATCH.leases, fallback: 'gone' } as const
+  const outcomes = await mapInBatches(leases, batching, async (queue, chunk): Promise<RenewOutcome[]> => {
+    const args = chunk.flatMap(({ item, local }) => [local, item.token])
+    const letters = textOf(await session.runOnJobs('lease_renew', queue, [leaseMs, ...args], hasGoneFlag))
+    return chunk.map((_lease, position) => meaningOf(RENEW_OUTCOMES, letters[position]))
+  })
   return { outcomes }
 }
 
@@ -51,13 +56,13 @@ export async function reap(
 ): Promise<Reply<'lease.reap'>> {
   const ackResults: AckResult[] = decisions.map(() => 'gone')
   for (const { queue, items } of groupByQueue(decisions, ({ id }) => id)) {
-    for (const chunk of chunksOf(items, BATCH.otherAcks, () => 0)) {
-      const reply = listOf(await session.end('lease_reap', queue, () => reapArguments(0, chunk)))
+    for (const chunk of chunksOf(items, BATCH.otherAcks)) {
+      const reply = listOf(await session.runFinishing('lease_reap', queue, () => reapArguments(0, chunk)))
       const letters = textOf(reply[0])
-      chunk.forEach(({ index }, place) => {
-        ackResults[index] = meaningOf(ACK_RESULTS, letters[place])
+      chunk.forEach(({ index }, position) => {
+        ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
       })
-      // The reaped job has freed its slot, and may be runnable again.
+      // The ack was applied (a), or became a cancellation (c). The job has freed its slot, and may be runnable again.
       if (/[ac]/.test(letters)) onReady(queue)
     }
   }
@@ -65,7 +70,9 @@ export async function reap(
   for (const queue of await expiredQueues(session, registry)) {
     if (expired.length >= limit) break
     const reply = listOf(
-      await session.end('lease_reap', queue, () => reapArguments(Math.min(BATCH.reads, limit - expired.length), [])),
+      await session.runFinishing('lease_reap', queue, () =>
+        reapArguments(Math.min(BATCH.reads, limit - expired.length), []),
+      ),
     )
     if (hasReleased(textOf(reply[0]))) onReady(queue)
     expired.push(...readExpired(reply, queue))
@@ -89,23 +96,23 @@ async function expiredQueues(session: RedisSession, registry: QueueRegistry): Pr
   })
 }
 
-interface AllQueues {
+interface ProbedQueues {
   readonly queues: readonly string[]
   readonly probes: readonly QueueProbe[]
 }
 
 /** The registry version is read before the queue list, so a list that misses a queue has an outdated version. */
-async function probeAll(session: RedisSession, registry: QueueRegistry): Promise<AllQueues> {
-  const { remembered } = registry
-  const first = await probeLeased(session, remembered?.queues ?? [])
-  if (remembered !== null && remembered.mark === first.mark) return first
+async function probeAll(session: RedisSession, registry: QueueRegistry): Promise<ProbedQueues> {
+  const { cachedList } = registry
+  const cachedResult = await probeLeased(session, cachedList?.queues ?? [])
+  if (cachedList !== null && cachedList.version === cachedResult.version) return cachedResult
   const queues = await registry.list()
-  registry.remembered = { queues, mark: first.mark }
+  registry.cachedList = { queues, version: cachedResult.version }
   return probeLeased(session, queues)
 }
 
-async function probeLeased(session: RedisSession, all: readonly string[]): Promise<AllQueues & Probed> {
-  const queues = await nonEmptyQueues(session, all, ['leases'])
+async function probeLeased(session: RedisSession, candidates: readonly string[]): Promise<ProbedQueues & ProbeResult> {
+  const queues = await nonEmptyQueues(session, candidates, ['leases'])
   return { queues, ...(await probe(session, queues)) }
 }
 
@@ -122,33 +129,34 @@ const QUEUES_PER_PROBE = 200
 const keysToProbe = (keys: QueueKeys): readonly string[] =>
   KEY_ROLES.map((role) => keys.key(role === 'ready' && keys.isTopic ? 'heads' : role))
 
-export interface Probed {
+export interface ProbeResult {
   readonly probes: readonly QueueProbe[]
   /** The registry version. It changes when a queue is added. */
-  readonly mark: string
+  readonly version: string
 }
 
 /** Probes queues for work, 200 per call. It cannot be used on a cluster, because the keys span hash slots. */
-export async function probe(session: RedisSession, queues: readonly string[]): Promise<Probed> {
+export async function probe(session: RedisSession, queues: readonly string[]): Promise<ProbeResult> {
   const probes: QueueProbe[] = []
-  let mark = ''
-  const parts = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_PER_PROBE, () => 0)
-  for (const part of parts) {
-    const keys = part.flatMap((queue) => keysToProbe(session.keys(queue)))
-    const all = [registryKey(session.namespace), ...keys]
-    const reply = listOf(await session.servers.run(session.scripts.queue_probe, all, []))
-    part.forEach((_queue, index) => {
+  let version = ''
+  const chunks = queues.length === 0 ? [[]] : chunksOf(queues, QUEUES_PER_PROBE)
+  for (const chunk of chunks) {
+    const keys = chunk.flatMap((queue) => keysToProbe(session.keys(queue)))
+    const reply = listOf(
+      await session.servers.run(session.scripts.queue_probe, [registryKey(session.namespace), ...keys], []),
+    )
+    // The reply has three values per queue, and ends with the registry version.
+    chunk.forEach((_queue, index) => {
       const [ready, due, expires] = reply.slice(index * 3, index * 3 + 3)
-      probes.push({ isReady: numberOf(ready) === 1, dueInMs: spanOf(due), expiresInMs: spanOf(expires) })
+      probes.push({
+        isReady: numberOf(ready) === 1,
+        dueInMs: optionalNumber(due),
+        expiresInMs: optionalNumber(expires),
+      })
     })
-    mark = textOf(reply.at(-1))
+    version = textOf(reply.at(-1))
   }
-  return { probes, mark }
-}
-
-function spanOf(reply: RedisReply | undefined): number | null {
-  const text = textOf(reply)
-  return text === '' ? null : Number(text)
+  return { probes, version }
 }
 
 /** Decodes expired leases. Corrupt jobs are skipped, because the reaper cannot decide anything about them. */

@@ -6,6 +6,7 @@
 import { invalidArgument } from '../../../core/errors.ts'
 import type { JobState } from '../../../core/job.ts'
 import type { Request } from '../../protocol/index.ts'
+import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
 
@@ -20,8 +21,8 @@ const SOURCES: Readonly<Record<JobState, string>> = {
   cancelled: 'k',
   dlq: 'd',
 }
-/** The states that share the `aside` index, as letters for `job_list.lua`. */
-const SECONDARY_INDEXES: Readonly<Partial<Record<JobState, string>>> = {
+/** The states that share the secondary index of waiting jobs, as letters for `job_list.lua`. */
+const WAITING_STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   scheduled: 's',
   queued: 'q',
@@ -31,20 +32,20 @@ const SECONDARY_INDEXES: Readonly<Partial<Record<JobState, string>>> = {
 export interface Filter {
   readonly sources: string
   /** Empty means every state. */
-  readonly aside: string
+  readonly waitingStates: string
   /** Empty means every type. */
   readonly type: string
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
-export const isFiltering = ({ aside, type }: Filter): boolean => aside !== '' || type !== ''
+export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
 
-export function filterOf({ states, type }: Request<'job.list'>): Filter {
+export function buildFilter({ states, type }: Request<'job.list'>): Filter {
   const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
-  const aside = selectedStates.flatMap((state) => SECONDARY_INDEXES[state] ?? [])
+  const waitingStates = selectedStates.flatMap((state) => WAITING_STATE_LETTERS[state] ?? [])
   return {
     sources: [...new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))].join(''),
-    aside: aside.length === Object.keys(SECONDARY_INDEXES).length ? '' : aside.join(''),
+    waitingStates: waitingStates.length === Object.keys(WAITING_STATE_LETTERS).length ? '' : waitingStates.join(''),
     type: type ?? '',
   }
 }
@@ -60,7 +61,7 @@ export interface Candidate {
 export interface QueueScan {
   readonly queue: string
   /** Matching jobs that are not on a page yet, newest first. */
-  found: readonly Candidate[]
+  matches: readonly Candidate[]
   /** Unscanned jobs have sequences below this. 0 means that none is left. */
   before: number
   /** An upper bound on the creation time of the unscanned jobs. */
@@ -71,42 +72,44 @@ export interface QueueScan {
 const FEW_QUEUES = 25
 const QUEUES_PER_CALL = 50
 
-/** Starts a scan of each queue at the cursor's position, or at the newest job if `place` is null. */
+/** Starts a scan of each queue at the cursor's position, or at the newest job if `cursorPosition` is null. */
 export async function openScans(
   session: RedisSession,
   queues: readonly string[],
-  { place, sources }: { readonly place: ListPlace | null; readonly sources: string },
+  { cursorPosition, sources }: { readonly cursorPosition: CursorPosition | null; readonly sources: string },
 ): Promise<readonly QueueScan[]> {
   const fullScan = (queue: string, before: number): QueueScan => ({
     queue,
-    found: [],
+    matches: [],
     before,
     createdBy: Number.POSITIVE_INFINITY,
   })
-  if (place === null && queues.length <= FEW_QUEUES)
+  if (cursorPosition === null && queues.length <= FEW_QUEUES)
     return queues.map((queue) => fullScan(queue, Number.MAX_SAFE_INTEGER))
-  if (place !== null && 'queues' in place) return queues.map((queue) => fullScan(queue, place.queues.get(queue) ?? 0))
-  const most = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
-  const parts = chunksOf(queues, most, () => 0).map(async (part) => {
-    const keys = part.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
-    const times = part.map((queue) => beforeIn(queue, place))
-    const found = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, ...times])).map(
+  if (cursorPosition !== null && 'queues' in cursorPosition)
+    return queues.map((queue) => fullScan(queue, cursorPosition.queues.get(queue) ?? 0))
+  const queuesPerCall = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
+  const calls = chunksOf(queues, queuesPerCall).map(async (chunk) => {
+    const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
+    const times = chunk.map((queue) => createdBeforeIn(queue, cursorPosition))
+    const newestJobs = listOf(await session.servers.run(session.scripts.queue_newest, keys, [sources, ...times])).map(
       numberOf,
     )
-    return part.map((queue, index): QueueScan => {
-      if (queue === place?.queue) return { queue, found: [], before: place.before, createdBy: place.createdBy }
-      const [sequence = 0, createdBy = 0] = found.slice(index * 2, index * 2 + 2)
-      return { queue, found: [], before: sequence === 0 ? 0 : sequence + 1, createdBy }
+    return chunk.map((queue, index): QueueScan => {
+      if (queue === cursorPosition?.queue)
+        return { queue, matches: [], before: cursorPosition.before, createdBy: cursorPosition.createdBy }
+      const [sequence = 0, createdBy = 0] = newestJobs.slice(index * 2, index * 2 + 2)
+      return { queue, matches: [], before: sequence === 0 ? 0 : sequence + 1, createdBy }
     })
   })
-  return (await Promise.all(parts)).flat()
+  return (await Promise.all(calls)).flat()
 }
 
 const KEY_ROLES = ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'] as const
 
 /** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
-const beforeIn = (queue: string, place: Exclude<ListPlace, { queues: unknown }> | null): number =>
-  place === null ? Number.MAX_SAFE_INTEGER : place.createdBy + (queue > place.queue ? 1 : 0)
+const createdBeforeIn = (queue: string, cursorPosition: Exclude<CursorPosition, { queues: unknown }> | null): number =>
+  cursorPosition === null ? Number.MAX_SAFE_INTEGER : cursorPosition.createdBy + (queue > cursorPosition.queue ? 1 : 0)
 
 export interface ScanRequest extends Filter {
   /** The number of matching jobs to return. */
@@ -119,19 +122,23 @@ export interface ScanRequest extends Filter {
 
 /** The most jobs that one call scans. This takes the server about two milliseconds. */
 const SCAN_MAX = 1_000
+/** The reply of `job_list.lua` has this many lists, followed by numbers. */
+const LIST_COLUMNS = 4
 
 /** Continues the scan of one queue. Returns how many jobs were scanned. */
 export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
   const { queue, before } = scan
-  const { count, since, sources, aside, type } = request
+  const { count, since, sources, waitingStates, type } = request
   const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
-  const args = [before, since, count, scanMax, sources, aside, type]
-  const isNothing = (reply: unknown): boolean =>
-    numberOf(listOf(reply as never)[4]) === 0 && numberOf(listOf(reply as never)[6]) === 0
-  const reply = listOf(await session.runNamed('job_list', queue, args, isNothing))
-  const [ids = [], sequences = [], times = [], sizes = []] = reply.slice(0, 4).map(listOf)
-  const [next = 0, createdBy = 0, scanned = 0] = reply.slice(4).map(numberOf)
-  scan.found = ids.map((id, index) => ({
+  const args = [before, since, count, scanMax, sources, waitingStates, type]
+  const isQueueEmpty = (reply: RedisReply): boolean => {
+    const [next, , scanned] = listOf(reply).slice(LIST_COLUMNS).map(numberOf)
+    return next === 0 && scanned === 0
+  }
+  const reply = listOf(await session.runOnJobs('job_list', queue, args, isQueueEmpty))
+  const [ids = [], sequences = [], times = [], sizes = []] = reply.slice(0, LIST_COLUMNS).map(listOf)
+  const [next = 0, createdBy = 0, scanned = 0] = reply.slice(LIST_COLUMNS).map(numberOf)
+  scan.matches = ids.map((id, index) => ({
     id: `${queue}/${textOf(id)}`,
     sequence: numberOf(sequences[index]),
     createdAt: numberOf(times[index]),
@@ -147,7 +154,7 @@ export async function continueScan(session: RedisSession, scan: QueueScan, reque
 // time and a position in one queue. That is enough, because jobs with the same creation time are ordered by queue.
 
 /** The remaining jobs of the queue have sequences below `before`. */
-type QueuePlace = readonly [queue: string, before: number]
+type QueuePosition = readonly [queue: string, before: number]
 
 /** `createdBy` is the creation time of the job at that position. */
 interface TimePosition {
@@ -156,26 +163,28 @@ interface TimePosition {
   readonly before: number
 }
 
-type ListPlace = { readonly queues: ReadonlyMap<string, number> } | TimePosition
+type CursorPosition = { readonly queues: ReadonlyMap<string, number> } | TimePosition
 
 /** A cursor that would be longer than this many characters uses the time-based form. */
 const CURSOR_LENGTH = 1_000
 
-const encoded = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
+const toBase64Json = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
 
-export function writeCursor(places: readonly QueuePlace[], next: TimePosition): string {
-  const exact = places.length * 4 > CURSOR_LENGTH ? null : encoded(places)
-  return exact !== null && exact.length <= CURSOR_LENGTH ? exact : encoded([next.createdBy, next.queue, next.before])
+export function writeCursor(positions: readonly QueuePosition[], next: TimePosition): string {
+  const exact = positions.length * 4 > CURSOR_LENGTH ? null : toBase64Json(positions)
+  return exact !== null && exact.length <= CURSOR_LENGTH
+    ? exact
+    : toBase64Json([next.createdBy, next.queue, next.before])
 }
 
 /** Throws INVALID_ARGUMENT if this store did not produce the cursor. */
-export function readCursor(cursor: string): ListPlace {
+export function readCursor(cursor: string): CursorPosition {
   try {
     const value: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'))
     if (Array.isArray(value)) {
       const [createdBy, queue, before] = value
-      if (value.every(isPlace)) return { queues: new Map(value) }
-      if (isCount(createdBy) && isPlace([queue, before])) return { createdBy, queue, before }
+      if (value.every(isQueuePosition)) return { queues: new Map(value) }
+      if (isCount(createdBy) && isQueuePosition([queue, before])) return { createdBy, queue, before }
     }
   } catch {
     // An unparsable cursor is reported below.
@@ -184,5 +193,5 @@ export function readCursor(cursor: string): ListPlace {
 }
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
-const isPlace = (value: unknown): value is QueuePlace =>
+const isQueuePosition = (value: unknown): value is QueuePosition =>
   Array.isArray(value) && value.length === 2 && typeof value[0] === 'string' && isCount(value[1])

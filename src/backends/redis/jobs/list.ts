@@ -6,10 +6,10 @@ import type { Clock } from '../../../core/clock.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
 import {
+  buildFilter,
   type Candidate,
   continueScan,
   type Filter,
-  filterOf,
   isFiltering,
   openScans,
   type QueueScan,
@@ -29,24 +29,28 @@ export async function listJobs(
   queues: readonly string[],
 ): Promise<Reply<'job.list'>> {
   const deadline = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
-  const filter = filterOf(query)
-  const place = query.cursor === null ? null : readCursor(query.cursor)
-  const merge = new Merge(session, filter, await openScans(session, queues, { place, sources: filter.sources }))
+  const filter = buildFilter(query)
+  const cursorPosition = query.cursor === null ? null : readCursor(query.cursor)
+  const merge = new ScanMerger(
+    session,
+    filter,
+    await openScans(session, queues, { cursorPosition, sources: filter.sources }),
+  )
   const jobs: StoredJob[] = []
-  let isOver = false
+  let isOutOfTime = false
   do {
     const picked: Candidate[] = []
     const remaining = query.limit - jobs.length
     // Reading one extra job shows whether there is a next page.
-    while (!merge.pick(picked, remaining) && !isOver) {
+    while (!merge.pick(picked, remaining) && !isOutOfTime) {
       await merge.readMore(remaining + 1 - picked.length)
-      isOver = clock.monotonic() >= deadline
+      isOutOfTime = clock.monotonic() >= deadline
     }
     jobs.push(...(await readPicked(session, picked, query)))
     // Some jobs may have been removed or changed state since the scan.
-  } while (jobs.length < query.limit && merge.next !== null && !isOver)
+  } while (jobs.length < query.limit && merge.next !== null && !isOutOfTime)
   // Without a filter every scanned job matches, so the count is not reported.
-  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { looked: merge.looked }) }
+  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { looked: merge.scannedCount }) }
 }
 
 async function readPicked(
@@ -66,14 +70,14 @@ async function readPicked(
  */
 const FEW_SCANNED = 2_000
 const MANY_SCANNED = 10_000
-const SHARE_MIN = 10
+const JOBS_PER_QUEUE_MIN = 10
 
 /** Merges the scans of all queues. */
-class Merge {
-  looked = 0
+class ScanMerger {
+  scannedCount = 0
   private readonly scans: readonly QueueScan[]
   /** A factor that widens the time range of a round when few jobs match. */
-  private reach = 1
+  private rangeFactor = 1
 
   constructor(
     private readonly session: RedisSession,
@@ -86,53 +90,58 @@ class Merge {
   /** The queue with the newest next job, or the first by name on a tie. null when all queues are exhausted. */
   get next(): QueueScan | null {
     let best: QueueScan | null = null
-    for (const scan of this.scans) if (!isExhausted(scan) && (best === null || ageOf(scan) > ageOf(best))) best = scan
+    for (const scan of this.scans)
+      if (!isExhausted(scan) && (best === null || nextCreatedAt(scan) > nextCreatedAt(best))) best = scan
     return best
   }
 
   /** Picks jobs in order until there are `limit`. Returns false if more must be read first. */
   pick(picked: Candidate[], limit: number): boolean {
     for (let scan = this.next; scan !== null; scan = this.next) {
-      const [first, ...others] = scan.found
+      const [first, ...others] = scan.matches
       if (first === undefined) return false
       if (picked.length >= limit) return true
       picked.push(first)
-      scan.found = others
+      scan.matches = others
     }
     return true
   }
 
   /** Continues the scan of every queue that may hold one of the next `count` jobs. */
   async readMore(count: number): Promise<void> {
-    const ages = this.scans.filter((scan) => !isExhausted(scan)).map(ageOf)
-    ages.sort((a, b) => b - a)
-    const [newest = 0, last = 0] = [ages[0], ages[count - 1]]
-    const since = newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - last + 1) * this.reach)
-    const open = this.scans.filter((scan) => !isExhausted(scan) && scan.found.length === 0 && scan.createdBy >= since)
+    const creationTimes = this.scans.filter((scan) => !isExhausted(scan)).map(nextCreatedAt)
+    creationTimes.sort((a, b) => b - a)
+    const [newest = 0, oldestNeeded = 0] = [creationTimes[0], creationTimes[count - 1]]
+    const since =
+      newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - oldestNeeded + 1) * this.rangeFactor)
+    const activeScans = this.scans.filter(
+      (scan) => !isExhausted(scan) && scan.matches.length === 0 && scan.createdBy >= since,
+    )
     // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
     const { type, sources } = this.filter
-    const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes('f') || this.looked > 0)
+    const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes('f') || this.scannedCount > 0)
     // Read twice the average share from each queue. A queue that contributes more is read again in the next round.
-    const share = Math.min(count, Math.max(SHARE_MIN, Math.ceil((2 * count) / open.length)))
-    const request = { ...this.filter, count: isRare ? count : share, since, isRare }
-    const scanCounts = await Promise.all(open.map((scan) => continueScan(this.session, scan, request)))
+    const jobsPerQueue = Math.min(count, Math.max(JOBS_PER_QUEUE_MIN, Math.ceil((2 * count) / activeScans.length)))
+    const request = { ...this.filter, count: isRare ? count : jobsPerQueue, since, isRare }
+    const scanCounts = await Promise.all(activeScans.map((scan) => continueScan(this.session, scan, request)))
     const scanned = scanCounts.reduce((sum, each) => sum + each, 0)
-    this.looked += scanned
-    if (scanned < FEW_SCANNED) this.reach *= 4
-    else if (scanned > MANY_SCANNED) this.reach = Math.max(1, this.reach / 4)
+    this.scannedCount += scanned
+    if (scanned < FEW_SCANNED) this.rangeFactor *= 4
+    else if (scanned > MANY_SCANNED) this.rangeFactor = Math.max(1, this.rangeFactor / 4)
   }
 
   get cursor(): string | null {
     const { next } = this
     if (next === null) return null
-    const open = this.scans.filter((scan) => !isExhausted(scan))
+    const activeScans = this.scans.filter((scan) => !isExhausted(scan))
     return writeCursor(
-      open.map((scan) => [scan.queue, placeOf(scan)]),
-      { createdBy: ageOf(next), queue: next.queue, before: placeOf(next) },
+      activeScans.map((scan) => [scan.queue, continueBefore(scan)]),
+      { createdBy: nextCreatedAt(next), queue: next.queue, before: continueBefore(next) },
     )
   }
 }
 
-const isExhausted = ({ found, before }: QueueScan): boolean => found.length === 0 && before === 0
-const ageOf = ({ found, createdBy }: QueueScan): number => found[0]?.createdAt ?? createdBy
-const placeOf = ({ found, before }: QueueScan): number => (found[0] === undefined ? before : found[0].sequence + 1)
+const isExhausted = ({ matches, before }: QueueScan): boolean => matches.length === 0 && before === 0
+const nextCreatedAt = ({ matches, createdBy }: QueueScan): number => matches[0]?.createdAt ?? createdBy
+const continueBefore = ({ matches, before }: QueueScan): number =>
+  matches[0] === undefined ? before : matches[0].sequence + 1

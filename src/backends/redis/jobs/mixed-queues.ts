@@ -1,7 +1,7 @@
 /**
  * Handles queues that are shared by workers with different handlers. A claim sends its job types only to queues in
  * which it recently met a job that it cannot handle, so other queues pay nothing for the filter. Such a job is
- * released, and the next claim parks it.
+ * released, and the next claim parks it: it sets the job aside for workers that handle its type.
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { Claim, ClaimedJob } from '../../protocol/index.ts'
@@ -9,23 +9,23 @@ import { BATCH, chunksOf, type RedisSession } from '../session.ts'
 import { sendOtherAcks } from './ack.ts'
 
 /** How long a queue counts as mixed, so that it is not rediscovered every time it drains. */
-const REMEMBERED_MS = 60_000
+const MIXED_FOR_MS = 60_000
 
 export class MixedQueues {
-  private readonly seenAt = new Map<string, number>()
+  private readonly markedAt = new Map<string, number>()
 
   constructor(private readonly clock: Clock) {}
 
-  met(queue: string): void {
-    this.seenAt.set(queue, this.clock.monotonic())
+  markMixed(queue: string): void {
+    this.markedAt.set(queue, this.clock.monotonic())
   }
 
   /** Returns whether the claim must send its types to this queue. */
   isMixed({ types }: Claim, queue: string): boolean {
-    const at = types === undefined ? undefined : this.seenAt.get(queue)
-    if (at === undefined) return false
-    if (this.clock.monotonic() - at < REMEMBERED_MS) return true
-    this.seenAt.delete(queue)
+    const markedAt = types === undefined ? undefined : this.markedAt.get(queue)
+    if (markedAt === undefined) return false
+    if (this.clock.monotonic() - markedAt < MIXED_FOR_MS) return true
+    this.markedAt.delete(queue)
     return false
   }
 
@@ -37,28 +37,27 @@ export class MixedQueues {
   }
 }
 
-const setsOf = new WeakMap<readonly string[], ReadonlySet<string>>()
+const typeSets = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 /** Returns the claimed jobs whose types the claim does not cover. */
 export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): readonly ClaimedJob[] {
   if (types === undefined || jobs.length === 0) return []
-  let known = setsOf.get(types)
-  if (known === undefined) {
-    known = new Set(types)
-    setsOf.set(types, known)
+  let handledTypes = typeSets.get(types)
+  if (handledTypes === undefined) {
+    handledTypes = new Set(types)
+    typeSets.set(types, handledTypes)
   }
-  const { size } = known
-  return size === 0 ? jobs : jobs.filter(({ type }) => !known.has(type))
+  return jobs.filter(({ type }) => !handledTypes.has(type))
 }
 
 /** Releases jobs to their previous position, without using an attempt. */
 export async function releaseJobs(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   const release = { kind: 'release', durationMs: 0, keepMs: null, started: false, isUnhandled: true } as const
-  for (const part of chunksOf(jobs, BATCH.otherAcks, () => 0)) {
+  for (const chunk of chunksOf(jobs, BATCH.otherAcks)) {
     await sendOtherAcks(
       session,
       queue,
-      part.map(({ id, token }) => ({ ...release, id, token })),
+      chunk.map(({ id, token }) => ({ ...release, id, token })),
     )
   }
 }

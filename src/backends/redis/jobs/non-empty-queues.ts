@@ -17,11 +17,11 @@ export async function nonEmptyQueues(
   roles: readonly string[],
 ): Promise<readonly string[]> {
   if (queues.length <= QUEUES_PER_GROUP) return queues
-  const groups = chunksOf(queues, QUEUES_PER_GROUP, () => 0).map(async (group) => {
+  const groups = chunksOf(queues, QUEUES_PER_GROUP).map(async (group) => {
     const keys: string[] = []
     for (const queue of group) for (const role of roles) keys.push(session.keys(queue).key(role))
-    const found = numberOf(await session.servers.command('EXISTS', keys[0] ?? '', keys))
-    return found > 0 ? group : group.filter((queue) => session.isTopic(queue))
+    const existingKeyCount = numberOf(await session.servers.command('EXISTS', keys[0] ?? '', keys))
+    return existingKeyCount > 0 ? group : group.filter((queue) => session.isTopic(queue))
   })
   return (await Promise.all(groups)).flat()
 }

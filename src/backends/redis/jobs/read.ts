@@ -4,7 +4,7 @@ import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import { abridged, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, localId, type RedisSession } from '../session.ts'
+import { BATCH, localId, mapInBatches, type RedisSession } from '../session.ts'
 import { NEVER, unpackDefinition } from './definition.ts'
 import { parseAttempts, parseFailure, parseRun, parseTerms, type Run } from './record.ts'
 
@@ -17,75 +17,75 @@ export interface JobView {
   readonly hasDependencies: boolean
 }
 
-const TERMINAL: Readonly<Record<string, JobState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
+const TERMINAL_STATES: Readonly<Record<string, JobState>> = { C: 'completed', K: 'cancelled', D: 'dlq' }
 
-function stateOf(run: Run | null, place: string, placedAt: number | null): JobState {
+/** `placement` says which set holds the job: s for `scheduled`, w for `retrying`, q for neither. */
+function stateOf(run: Run | null, setLetter: string, dueAt: number | null): JobState {
   if (run !== null) {
     if (run.state === 'R' || run.state === 'X') return 'running'
-    const terminal = TERMINAL[run.state]
+    const terminal = TERMINAL_STATES[run.state]
     if (terminal !== undefined) return terminal
   }
-  if (place === 's' && placedAt === NEVER) return 'waiting'
-  return place === 's' ? 'scheduled' : place === 'w' ? 'retry_wait' : 'queued'
-}
-
-/** The decoded fields of the reply that determine the job's state. */
-interface Columns {
-  readonly run: Run | null
-  readonly state: JobState
-  readonly placedAt: number | null
-  readonly leaseExpiresAt: number | null
+  if (setLetter === 's') return dueAt === NEVER ? 'waiting' : 'scheduled'
+  return setLetter === 'w' ? 'retry_wait' : 'queued'
 }
 
 /** An entry in `places` starts with the generation letter and the partition number in hexadecimal. */
-const partitionOf = (place: string | null): number | null =>
-  place === null ? null : Number.parseInt(place.slice(1, 3), 16)
+const partitionOf = (placement: string | null): number | null =>
+  placement === null ? null : Number.parseInt(placement.slice(1, 3), 16)
 
-interface Named {
+interface JobIdentity {
   readonly id: string
   readonly queue: string
   /** The job's entry in `places`, or null if it is not in a topic. */
-  readonly place: string | null
+  readonly placement: string | null
 }
 
-/** The position in the reply of the job that a follow-up waits for. */
+/** The position in the reply of the job that this job follows up: the current holder of its deduplication key. */
 const FOLLOWED = 12
 
-function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisReply[]): JobView {
-  const [definition, run, place, placedAt, lease, failure, terms, output, progress, history, behind, dependencies] =
-    reply
-  const runText = optionalText(run)
-  const parsed = runText === null ? null : parseRun(runText)
-  const dueAt = optionalNumber(placedAt)
-  const columns: Columns = {
-    run: parsed,
-    state: stateOf(parsed, textOf(place), dueAt),
-    placedAt: dueAt,
-    leaseExpiresAt: optionalNumber(lease),
-  }
+function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
+  const [
+    definition,
+    runReply,
+    setLetter,
+    dueTime,
+    lease,
+    failure,
+    terms,
+    output,
+    progress,
+    history,
+    laterAttemptCount,
+    dependencies,
+  ] = reply
+  const runText = optionalText(runReply)
+  const run = runText === null ? null : parseRun(runText)
+  const dueAt = optionalNumber(dueTime)
+  const state = stateOf(run, textOf(setLetter), dueAt)
   const failureText = optionalText(failure)
   const termsText = optionalText(terms)
   const stored = unpackDefinition(bufferOf(definition))
   const retryTerms = termsText === null ? null : parseTerms(termsText)
   const { options } = stored
-  const followed = optionalText(reply[FOLLOWED])
+  const followedId = optionalText(reply[FOLLOWED])
   // The due time of a follow-up is NEVER, and its definition has its run time.
-  const runAt = parsed?.runAt ?? (followed === null ? columns.placedAt : null) ?? stored.runAt
+  const runAt = run?.runAt ?? (followedId === null ? dueAt : null) ?? stored.runAt
   const job: StoredJob = {
     id,
     type: stored.type,
     queue,
-    state: columns.state,
+    state,
     priority: stored.priority,
     createdAt: stored.createdAt,
-    updatedAt: parsed?.updatedAt ?? stored.createdAt,
+    updatedAt: run?.updatedAt ?? stored.createdAt,
     runAt: runAt === NEVER ? stored.createdAt : runAt,
     deadlineAt: stored.deadlineAt,
     timeoutMs: options.timeoutMs ?? null,
-    attempts: parsed?.attempts ?? 0,
+    attempts: run?.attempts ?? 0,
     maxAttempts: retryTerms?.maxAttempts ?? stored.maxAttempts,
     maxAttemptsFixed: options.maxAttemptsFixed ?? false,
-    crashes: parsed?.crashes ?? 0,
+    crashes: run?.crashes ?? 0,
     maxCrashes: stored.maxCrashes,
     retry: retryTerms?.retry ?? options.retry ?? null,
     idempotencyKey: options.idempotencyKey ?? null,
@@ -93,40 +93,40 @@ function viewOf({ id, queue, place: topicPlace }: Named, reply: readonly RedisRe
     metadata: options.metadata ?? null,
     traceId: options.traceId ?? null,
     replayOf: options.replayOf ?? null,
-    partition: partitionOf(topicPlace),
+    partition: partitionOf(placement),
     ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
     ...(options.deduplication !== undefined && { deduplication: options.deduplication }),
-    ...(followed !== null && { followUpOf: `${queue}/${followed}` }),
-    workerId: parsed?.workerId ?? null,
-    leaseEpoch: parsed?.leaseEpoch ?? null,
-    leaseExpiresAt: columns.state === 'running' ? columns.leaseExpiresAt : null,
-    startedAt: parsed?.startedAt ?? null,
-    finishedAt: parsed?.ending ? parsed.updatedAt : null,
-    cancelRequested: parsed?.state === 'X' || parsed?.ending?.cancelRequested === true,
+    ...(followedId !== null && { followUpOf: `${queue}/${followedId}` }),
+    workerId: run?.workerId ?? null,
+    leaseEpoch: run?.leaseEpoch ?? null,
+    leaseExpiresAt: state === 'running' ? optionalNumber(lease) : null,
+    startedAt: run?.startedAt ?? null,
+    finishedAt: run?.finishDetails ? run.updatedAt : null,
+    cancelRequested: run?.state === 'X' || run?.finishDetails?.cancelRequested === true,
     lastFailure: failureText === null ? null : parseFailure(failureText),
-    dlqCode: parsed?.ending?.dlqCode ?? null,
+    dlqCode: run?.finishDetails?.dlqCode ?? null,
     keepResultMs: options.keepResultMs ?? null,
     payload: stored.payload,
-    output: parsed?.ending?.isOutputNothing === true ? '' : storedValue(output),
+    output: run?.finishDetails?.isOutputUndefined === true ? '' : storedValue(output),
     progress: storedValue(progress),
   }
   return {
     job,
     sequence: stored.sequence,
     hasDependencies: dependencies === 1,
-    attempts: attemptsOf(job, columns, pastOf(textOf(history), numberOf(behind))),
+    attempts: withCurrentAttempt(job, run, decodePastAttempts(textOf(history), numberOf(laterAttemptCount))),
   }
 }
 
-/** `behind` counts the attempts after the first ones. An older release stores its attempts among the first, so sort. */
-function pastOf(history: string, behind: number): readonly AttemptRecord[] {
+/** `laterAttemptCount` counts the attempts after the first ten. Older releases store attempts out of order. */
+function decodePastAttempts(history: string, laterAttemptCount: number): readonly AttemptRecord[] {
   if (history === '') return []
   const attempts = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
-  return abridged(attempts, Math.max(0, behind - NEWEST_ATTEMPTS))
+  return abridged(attempts, Math.max(0, laterAttemptCount - NEWEST_ATTEMPTS))
 }
 
 /** Returns the attempts in order. The running or successful attempt is derived from the run record. */
-function attemptsOf(job: StoredJob, { run }: Columns, past: readonly AttemptRecord[]): readonly AttemptRecord[] {
+function withCurrentAttempt(job: StoredJob, run: Run | null, past: readonly AttemptRecord[]): readonly AttemptRecord[] {
   if (run === null || (job.state !== 'running' && job.state !== 'completed')) return past
   const last: AttemptRecord = {
     attempt: job.attempts,
@@ -135,7 +135,7 @@ function attemptsOf(job: StoredJob, { run }: Columns, past: readonly AttemptReco
     leaseEpoch: job.leaseEpoch ?? 0,
     startedAt: job.startedAt ?? job.updatedAt,
     finishedAt: job.finishedAt,
-    durationMs: run.ending?.durationMs ?? null,
+    durationMs: run.finishDetails?.durationMs ?? null,
     failure: null,
   }
   return [...past, last]
@@ -152,30 +152,25 @@ const READS = {
  * Reads jobs in the order of `ids`, with null for a missing job. Past attempts are included only for `attempts`.
  * `sizeOf` gives a job's size where it is known, to bound each call.
  */
-export async function readJobs(
+export function readJobs(
   session: RedisSession,
   ids: readonly string[],
-  columns: 'values' | 'attempts' | 'plain',
+  detail: 'values' | 'attempts' | 'plain',
   sizeOf: (id: string) => number = () => 0,
 ): Promise<readonly (JobView | null)[]> {
-  const views: (JobView | null)[] = ids.map(() => null)
-  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, READS[columns].count, ({ item }) => sizeOf(item)).map(async (chunk) => {
-      const locals = chunk.map(({ local }) => local)
-      const reply = listOf(await session.runNamed('job_read', queue, [READS[columns].letter, ...locals], hasNone))
-      const places = session.isTopic(queue) ? await placesOf(session, queue, locals) : []
-      chunk.forEach(({ item, index }, at) => {
-        const columns = reply[at]
-        const named = { id: item, queue, place: places[at] ?? null }
-        views[index] = columns === null || columns === undefined ? null : viewOf(named, listOf(columns))
-      })
-    }),
-  )
-  await Promise.all(calls)
-  return views
+  const { letter, count } = READS[detail]
+  return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
+    const locals = chunk.map(({ local }) => local)
+    const rows = listOf(await session.runOnJobs('job_read', queue, [letter, ...locals], hasNone))
+    const placements = session.isTopic(queue) ? await readPlacements(session, queue, locals) : []
+    return chunk.map(({ item: id }, position) => {
+      const row = rows[position] ?? null
+      return row === null ? null : decodeJob({ id, queue, placement: placements[position] ?? null }, listOf(row))
+    })
+  })
 }
 
-async function placesOf(
+async function readPlacements(
   session: RedisSession,
   queue: string,
   locals: readonly string[],
@@ -188,9 +183,9 @@ async function placesOf(
 
 /** The digits of the time and the sequence that precede the id in an entry. */
 const PREFIX_CHARS = 27
-const GAPS_MAX = 10_000
+const PLACEHOLDERS_MAX = 10_000
 
-interface Waiting {
+interface RunnableEntry {
   /** Lower ranks are claimed first. */
   readonly rank: number
   /** Time, sequence and id, which sort correctly as a string. */
@@ -206,35 +201,37 @@ export async function readPositions(
     views[index]?.job.state === 'queued' &&
     views[index].job.concurrencyKey === null &&
     views[index].job.partition === null
-  return { ahead: await Promise.all(ids.map((id, index) => (isReady(index) ? positionOf(session, id, limit) : null))) }
+  return {
+    ahead: await Promise.all(ids.map((id, index) => (isReady(index) ? queuePosition(session, id, limit) : null))),
+  }
 }
 
-async function positionOf(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
+async function queuePosition(session: RedisSession, id: JobId, limit: number): Promise<number | null> {
   const name = localId(id)
   if (name === null) return null
   // In a fair queue, the position depends on the other keys.
   const meta = session.keys(name.queue).key('meta')
   if (numberOf(await session.servers.command('HEXISTS', meta, [meta, 'fair'])) === 1) return null
-  const head = await headOf(session, name.queue, limit)
-  const place = head.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
-  return place === -1 ? limit : Math.min(place, limit)
+  const front = await readQueueFront(session, name.queue, limit)
+  const position = front.findIndex(({ entry }) => entry.slice(PREFIX_CHARS) === name.local)
+  return position === -1 ? limit : Math.min(position, limit)
 }
 
 /** Returns at least the first `limit` runnable jobs in claim order, merged from `fifo` and `ready`. */
-async function headOf(session: RedisSession, queue: string, limit: number): Promise<readonly Waiting[]> {
+async function readQueueFront(session: RedisSession, queue: string, limit: number): Promise<readonly RunnableEntry[]> {
   const keys = session.keys(queue)
   const [meta, fifo, ready] = [keys.key('meta'), keys.key('fifo'), keys.key('ready')]
   // Cancelled jobs leave placeholders in `fifo`.
-  const gaps = optionalNumber(await session.servers.command('HGET', meta, [meta, 'removed'])) ?? 0
-  const [plain, ranked] = await Promise.all([
-    session.servers.command('LRANGE', fifo, [fifo, 0, limit + Math.min(gaps, GAPS_MAX)]),
+  const placeholderCount = optionalNumber(await session.servers.command('HGET', meta, [meta, 'removed'])) ?? 0
+  const [fifoEntries, readyEntries] = await Promise.all([
+    session.servers.command('LRANGE', fifo, [fifo, 0, limit + Math.min(placeholderCount, PLACEHOLDERS_MAX)]),
     session.servers.command('ZRANGE', ready, [ready, 0, limit, 'WITHSCORES']),
   ])
-  const waiting = listOf(plain)
-    .map((reply): Waiting => ({ rank: 0, entry: textOf(reply) }))
+  const waiting = listOf(fifoEntries)
+    .map((reply): RunnableEntry => ({ rank: 0, entry: textOf(reply) }))
     .filter(({ entry }) => entry.length > PREFIX_CHARS)
-  const scored = listOf(ranked)
-  for (let at = 0; at + 1 < scored.length; at += 2)
-    waiting.push({ rank: numberOf(scored[at + 1]), entry: textOf(scored[at]) })
+  const scored = listOf(readyEntries)
+  for (let index = 0; index + 1 < scored.length; index += 2)
+    waiting.push({ rank: numberOf(scored[index + 1]), entry: textOf(scored[index]) })
   return waiting.sort((a, b) => a.rank - b.rank || (a.entry < b.entry ? -1 : 1))
 }

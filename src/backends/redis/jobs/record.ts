@@ -16,30 +16,31 @@ export interface Run
   /** The full token, the epoch and worker of a revoked token, or empty. */
   readonly token: string
   /** Set only for a finished job, whose `updatedAt` is its finish time. */
-  readonly ending: FinishDetails | null
+  readonly finishDetails: FinishDetails | null
 }
 
 export interface FinishDetails {
   readonly cancelRequested: boolean
   /** The handler returned undefined, and that result is retained. */
-  readonly isOutputNothing: boolean
+  readonly isOutputUndefined: boolean
   /** Set only for completed jobs. */
   readonly durationMs: number | null
   readonly dlqCode: string | null
 }
 
-function damaged(subject: string): HoldfastError {
+function corruptRecordError(subject: string): HoldfastError {
   return new HoldfastError('STORE_CORRUPT', `A job in Redis has a corrupt ${subject} record`, {
     details: { outcome: 'refused' },
   })
 }
 
-const RUN = /^([RXQWCKD])([^|]*)\|(\d+)\|(\d+)\|\d+\|(\d*),(\d+),(-?\d+)(?:\|([xu]*)([^|]*)\|([\s\S]*))?$/
+/** `<state><token>|<attempts>|<crashes>|<sequence>|<started>,<updated>,<run at>[|<marks><duration>|<code>]` */
+const RUN_RECORD = /^([RXQWCKD])([^|]*)\|(\d+)\|(\d+)\|\d+\|(\d*),(\d+),(-?\d+)(?:\|([xu]*)([^|]*)\|([\s\S]*))?$/
 
 /** Throws STORE_CORRUPT. */
 export function parseRun(text: string): Run {
-  const match = RUN.exec(text)
-  if (match === null) throw damaged('run')
+  const match = RUN_RECORD.exec(text)
+  if (match === null) throw corruptRecordError('run')
   const [, state, token = '', attempts, crashes, started = '', updated, runAt, marks, duration = '', code = ''] = match
   const [epoch = '', worker] = token.split(':', 2)
   return {
@@ -52,12 +53,12 @@ export function parseRun(text: string): Run {
     startedAt: started === '' ? null : Number(started),
     updatedAt: Number(updated),
     runAt: Number(runAt),
-    ending:
+    finishDetails:
       marks === undefined
         ? null
         : {
             cancelRequested: marks.includes('x'),
-            isOutputNothing: marks.includes('u'),
+            isOutputUndefined: marks.includes('u'),
             durationMs: duration === '' ? null : Number(duration),
             dlqCode: code === '' ? null : code,
           },
@@ -81,7 +82,7 @@ export function parseJson<T>(text: string, subject: string): T {
   try {
     return JSON.parse(text) as T
   } catch {
-    throw damaged(subject)
+    throw corruptRecordError(subject)
   }
 }
 

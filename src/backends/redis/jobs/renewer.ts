@@ -3,7 +3,7 @@ import { RENEWER_OPEN_MS, type Renewer, type RenewerOptions } from '../../lease/
 import { openServers } from '../connection/connect.ts'
 import type { RedisLocation } from '../connection/location.ts'
 import { RedisSession } from '../session.ts'
-import { LeasedEpochs } from '../streams/held-epochs.ts'
+import { LeasedEpochs } from '../streams/leased-epochs.ts'
 import { GroupCall } from '../streams/stream-group.ts'
 import { StreamRecords } from '../streams/stream-record.ts'
 import { renew } from './lease.ts'
@@ -15,25 +15,25 @@ export interface RedisPlace {
   readonly namespace: string
 }
 
-export async function openRedisRenewer(place: RedisPlace, options: RenewerOptions): Promise<Renewer> {
-  const { namespace } = place
+export async function openRedisRenewer(target: RedisPlace, options: RenewerOptions): Promise<Renewer> {
+  const { namespace } = target
   const { login } = options
-  const location = login === undefined ? place.location : { ...place.location, login }
+  const location = login === undefined ? target.location : { ...target.location, login }
   // The main thread has already warned about the server's settings.
   const warn = (): void => {}
-  const opening = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
-  const servers = await openServers(location, opening)
+  const serverOptions = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
+  const servers = await openServers(location, serverOptions)
   const session = new RedisSession(servers, namespace)
-  const groups = {
+  const groupContext = {
     session,
     records: new StreamRecords(session),
     epochs: new LeasedEpochs(),
-    seen: new Map(),
+    lastPositions: new Map(),
     timers: options.timers,
   }
   return {
     renew: (request) => renew(session, request),
-    renewPartitions: (request) => new GroupCall(groups, request).take(),
+    renewPartitions: (request) => new GroupCall(groupContext, request).run(),
     close: () => servers.close(),
   }
 }

@@ -12,46 +12,50 @@ export async function readStats(
   { queues }: Request<'queue.stats'>,
 ): Promise<Reply<'queue.stats'>> {
   // Listing the registry also reveals which queues are topics.
-  if (queues === null) return { queues: await statsOf(session, await registry.list()) }
-  const found = await statsOf(session, queues)
-  return { queues: await Promise.all(found.map((stats) => ofTopic(session, stats))) }
+  if (queues === null) return { queues: await countJobs(session, await registry.list()) }
+  const queueStats = await countJobs(session, queues)
+  return { queues: await Promise.all(queueStats.map((stats) => recountIfTopic(session, stats))) }
 }
 
 /** A topic looks like a paused queue to a process that does not know it yet, so check paused queues. */
-async function ofTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
+async function recountIfTopic(session: RedisSession, stats: QueueStats): Promise<QueueStats> {
   const { queue, paused } = stats
   if (!paused || session.isTopic(queue) || !(await session.detectTopic(queue))) return stats
   return topicStats(session, queue)
 }
 
-const COUNTED = 'meta fifo ready scheduled retrying leases completed cancelled dlq parked waits'.split(' ')
+/** The keys of each queue, in the order that `queue_stats.lua` takes them. */
+const KEY_ROLES = 'meta fifo ready scheduled retrying leases completed cancelled dlq parked waits'.split(' ')
 const QUEUES_PER_CALL = 100
-const NUMBERS = 14
+const VALUES_PER_QUEUE = 14
 
-async function statsOf(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
+async function countJobs(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
   const { servers, scripts } = session
-  const found = new Map<string, QueueStats>()
-  const most = servers.facts().isCluster ? 1 : QUEUES_PER_CALL
+  const statsByQueue = new Map<string, QueueStats>()
+  const queuesPerCall = servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const ordinary = queues.filter((queue) => !session.isTopic(queue))
   await Promise.all([
-    ...chunksOf(ordinary, most, () => 0).map(async (part) => {
-      const keys = part.flatMap((queue) => COUNTED.map((role) => session.keys(queue).key(role)))
+    ...chunksOf(ordinary, queuesPerCall).map(async (chunk) => {
+      const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
       const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
-      part.forEach((queue, index) => {
-        found.set(queue, statsFrom(queue, counts.slice(index * NUMBERS, (index + 1) * NUMBERS)))
+      chunk.forEach((queue, index) => {
+        statsByQueue.set(
+          queue,
+          decodeStats(queue, counts.slice(index * VALUES_PER_QUEUE, (index + 1) * VALUES_PER_QUEUE)),
+        )
       })
     }),
     ...queues
       .filter((queue) => session.isTopic(queue))
-      .map(async (queue) => found.set(queue, await topicStats(session, queue))),
+      .map(async (queue) => statsByQueue.set(queue, await topicStats(session, queue))),
   ])
-  return queues.flatMap((queue) => found.get(queue) ?? [])
+  return queues.flatMap((queue) => statsByQueue.get(queue) ?? [])
 }
 
 const topicStats = async (session: RedisSession, topic: string): Promise<QueueStats> =>
-  statsFrom(topic, listOf(await session.run('topic_stats', topic, [])))
+  decodeStats(topic, listOf(await session.run('topic_stats', topic, [])))
 
-function statsFrom(queue: string, reply: readonly RedisReply[]): QueueStats {
+function decodeStats(queue: string, reply: readonly RedisReply[]): QueueStats {
   const [paused, , queued, scheduled, retryWait, running, completed, cancelled, dlq, oldest, now, waiting] = reply
   const [dueScheduled, dueRetryWait] = reply.slice(-2)
   const oldestAt = optionalNumber(oldest)

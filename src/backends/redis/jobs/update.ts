@@ -8,7 +8,7 @@ import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, Stored
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 
 const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
@@ -17,12 +17,12 @@ const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: '
  * the lines that this attempt has already logged, and an allowance for earlier attempts.
  */
 export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdate): number {
-  const reported = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
-  const last = lines.at(-1)
-  if (last === undefined) return reported
-  const own = lines.reduce((sum, { text }) => sum + text.length, 0)
-  const stored = Math.min(keepLines, last.number) * Math.max(LINE_BYTES_MIN, own / lines.length)
-  return reported + own + stored + keepLines * EARLIER_BYTES_PER_LINE
+  const valueBytes = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
+  const lastLine = lines.at(-1)
+  if (lastLine === undefined) return valueBytes
+  const newLineBytes = lines.reduce((sum, { text }) => sum + text.length, 0)
+  const storedLineBytes = Math.min(keepLines, lastLine.number) * Math.max(LINE_BYTES_MIN, newLineBytes / lines.length)
+  return valueBytes + newLineBytes + storedLineBytes + keepLines * EARLIER_BYTES_PER_LINE
 }
 
 const LINE_BYTES_MIN = 150
@@ -71,9 +71,9 @@ export async function applyUpdates(
       // Every step takes this path, and flatMap is slow.
       const args: RedisArgument[] = [chunk.length]
       for (const { item, local } of chunk) args.push(...updateArguments(item, { local, token: item.token }))
-      const letters = textOf(await session.runNamed('job_update', queue, args, hasGoneFlag))
-      chunk.forEach(({ index }, place) => {
-        ackResults[index] = meaningOf(UPDATE_RESULTS, letters[place])
+      const letters = textOf(await session.runOnJobs('job_update', queue, args, hasGoneFlag))
+      chunk.forEach(({ index }, position) => {
+        ackResults[index] = meaningOf(UPDATE_RESULTS, letters[position])
       })
     }),
   )
@@ -81,37 +81,34 @@ export async function applyUpdates(
   return { ackResults }
 }
 
-const LINE = /^(\d+) (\d+) ([\s\S]*)$/
+/** `<lease epoch> <line number> <text>` */
+const LOG_LINE = /^(\d+) (\d+) ([\s\S]*)$/
 
 export async function logs(session: RedisSession, { queries }: Request<'job.logs'>): Promise<Reply<'job.logs'>> {
-  const found: (readonly StoredLine[])[] = queries.map(() => [])
-  const calls = groupByQueue(queries, ({ id }) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
-      const ids = chunk.map(({ local }) => local)
-      const texts = listOf(await session.runNamed('job_logs', queue, ids, hasNone))
-      chunk.forEach(({ item, index }, place) => {
-        found[index] = linesOf(optionalText(texts[place]), item)
-      })
-    }),
-  )
-  await Promise.all(calls)
-  return { logs: found }
+  const batching = { idOf: ({ id }: LogQuery) => id, maxItems: BATCH.values, fallback: [] }
+  const logsByQuery = await mapInBatches(queries, batching, async (queue, chunk) => {
+    const ids = chunk.map(({ local }) => local)
+    const texts = listOf(await session.runOnJobs('job_logs', queue, ids, hasNone))
+    return chunk.map(({ item }, position) => parseLog(optionalText(texts[position]), item))
+  })
+  return { logs: logsByQuery }
 }
 
-function linesOf(text: string | null, { id, after, limit }: LogQuery): readonly StoredLine[] {
+function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly StoredLine[] {
   if (text === null) return []
+  // The first line is a header, and the text ends with a line feed.
   const lines = text
     .split('\n')
     .slice(1, -1)
-    .map((line) => lineOf(line, id))
+    .map((line) => parseLogLine(line, id))
   if (after === null) return lines.slice(0, limit)
-  const isBehind = ({ leaseEpoch, number }: StoredLine): boolean =>
+  const isAfterCursor = ({ leaseEpoch, number }: StoredLine): boolean =>
     leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
-  return lines.filter(isBehind).slice(0, limit)
+  return lines.filter(isAfterCursor).slice(0, limit)
 }
 
-function lineOf(line: string, id: string): StoredLine {
-  const match = LINE.exec(line)
+function parseLogLine(line: string, id: string): StoredLine {
+  const match = LOG_LINE.exec(line)
   if (match === null)
     throw new HoldfastError('STORE_CORRUPT', 'The log of a job in Redis is corrupt', {
       details: { outcome: 'refused', id },
@@ -124,31 +121,19 @@ export async function states(
   session: RedisSession,
   { ids, withProgress }: Request<'job.states'>,
 ): Promise<Reply<'job.states'>> {
-  const found: (JobState | null)[] = ids.map(() => null)
-  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.leases, () => 0).map(async (chunk) => {
-      const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runNamed('job_states', queue, args, hasMissing))
-      chunk.forEach(({ index }, place) => {
-        found[index] = meaningOf(STATES, letters[place])
-      })
-    }),
-  )
-  await Promise.all(calls)
-  return withProgress === true ? { states: found, progress: await progressOf(session, ids) } : { states: found }
+  const batching = { idOf: (id: JobId) => id, maxItems: BATCH.leases, fallback: null }
+  const jobStates = await mapInBatches(ids, batching, async (queue, chunk): Promise<(JobState | null)[]> => {
+    const args = chunk.map(({ local }) => local)
+    const letters = textOf(await session.runOnJobs('job_states', queue, args, hasMissing))
+    return chunk.map((_job, position) => meaningOf(STATES, letters[position]))
+  })
+  return { states: jobStates, ...(withProgress === true && { progress: await readProgress(session, ids) }) }
 }
 
-async function progressOf(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
-  const found: (Payload | null)[] = ids.map(() => null)
-  const calls = groupByQueue(ids, (id) => id).flatMap(({ queue, items }) =>
-    chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
-      const key = session.keys(queue).key('progress')
-      const values = listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
-      chunk.forEach(({ index }, place) => {
-        found[index] = storedValue(values[place])
-      })
-    }),
-  )
-  await Promise.all(calls)
-  return found
+function readProgress(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
+  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) => {
+    const key = session.keys(queue).key('progress')
+    const values = await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)])
+    return listOf(values).map(storedValue)
+  })
 }

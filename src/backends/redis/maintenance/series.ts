@@ -29,25 +29,26 @@ export async function readSeries(
   const { servers, scripts, namespace } = session
   const nowMs = await serverTimeMs(session)
   const keepMs = SERIES_BUCKETS.find((kind) => kind.everyMs === everyMs)?.keepMs ?? 0
-  const first = Math.ceil(Math.max(since, nowMs - keepMs) / everyMs) * everyMs
-  const times = Array.from(
-    { length: Math.max(0, Math.floor((nowMs - first) / everyMs) + 1) },
-    (_, at) => first + at * everyMs,
+  const firstBucketAt = Math.ceil(Math.max(since, nowMs - keepMs) / everyMs) * everyMs
+  const bucketTimes = Array.from(
+    { length: Math.max(0, Math.floor((nowMs - firstBucketAt) / everyMs) + 1) },
+    (_, index) => firstBucketAt + index * everyMs,
   )
-  const parts = chunksOf(times, BUCKETS_PER_CALL, () => 0).map(async (part) => {
-    const keys = [seriesNamesKey(namespace), ...part.map((at) => seriesKey(namespace, everyMs, at))]
-    const [names, ...sums] = listOf(await servers.run(scripts.series_read, keys, [first]))
-    const named = listOf(names).map((name) => textOf(name).split('\n'))
-    return part.map((at, index): SeriesBucket => ({ at, points: pointsOf(named, sums[index]) }))
+  const calls = chunksOf(bucketTimes, BUCKETS_PER_CALL).map(async (chunk) => {
+    const keys = [seriesNamesKey(namespace), ...chunk.map((at) => seriesKey(namespace, everyMs, at))]
+    const [names, ...sums] = listOf(await servers.run(scripts.series_read, keys, [firstBucketAt]))
+    const queuesAndTypes = listOf(names).map((name) => textOf(name).split('\n'))
+    return chunk.map((at, index): SeriesBucket => ({ at, points: decodePoints(queuesAndTypes, sums[index]) }))
   })
-  const buckets = (await Promise.all(parts)).flat().filter(({ points }) => points.length > 0)
+  const buckets = (await Promise.all(calls)).flat().filter(({ points }) => points.length > 0)
   return { buckets, nowMs }
 }
 
-function pointsOf(names: readonly (readonly string[])[], sums: RedisReply | undefined): readonly SeriesPoint[] {
+function decodePoints(names: readonly (readonly string[])[], sums: RedisReply | undefined): readonly SeriesPoint[] {
   if (sums === null || sums === undefined) return []
   return listOf(sums).flatMap((sum, index) => {
-    const [numbers, [queue = '', type = ''] = []] = [optionalText(sum), names[index]]
+    const numbers = optionalText(sum)
+    const [queue = '', type = ''] = names[index] ?? []
     return numbers === null ? [] : { queue, type, numbers: numbers.split(' ').map(Number) }
   })
 }

@@ -14,29 +14,22 @@ export interface DeferredTypes {
   readonly dead: readonly JobId[]
 }
 
-/** Processes one queue. `left` is the number of jobs that this call may still dead-letter. */
+/** Processes one queue. `maxDeadLetters` is the number of jobs that this call may still dead-letter. */
 export async function maintainTypes(
   session: RedisSession,
   queue: string,
   request: Request<'store.maintain'>,
-  left: number,
+  maxDeadLetters: number,
 ): Promise<DeferredTypes> {
   const { known = [], unknown = [], gapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
-  const typesIn = (all: readonly QueueType[]): readonly string[] =>
-    all.filter((each) => each.queue === queue).map(({ type }) => type)
-  const knownHere = typesIn(known)
-  const args = [
-    ...[
-      Math.min(left, BATCH.deadLetters),
-      deadRetentionIn(request, queue) ?? '',
-      DEFERRED_TYPES_MAX,
-      gapMs,
-      deadAfterMs,
-    ],
-    ...[knownHere.length, ...knownHere],
-    ...typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))]),
-  ]
-  const [types, dead] = listOf(await session.end('queue_types', queue, () => args)).map(listOf)
+  const typesIn = (queueTypes: readonly QueueType[]): readonly string[] =>
+    queueTypes.filter((entry) => entry.queue === queue).map(({ type }) => type)
+  const handledTypes = typesIn(known)
+  const limit = Math.min(maxDeadLetters, BATCH.deadLetters)
+  const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs]
+  const failures = typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))])
+  const args = [...namedArgs, handledTypes.length, ...handledTypes, ...failures]
+  const [types, dead] = listOf(await session.runFinishing('queue_types', queue, () => args)).map(listOf)
   return {
     types: (types ?? [])
       .map(textOf)

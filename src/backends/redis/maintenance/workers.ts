@@ -14,8 +14,8 @@ export async function heartbeat(
 ): Promise<Reply<'worker.heartbeat'>> {
   if (gone.length > 0) await session.runShared('worker_gone', gone)
   let scheduleInMs: number | null = null
-  for (const part of chunksOf(workers, HEARTBEATS_PER_CALL, () => 0)) {
-    const records = part.flatMap((worker) => [worker.id, writeWorker(worker)])
+  for (const chunk of chunksOf(workers, HEARTBEATS_PER_CALL)) {
+    const records = chunk.flatMap((worker) => [worker.id, writeWorker(worker)])
     scheduleInMs = optionalNumber(listOf(await session.runShared('worker_heartbeat', [forgetAfterMs, ...records]))[1])
   }
   // A gap in a chart is better than a failed heartbeat, so errors are ignored.
@@ -27,11 +27,12 @@ export async function listWorkers(
   session: RedisSession,
   { forgetAfterMs, limit }: Request<'worker.list'>,
 ): Promise<Reply<'worker.list'>> {
-  const [now, ...found] = listOf(await session.runShared('worker_list', [forgetAfterMs, limit]))
+  const [now, ...rows] = listOf(await session.runShared('worker_list', [forgetAfterMs, limit]))
   const nowMs = numberOf(now)
   const workers: StoredWorker[] = []
-  for (let at = 0; at + 2 < found.length; at += 3) {
-    workers.push(...readWorker(textOf(found[at]), textOf(found[at + 2]), nowMs - numberOf(found[at + 1])))
+  for (let offset = 0; offset + 2 < rows.length; offset += 3) {
+    const [id, heartbeatAt, record] = rows.slice(offset, offset + 3)
+    workers.push(...readWorker(textOf(id), textOf(record), nowMs - numberOf(heartbeatAt)))
   }
   return { workers, nowMs }
 }

@@ -21,23 +21,23 @@ export interface FinishNotificationOptions {
   readonly clock: Clock
   readonly timers: Timers
   /** Returns the pseudo-queue names of a stream's partitions. */
-  readonly placesOf: (stream: string) => Promise<readonly string[]>
+  readonly partitionQueuesOf: (stream: string) => Promise<readonly string[]>
 }
 
-const STREAM = streamHint('')
+const STREAM_PREFIX = streamHint('')
 
 export class FinishNotifications {
   private readonly listeners = new FinishListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
-  private readonly wait: LuaScript
-  private readonly pending = new Set<string>()
+  private readonly markerScript: LuaScript
+  private readonly unpublishedQueues = new Set<string>()
   private timer: TimerHandle = null
-  private isArmed = false
+  private isRefreshScheduled = false
   private isPublishing = false
   private isClosed = false
 
   constructor(private readonly options: FinishNotificationOptions) {
-    this.wait = { ...options.session.scripts.queue_wait, isWriting: false }
+    this.markerScript = { ...options.session.scripts.queue_wait, isWriting: false }
   }
 
   /** Returns a function that removes the listener. */
@@ -46,14 +46,14 @@ export class FinishNotifications {
     session.servers.listen(finishChannel(session.namespace), (message) => {
       this.listeners.notify(message === null ? null : [message])
     })
-    this.mark(queue)
-    this.arm()
+    this.setMarker(queue)
+    this.scheduleRefresh()
     return this.listeners.add(queue, listener)
   }
 
   /** Called when this process has finished jobs in a queue with waiters. Hints in quick succession are coalesced. */
   ended(queue: string): void {
-    this.pending.add(queue)
+    this.unpublishedQueues.add(queue)
     if (this.isPublishing) return
     this.isPublishing = true
     this.publish()
@@ -66,42 +66,44 @@ export class FinishNotifications {
 
   private publish(): void {
     const { session, timers } = this.options
-    if (this.isClosed || this.pending.size === 0) {
+    if (this.isClosed || this.unpublishedQueues.size === 0) {
       this.isPublishing = false
       return
     }
     const channel = finishChannel(session.namespace)
-    for (const queue of this.pending) {
+    for (const queue of this.unpublishedQueues) {
       // If the hint is denied or lost, waiters find the result by polling.
       session.servers.command('PUBLISH', channel, [channel, queue]).catch(() => {})
     }
-    this.pending.clear()
+    this.unpublishedQueues.clear()
     timers.set(() => this.publish(), PUBLISH_INTERVAL_MS, true)
   }
 
-  private mark(queue: string): void {
-    if (queue.startsWith(STREAM)) this.markStream(queue.slice(STREAM.length)).catch(() => {})
-    else this.markQueue(queue)
+  private setMarker(queue: string): void {
+    if (queue.startsWith(STREAM_PREFIX)) this.setStreamMarkers(queue.slice(STREAM_PREFIX.length)).catch(() => {})
+    else this.setQueueMarker(queue)
   }
 
-  private async markStream(stream: string): Promise<void> {
-    for (const place of await this.options.placesOf(stream)) this.markQueue(place)
+  private async setStreamMarkers(stream: string): Promise<void> {
+    for (const partitionQueue of await this.options.partitionQueuesOf(stream)) this.setQueueMarker(partitionQueue)
   }
 
-  private markQueue(queue: string): void {
+  private setQueueMarker(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.wait, session.keys(queue).of(session.scripts.queue_wait), [MARKER_TTL_MS]).catch(() => {})
+    session.servers
+      .run(this.markerScript, session.keys(queue).of(session.scripts.queue_wait), [MARKER_TTL_MS])
+      .catch(() => {})
   }
 
-  private arm(): void {
-    if (this.isArmed) return
-    this.isArmed = true
+  private scheduleRefresh(): void {
+    if (this.isRefreshScheduled) return
+    this.isRefreshScheduled = true
     this.timer = this.options.timers.set(
       () => {
-        this.isArmed = false
+        this.isRefreshScheduled = false
         if (!this.listeners.isAwaited) return
-        for (const queue of this.listeners.awaited) this.mark(queue)
-        this.arm()
+        for (const queue of this.listeners.awaited) this.setMarker(queue)
+        this.scheduleRefresh()
       },
       MARKER_REFRESH_MS,
       true,

@@ -3,7 +3,8 @@
  * the processes that block on the list pops it. A worker that leaves work behind pushes another token. Tokens are only
  * hints: a lost token delays a job until the next poll.
  *
- * States: idle (no worker wants hints), waiting (one blocking pop for all wanted queues), backing off (the pop failed).
+ * States: inactive (no worker is idle), waiting (one blocking pop for the queues of idle workers), and backing off
+ * (the pop failed).
  */
 import type { TimerHandle } from '../../../core/clock.ts'
 import { nonce, type TimeAndRandom } from '../../../core/random.ts'
@@ -28,15 +29,15 @@ const BROADCAST_WAKES = 16
 /** A list reaches this many tokens only if no process is blocked on it. */
 const NO_WAITER_TOKENS = 2
 /** The minimum interval at which a busy worker signals that more work remains. */
-const PASS_ON_MS = 20
+const PUSH_INTERVAL_MS = 20
 /** A worker with more queues than this clears all their tokens at once after popping this many individually. */
-const TOKENS_ONE_BY_ONE = 32
+const BULK_CLEAR_THRESHOLD = 32
 
 interface Subscriber {
   readonly queues: ReadonlySet<string>
   readonly lists: readonly string[]
   readonly listener: HintListener
-  isWanted: boolean
+  isIdle: boolean
   /** The number of tokens popped for this subscriber. */
   tokens: number
 }
@@ -47,21 +48,21 @@ export interface WakeOptions extends TimeAndRandom {
 
 export class Wake implements QueueListener {
   private readonly subscribers = new Set<Subscriber>()
-  private readonly passedAt = new Map<string, number>()
+  private readonly lastPushAt = new Map<string, number>()
   /** The topics for which a broadcast is in progress. True means that another must follow. */
   private readonly broadcasts = new Map<string, boolean>()
   /** The subscribers that the current pop serves, or null if no pop is in flight. */
-  private popping: readonly Subscriber[] | null = null
+  private popSubscribers: readonly Subscriber[] | null = null
   private isWakeSignalled = false
   private readonly wakeSignal: string
   /** Pushes a token. The script is flagged as not writing, so that it does not wait for replicas. */
-  private readonly hint: LuaScript
+  private readonly pushScript: LuaScript
   private isClosed = false
   private failures = 0
   private timer: TimerHandle = null
 
   constructor(private readonly options: WakeOptions) {
-    this.hint = { ...options.session.scripts.wake_push, isWriting: false }
+    this.pushScript = { ...options.session.scripts.wake_push, isWriting: false }
     this.wakeSignal = wakeSignalKey(options.session.namespace, nonce(options.random))
   }
 
@@ -69,7 +70,7 @@ export class Wake implements QueueListener {
   listFor(queue: string): string | null {
     const { namespace, servers } = this.options.session
     if (this.options.session.isTopic(queue)) return null
-    return servers.facts().isCluster || this.hasIdle(queue) ? null : wakeKey(namespace, queue)
+    return servers.facts().isCluster || this.hasIdleSubscriber(queue) ? null : wakeKey(namespace, queue)
   }
 
   /** Only one specific worker can claim a job in a topic, and it is unknown here, so all are woken. */
@@ -93,38 +94,37 @@ export class Wake implements QueueListener {
     const { namespace, servers } = this.options.session
     try {
       for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) {
-        const tokens = numberOf(await servers.run(this.hint, [wakeKey(namespace, queue)], [NO_WAITER_TOKENS]))
+        const tokens = numberOf(await servers.run(this.pushScript, [wakeKey(namespace, queue)], [NO_WAITER_TOKENS]))
         if (tokens >= NO_WAITER_TOKENS) break
       }
     } catch {
       // Polling finds the work if the tokens are lost.
     }
-    const isAgain = this.broadcasts.get(queue) === true
+    const mustRepeat = this.broadcasts.get(queue) === true
     this.broadcasts.delete(queue)
-    if (isAgain && !this.isClosed) await this.broadcast(queue)
+    if (mustRepeat && !this.isClosed) await this.broadcast(queue)
   }
 
-  left(queue: string, isClaimed: boolean): void {
+  workRemains(queue: string, isClaimed: boolean): void {
     const now = this.options.clock.monotonic()
-    if (isClaimed && now - (this.passedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PASS_ON_MS) return
-    this.passedAt.set(queue, now)
+    if (isClaimed && now - (this.lastPushAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PUSH_INTERVAL_MS) return
+    this.lastPushAt.set(queue, now)
     this.push(queue)
   }
 
   /** Wakes several workers, because the next one may have no handler either. */
   wakeOthers(queue: string): void {
-    for (const { isWanted, queues, listener } of [...this.subscribers])
-      if (isWanted && queues.has(queue)) listener(queue)
+    for (const { isIdle, queues, listener } of [...this.subscribers]) if (isIdle && queues.has(queue)) listener(queue)
     for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) this.push(queue)
   }
 
-  private hasIdle(queue: string): boolean {
-    return [...this.subscribers].some(({ isWanted, queues }) => isWanted && queues.has(queue))
+  private hasIdleSubscriber(queue: string): boolean {
+    return [...this.subscribers].some(({ isIdle, queues }) => isIdle && queues.has(queue))
   }
 
   /** Wakes an idle worker in this process, which needs no token. */
   private wakeLocal(queue: string): boolean {
-    const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.has(queue))
+    const idle = [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.has(queue))
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
     for (const { listener } of woken) listener(queue)
     return woken.length > 0
@@ -132,20 +132,20 @@ export class Wake implements QueueListener {
 
   private push(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.hint, [wakeKey(session.namespace, queue)], [TOKENS_MAX]).catch(() => {
+    session.servers.run(this.pushScript, [wakeKey(session.namespace, queue)], [TOKENS_MAX]).catch(() => {
       // Idle workers find the work by polling.
     })
   }
 
   subscribe(queues: readonly string[], listener: HintListener): HintSubscription {
     const lists = queues.map((queue) => wakeKey(this.options.session.namespace, queue))
-    const subscriber: Subscriber = { queues: new Set(queues), lists, listener, isWanted: false, tokens: 0 }
+    const subscriber: Subscriber = { queues: new Set(queues), lists, listener, isIdle: false, tokens: 0 }
     this.subscribers.add(subscriber)
     const { servers } = this.options.session
     return {
-      want: (isWanted) => {
-        subscriber.isWanted = isWanted
-        if (isWanted) this.wait()
+      want: (isIdle) => {
+        subscriber.isIdle = isIdle
+        if (isIdle) this.wait()
       },
       get isReliable() {
         return servers.isWaiting
@@ -154,24 +154,26 @@ export class Wake implements QueueListener {
     }
   }
 
-  /** Starts the blocking pop, or interrupts the current one if it does not cover every wanted queue. */
+  /** Starts the blocking pop, or interrupts the current one if it misses a queue of an idle worker. */
   private wait(): void {
     if (this.isClosed || this.timer !== null) return
-    const idle = [...this.subscribers].filter(({ isWanted, queues }) => isWanted && queues.size > 0)
+    const idle = [...this.subscribers].filter(({ isIdle, queues }) => isIdle && queues.size > 0)
     if (idle.length === 0) return
-    if (this.popping !== null) {
-      const { popping } = this
-      const isAwaited = (queue: string): boolean => popping.some(({ queues }) => queues.has(queue))
-      if (!idle.every((each) => popping.includes(each) || [...each.queues].every(isAwaited))) this.interrupt()
+    if (this.popSubscribers !== null) {
+      const { popSubscribers } = this
+      const isAwaited = (queue: string): boolean => popSubscribers.some(({ queues }) => queues.has(queue))
+      if (!idle.every((subscriber) => popSubscribers.includes(subscriber) || [...subscriber.queues].every(isAwaited)))
+        this.interrupt()
       return
     }
-    this.popping = idle
+    this.popSubscribers = idle
     const { session } = this.options
-    const all = [this.wakeSignal].concat(...idle.map((each) => each.lists))
-    const lists = idle.length === 1 ? all : [...new Set(all)]
+    const allLists = [this.wakeSignal].concat(...idle.map((subscriber) => subscriber.lists))
+    const lists = idle.length === 1 ? allLists : [...new Set(allLists)]
     session.servers.pop(lists, WAIT_MS).then(
-      (popped) => this.popped(popped === null || popped.list === this.wakeSignal ? null : queueOfWakeKey(popped.list)),
-      () => this.failed(),
+      (popped) =>
+        this.onPopped(popped === null || popped.list === this.wakeSignal ? null : queueOfWakeKey(popped.list)),
+      () => this.onPopFailed(),
     )
   }
 
@@ -180,15 +182,15 @@ export class Wake implements QueueListener {
     this.isWakeSignalled = true
     const { servers } = this.options.session
     Promise.all([
-      servers.run(this.hint, [this.wakeSignal], [TOKENS_MAX]),
+      servers.run(this.pushScript, [this.wakeSignal], [TOKENS_MAX]),
       servers.command('PEXPIRE', this.wakeSignal, [this.wakeSignal, 2 * WAIT_MS]),
     ]).catch(() => {
       // The pop still ends at its timeout.
     })
   }
 
-  private popped(queue: string | null): void {
-    this.popping = null
+  private onPopped(queue: string | null): void {
+    this.popSubscribers = null
     this.isWakeSignalled = false
     this.failures = 0
     if (queue !== null) this.takeAllTokens(queue)
@@ -205,18 +207,18 @@ export class Wake implements QueueListener {
    * of topics are left alone, because they may be meant for another worker.
    */
   private takeAllTokens(queue: string): void {
-    const subscriber = [...this.subscribers].find(({ isWanted, queues }) => isWanted && queues.has(queue))
-    if (subscriber === undefined || subscriber.queues.size <= TOKENS_ONE_BY_ONE) return
+    const subscriber = [...this.subscribers].find(({ isIdle, queues }) => isIdle && queues.has(queue))
+    if (subscriber === undefined || subscriber.queues.size <= BULK_CLEAR_THRESHOLD) return
     subscriber.tokens += 1
-    if (subscriber.tokens % TOKENS_ONE_BY_ONE !== 0) return
+    if (subscriber.tokens % BULK_CLEAR_THRESHOLD !== 0) return
     const { session } = this.options
     const lists = subscriber.lists.filter((list) => !session.isTopic(queueOfWakeKey(list)))
     const checkAll = (): void => subscriber.listener(null)
     if (lists.length > 0) session.servers.command('DEL', this.wakeSignal, lists).then(checkAll, checkAll)
   }
 
-  private failed(): void {
-    this.popping = null
+  private onPopFailed(): void {
+    this.popSubscribers = null
     this.isWakeSignalled = false
     if (this.isClosed) return
     const { random, timers } = this.options
@@ -236,8 +238,7 @@ export class Wake implements QueueListener {
   }
 }
 
-// Receives events about queues that have work, in order to wake workers.
-
+/** Receives events about queues that have work, in order to wake workers. */
 export interface QueueListener {
   /**
    * Returns the wake list that the enqueue script may push to directly. If null, the caller must call `ready`
@@ -251,7 +252,7 @@ export interface QueueListener {
    */
   soon(queue: string): void
   /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
-  left(queue: string, isClaimed: boolean): void
+  workRemains(queue: string, isClaimed: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
   wakeOthers(queue: string): void
 }

@@ -42,98 +42,104 @@ export async function changeSchedules(
   context: ScheduleContext,
   { changes }: Request<'schedule.change'>,
 ): Promise<Reply<'schedule.change'>> {
-  const closed = await misplacedQueues(context, changes)
-  const isRefused = ({ jobs = [] }: ScheduleChange): boolean => jobs.some((job) => closed.has(placeOf(job)))
+  const rejectedDestinations = await misplacedQueues(context, changes)
+  const isRefused = ({ jobs = [] }: ScheduleChange): boolean =>
+    jobs.some((job) => rejectedDestinations.has(destinationOf(job)))
   const outcomes = new Map<ScheduleChange, ScheduleOutcome>()
-  for (const batch of batchesOf(changes.filter((one) => !isRefused(one)))) {
-    const packed = batch.map((change) => ({ change, args: pack(change) }))
+  for (const batch of batchesOf(changes.filter((change) => !isRefused(change)))) {
+    const packed = batch.map((change) => ({ change, args: encodeChange(change) }))
     for (const chunk of chunksOf(packed, CHANGES_PER_CALL, bytesOf)) await applyBatch(context, chunk, outcomes)
   }
   return { outcomes: changes.map((change) => outcomes.get(change) ?? 'refused') }
 }
 
-interface Packed {
+interface EncodedChange {
   readonly change: ScheduleChange
   readonly args: readonly RedisArgument[]
 }
 
-const bytesOf = ({ args }: Packed): number =>
+const bytesOf = ({ args }: EncodedChange): number =>
   args.reduce<number>((sum, arg) => sum + (typeof arg === 'number' ? 8 : arg.length), 0)
 
 async function applyBatch(
   context: ScheduleContext,
-  packed: readonly Packed[],
+  packed: readonly EncodedChange[],
   outcomes: Map<ScheduleChange, ScheduleOutcome>,
 ): Promise<void> {
   const startedAt = context.clock.monotonic()
   const args = packed.flatMap((each) => each.args)
   const letters = textOf(await context.session.runShared('schedule_change', [RETRY_MS, ...args]))
   for (const [index, { change }] of packed.entries()) outcomes.set(change, meaningOf(OUTCOMES, letters[index]))
-  const left = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [pendingJobsOf(change)] : []))
-  if (context.clock.monotonic() - startedAt < STALE_MS) await enqueuePending(context, left)
+  const pendingLists = packed.flatMap(({ change }, index) => (letters[index] === 'e' ? [pendingJobsOf(change)] : []))
+  if (context.clock.monotonic() - startedAt < STALE_MS) await enqueuePending(context, pendingLists)
 }
 
+/** The letter e also means that the change's jobs are pending and must be enqueued. */
 const OUTCOMES: Readonly<Record<string, ScheduleOutcome>> = { a: 'applied', e: 'applied', c: 'conflict', r: 'refused' }
 
-const placeOf = ({ queue, keyHash }: JobDefinition): string => `${keyHash === undefined ? 'plain' : 'ordered'} ${queue}`
+/** Identifies a job's queue together with the kind of queue that the job needs: plain, or a topic. */
+const destinationOf = ({ queue, keyHash }: JobDefinition): string =>
+  `${keyHash === undefined ? 'plain' : 'ordered'} ${queue}`
 
 /**
- * Finds the queues that would reject jobs as misplaced. This is checked first, because a change cannot be rolled back.
+ * Finds the destinations that would reject their jobs: a topic for a job without a key, or a plain queue for a job
+ * with one. This is checked first, because a change cannot be rolled back.
  */
 async function misplacedQueues(
   { session }: ScheduleContext,
   changes: readonly ScheduleChange[],
 ): Promise<ReadonlySet<string>> {
-  const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [placeOf(job), job]))
-  const closed = new Set<string>()
-  const check = async ([place, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
-    if ((await session.detectTopic(queue)) !== (keyHash !== undefined)) closed.add(place)
+  const jobs = new Map(changes.flatMap((change) => change.jobs ?? []).map((job) => [destinationOf(job), job]))
+  const rejectedDestinations = new Set<string>()
+  const check = async ([destination, { queue, keyHash }]: readonly [string, JobDefinition]): Promise<void> => {
+    if ((await session.detectTopic(queue)) !== (keyHash !== undefined)) rejectedDestinations.add(destination)
   }
   await Promise.all([...jobs].map(check))
-  return closed
+  return rejectedDestinations
 }
 
 /** The name is unique for each change of a schedule, because revisions are never reused. */
 const pendingJobsOf = ({ id, from, to, jobs = [] }: ScheduleChange): PendingJobs => ({
-  name: `${to === null ? `!${wordOf(from)}` : wordOf(to.revision)} ${id}`,
+  name: `${to === null ? `!${encodeRevision(from)}` : encodeRevision(to.revision)} ${id}`,
   jobs,
 })
 /** Encodes a revision without spaces. Null becomes the empty string. */
-const wordOf = (revision: string | null): string => Buffer.from(revision ?? '').toString('base64url')
+const encodeRevision = (revision: string | null): string => Buffer.from(revision ?? '').toString('base64url')
 
-function pack(change: ScheduleChange): readonly RedisArgument[] {
+function encodeChange(change: ScheduleChange): readonly RedisArgument[] {
   const { id, from, to } = change
   const { name, jobs } = pendingJobsOf(change)
   const checkAt = to?.checkAt ?? ''
-  const record = to === null ? '' : packRecord(to)
-  return [id, wordOf(from), wordOf(to?.revision ?? null), checkAt, record, name, packJobs(jobs)]
+  const record = to === null ? '' : encodeRecord(to)
+  return [id, encodeRevision(from), encodeRevision(to?.revision ?? null), checkAt, record, name, encodeJobs(jobs)]
 }
 
-function packRecord({ revision, checkAt, body }: ScheduleRecord): Uint8Array {
+/** A record is `<revision> <next check time or empty> <body>`. */
+function encodeRecord({ revision, checkAt, body }: ScheduleRecord): Uint8Array {
   const value = valueArgument(body)
   return Buffer.concat([
-    Buffer.from(`${wordOf(revision)} ${checkAt ?? ''} `),
+    Buffer.from(`${encodeRevision(revision)} ${checkAt ?? ''} `),
     typeof value === 'string' ? Buffer.from(value) : value,
   ])
 }
 
-function readRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
+function decodeRecord(id: string, reply: RedisReply | undefined): StoredSchedule {
   const record = bufferOf(reply)
-  const first = record.indexOf(' ')
-  const second = record.indexOf(' ', first + 1)
-  const checkAt = record.toString('latin1', first + 1, second)
+  const revisionEnd = record.indexOf(' ')
+  const checkAtEnd = record.indexOf(' ', revisionEnd + 1)
+  const checkAt = record.toString('latin1', revisionEnd + 1, checkAtEnd)
   return {
     id,
-    revision: Buffer.from(record.toString('latin1', 0, first), 'base64url').toString(),
+    revision: Buffer.from(record.toString('latin1', 0, revisionEnd), 'base64url').toString(),
     checkAt: checkAt === '' ? null : Number(checkAt),
-    body: storedValue(record.subarray(second + 1)) ?? '',
+    body: storedValue(record.subarray(checkAtEnd + 1)) ?? '',
   }
 }
 
 /** A binary payload is stored in `base64` instead of `payload`. */
 type PackedJob = StoredWithLane<JobDefinition> & { readonly base64?: string }
 
-function packJobs(jobs: readonly JobDefinition[]): string {
+function encodeJobs(jobs: readonly JobDefinition[]): string {
   if (jobs.length === 0) return ''
   const packed = jobs.map(toStored).map((job): PackedJob => {
     const { payload } = job
@@ -143,7 +149,7 @@ function packJobs(jobs: readonly JobDefinition[]): string {
 }
 
 /** Returns null if the data is corrupt. */
-function readJobs(text: string): readonly JobDefinition[] | null {
+function decodeJobs(text: string): readonly JobDefinition[] | null {
   if (text === '') return []
   try {
     const packed = JSON.parse(text) as readonly PackedJob[]
@@ -158,17 +164,17 @@ function readJobs(text: string): readonly JobDefinition[] | null {
 }
 
 /** Enqueues pending jobs and clears those that their queues accepted. Other processes retry the rest. */
-async function enqueuePending(context: ScheduleContext, all: readonly PendingJobs[]): Promise<void> {
-  if (all.length === 0) return
+async function enqueuePending(context: ScheduleContext, pendingLists: readonly PendingJobs[]): Promise<void> {
+  if (pendingLists.length === 0) return
   try {
-    const { results } = await enqueue(context, { jobs: all.flatMap(({ jobs }) => jobs), resend: true })
-    let at = 0
-    const args = all.flatMap(({ name, jobs }): readonly RedisArgument[] => {
-      const own = results.slice(at, at + jobs.length)
-      at += jobs.length
-      const waits = own.flatMap((result) => (result.outcome === 'refused' ? [result.retryAfterMs] : []))
-      const refused = jobs.filter((_, index) => own[index]?.outcome === 'refused')
-      return [name, packJobs(refused), Math.max(0, ...waits)]
+    const { results } = await enqueue(context, { jobs: pendingLists.flatMap(({ jobs }) => jobs), resend: true })
+    let offset = 0
+    const args = pendingLists.flatMap(({ name, jobs }): readonly RedisArgument[] => {
+      const listResults = results.slice(offset, offset + jobs.length)
+      offset += jobs.length
+      const retryDelays = listResults.flatMap((result) => (result.outcome === 'refused' ? [result.retryAfterMs] : []))
+      const refused = jobs.filter((_, index) => listResults[index]?.outcome === 'refused')
+      return [name, encodeJobs(refused), Math.max(0, ...retryDelays)]
     })
     await context.session.runShared('schedule_confirm', args)
   } catch {
@@ -181,16 +187,18 @@ export async function listSchedules(
   query: Request<'schedule.list'>,
 ): Promise<Reply<'schedule.list'>> {
   const { ids, due, after, limit } = query
+  // The script lists the named (n), the due (d) or all (a) schedules.
   const kind = ids !== undefined ? 'n' : due ? 'd' : 'a'
   const args = [kind, after ?? '', limit, ...new Set(ids)]
-  const [now, next, left, ...found] = listOf(await context.session.runShared('schedule_list', args))
-  const names = new Set(listOf(left).map(textOf))
+  const [now, nextCheck, pendingNames, ...rows] = listOf(await context.session.runShared('schedule_list', args))
+  const names = new Set(listOf(pendingNames).map(textOf))
   // @guard redis-tick-enqueues-pending-jobs
   if (names.size > 0) await resumePending(context, [...names])
   const nowMs = numberOf(now)
-  const nextAt = optionalNumber(next)
+  const nextAt = optionalNumber(nextCheck)
   const schedules: StoredSchedule[] = []
-  for (let at = 0; at + 1 < found.length; at += 2) schedules.push(readRecord(textOf(found[at]), found[at + 1]))
+  for (let offset = 0; offset + 1 < rows.length; offset += 2)
+    schedules.push(decodeRecord(textOf(rows[offset]), rows[offset + 1]))
   return {
     schedules: ids === undefined ? schedules : filterSchedules(schedules, query, nowMs),
     nowMs,
@@ -199,11 +207,11 @@ export async function listSchedules(
 }
 
 async function resumePending(context: ScheduleContext, names: readonly string[]): Promise<void> {
-  const found = listOf(await context.session.runShared('schedule_left', [RETRY_MS, ...names]))
-  const all: PendingJobs[] = []
-  for (let at = 0; at + 1 < found.length; at += 2) {
-    const jobs = readJobs(textOf(found[at + 1]))
-    if (jobs !== null) all.push({ name: textOf(found[at]), jobs })
+  const rows = listOf(await context.session.runShared('schedule_left', [RETRY_MS, ...names]))
+  const pendingLists: PendingJobs[] = []
+  for (let offset = 0; offset + 1 < rows.length; offset += 2) {
+    const jobs = decodeJobs(textOf(rows[offset + 1]))
+    if (jobs !== null) pendingLists.push({ name: textOf(rows[offset]), jobs })
   }
-  await enqueuePending(context, all)
+  await enqueuePending(context, pendingLists)
 }

@@ -25,26 +25,26 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
   const jobs: (JobSteps | null)[] = queries.map(() => null)
   let nowMs = 0
   const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
-    for (let done = 0; done < items.length; ) {
-      const batch = items.slice(done, done + BATCH.reads)
+    for (let readCount = 0; readCount < items.length; ) {
+      const batch = items.slice(readCount, readCount + BATCH.reads)
       const args = [STEPS_PAGE, BATCH.bytes, ...batch.flatMap(({ item, local }) => [local, item.after])]
-      const [now, ...pages] = listOf(await session.runNamed('job_steps', queue, args, hasNone))
-      batch.slice(0, pages.length).forEach(({ index }, place) => {
-        jobs[index] = pages[place] === null ? null : pageOf(listOf(pages[place]))
+      const [now, ...pages] = listOf(await session.runOnJobs('job_steps', queue, args, hasNone))
+      batch.slice(0, pages.length).forEach(({ index }, position) => {
+        jobs[index] = pages[position] === null ? null : decodePage(listOf(pages[position]))
       })
       // Cluster nodes have different clocks. Use the earliest, so that no wait is considered over too soon.
       nowMs = Math.min(nowMs || Number.POSITIVE_INFINITY, numberOf(now))
-      done += pages.length
+      readCount += pages.length
     }
   })
   await Promise.all(calls)
   return { jobs, nowMs }
 }
 
-const pageOf = ([records, more, signals, signalled]: readonly RedisReply[]): JobSteps => ({
-  steps: entriesOf(listOf(records)),
+const decodePage = ([records, more, signals, signalled]: readonly RedisReply[]): JobSteps => ({
+  steps: decodeEntries(listOf(records)),
   more: more === 1,
-  signals: entriesOf(listOf(signals)).map(({ head, ...rest }) => ({
+  signals: decodeEntries(listOf(signals)).map(({ head, ...rest }) => ({
     ...rest,
     name: parseJson<string>(head, 'signal'),
   })),
@@ -64,20 +64,20 @@ const TIME_DIGITS = 13
  * Decodes pairs of a number and an entry. An entry consists of a timestamp, a line of JSON and the value. A corrupt
  * entry gets an empty head, which makes its reader fail.
  */
-function entriesOf(pairs: readonly RedisReply[]): readonly Entry[] {
+function decodeEntries(pairs: readonly RedisReply[]): readonly Entry[] {
   return Array.from({ length: pairs.length / 2 }, (_, index) => {
     const bytes = bufferOf(pairs[2 * index + 1])
-    const end = bytes.indexOf('\n')
+    const headEnd = bytes.indexOf('\n')
     return {
       number: numberOf(pairs[2 * index]),
       at: Number(bytes.toString('latin1', 0, TIME_DIGITS)),
-      head: bytes.toString('utf8', TIME_DIGITS, end),
-      value: storedValue(bytes.subarray(end + 1)) ?? '',
+      head: bytes.toString('utf8', TIME_DIGITS, headEnd),
+      value: storedValue(bytes.subarray(headEnd + 1)) ?? '',
     }
   })
 }
 
-const SIGNALLED: Readonly<Record<string, Extract<SignalOutcome, string> | 'damaged'>> = {
+const SIGNAL_OUTCOMES: Readonly<Record<string, Extract<SignalOutcome, string> | 'damaged'>> = {
   d: 'delivered',
   s: 'stored',
   f: 'full',
@@ -99,10 +99,10 @@ export async function signal(
   for (const { queue, items } of groupByQueue(signals, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
       const args = chunk.flatMap(({ item, local }) => [local, ...signalArguments(item)])
-      const letters = textOf(await session.runNamed('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
+      const letters = textOf(await session.runOnJobs('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
       if (letters.includes('d')) onReady(queue)
-      for (const [place, { item, local, index }] of chunk.entries()) {
-        const outcome = unlessCorrupt(meaningOf(SIGNALLED, letters[place]), item.id)
+      for (const [position, { item, local, index }] of chunk.entries()) {
+        const outcome = unlessCorrupt(meaningOf(SIGNAL_OUTCOMES, letters[position]), item.id)
         outcomes[index] =
           outcome === 'already_terminal' ? await signalFinished(session, queue, local, item.key) : outcome
       }
@@ -138,23 +138,23 @@ export async function enqueueWithSteps(
   request: Request<'job.enqueue'>,
 ): Promise<Reply<'job.enqueue'>> {
   const { session, registry } = context
-  const inheritors = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
+  const replays = groupByQueue(request.jobs, ({ id }) => id).flatMap(({ queue, items }) =>
     items.filter(({ item }) => inheritsSteps(item)).map((each) => ({ queue, ...each })),
   )
-  for (const { queue, local, item } of inheritors) {
+  for (const { queue, local, item } of replays) {
     if (!(await session.detectTopic(queue))) await registry.register(queue)
     for (const chunk of chunksOf(item.steps ?? [], STEPS_PAGE, stepBytes))
       await session.run('job_inherit', queue, [local, ...chunk.flatMap(stepArguments)])
     for (const chunk of chunksOf(item.signals ?? [], BATCH.moves, ({ value }) => value.length))
       await session.run('signal_inherit', queue, [local, ...chunk.flatMap(signalArguments)])
-    // Recorded first, so that no replay runs without receiving signals. A replay that is never stored is not found later.
+    // Set up forwarding first, so that a running replay gets its signals. A replay that is never stored is ignored.
     for (const source of groupByQueue(item.replayOf === null ? [] : [item.replayOf], (id) => id)) {
       const args = [...source.items.map((each) => each.local), item.id]
-      await session.runNamed('signal_forward', source.queue, args, (reply) => reply === 0)
+      await session.runOnJobs('signal_forward', source.queue, args, (reply) => reply === 0)
     }
   }
   const reply = await enqueue(context, request)
-  for (const { queue, local, index } of inheritors) {
+  for (const { queue, local, index } of replays) {
     // Delete the unused checkpoints. A failure must not hide the enqueue's result, and maintenance cleans up later.
     if (reply.results[index]?.outcome !== 'created') await session.run('job_inherit', queue, [local]).catch(() => null)
   }

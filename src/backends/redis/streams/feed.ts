@@ -14,7 +14,7 @@ import { TERMINAL_STATE_CODES } from '../dependencies/dependency-queues.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import { packEvent, placeOf } from './stream-partition.ts'
+import { packEvent, partitionQueueName } from './stream-partition.ts'
 import type { StreamRecords } from './stream-record.ts'
 
 export interface FeedOptions {
@@ -37,7 +37,7 @@ const STATES: Readonly<Record<string, JobState>> = {
 }
 
 /** The number of outbox entries to relay at once. Each entry contains the jobs that one call finished. */
-const ENTRIES = 20
+const ENTRIES_PER_BATCH = 20
 /** How long this process waits to batch its own events before relaying them. */
 const RELAY_DELAY_MS = 20
 /** How often a polling reader checks for events that other processes have not relayed. */
@@ -45,16 +45,16 @@ const RELAY_ALL_MS = 1_000
 
 export class Feed {
   /** The queues in which this process has written events since their last relay. */
-  private readonly dirty = new Set<string>()
+  private readonly dirtyQueues = new Set<string>()
   /** The latest requested relay of each queue, and whether it has started. */
   private readonly relays = new Map<string, { readonly done: Promise<void>; hasStarted: boolean }>()
-  private isArmed = false
-  private running: Promise<void> | null = null
-  private next: Promise<void> | null = null
+  private isRelayScheduled = false
+  private runningRelay: Promise<void> | null = null
+  private nextRelay: Promise<void> | null = null
   private relayedAllAt = Number.NEGATIVE_INFINITY
 
   constructor(private readonly options: FeedOptions) {
-    options.session.dependencyQueues.onFeedWritten = (queue) => this.isFed(queue)
+    options.session.dependencyQueues.onFeedWritten = (queue) => this.scheduleRelay(queue)
   }
 
   /**
@@ -63,7 +63,7 @@ export class Feed {
    */
   async setEnabled(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
-    await registry.feed(isOn, hasMoves)
+    await registry.setFeed(isOn, hasMoves)
     const moves = hasMoves === undefined ? '-' : Number(hasMoves)
     const queues = await registry.list()
     await Promise.all(queues.map((queue) => session.run('queue_feed', queue, [isOn ? 1 : 0, moves])))
@@ -73,20 +73,20 @@ export class Feed {
   /** Resolves when all events written before this call are in the stream. */
   relay(): Promise<void> {
     // A relay that is in progress may already have passed a queue, so another one must follow.
-    if (this.running !== null) {
-      this.next ??= this.running.catch(() => {}).then(() => this.start())
-      return this.next
+    if (this.runningRelay !== null) {
+      this.nextRelay ??= this.runningRelay.catch(() => {}).then(() => this.startRelay())
+      return this.nextRelay
     }
-    return this.start()
+    return this.startRelay()
   }
 
-  private start(): Promise<void> {
-    this.next = null
+  private startRelay(): Promise<void> {
+    this.nextRelay = null
     this.relayedAllAt = this.options.clock.monotonic()
     const running = this.relayAll().finally(() => {
-      if (this.running === running) this.running = null
+      if (this.runningRelay === running) this.runningRelay = null
     })
-    this.running = running
+    this.runningRelay = running
     return running
   }
 
@@ -99,24 +99,24 @@ export class Feed {
   }
 
   private async relayAll(): Promise<void> {
-    this.dirty.clear()
+    this.dirtyQueues.clear()
     const queues = await this.options.registry.list()
     await Promise.all(queues.map((queue) => this.relayQueue(queue)))
   }
 
   private async relayDirty(): Promise<void> {
-    const queues = [...this.dirty]
-    this.dirty.clear()
+    const queues = [...this.dirtyQueues]
+    this.dirtyQueues.clear()
     await Promise.all(queues.map((queue) => this.relayQueue(queue)))
   }
 
-  private isFed(queue: string): void {
-    this.dirty.add(queue)
-    if (this.isArmed) return
-    this.isArmed = true
+  private scheduleRelay(queue: string): void {
+    this.dirtyQueues.add(queue)
+    if (this.isRelayScheduled) return
+    this.isRelayScheduled = true
     this.options.timers.set(
       () => {
-        this.isArmed = false
+        this.isRelayScheduled = false
         // After a failure the events remain in the outbox for the next relay.
         this.relayDirty().catch(() => {})
       },
@@ -130,76 +130,79 @@ export class Feed {
    * the duplicate work would grow with the server's load.
    */
   private relayQueue(queue: string): Promise<void> {
-    const before = this.relays.get(queue)
-    if (before?.hasStarted === false) return before.done
+    const previous = this.relays.get(queue)
+    if (previous?.hasStarted === false) return previous.done
     const begin = (): Promise<void> => {
-      own.hasStarted = true
+      relay.hasStarted = true
       return this.drain(queue).finally(() => {
-        if (this.relays.get(queue) === own) this.relays.delete(queue)
+        if (this.relays.get(queue) === relay) this.relays.delete(queue)
       })
     }
-    const own = { done: (before?.done ?? Promise.resolve()).then(begin, begin), hasStarted: false }
-    this.relays.set(queue, own)
-    return own.done
+    const relay = { done: (previous?.done ?? Promise.resolve()).then(begin, begin), hasStarted: false }
+    this.relays.set(queue, relay)
+    return relay.done
   }
 
   private async drain(queue: string): Promise<void> {
     const { session } = this.options
     const key = session.keys(queue).key('feed')
     for (;;) {
-      const entries = listOf(await session.servers.command('XRANGE', key, [key, '-', '+', 'COUNT', ENTRIES])).map(
-        listOf,
-      )
+      const entries = listOf(
+        await session.servers.command('XRANGE', key, [key, '-', '+', 'COUNT', ENTRIES_PER_BATCH]),
+      ).map(listOf)
       const last = entries.at(-1)
       if (last === undefined) return
       await this.append(queue, entries)
-      const [ms, nth] = textOf(last[0]).split('-')
-      await session.servers.command('XTRIM', key, [key, 'MINID', `${ms}-${Number(nth) + 1}`])
-      if (entries.length < ENTRIES) return
+      const [ms, sequence] = textOf(last[0]).split('-')
+      await session.servers.command('XTRIM', key, [key, 'MINID', `${ms}-${Number(sequence) + 1}`])
+      if (entries.length < ENTRIES_PER_BATCH) return
     }
   }
 
   private async append(queue: string, entries: readonly (readonly RedisReply[])[]): Promise<void> {
     const { session, records, onPublished } = this.options
-    const count = (await records.find(FEED))?.partitions ?? 1
-    const parts = new Map<number, RedisArgument[]>()
+    const partitionCount = (await records.find(FEED))?.partitions ?? 1
+    const argsByPartition = new Map<number, RedisArgument[]>()
     for (const [id, fields] of entries) {
-      const place = textOf(id)
-      const order = sortable(place)
+      const entryId = textOf(id)
+      const paddedId = padStreamId(entryId)
       const pairs = listOf(fields).map(textOf)
-      for (let at = 0; at + 1 < pairs.length; at += 2) {
-        const job = readChange(queue, pairs[at] ?? '', { text: pairs[at + 1] ?? '', place })
-        const partition = partitionOf(hashOfKey(job.id), count)
+      for (let index = 0; index + 1 < pairs.length; index += 2) {
+        const job = decodeChange(queue, pairs[index] ?? '', { text: pairs[index + 1] ?? '', entryId })
+        const partition = partitionOf(hashOfKey(job.id), partitionCount)
         const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(toStored(job)) })
-        const args = parts.get(partition) ?? [queue]
-        parts.set(partition, args)
-        args.push(order, ...event)
+        const args = argsByPartition.get(partition) ?? [queue]
+        argsByPartition.set(partition, args)
+        args.push(paddedId, ...event)
       }
     }
     const replies = await Promise.all(
-      [...parts].map(([partition, args]) => session.run('feed_relay', placeOf(FEED, partition), args)),
+      [...argsByPartition].map(([partition, args]) =>
+        session.run('feed_relay', partitionQueueName(FEED, partition), args),
+      ),
     )
+    // The second value of each reply is 1 if a consumer is waiting.
     if (replies.some((reply) => numberOf(listOf(reply)[1]) === 1)) onPublished(streamHint(FEED))
   }
 }
 
 /** Pads a stream id to a fixed length, so that string order matches id order. */
-const sortable = (id: string): string =>
+const padStreamId = (id: string): string =>
   id
     .split('-')
     .map((part) => part.padStart(16, '0'))
     .join('-')
 
-/** Decodes an outbox event. `place` is the entry's stream id, which starts with the timestamp. */
-function readChange(
+/** Decodes an outbox event. `entryId` is the entry's stream id, which starts with the timestamp. */
+function decodeChange(
   queue: string,
   id: string,
-  { text, place }: { readonly text: string; readonly place: string },
+  { text, entryId }: { readonly text: string; readonly entryId: string },
 ): Omit<JobChange, 'lane'> {
-  const [about = '', code = '', type = ''] = text.split('\n')
-  const state = meaningOf(STATES, about[0])
-  const at = Number.parseInt(place, 10)
-  const [jobId, attempt] = [`${queue}/${id}`, Number(about.slice(1))]
+  const [stateAndAttempt = '', code = '', type = ''] = text.split('\n')
+  const state = meaningOf(STATES, stateAndAttempt[0])
+  const at = Number.parseInt(entryId, 10)
+  const [jobId, attempt] = [`${queue}/${id}`, Number(stateAndAttempt.slice(1))]
   return code === ''
     ? { id: jobId, queue, type, state, attempt, at }
     : { id: jobId, queue, type, state, attempt, code, at }

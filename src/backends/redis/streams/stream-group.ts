@@ -9,8 +9,8 @@ import { awaitAll } from '../combined-call.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { listOf, meaningOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import type { LeasedEpochs } from './held-epochs.ts'
-import { type PartitionView, placeOf, positionOf, readView } from './stream-partition.ts'
+import type { LeasedEpochs } from './leased-epochs.ts'
+import { type PartitionView, partitionQueueName, positionOf, readView } from './stream-partition.ts'
 import type { Member, StreamRecord, StreamRecords } from './stream-record.ts'
 
 export interface GroupContext {
@@ -18,7 +18,7 @@ export interface GroupContext {
   readonly records: StreamRecords
   readonly epochs: LeasedEpochs
   /** The last known position of each group in each partition. */
-  readonly seen: Map<string, GroupPosition>
+  readonly lastPositions: Map<string, GroupPosition>
   readonly timers: Timers
 }
 
@@ -27,10 +27,10 @@ const PARTITION_WAIT_MS = 250
 
 const OUTCOMES: Readonly<Record<string, GroupOutcome>> = { d: 'done', h: 'held', l: 'lost', b: 'beyond' }
 
-type PlacedChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
+type PartitionChange = Exclude<GroupChange, { readonly kind: 'join' | 'drop' }>
 
-interface Pending {
-  readonly change: PlacedChange
+interface PendingChange {
+  readonly change: PartitionChange
   /** The index of the change in the request. */
   readonly index: number
 }
@@ -41,7 +41,7 @@ export class GroupCall {
   /** True if the group's membership was read from Redis during this call. */
   private isFresh = false
   private refreshing: Promise<void> | null = null
-  private pending: Pending[] = []
+  private pending: PendingChange[] = []
 
   constructor(
     private readonly context: GroupContext,
@@ -50,7 +50,7 @@ export class GroupCall {
     this.outcomes = request.changes.map(() => 'unknown')
   }
 
-  async take(): Promise<Reply<'stream.group'>> {
+  async run(): Promise<Reply<'stream.group'>> {
     const { stream, changes } = this.request
     this.record = await this.context.records.find(stream)
     if (this.record === null) return { outcomes: this.outcomes, positions: [] }
@@ -78,7 +78,7 @@ export class GroupCall {
       if (!(change.partition >= 0 && change.partition < this.partitions)) return
       if (isJoining(change)) await this.join(change.from)
       if (this.member !== undefined) this.pending.push({ change, index })
-      else this.outcomes[index] = refusalOf(change)
+      else this.outcomes[index] = missingGroupOutcome(change)
       return
     }
     this.outcomes[index] = 'done'
@@ -97,13 +97,15 @@ export class GroupCall {
     this.record = await records.drop(stream, group)
     this.isFresh = true
     const join = this.record?.joins ?? 0
-    const places = Array.from({ length: this.partitions }, (_, partition) => placeOf(stream, partition))
-    await awaitAll(places.map((place) => session.run('stream_leave', place, [group, join])))
+    const partitionQueues = Array.from({ length: this.partitions }, (_, partition) =>
+      partitionQueueName(stream, partition),
+    )
+    await awaitAll(partitionQueues.map((partitionQueue) => session.run('stream_leave', partitionQueue, [group, join])))
   }
 
-  /** Rereads the stream's record, unless it has already been replaced since `seen`. */
-  private async refreshRecord(seen: StreamRecord | null): Promise<void> {
-    if (this.record !== seen) return
+  /** Rereads the stream's record, unless it has already been replaced since `lastPositions`. */
+  private async refreshRecord(knownRecord: StreamRecord | null): Promise<void> {
+    if (this.record !== knownRecord) return
     this.refreshing ??= this.context.records.read(this.request.stream).then((record) => {
       this.record = record
       this.isFresh = true
@@ -112,8 +114,8 @@ export class GroupCall {
     await this.refreshing
   }
 
-  /** Sends the pending changes. With `isWhole`, also reads the positions of all other partitions. */
-  private async flush(isWhole: boolean): Promise<readonly GroupPosition[]> {
+  /** Sends the pending changes. With `readsAllPartitions`, also reads the positions of all other partitions. */
+  private async flush(readsAllPartitions: boolean): Promise<readonly GroupPosition[]> {
     const { pending } = this
     this.pending = []
     const requested = new Set(pending.map(({ change }) => change.partition))
@@ -121,11 +123,11 @@ export class GroupCall {
       requested.has(partition) || this.request.changes.length === 0 || !this.context.session.servers.facts().isCluster
     const partitions = Array.from({ length: this.partitions }, (_, partition) => partition)
     const calls = partitions
-      .filter((partition) => isWhole || requested.has(partition))
+      .filter((partition) => readsAllPartitions || requested.has(partition))
       .map((partition) => {
-        const own = pending.filter(({ change }) => change.partition === partition)
-        const position = this.change(partition, own)
-        return mustReply(partition) ? position : this.orLastSeen(position, partition)
+        const partitionChanges = pending.filter(({ change }) => change.partition === partition)
+        const position = this.applyChanges(partition, partitionChanges)
+        return mustReply(partition) ? position : this.withFallback(position, partition)
       })
     return (await awaitAll(calls)).flatMap((position) => position ?? [])
   }
@@ -134,57 +136,67 @@ export class GroupCall {
    * Falls back to the last known position, so that one unreachable partition does not block the others. A group that
    * starts at the end has no fallback until it has read that offset once.
    */
-  private async orLastSeen(position: Promise<GroupPosition | null>, partition: number): Promise<GroupPosition | null> {
+  private async withFallback(
+    position: Promise<GroupPosition | null>,
+    partition: number,
+  ): Promise<GroupPosition | null> {
     const { member } = this
     const initialPosition = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
-    const last = this.context.seen.get(`${this.nameIn(partition)} ${member?.join}`) ?? initialPosition
-    if (last === undefined) return position
-    const late = delay(PARTITION_WAIT_MS, this.context.timers, true).then(() => last)
-    return Promise.race([position.catch(() => last), late])
+    const lastPosition =
+      this.context.lastPositions.get(`${this.groupPartitionKey(partition)} ${member?.join}`) ?? initialPosition
+    if (lastPosition === undefined) return position
+    const timeout = delay(PARTITION_WAIT_MS, this.context.timers, true).then(() => lastPosition)
+    return Promise.race([position.catch(() => lastPosition), timeout])
   }
 
-  private nameIn(partition: number): string {
-    return `${placeOf(this.request.stream, partition)} ${this.request.group}`
+  private groupPartitionKey(partition: number): string {
+    return `${partitionQueueName(this.request.stream, partition)} ${this.request.group}`
   }
 
   /** Applies the changes for one partition. Returns null if the group does not exist. */
-  private async change(partition: number, own: readonly Pending[]): Promise<GroupPosition | null> {
-    const { session, epochs, seen } = this.context
-    const name = this.nameIn(partition)
-    const sent = own.filter(({ change, index }) => {
+  private async applyChanges(
+    partition: number,
+    partitionChanges: readonly PendingChange[],
+  ): Promise<GroupPosition | null> {
+    const { session, epochs, lastPositions } = this.context
+    const name = this.groupPartitionKey(partition)
+    const sent = partitionChanges.filter(({ change, index }) => {
       const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(name, change.epoch)
       if (isStale && change.kind !== 'free') this.outcomes[index] = 'lost'
       return !isStale || change.kind === 'free'
     })
-    const stale = epochs.staleIn(name)
-    const mustReacquire = stale !== undefined && sent.some(({ change }) => change.kind === 'hold')
+    const staleEpoch = epochs.staleIn(name)
+    const mustReacquire = staleEpoch !== undefined && sent.some(({ change }) => change.kind === 'hold')
     const args = [
-      ...(mustReacquire ? ['free', stale, '', ''] : []),
-      ...sent.flatMap(({ change }) => argumentsOf(change)),
+      ...(mustReacquire ? ['free', staleEpoch, '', ''] : []),
+      ...sent.flatMap(({ change }) => changeArguments(change)),
     ]
-    for (let later = ''; ; ) {
+    for (let seenJoin = ''; ; ) {
       const { record, member } = this
       if (member === undefined) {
-        for (const { change, index } of own) this.outcomes[index] = refusalOf(change)
+        for (const { change, index } of partitionChanges) this.outcomes[index] = missingGroupOutcome(change)
         return null
       }
       const from = this.isFresh ? member.from.charAt(0) : ''
-      const place = placeOf(this.request.stream, partition)
-      const reply = listOf(await session.run('stream_group', place, [member.group, member.join, later, from, ...args]))
+      const partitionQueue = partitionQueueName(this.request.stream, partition)
+      const reply = listOf(
+        await session.run('stream_group', partitionQueue, [member.group, member.join, seenJoin, from, ...args]),
+      )
       if (reply.length === 1) {
-        later = textOf(reply[0])
+        // The partition has another join number for the group, so the cached record may be outdated.
+        seenJoin = textOf(reply[0])
         await this.refreshRecord(record)
         continue
       }
       const view: PartitionView = readView(reply)
-      const position = positionOf(member, view, view.places)
+      const position = positionOf(member, view, view.positionFields)
       const letters = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
-      for (const [at, { change, index }] of sent.entries()) {
-        const outcome = meaningOf(OUTCOMES, letters[at])
+      for (const [sentIndex, { change, index }] of sent.entries()) {
+        const outcome = meaningOf(OUTCOMES, letters[sentIndex])
         this.outcomes[index] = outcome
-        if (change.kind === 'hold' && outcome === 'done') epochs.given(name, position.epoch)
+        if (change.kind === 'hold' && outcome === 'done') epochs.recordLease(name, position.epoch)
       }
-      seen.set(`${name} ${member.join}`, position)
+      lastPositions.set(`${name} ${member.join}`, position)
       return position
     }
   }
@@ -196,11 +208,11 @@ const isJoining = (change: GroupChange): change is Joining =>
   change.kind === 'join' || (change.kind === 'hold' && change.epoch === null)
 
 /** The outcome of a change to a group that does not exist. */
-const refusalOf = (change: PlacedChange): GroupOutcome =>
+const missingGroupOutcome = (change: PartitionChange): GroupOutcome =>
   change.kind === 'seek' || change.epoch === null ? 'unknown' : 'lost'
 
 /** Returns the arguments of `stream_group` for one change: kind, epoch, number and holder. */
-function argumentsOf(change: PlacedChange): readonly RedisArgument[] {
+function changeArguments(change: PartitionChange): readonly RedisArgument[] {
   switch (change.kind) {
     case 'hold':
       return ['hold', change.epoch ?? '', change.leaseMs, change.holder]

@@ -20,7 +20,7 @@ import type { RedisSession } from '../session.ts'
 import type { Member } from './stream-record.ts'
 
 /** The pseudo-queue name used in the partition's keys. No real queue can have this name. */
-export const placeOf = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
+export const partitionQueueName = (stream: string, partition: number): string => `${streamHint(stream)}/${partition}`
 
 /** Encodes an event as two script arguments. */
 export const packEvent = ({ type, key, payload }: NewEvent): readonly RedisArgument[] => [
@@ -37,22 +37,23 @@ export const packEvents = (events: readonly NewEvent[]): readonly RedisArgument[
 /** The fields of a group in the `positions` hash: its position and its crash record. */
 export const fieldsOf = (group: string): readonly string[] => [group, `${group}\ncrashes`]
 
-/** The number of digits in the timestamp at the start of an event's header. */
+/** An event's header is a timestamp with this many digits, a space, the type, and optionally a line with the key. */
 const TIME_LENGTH = 13
 const NEWLINE = 10
 
+/** An entry's fields are the header with the payload as its value, then optionally `trace` and the trace context. */
 function readEvent(entry: RedisReply, partition: number): StoredEvent {
   const [id, fields] = listOf(entry)
   const [header, value, , trace] = listOf(fields)
-  const about = bufferOf(header)
-  const line = about.indexOf(NEWLINE)
+  const headerBytes = bufferOf(header)
+  const keySeparator = headerBytes.indexOf(NEWLINE)
   const event = {
     partition,
-    type: about.toString('utf8', TIME_LENGTH + 1, line === -1 ? about.length : line),
-    key: line === -1 ? null : about.toString('utf8', line + 1),
+    type: headerBytes.toString('utf8', TIME_LENGTH + 1, keySeparator === -1 ? headerBytes.length : keySeparator),
+    key: keySeparator === -1 ? null : headerBytes.toString('utf8', keySeparator + 1),
     payload: storedValue(value) ?? '',
     offset: Number.parseInt(bufferOf(id).toString('latin1'), 10),
-    at: Number(about.toString('latin1', 0, TIME_LENGTH)),
+    at: Number(headerBytes.toString('latin1', 0, TIME_LENGTH)),
   }
   return trace === undefined ? event : { ...event, trace: bufferOf(trace).toString() }
 }
@@ -62,7 +63,7 @@ export async function eventsAfter(
   { stream, partition, after, limit }: EventRead,
 ): Promise<readonly StoredEvent[]> {
   if (limit <= 0) return []
-  const key = session.keys(placeOf(stream, partition)).key('events')
+  const key = session.keys(partitionQueueName(stream, partition)).key('events')
   const reply = await session.servers.command('XRANGE', key, [key, after + 1, '+', 'COUNT', limit])
   return listOf(reply).map((entry) => readEvent(entry, partition))
 }
@@ -70,34 +71,35 @@ export async function eventsAfter(
 /** The offsets of a partition and the raw positions of groups in it, as `stream_describe` returns them. */
 export interface PartitionView extends StreamPartition {
   readonly nowMs: number
-  readonly places: readonly (string | null)[]
+  readonly positionFields: readonly (string | null)[]
 }
 
-export function readView([now, end, first, places]: readonly RedisReply[]): PartitionView {
+export function readView([now, end, first, positionFields]: readonly RedisReply[]): PartitionView {
   return {
     nowMs: numberOf(now),
     end: numberOf(end),
     first: numberOf(first),
-    places: listOf(places).map(optionalText),
+    positionFields: listOf(positionFields).map(optionalText),
   }
 }
 
 export const describePartition = async (
   session: RedisSession,
-  place: string,
+  partitionQueue: string,
   groups: readonly string[],
-): Promise<PartitionView> => readView(listOf(await session.run('stream_describe', place, groups)))
+): Promise<PartitionView> => readView(listOf(await session.run('stream_describe', partitionQueue, groups)))
 
 /** Decodes a group's position. If it has none, or only one from an earlier join, the group's starting point applies. */
 export function positionOf(
   { join, from }: Member,
   { nowMs, first, end }: PartitionView,
-  [place, record]: readonly (string | null)[],
+  [storedPosition, crashRecord]: readonly (string | null)[],
 ): GroupPosition {
-  const [, joined, offset, epoch, until, holder = ''] = /^(\d+) (\d+) (\d+) (\d+) (.*)$/s.exec(place ?? '') ?? []
-  if (!(Number(joined) >= join))
+  const [, storedJoin, offset, epoch, leasedUntil, holder = ''] =
+    /^(\d+) (\d+) (\d+) (\d+) (.*)$/s.exec(storedPosition ?? '') ?? []
+  if (!(Number(storedJoin) >= join))
     return { offset: from === 'start' ? first - 1 : end, epoch: 0, holder: null, heldMs: null }
-  const heldMs = Number(until) - nowMs
+  const heldMs = Number(leasedUntil) - nowMs
   const isLeased = holder !== '' && heldMs > 0
   return {
     offset: Math.min(Number(offset), end),
@@ -105,7 +107,9 @@ export function positionOf(
     holder: isLeased ? holder : null,
     heldMs: isLeased ? heldMs : null,
     // Release 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
-    ...(record?.startsWith(`${joined} `) === true && { crashRecord: record.slice(`${joined} `.length) }),
+    ...(crashRecord?.startsWith(`${storedJoin} `) === true && {
+      crashRecord: crashRecord.slice(`${storedJoin} `.length),
+    }),
   }
 }
 
@@ -115,27 +119,27 @@ export function positionOf(
  */
 const GROWTH = 8
 
-async function eventsWithin(session: RedisSession, read: EventRead): Promise<readonly StoredEvent[]> {
+async function eventsWithinByteLimit(session: RedisSession, read: EventRead): Promise<readonly StoredEvent[]> {
   if (read.bytes === undefined) return eventsAfter(session, read)
   const load = new Load(read.bytes)
   const events: StoredEvent[] = []
   while (events.length < read.limit && !load.isFull) {
     const requested = Math.min(read.limit - events.length, Math.max(1, events.length) * GROWTH)
     const limit = load.next(requested)
-    const found = await eventsAfter(session, { ...read, after: events.at(-1)?.offset ?? read.after, limit })
-    for (const event of found) {
+    const batch = await eventsAfter(session, { ...read, after: events.at(-1)?.offset ?? read.after, limit })
+    for (const event of batch) {
       if (load.isFull) break
       events.push(event)
       load.add(event.payload.length)
     }
-    if (found.length < limit) break
+    if (batch.length < limit) break
   }
   return events
 }
 
 export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
-  const describing = describePartition(session, placeOf(read.stream, read.partition), [])
-  const [{ first, end }, events] = await Promise.all([describing, eventsWithin(session, read)])
+  const describing = describePartition(session, partitionQueueName(read.stream, read.partition), [])
+  const [{ first, end }, events] = await Promise.all([describing, eventsWithinByteLimit(session, read)])
   // Events may have been published or pruned between the two reads, or deleted manually.
   const [next] = events
   const last = Math.max(end, events.at(-1)?.offset ?? 0)

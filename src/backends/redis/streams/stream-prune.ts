@@ -3,7 +3,7 @@ import type { Reply, Request } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
-import { describePartition, eventsAfter, placeOf } from './stream-partition.ts'
+import { describePartition, eventsAfter, partitionQueueName } from './stream-partition.ts'
 import type { StreamRecord, StreamRecords } from './stream-record.ts'
 
 /** The number of events that one script removes, which takes a fraction of a millisecond. */
@@ -21,15 +21,15 @@ export async function prune(context: PruneContext, request: Request<'stream.prun
   for (let partition = 0; partition < (record?.partitions ?? 0); partition += 1) {
     const pruning = new PartitionPrune(context, request, partition)
     const limit = request.limit - removed
-    const through = Math.max(request.through?.[partition] ?? 0, await pruning.lastOfAge(limit))
-    const part = await pruning.run(through, { limit, missed })
-    removed += part.removed
-    more ||= part.more
+    const through = Math.max(request.through?.[partition] ?? 0, await pruning.lastExpiredOffset(limit))
+    const result = await pruning.run(through, { limit, missed })
+    removed += result.removed
+    more ||= result.more
   }
   return { removed, more, missed: [...missed].map(([group, events]) => ({ group, events })) }
 }
 
-interface Bounds {
+interface PruneProgress {
   readonly limit: number
   /** Accumulates the number of unacknowledged events removed for each group. */
   readonly missed: Map<string, number>
@@ -42,32 +42,36 @@ class PartitionPrune {
     private readonly partition: number,
   ) {}
 
-  async run(through: number, { limit, missed }: Bounds): Promise<{ readonly removed: number; readonly more: boolean }> {
+  async run(
+    through: number,
+    { limit, missed }: PruneProgress,
+  ): Promise<{ readonly removed: number; readonly more: boolean }> {
     let [removed, more] = [0, true]
     do {
-      const step = Math.min(STEP_EVENTS, limit - removed)
-      const part = await this.step(through, { limit: step, missed })
-      removed += part.removed
-      more = part.more
+      const stepLimit = Math.min(STEP_EVENTS, limit - removed)
+      const result = await this.step(through, { limit: stepLimit, missed })
+      removed += result.removed
+      more = result.more
     } while (more && removed < limit)
     return { removed, more }
   }
 
-  private async step(through: number, { limit, missed }: Bounds) {
+  private async step(through: number, { limit, missed }: PruneProgress) {
     const { records } = this.context
     const { stream } = this.request
-    let seen = 0
+    let latestSeenJoin = 0
     for (let record = await records.find(stream); record !== null; record = await records.read(stream)) {
-      const joins = Math.max(record.joins, seen)
-      const [removed, more, lost] = await this.send(record, { through, limit, joins })
+      const joins = Math.max(record.joins, latestSeenJoin)
+      const [removed, more, missedCounts] = await this.send(record, { through, limit, joins })
+      // A reply with one value holds the latest join number instead.
       if (more === undefined) {
         // A group has joined since the record was cached. Reread the record, which includes the group unless it was
         // dropped.
-        seen = numberOf(removed)
+        latestSeenJoin = numberOf(removed)
         continue
       }
       for (const [index, { group }] of record.members.entries()) {
-        const events = numberOf(listOf(lost)[index])
+        const events = numberOf(listOf(missedCounts)[index])
         if (events > 0) missed.set(group, (missed.get(group) ?? 0) + events)
       }
       return { removed: numberOf(removed), more: numberOf(more) === 1 }
@@ -82,34 +86,38 @@ class PartitionPrune {
     const { stream, events, force } = this.request
     const groups = members.flatMap(({ group, join, from }) => [group, join, from.charAt(0)])
     const args = [through, events ?? '', force ? 1 : 0, limit, joins, ...groups]
-    return listOf(await this.context.session.run('stream_prune', placeOf(stream, this.partition), args))
+    return listOf(await this.context.session.run('stream_prune', partitionQueueName(stream, this.partition), args))
   }
 
   /**
    * Returns the offset of the newest event that is old enough to prune, searching at most `limit` + 1 events.
    * Timestamps increase with offsets, so an exponential search followed by a binary search needs only a few reads.
    */
-  async lastOfAge(limit: number): Promise<number> {
+  async lastExpiredOffset(limit: number): Promise<number> {
     const { olderThanMs, stream } = this.request
     if (olderThanMs === null) return 0
-    const { first, end, nowMs } = await describePartition(this.context.session, placeOf(stream, this.partition), [])
-    const isOld = async (offset: number): Promise<boolean> => {
+    const { first, end, nowMs } = await describePartition(
+      this.context.session,
+      partitionQueueName(stream, this.partition),
+      [],
+    )
+    const isExpired = async (offset: number): Promise<boolean> => {
       const read = { stream, partition: this.partition, after: offset - 1, limit: 1 }
       const [event] = await eventsAfter(this.context.session, read)
       return event !== undefined && nowMs - event.at >= olderThanMs
     }
-    const last = Math.min(end, first + limit)
-    let [old, young] = [first - 1, last + 1]
-    for (let step = 1; old + 1 < young; ) {
-      const next = Math.min(old + step, young - 1)
-      if (await isOld(next)) {
-        old = next
+    const searchEnd = Math.min(end, first + limit)
+    let [lastExpired, firstRetained] = [first - 1, searchEnd + 1]
+    for (let step = 1; lastExpired + 1 < firstRetained; ) {
+      const probeOffset = Math.min(lastExpired + step, firstRetained - 1)
+      if (await isExpired(probeOffset)) {
+        lastExpired = probeOffset
         step *= 2
       } else {
-        young = next
-        step = Math.max(1, Math.floor((young - old) / 2))
+        firstRetained = probeOffset
+        step = Math.max(1, Math.floor((firstRetained - lastExpired) / 2))
       }
     }
-    return old
+    return lastExpired
   }
 }

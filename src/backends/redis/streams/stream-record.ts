@@ -30,7 +30,7 @@ export interface StreamRecord {
 const numberOrNull = (word = '-'): number | null => (word === '-' ? null : Number(word))
 
 /** Parses the format that `stream_make` and `stream_join` write. */
-function readRecord(text: string): StreamRecord {
+function parseRecord(text: string): StreamRecord {
   const [head = '', ...lines] = text.split('\n').slice(0, -1)
   const [partitions, ageMs, events, joins] = head.split(' ')
   return {
@@ -46,7 +46,7 @@ function readRecord(text: string): StreamRecord {
 
 export class StreamRecords {
   private readonly key: string
-  private readonly known = new Map<string, StreamRecord>()
+  private readonly cache = new Map<string, StreamRecord>()
 
   constructor(private readonly session: RedisSession) {
     this.key = streamsKey(session.namespace)
@@ -54,63 +54,58 @@ export class StreamRecords {
 
   /** Returns the cached record, or reads it. Returns null if the stream does not exist. */
   async find(stream: string): Promise<StreamRecord | null> {
-    return this.known.get(stream) ?? this.read(stream)
-  }
-
-  /** Returns the cached record without querying Redis. */
-  remembered(stream: string): StreamRecord | undefined {
-    return this.known.get(stream)
+    return this.cache.get(stream) ?? this.read(stream)
   }
 
   async read(stream: string): Promise<StreamRecord | null> {
-    return this.take(stream, await this.session.servers.command('HGET', this.key, [this.key, stream]))
+    return this.parseAndCache(stream, await this.session.servers.command('HGET', this.key, [this.key, stream]))
   }
 
-  async named(names: readonly string[]): Promise<ReadonlyMap<string, StreamRecord>> {
-    const found = await Promise.all(names.map(async (name) => [name, await this.read(name)] as const))
-    return new Map(found.flatMap(([name, record]) => (record === null ? [] : [[name, record]])))
+  async readMany(names: readonly string[]): Promise<ReadonlyMap<string, StreamRecord>> {
+    const records = await Promise.all(names.map(async (name) => [name, await this.read(name)] as const))
+    return new Map(records.flatMap(([name, record]) => (record === null ? [] : [[name, record]])))
   }
 
   /** Returns all streams, sorted by name. */
   async all(): Promise<ReadonlyMap<string, StreamRecord>> {
     const reply = listOf(await this.session.servers.command('HGETALL', this.key, [this.key]))
-    const found: (readonly [string, StreamRecord])[] = []
-    for (let at = 0; at + 1 < reply.length; at += 2) {
-      const name = textOf(reply[at])
-      const record = this.take(name, reply[at + 1])
-      if (record !== null) found.push([name, record])
+    const records: (readonly [string, StreamRecord])[] = []
+    for (let index = 0; index + 1 < reply.length; index += 2) {
+      const name = textOf(reply[index])
+      const record = this.parseAndCache(name, reply[index + 1])
+      if (record !== null) records.push([name, record])
     }
-    return new Map(found.sort(([a], [b]) => (a < b ? -1 : 1)))
+    return new Map(records.sort(([a], [b]) => (a < b ? -1 : 1)))
   }
 
   async make({ stream, partitions, keep }: StreamChange): Promise<void> {
     const retentionText = keep === null ? '' : `${keep.ageMs ?? '-'} ${keep.events ?? '-'}`
-    this.take(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, retentionText]))
+    this.parseAndCache(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, retentionText]))
   }
 
   /** Adds a group. An existing group is unchanged. */
   async join(stream: string, group: string, from: GroupStart): Promise<StreamRecord | null> {
     const letter = from === 'start' ? 's' : 'e'
-    return this.take(stream, await this.session.runShared('stream_join', [stream, group, letter]))
+    return this.parseAndCache(stream, await this.session.runShared('stream_join', [stream, group, letter]))
   }
 
   async drop(stream: string, group: string): Promise<StreamRecord | null> {
-    return this.take(stream, await this.session.runShared('stream_join', [stream, group, '']))
+    return this.parseAndCache(stream, await this.session.runShared('stream_join', [stream, group, '']))
   }
 
   /** Clears the cache after a server change. */
   forget(): void {
-    this.known.clear()
+    this.cache.clear()
   }
 
-  private take(stream: string, reply: RedisReply | undefined): StreamRecord | null {
+  private parseAndCache(stream: string, reply: RedisReply | undefined): StreamRecord | null {
     const text = optionalText(reply)
     if (text === null) {
-      this.known.delete(stream)
+      this.cache.delete(stream)
       return null
     }
-    const record = readRecord(text)
-    this.known.set(stream, record)
+    const record = parseRecord(text)
+    this.cache.set(stream, record)
     return record
   }
 }

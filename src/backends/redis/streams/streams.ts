@@ -17,9 +17,16 @@ import type { QueueRegistry } from '../queue-registry.ts'
 import { listOf, numberOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import { Feed } from './feed.ts'
-import { LeasedEpochs } from './held-epochs.ts'
+import { LeasedEpochs } from './leased-epochs.ts'
 import { GroupCall } from './stream-group.ts'
-import { describePartition, fieldsOf, packEvents, placeOf, positionOf, readPartition } from './stream-partition.ts'
+import {
+  describePartition,
+  fieldsOf,
+  packEvents,
+  partitionQueueName,
+  positionOf,
+  readPartition,
+} from './stream-partition.ts'
 import { prune } from './stream-prune.ts'
 import { type StreamRecord, StreamRecords } from './stream-record.ts'
 
@@ -41,7 +48,7 @@ export class Streams {
   private readonly onPublished: (hint: string) => void
   private readonly records: StreamRecords
   private readonly epochs = new LeasedEpochs()
-  private readonly seen = new Map<string, GroupPosition>()
+  private readonly lastPositions = new Map<string, GroupPosition>()
   private readonly feed: Feed
 
   constructor({ session, timers, clock, registry, onPublished }: StreamsOptions) {
@@ -57,24 +64,27 @@ export class Streams {
       await this.records.make(change)
       if (change.isFed !== undefined) await this.feed.setEnabled(change.isFed, change.isFed && change.hasMoves)
     }
-    const found = await (names === null ? this.records.all() : this.records.named(names))
-    if (found.has(FEED)) await this.feed.relay()
+    const recordsByName = await (names === null ? this.records.all() : this.records.readMany(names))
+    if (recordsByName.has(FEED)) await this.feed.relay()
     const [nowMs, ...streams] = await Promise.all([
       serverTimeMs(this.session),
-      ...[...found].map(([stream, record]) => this.viewOf(stream, record)),
+      ...[...recordsByName].map(([stream, record]) => this.describeStream(stream, record)),
     ])
     return { streams, nowMs }
   }
 
-  private async viewOf(stream: string, record: StreamRecord): Promise<Stream> {
+  private async describeStream(stream: string, record: StreamRecord): Promise<Stream> {
     const { keep, members } = record
     const names = members.flatMap(({ group }) => fieldsOf(group))
     const views = await Promise.all(
-      partitionsOf(record).map((partition) => describePartition(this.session, placeOf(stream, partition), names)),
+      partitionsOf(record).map((partition) =>
+        describePartition(this.session, partitionQueueName(stream, partition), names),
+      ),
     )
     const groups = members.map((member, index) => ({
       group: member.group,
-      positions: views.map((view) => positionOf(member, view, view.places.slice(2 * index, 2 * index + 2))),
+      // Each group has two fields: its position and its crash record.
+      positions: views.map((view) => positionOf(member, view, view.positionFields.slice(2 * index, 2 * index + 2))),
     }))
     return {
       stream,
@@ -89,16 +99,18 @@ export class Streams {
     const record = await this.records.find(stream)
     const isKnown = ({ partition }: NewEvent): boolean => partition >= 0 && partition < (record?.partitions ?? 0)
     if (record === null || !events.every(isKnown)) return { offsets: null }
-    const parts = new Map<number, NewEvent[]>()
+    const eventsByPartition = new Map<number, NewEvent[]>()
     for (const event of events) {
-      const part = parts.get(event.partition)
-      if (part === undefined) parts.set(event.partition, [event])
-      else part.push(event)
+      const partitionEvents = eventsByPartition.get(event.partition)
+      if (partitionEvents === undefined) eventsByPartition.set(event.partition, [event])
+      else partitionEvents.push(event)
     }
-    const next = new Map(await awaitAll([...parts].map((part) => this.append(request, part))))
+    const nextOffsets = new Map(
+      await awaitAll([...eventsByPartition].map((partitionEvents) => this.append(request, partitionEvents))),
+    )
     const offsets = events.map(({ partition }) => {
-      const offset = next.get(partition) ?? 0
-      next.set(partition, offset + 1)
+      const offset = nextOffsets.get(partition) ?? 0
+      nextOffsets.set(partition, offset + 1)
       return offset
     })
     return { offsets }
@@ -110,8 +122,10 @@ export class Streams {
     [partition, events]: readonly [number, readonly NewEvent[]],
   ): Promise<readonly [partition: number, first: number]> {
     const args = [nonce, resend ? 1 : 0, ...packEvents(events)]
-    const [first, isWaited] = listOf(await this.session.run('stream_publish', placeOf(stream, partition), args))
-    if (numberOf(isWaited) === 1) this.onPublished(streamHint(stream))
+    const [first, hasWaitingConsumer] = listOf(
+      await this.session.run('stream_publish', partitionQueueName(stream, partition), args),
+    )
+    if (numberOf(hasWaitingConsumer) === 1) this.onPublished(streamHint(stream))
     return [partition, numberOf(first)]
   }
 
@@ -127,8 +141,8 @@ export class Streams {
   async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {
     // A manual read starts by asking for the group's position, so the feed must be up to date by then.
     if (request.stream === FEED && request.changes.every(({ kind }) => kind === 'join')) await this.feed.relay()
-    const { session, records, epochs, seen, timers } = this
-    return new GroupCall({ session, records, epochs, seen, timers }, request).take()
+    const { session, records, epochs, lastPositions, timers } = this
+    return new GroupCall({ session, records, epochs, lastPositions, timers }, request).run()
   }
 
   /** Applies retention to the feed. Returns true if more events remain to be removed. */
@@ -144,9 +158,9 @@ export class Streams {
   }
 
   /** Returns the pseudo-queue names in which a consumer of this stream must set its wait marker. */
-  async placesOf(stream: string): Promise<readonly string[]> {
+  async partitionQueuesOf(stream: string): Promise<readonly string[]> {
     const record = await this.records.find(stream)
-    return record === null ? [] : partitionsOf(record).map((partition) => placeOf(stream, partition))
+    return record === null ? [] : partitionsOf(record).map((partition) => partitionQueueName(stream, partition))
   }
 
   /** Discards the cached state after a server change. */

@@ -19,13 +19,13 @@ export async function describeTopics(
   for (const change of changes) await (change.kind === 'register' ? register : repartition)(context, change)
   const names = await context.registry.topics()
   const topics = await Promise.all(
-    names.map((name) => topicOf(context.session, name, lines === null || lines.includes(name))),
+    names.map((name) => describeTopic(context.session, name, lines === null || lines.includes(name))),
   )
   return { topics: topics.flatMap((topic) => topic ?? []) }
 }
 
 /** The keys that can remain in a queue without unfinished jobs. Registering a topic moves them to the topic's keys. */
-const PRESERVED = [
+const MOVED_KEY_ROLES = [
   ...['meta', 'defs', 'run', 'failures', 'terms', 'history', 'outputs', 'progress', 'logs', 'idempotency', 'keyed'],
   ...['concurrency', 'completed', 'cancelled', 'dlq', 'keep', 'keep_outputs', 'steps', 'stepped'],
   ...['parents', 'children', 'untold', 'leaving', 'feed', 'key_order', 'key_state', 'key_expiry', 'key_settings'],
@@ -36,10 +36,12 @@ const PRESERVED = [
 async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
   const { namespace, scripts, servers } = session
   if (!(await session.detectTopic(topic))) {
-    const [queue, own] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
-    const named = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) => queue.key(role))
-    const moved = PRESERVED.flatMap((role) => [queue.key(role), own.key(role)])
-    await servers.run(scripts.topic_register, [...named, own.key('meta'), ...moved], [partitions])
+    const [plainKeys, topicKeys] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
+    const queueKeys = ['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'parked'].map((role) =>
+      plainKeys.key(role),
+    )
+    const keyPairs = MOVED_KEY_ROLES.flatMap((role) => [plainKeys.key(role), topicKeys.key(role)])
+    await servers.run(scripts.topic_register, [...queueKeys, topicKeys.key('meta'), ...keyPairs], [partitions])
     if (!(await session.detectTopic(topic))) return
   }
   await registry.registerTopic(topic)
@@ -50,38 +52,38 @@ async function repartition({ session }: TopicContext, { topic, partitions }: Top
 }
 
 /** Returns null if the topic's keys were deleted manually. */
-async function topicOf(session: RedisSession, topic: string, isRequested: boolean): Promise<Topic | null> {
+async function describeTopic(session: RedisSession, topic: string, isRequested: boolean): Promise<Topic | null> {
   const reply = listOf(await session.run('topic_describe', topic, [isRequested ? 1 : 0]))
   if (reply.length === 0) return null
   const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
-  return isRequested ? { topic, ...counts, lines: await linesOf(session, topic, reply) } : { topic, ...counts }
+  return isRequested ? { topic, ...counts, lines: await readBacklogs(session, topic, reply) } : { topic, ...counts }
 }
 
 /** The reply has the two partition counts and the time, followed by four values for each partition. */
-async function linesOf(
+async function readBacklogs(
   session: RedisSession,
   topic: string,
   reply: readonly RedisReply[],
 ): Promise<readonly PartitionBacklog[]> {
   const now = numberOf(reply[2])
-  const found: { isOld: boolean; partition: number; depth: number; id: string }[] = []
-  for (let at = 3; at < reply.length; at += 4)
-    found.push({
-      isOld: textOf(reply[at]) === 'o',
-      partition: numberOf(reply[at + 1]),
-      depth: numberOf(reply[at + 2]),
-      id: `${topic}/${textOf(reply[at + 3])}`,
+  const backlogs: { isOld: boolean; partition: number; depth: number; id: string }[] = []
+  for (let offset = 3; offset < reply.length; offset += 4)
+    backlogs.push({
+      isOld: textOf(reply[offset]) === 'o',
+      partition: numberOf(reply[offset + 1]),
+      depth: numberOf(reply[offset + 2]),
+      id: `${topic}/${textOf(reply[offset + 3])}`,
     })
   const heads = await readJobs(
     session,
-    found.map(({ id }) => id),
+    backlogs.map(({ id }) => id),
     'plain',
   )
-  return found.flatMap(({ id, ...line }, index) => {
+  return backlogs.flatMap(({ id, ...backlog }, index) => {
     const job = heads[index]?.job
     // The head finished between the two reads.
     if (job === undefined || job.finishedAt !== null) return []
     const { state, workerId, leaseEpoch, createdAt } = job
-    return { ...line, head: { id, state, ageMs: now - createdAt, workerId: workerId || null, leaseEpoch } }
+    return { ...backlog, head: { id, state, ageMs: now - createdAt, workerId: workerId || null, leaseEpoch } }
   })
 }

@@ -4,25 +4,25 @@
  * and the consumer must lease the partition again and restart from its group's stored offset.
  */
 export class LeasedEpochs {
-  private held = new Map<string, number>()
+  private leased = new Map<string, number>()
   private readonly stale = new Map<string, number>()
 
   /** Returns the stale epoch that must be released before the partition is leased again. */
-  staleIn(place: string): number | undefined {
-    return this.stale.get(place)
+  staleIn(groupPartition: string): number | undefined {
+    return this.stale.get(groupPartition)
   }
 
-  isStale(place: string, epoch: number): boolean {
-    return this.stale.get(place) === epoch
+  isStale(groupPartition: string, epoch: number): boolean {
+    return this.stale.get(groupPartition) === epoch
   }
 
-  given(place: string, epoch: number): void {
-    this.held.set(place, epoch)
-    this.stale.delete(place)
+  recordLease(groupPartition: string, epoch: number): void {
+    this.leased.set(groupPartition, epoch)
+    this.stale.delete(groupPartition)
   }
 
   markAllStale(): void {
-    for (const [place, epoch] of this.held) this.stale.set(place, epoch)
-    this.held = new Map()
+    for (const [groupPartition, epoch] of this.leased) this.stale.set(groupPartition, epoch)
+    this.leased = new Map()
   }
 }
