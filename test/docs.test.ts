@@ -30,6 +30,24 @@ test('the API reference has a section for every run-time export and every method
   expect(members.filter((name) => !text.includes(`### \`hf.${name}()\``))).toEqual(['namespace', 'capabilities'])
 })
 
+test('every field in the API reference has a description', () => {
+  const folder = join(root, 'docs/reference/api')
+  const fields = readdirSync(folder)
+    .flatMap((name) => readFileSync(join(folder, name), 'utf8').split(/^## /m))
+    .flatMap((section) =>
+      [...section.matchAll(/^\| `.*\|$/gm)].map(([row]) => {
+        const [, field = '', , description = ''] = row.split(/(?<!\\)\|/)
+        // The generator appends links to the types of a field, which do not describe it.
+        return {
+          name: `${section.split('\n', 1)[0]}:${field}`,
+          description: description.replace(/See \[.*/, '').trim(),
+        }
+      }),
+    )
+  expect(fields.length).toBeGreaterThan(500)
+  expect(fields.filter(({ description }) => description === '').map(({ name }) => name)).toEqual([])
+})
+
 test('every guarantee in docs/reference/guarantees.md cites test files and titles that exist', () => {
   const text = readFileSync(join(root, 'docs/reference/guarantees.md'), 'utf8')
   const cited = [...text.matchAll(/`(test\/[^`]+?\.(?:ts|mjs))`(?:: ("[^"]+"(?:, "[^"]+")*))?/g)]

@@ -97,7 +97,9 @@ export type ErrorCode = keyof typeof ERROR_CODES
 const BRAND = 'holdfast.error/1'
 
 export interface HoldfastErrorOptions {
+  /** The field, limit or id that the error concerns. */
   readonly details?: Readonly<Record<string, unknown>>
+  /** The underlying error. */
   readonly cause?: unknown
 }
 

@@ -45,6 +45,7 @@ export interface JobStateNode
 }
 
 export interface JobTransition extends ForXState<'source' | 'actions' | 'reenter' | 'eventType' | 'toJSON'> {
+  /** The states that the transition leads to. */
   readonly target: readonly JobStateNode[] | undefined
 }
 
@@ -53,9 +54,13 @@ export interface JobSnapshot
   extends ForXState<
     'machine' | 'tags' | 'context' | 'historyValue' | '_nodes' | 'children' | 'hasTag' | 'getMeta' | 'toJSON'
   > {
+  /** `done` once the job has reached a terminal state. */
   readonly status: 'active' | 'done'
+  /** The current state of the job. */
   readonly value: MachineState
+  /** Always undefined, because the machine has no output. */
   readonly output: undefined
+  /** Always undefined, because the machine cannot fail. */
   readonly error: undefined
   matches(state: MachineState): boolean
   can(event: JobEvent): boolean
@@ -79,7 +84,9 @@ export interface JobMachine
 }
 
 interface Inspected {
+  /** The session id of the root actor. */
   readonly rootId: string
+  /** The actor that the event is about. */
   readonly actorRef: { readonly sessionId: string }
 }
 

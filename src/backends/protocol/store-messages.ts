@@ -3,7 +3,9 @@ import type { JobId, JobState, TerminalState } from '../../core/job.ts'
 
 /** The number of delayed jobs and pending retries whose run time has come. */
 export interface DueCounts {
+  /** The number of `scheduled` jobs that are due. */
   readonly scheduled: number
+  /** The number of `retry_wait` jobs whose backoff has passed. */
   readonly retry_wait: number
 }
 
@@ -124,9 +126,13 @@ export type ThrottleReason = (typeof THROTTLE_REASONS)[number]
 
 /** How often one limit throttled the queue. Times are on the store's clock. */
 export interface ThrottleCount {
+  /** The limit that throttled the queue. */
   readonly reason: ThrottleReason
+  /** The number of throttled claims. For the enqueue rate limit, the number of rejected jobs. */
   readonly count: number
+  /** When the limit first throttled the queue, in epoch milliseconds. */
   readonly firstAt: number
+  /** When the limit last throttled the queue, in epoch milliseconds. */
   readonly lastAt: number
 }
 
