@@ -107,75 +107,39 @@ export interface ThreadStep {
 /** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */
 export type StepReply = { readonly value: unknown } | { readonly hasThrown: true }
 
-/**
- * Messages from a thread to the main thread. `task` identifies the attempt, and `call` pairs a request with its reply.
- * `skipped` means that the attempt was aborted while its module was loading. Its handler will not be called, and its
- * outcome follows once the module has loaded.
- */
+/** A message that needs no reply. `task` identifies the attempt. */
+type Notice<Type extends string, Fields = unknown> = { readonly type: Type; readonly task: number } & Readonly<Fields>
+
+/** A message that the main thread answers with `resolve` or `reject`. `call` pairs it with that reply. */
+type Call<Type extends string, Fields = unknown> = Notice<Type, Fields> & { readonly call: number }
+
+/** Messages from a thread to the main thread. */
 export type ThreadMessage =
-  | { readonly type: 'started'; readonly task: number }
-  | { readonly type: 'skipped'; readonly task: number }
-  | { readonly type: 'progress'; readonly task: number; readonly call: number; readonly value: unknown }
-  | { readonly type: 'parents'; readonly task: number; readonly call: number }
-  | ({ readonly type: 'step'; readonly call: number } & ThreadStep)
-  | ({ readonly type: 'transaction'; readonly call: number } & ThreadStep)
+  | Notice<'started'>
+  /** The attempt was aborted while its module was loading. Its outcome follows once the module has loaded. */
+  | Notice<'skipped'>
+  | Notice<'log', { level: LogLevel; fields: object; message: string | undefined }>
+  | Call<'progress', { value: unknown }>
+  | Call<'parents'>
+  | Call<'enqueue', { jobType: string; input: unknown; options: ThreadEnqueue }>
+  /** `event` is the event type. */
+  | Call<'publish', { stream: string; event: string; value: unknown; options: unknown }>
+  | Call<'step', ThreadStep>
+  | Call<'transaction', ThreadStep>
   /** The transaction `step` is about to write its checkpoint and needs a number for it. */
-  | { readonly type: 'number'; readonly task: number; readonly call: number; readonly step: number }
+  | Call<'number', { step: number }>
   /** The handler has failed while its steps are still running. `lost` names the steps that have lost a race. */
-  | {
-      readonly type: 'drainSteps'
-      readonly task: number
-      readonly call: number
-      readonly lost: readonly string[]
-      readonly failure: Failure
-    }
+  | Call<'drainSteps', { lost: readonly string[]; failure: Failure }>
   /** The handler has finished without ever awaiting this step. */
-  | { readonly type: 'unawaited'; readonly task: number; readonly name: string }
-  | { readonly type: 'ticked'; readonly task: number }
+  | Notice<'unawaited', { name: string }>
+  | Notice<'ticked'>
   /** The function of the step has finished. It succeeded if `failure` is undefined. */
-  | {
-      readonly type: 'stepped'
-      readonly task: number
-      readonly step: number
-      readonly value: unknown
-      readonly failure: Failure | undefined
-    }
+  | Notice<'stepped', { step: number; value: unknown; failure: Failure | undefined }>
   /** Starts a sleep or a wait for a signal. The thread requests its result with `awaited`. */
-  | ({ readonly type: 'wait'; readonly wait: number; readonly isSleep: boolean } & ThreadStep)
-  | { readonly type: 'awaited'; readonly task: number; readonly call: number; readonly wait: number }
+  | Notice<'wait', ThreadStep & { wait: number; isSleep: boolean }>
+  | Call<'awaited', { wait: number }>
   /** The handler has started to await the wait, or the wait has lost a race. */
-  | {
-      readonly type: 'interest'
-      readonly task: number
-      readonly wait: number
-      readonly interest: Interest
-      readonly isNew: boolean
-    }
-  | {
-      readonly type: 'publish'
-      readonly task: number
-      readonly call: number
-      readonly stream: string
-      /** The event type. */
-      readonly event: string
-      readonly value: unknown
-      readonly options: unknown
-    }
-  | {
-      readonly type: 'enqueue'
-      readonly task: number
-      readonly call: number
-      readonly jobType: string
-      readonly input: unknown
-      readonly options: ThreadEnqueue
-    }
-  | {
-      readonly type: 'log'
-      readonly task: number
-      readonly level: LogLevel
-      readonly fields: object
-      readonly message: string | undefined
-    }
+  | Notice<'interest', { wait: number; interest: Interest; isNew: boolean }>
 
 /** A HoldfastError, or the BAD_OUTPUT error of a step, as plain data. */
 export interface ErrorMessage {

@@ -16,9 +16,8 @@ const channel = new MessageChannel()
 const consumedLines = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 const mainChannel = new MainChannel(channel.port1, consumedLines)
 const runner = new ModuleRunner((workerData as ThreadData).modules, mainChannel)
-parentPort?.postMessage({ type: 'holdfast.port', port: channel.port2, consumedLines } satisfies PortMessage, [
-  channel.port2,
-])
+const portMessage: PortMessage = { type: 'holdfast.port', port: channel.port2, consumedLines }
+parentPort?.postMessage(portMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)
 // A handler may exit the thread while log lines are still buffered.
 process.once('exit', () => mainChannel.flush())

@@ -35,10 +35,11 @@ export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'is
   }
 }
 
+/** The elements of a successful `RunReply` that follow the message count. */
+type PreparedOutput = readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null]
+
 /** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
-export function prepareOutput(
-  output: unknown,
-): readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null] {
+export function prepareOutput(output: unknown): PreparedOutput {
   try {
     return [sendable(output, 'output')]
   } catch {
@@ -46,9 +47,7 @@ export function prepareOutput(
   }
 }
 
-function prepareSalvagedOutput(
-  output: unknown,
-): readonly [output: unknown, failure: undefined, leftOut: LeftOut | null] {
+function prepareSalvagedOutput(output: unknown): PreparedOutput {
   const { value, leftOut } = salvage(output)
   try {
     return [sendable(value, 'output'), undefined, leftOut]

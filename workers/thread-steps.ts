@@ -11,6 +11,7 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
 import { checked, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
+import { LazyStepInfo } from '../src/core/steps/step-info.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
@@ -70,7 +71,9 @@ export class ThreadSteps implements StepTransport {
         timeoutController.abort(new HoldfastError(instruction.reason.code, instruction.reason.message))
       if (instruction.type !== 'step') return null
       timeoutController = new AbortController()
-      return callStepFunction(run, new CalledStep(name, instruction, [this.#scope.signal, timeoutController.signal]))
+      const { key, attempt } = instruction
+      const signals = [this.#scope.signal, timeoutController.signal]
+      return callStepFunction(run, new LazyStepInfo({ name, key, attempt }, () => AbortSignal.any(signals)))
     })
     return this.#unawaited.step(name, tagWithStep(name, reply))
   }
@@ -128,22 +131,14 @@ export class ThreadSteps implements StepTransport {
         const hasSucceeded = settled.status === 'fulfilled'
         if (!hasSucceeded) thrown = settled.reason
         const failure = hasSucceeded ? undefined : toFailure(thrown, (delay) => retryDelay(delay, systemClock))
-        this.#channel.post(this.#scope, {
-          type: 'stepped',
-          task,
-          step: instruction.call,
-          value: hasSucceeded ? settled.value : undefined,
-          failure,
-        })
+        const value = hasSucceeded ? settled.value : undefined
+        this.#channel.post(this.#scope, { type: 'stepped', task, step: instruction.call, value, failure })
       })
     }
-    const reply = await this.#channel.call(
-      this.#scope,
-      (call) => ({ type, task, call, ...stepArguments }),
-      onInstruction,
-    )
-    if ('hasThrown' in (reply as StepReply)) throw thrown
-    return fromCloneable((reply as { readonly value: unknown }).value)
+    const buildMessage = (call: number) => ({ type, task, call, ...stepArguments })
+    const reply = (await this.#channel.call(this.#scope, buildMessage, onInstruction)) as StepReply
+    if ('hasThrown' in reply) throw thrown
+    return fromCloneable(reply.value)
   }
 
   /** Starts the wait immediately, but requests its result only once the handler awaits it. */
@@ -193,24 +188,3 @@ const toStepArguments = (name: unknown, options: unknown): Omit<ThreadStep, 'tas
   options: sendable(options, 'options') ?? null,
   outerStep: currentStep.getStore()?.name ?? null,
 })
-
-/** The argument of a step's function. Its signal is created on first use. */
-class CalledStep implements StepInfo {
-  readonly name: string
-  readonly key: string
-  readonly attempt: number
-  readonly #signals: AbortSignal[]
-  #signal: AbortSignal | null = null
-
-  constructor(name: string, { key, attempt }: Extract<StepInstruction, { type: 'step' }>, signals: AbortSignal[]) {
-    this.name = name
-    this.key = key
-    this.attempt = attempt
-    this.#signals = signals
-  }
-
-  get signal(): AbortSignal {
-    this.#signal ??= AbortSignal.any(this.#signals)
-    return this.#signal
-  }
-}

@@ -22,6 +22,8 @@ import { currentStepCall, ThreadSteps } from './thread-steps.ts'
 
 type Result<Name extends 'enqueue' | 'publish' | 'parents'> = ReturnType<JobContext[Name]>
 
+type Options = EnqueueOptions | undefined
+
 /** The parts of a context that come from the handler module. */
 export interface ModuleSetup {
   /** The value that the module's `setup()` returned. */
@@ -144,22 +146,14 @@ const withPlainTimes = (options: unknown): unknown =>
 /**
  * The `key` function of a job definition cannot be cloned, so it is called here and its result is sent as an option.
  */
-function withTopicKey(
-  job: JobContract | string,
-  input: unknown,
-  options: EnqueueOptions | undefined,
-): EnqueueOptions | undefined {
+function withTopicKey(job: JobContract | string, input: unknown, options: Options): Options {
   if (typeof job === 'string' || job.topic === undefined || job.key === undefined) return options
   const key = options?.key ?? (job.key as (input: unknown) => TopicKey)(input)
   return { ...options, topic: options?.topic ?? job.topic, key }
 }
 
 /** Calls the `concurrencyKey` function for the same reason. `validateAsClient` describes an invalid result. */
-function withConcurrencyKey(
-  job: JobContract | string,
-  input: unknown,
-  options: EnqueueOptions | undefined,
-): EnqueueOptions | undefined {
+function withConcurrencyKey(job: JobContract | string, input: unknown, options: Options): Options {
   if (typeof job === 'string' || job.concurrencyKey === undefined || options?.concurrencyKey !== undefined)
     return options
   const concurrencyKey = (job.concurrencyKey as (input: unknown) => unknown)(input)
@@ -168,11 +162,7 @@ function withConcurrencyKey(
 }
 
 /** The key functions of `unique` and `debounce` cannot be cloned either. */
-function withDeduplicationKey(
-  job: JobContract | string,
-  input: unknown,
-  options: EnqueueOptions | undefined,
-): EnqueueOptions | undefined {
+function withDeduplicationKey(job: JobContract | string, input: unknown, options: Options): Options {
   const resolved = resolveDeduplication(typeof job === 'string' ? { type: job } : job, input, options ?? {})
   return resolved === null ? options : { ...options, ...resolved }
 }

@@ -167,9 +167,8 @@ export class ConsumerRuntime {
 
   /** The partitions that this consumer has leased. */
   get partitions(): readonly number[] {
-    return [...this.runs.values()]
-      .flatMap(({ lease, partition }) => (lease === null ? [] : [partition]))
-      .sort((a, b) => a - b)
+    const leasedRuns = [...this.runs.values()].filter(({ lease }) => lease !== null)
+    return leasedRuns.map(({ partition }) => partition).sort((a, b) => a - b)
   }
 
   /** Resolves when the group exists. Processing starts in a later tick, so that the caller can add listeners first. */
@@ -276,12 +275,8 @@ export class ConsumerRuntime {
     for (const run of runs) run.end()
     await Promise.all(runs.map(({ idle }) => idle))
     const timeoutError = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'timed out while releasing partitions')
-    await withDeadline(
-      Promise.all(runs.map(({ released }) => released)),
-      RELEASE_TIMEOUT_MS,
-      timers,
-      timeoutError,
-    ).catch(() => {})
+    const allReleased = Promise.all(runs.map(({ released }) => released))
+    await withDeadline(allReleased, RELEASE_TIMEOUT_MS, timers, timeoutError).catch(() => {})
     this.hasEnded = true
     this.stopHints()
     this.env.guard.stop()

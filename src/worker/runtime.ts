@@ -88,15 +88,9 @@ export class Runtime {
     const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
     const notifier = new Notifier(backend.backend, queues, { wake, onCancel })
     this.partitionAssignment = new PartitionAssignment({
-      ...{
-        backend,
-        clock,
-        timers,
-        warn,
-        queues,
-        declaredTopics: settings.topics,
-        claimsAllPartitions: settings.isOneShot,
-      },
+      ...{ backend, clock, timers, warn, queues },
+      declaredTopics: settings.topics,
+      claimsAllPartitions: settings.isOneShot,
       status: () => this.currentStatus,
       onChange: (queue) => this.dispatcher.wake(queue),
     })
@@ -148,17 +142,13 @@ export class Runtime {
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
     const { backend, enqueue, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
+    const recall = (queue: string, key: string | undefined): void => recallJobs(clock, queue, 'paused', key)
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lostSlots, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
-      pauses: new RateLimitPauses({
-        backend,
-        timers,
-        warn,
-        recall: (queue, key) => recallJobs(clock, queue, 'paused', key),
-      }),
+      pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))
           this.events.emit('progress', { jobId, type, attempt, workerId, progress: decodeValue(progress) })
@@ -315,10 +305,10 @@ export class Runtime {
     return this.events.has('completed') || this.engine.logger.isLevelEnabled('debug')
   }
 
-  private onReaped(onReaped: Reaped): void {
-    const { kind } = onReaped.ack
+  private onReaped(reaped: Reaped): void {
+    const { kind } = reaped.ack
     if (kind === 'requeue' || kind === 'release') this.dispatcher.wake()
-    this.unattended.reaped(onReaped)
+    this.unattended.reaped(reaped)
   }
 
   private onLeaseLost({ job }: JobActor): void {

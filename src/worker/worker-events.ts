@@ -82,6 +82,14 @@ const EVENTS = new Set<string>([
   'error',
 ] satisfies (keyof WorkerEvents)[])
 
+/** The event for a job's state after an attempt. A released job returns to its queue without an event. */
+const EVENT_BY_STATE: Partial<Record<JobState, 'completed' | 'retrying' | 'dead' | 'cancelled'>> = {
+  completed: 'completed',
+  retry_wait: 'retrying',
+  dlq: 'dead',
+  cancelled: 'cancelled',
+}
+
 export class WorkerListeners extends Listeners<WorkerEvents> {
   constructor(onThrow: (event: string, error: unknown) => void) {
     super(EVENTS, onThrow)
@@ -90,23 +98,8 @@ export class WorkerListeners extends Listeners<WorkerEvents> {
   /** Emits the events for an acknowledged attempt. */
   emitAttemptEvents(kind: Ack['kind'], fields: JobEventFields): void {
     if (kind === 'retry' || kind === 'dead') this.emit('failed', fields)
-    switch (fields.state) {
-      case 'completed':
-        this.emit('completed', fields)
-        return
-      case 'retry_wait':
-        this.emit('retrying', fields)
-        return
-      case 'dlq':
-        this.emit('dead', fields)
-        return
-      case 'cancelled':
-        this.emit('cancelled', fields)
-        return
-      default:
-        // A released job returns to its queue without an event.
-        return
-    }
+    const event = EVENT_BY_STATE[fields.state]
+    if (event !== undefined) this.emit(event, fields)
   }
 }
 

@@ -156,6 +156,8 @@ export function toSettings(
   }
   const defaultLeaseMs = topics.length > 0 ? DEFAULTS.topicLeaseMs : DEFAULTS.leaseMs
   const defaultReapMs = topics.length > 0 ? DEFAULTS.topicReapMs : DEFAULTS.reapMs
+  const { concurrency = DEFAULTS.concurrency, prefetch = DEFAULTS.prefetch, poll = DEFAULTS.pollMs } = options
+  const { maxBlocked = DEFAULTS.maxBlockedMs, killGrace = DEFAULTS.killGraceMs } = options
   const leaseMs = options.lease === undefined ? defaultLeaseMs : parseLease(options.lease, 'lease')
   const typeLeases = toTypeLeases(handlers, leaseMs)
   return {
@@ -163,26 +165,18 @@ export function toSettings(
     queues,
     topics,
     isOneShot,
-    concurrency:
-      options.concurrency === undefined
-        ? DEFAULTS.concurrency
-        : parseInteger(options.concurrency, 'concurrency', 1, LIMITS.concurrency),
+    concurrency: parseInteger(concurrency, 'concurrency', 1, LIMITS.concurrency),
     leaseMs,
     typeLeases,
-    maxBlockedMs:
-      options.maxBlocked === undefined ? DEFAULTS.maxBlockedMs : parseDuration(options.maxBlocked, 'maxBlocked'),
-    pollMs:
-      options.poll === undefined ? DEFAULTS.pollMs : Math.max(LIMITS.pauseMs, parseDuration(options.poll, 'poll')),
+    maxBlockedMs: parseDuration(maxBlocked, 'maxBlocked'),
+    pollMs: Math.max(LIMITS.pauseMs, parseDuration(poll, 'poll')),
     // A short lease is only useful if its expiry is detected quickly.
     reapMs:
       options.reap === undefined
         ? Math.min(defaultReapMs, ...[...typeLeases.values()].map((typeLeaseMs) => typeLeaseMs / 2))
         : Math.max(LIMITS.pauseMs, parseDuration(options.reap, 'reap')),
-    prefetch:
-      options.prefetch === undefined
-        ? DEFAULTS.prefetch
-        : parseInteger(options.prefetch, 'prefetch', 0, LIMITS.prefetch),
-    killGraceMs: options.killGrace === undefined ? DEFAULTS.killGraceMs : parseDuration(options.killGrace, 'killGrace'),
+    prefetch: parseInteger(prefetch, 'prefetch', 0, LIMITS.prefetch),
+    killGraceMs: parseDuration(killGrace, 'killGrace'),
     handlers,
     context: options.context,
     retry: options.retry === undefined ? null : parseRetryOption(options.retry, 'retry'),

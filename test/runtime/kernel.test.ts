@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { Actor } from '#dist/src/actors/kernel/actor.js'
 import { Supervisor } from '#dist/src/actors/kernel/supervisor.js'
-import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemClock } from '#dist/src/core/clock.js'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 
@@ -35,13 +35,6 @@ class Probe extends Actor<Message> {
 }
 
 describe('an actor', () => {
-  it('replies to ask(), or the call fails at its deadline', async () => {
-    const probe = new Probe('probe')
-    await probe.start()
-    expect(await probe.ask<string>((reply) => ({ type: 'echo', reply }), 1_000, systemTimers)).toBe('heard')
-    await expect(probe.ask(() => ({ type: 'silence' }), 20, systemTimers)).rejects.toMatchObject({ code: 'INTERNAL' })
-  })
-
   it('rejects messages when its mailbox is full or it has stopped', async () => {
     const probe = new Probe('probe')
     await probe.start()
@@ -66,7 +59,7 @@ describe('a supervisor', () => {
     const probe = new Probe('probe')
     await supervisor.start(probe)
     for (let time = 0; time < 6; time += 1) probe.tell({ type: 'fail' })
-    expect(await probe.ask<string>((reply) => ({ type: 'echo', reply }), 1_000, systemTimers)).toBe('heard')
+    expect(await new Promise((reply) => probe.tell({ type: 'echo', reply }))).toBe('heard')
     expect(probe.restarts).toBe(3)
     expect(escalations).toHaveLength(1)
   })

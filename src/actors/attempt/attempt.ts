@@ -217,8 +217,9 @@ export async function ackFailure(
 ): Promise<Ack> {
   const { id, token } = job
   const { durationMs } = attempt
-  const { snoozeScope: scope, retryAfterMs: delayMs } = attempt.failure
-  if (scope !== undefined && delayMs !== undefined) return await ackSnooze(env, job, { scope, delayMs, durationMs })
+  const { snoozeScope: scope, retryAfterMs } = attempt.failure
+  if (scope !== undefined && retryAfterMs !== undefined)
+    return await ackSnooze(env, job, { scope, delayMs: retryAfterMs, durationMs })
   const isCancelled = failureClass(attempt.failure.code) === 'cancelled'
   const resolved = isCancelled ? { policy: DEFAULT_RETRY } : await resolvePolicy(env, job, attempt.failure)
   const { policy } = resolved
@@ -228,34 +229,17 @@ export async function ackFailure(
   const counts: AttemptCounts = { attempt: job.attempt, maxAttempts, crashes: job.crashes, maxCrashes: job.maxCrashes }
   const decision = decideFailure(failure, counts, policy, env.random)
   const { cancelledMs, deadMs } = retentionOf(env.retention, job)
+  const failed = { id, token, durationMs, failure }
   switch (decision.next) {
     case 'cancel':
-      return { kind: 'cancel', id, token, durationMs, failure, keepMs: cancelledMs }
+      return { kind: 'cancel', ...failed, keepMs: cancelledMs }
     case 'dead':
-      return {
-        kind: 'dead',
-        id,
-        token,
-        durationMs,
-        failure,
-        code: decision.code,
-        crashes: decision.crashes,
-        keepMs: deadMs,
-      }
-    case 'retry':
-      return {
-        kind: 'retry',
-        id,
-        token,
-        durationMs,
-        failure,
-        delayMs: decision.delayMs,
-        crashes: decision.crashes,
-        retry: policy,
-        maxAttempts,
-        // If cancellation was requested in the meantime, the store cancels the job instead of retrying it.
-        keepMs: cancelledMs,
-      }
+      return { kind: 'dead', ...failed, code: decision.code, crashes: decision.crashes, keepMs: deadMs }
+    case 'retry': {
+      const { delayMs, crashes } = decision
+      // If cancellation was requested in the meantime, the store cancels the job instead of retrying it.
+      return { kind: 'retry', ...failed, delayMs, crashes, retry: policy, maxAttempts, keepMs: cancelledMs }
+    }
     default:
       return decision satisfies never
   }

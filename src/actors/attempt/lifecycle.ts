@@ -38,13 +38,10 @@ function illegalTransition(state: JobState, event: JobEventType, id: string): Ho
 }
 
 class TableLifecycle implements Lifecycle {
-  state: JobState
-  private readonly id: string
-
-  constructor(id: string, state: JobState) {
-    this.id = id
-    this.state = state
-  }
+  constructor(
+    private readonly id: string,
+    public state: JobState,
+  ) {}
 
   send(event: JobEventType): JobState {
     const next = nextState(this.state, event)

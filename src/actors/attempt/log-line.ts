@@ -32,9 +32,8 @@ export function lineText({ at, level, attempt, fields, message }: LineSource): s
   const text = JSON.stringify({ ...header, msg, fields: retainedFields })
   // The length is checked first, so that a long message is never scanned.
   const isMessageTruncated = fullMessage.length > MESSAGE_BYTES_MAX || msg !== fullMessage.toWellFormed()
-  return fitsLineLimit(text) && !isMessageTruncated
-    ? text
-    : truncateLine({ ...header, msg }, Object.entries(retainedFields))
+  if (fitsLineLimit(text) && !isMessageTruncated) return text
+  return truncateLine({ ...header, msg }, Object.entries(retainedFields))
 }
 
 /** The first argument of a log call is an error, an object of fields, or the message. */

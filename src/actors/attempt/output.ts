@@ -30,9 +30,8 @@ function encodeOutput(env: AttemptEnvironment, returned: Salvaged): StoredOutput
   try {
     return encode(returned, env.payloadBytesMax)
   } catch (error) {
-    return isHoldfastError(error) && error.code === 'PAYLOAD_TOO_LARGE'
-      ? unstorableOutput(error)
-      : encodeSalvaged(env, returned)
+    const isTooLarge = isHoldfastError(error) && error.code === 'PAYLOAD_TOO_LARGE'
+    return isTooLarge ? unstorableOutput(error) : encodeSalvaged(env, returned)
   }
 }
 

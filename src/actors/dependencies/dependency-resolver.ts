@@ -120,14 +120,9 @@ export class DependencyResolver {
   }
 
   get #hasWork(): boolean {
-    const lists = [
-      this.#uncheckedDependencies,
-      this.#unregistered,
-      this.#finishedParents,
-      this.#notified,
-      this.#unusedParents,
-    ]
-    return this.#isDue || lists.some(({ length }) => length > 0)
+    const dependencyCount = this.#uncheckedDependencies.length + this.#unregistered.length
+    const parentCount = this.#finishedParents.length + this.#notified.length + this.#unusedParents.length
+    return this.#isDue || dependencyCount + parentCount > 0
   }
 
   /** Clears `#round` in the same tick as the last check for work, so that later work always starts a new round. */

@@ -221,10 +221,8 @@ export class ClaimSizeLimiter {
   next(requested: number): Pick<Claim, 'limit' | 'bytes'> {
     const { averageInputBytes, byteLimit } = this
     const exceedsLimit = averageInputBytes * requested > byteLimit
-    return {
-      limit: exceedsLimit ? Math.max(1, Math.floor(byteLimit / averageInputBytes)) : requested,
-      bytes: byteLimit,
-    }
+    const limit = exceedsLimit ? Math.max(1, Math.floor(byteLimit / averageInputBytes)) : requested
+    return { limit, bytes: byteLimit }
   }
 
   /** Adjusts the limit from the jobs in a reply and the time that the reply took. */

@@ -32,10 +32,8 @@ export class IdleWait {
     const baseIntervalMs = isIdle && wakeUps.isReliable ? RELIABLE_FACTOR * pollMs : pollMs
     const jitteredIntervalMs = baseIntervalMs * (1 + POLL_JITTER * (2 * random.next() - 1))
     timers.clear(this.timer)
-    this.timer = timers.set(
-      wake,
-      dueInMs === null ? jitteredIntervalMs : Math.min(jitteredIntervalMs, Math.max(0, dueInMs)),
-    )
+    const waitMs = dueInMs === null ? jitteredIntervalMs : Math.min(jitteredIntervalMs, Math.max(0, dueInMs))
+    this.timer = timers.set(wake, waitMs)
   }
 
   /** Stops asking for wake-ups. The poll timer keeps running as a fallback. */

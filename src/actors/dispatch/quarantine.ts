@@ -23,12 +23,8 @@ const SUSPECT_CRASHES = 2
  * Returns true if the job has crashed before, and either one more crash would dead-letter it or it has crashed twice in
  * a row.
  */
-export function isSuspect({
-  crashes,
-  maxCrashes,
-  attempt,
-  maxAttempts,
-}: Pick<ClaimedJob, 'crashes' | 'maxCrashes' | 'attempt' | 'maxAttempts'>): boolean {
+export function isSuspect(job: Pick<ClaimedJob, 'crashes' | 'maxCrashes' | 'attempt' | 'maxAttempts'>): boolean {
+  const { crashes, maxCrashes, attempt, maxAttempts } = job
   const isLastChance = crashes + 1 >= maxCrashes || attempt >= maxAttempts
   return crashes > 0 && (isLastChance || crashes >= SUSPECT_CRASHES)
 }

@@ -63,10 +63,8 @@ export class QueueOrder {
 
   /** True if a queue with limits is among the candidates. */
   get hasLimitedCandidate(): boolean {
-    return (
-      this.limitedQueues.size > 0 &&
-      (this.alwaysListsAll || [...this.candidates].some((queue) => this.limitedQueues.has(queue)))
-    )
+    if (this.limitedQueues.size === 0) return false
+    return this.alwaysListsAll || [...this.candidates].some((queue) => this.limitedQueues.has(queue))
   }
 
   /**

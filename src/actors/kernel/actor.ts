@@ -8,8 +8,7 @@
  * - `stopping`: finishes its outstanding work and starts nothing new.
  * - `stopped`: rejects all messages.
  */
-import { queueMicrotask, type Timers, withDeadline } from '../../core/clock.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import { queueMicrotask } from '../../core/clock.ts'
 
 export type TellOutcome = 'accepted' | 'full' | 'stopped'
 export type ActorState = 'idle' | 'active' | 'stopping' | 'stopped'
@@ -71,21 +70,6 @@ export abstract class Actor<M extends { readonly type: string }> {
       queueMicrotask(() => this.#deliver())
     }
     return 'accepted'
-  }
-
-  /** Sends a message that carries a reply callback, and waits up to `timeoutMs` for the reply. */
-  ask<R>(build: (reply: (value: R) => void) => M, timeoutMs: number, timers: Timers): Promise<R> {
-    const answer = new Promise<R>((resolve, reject) => {
-      const outcome = this.tell(build(resolve))
-      if (outcome !== 'accepted')
-        reject(new HoldfastError(outcome === 'full' ? 'OVERLOADED' : 'CLOSED', `${this.name}: mailbox ${outcome}`))
-    })
-    return withDeadline(
-      answer,
-      timeoutMs,
-      timers,
-      () => new HoldfastError('INTERNAL', `${this.name} did not answer within ${timeoutMs} ms`),
-    )
   }
 
   #deliver(): void {

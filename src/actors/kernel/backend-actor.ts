@@ -15,7 +15,7 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { Deadlines } from '../../core/time/deadlines.ts'
 import { LockingEnqueues } from './locking-enqueues.ts'
-import { Merger, type RequestTimeout } from './merger.ts'
+import { Merger, type RequestTimeout, resultReader } from './merger.ts'
 import type { MeterSwitch } from './meter.ts'
 import {
   closedError,
@@ -302,30 +302,20 @@ function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
 }
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {
-  let sliceEnd = 0
-  return requests.map(({ jobs }) => {
-    sliceEnd += jobs.length
-    return { results: reply.results.slice(sliceEnd - jobs.length, sliceEnd) }
-  })
+  const nextResults = resultReader(reply.results)
+  return requests.map(({ jobs }) => ({ results: nextResults(jobs.length) }))
 }
 
 function splitAckAndClaim(reply: AckAndClaimReply, requests: readonly AckAndClaim[]): readonly AckAndClaimReply[] {
-  let ackEnd = 0
-  let claimEnd = 0
-  return requests.map(({ acks, claims }) => {
-    ackEnd += acks.length
-    claimEnd += claims.length
-    return {
-      ackResults: reply.ackResults.slice(ackEnd - acks.length, ackEnd),
-      claimResults: reply.claimResults.slice(claimEnd - claims.length, claimEnd),
-    }
-  })
+  const nextAckResults = resultReader(reply.ackResults)
+  const nextClaimResults = resultReader(reply.claimResults)
+  return requests.map(({ acks, claims }) => ({
+    ackResults: nextAckResults(acks.length),
+    claimResults: nextClaimResults(claims.length),
+  }))
 }
 
 function splitPublished({ offsets }: Published, requests: readonly Publish[]): readonly Published[] {
-  let sliceEnd = 0
-  return requests.map(({ events }) => {
-    sliceEnd += events.length
-    return { offsets: offsets?.slice(sliceEnd - events.length, sliceEnd) ?? null }
-  })
+  const nextOffsets = offsets ? resultReader(offsets) : null
+  return requests.map(({ events }) => ({ offsets: nextOffsets?.(events.length) ?? null }))
 }

@@ -210,10 +210,8 @@ export class Merger<Q, R> {
     const size = batch.reduce((sum, each) => sum + each.size, 0)
     this.inFlight += 1
     this.inFlightSize += size
-    const deadlineAt = batch.reduce(
-      (earliest, { round }) => Math.min(earliest, round?.deadline.at ?? Infinity),
-      Infinity,
-    )
+    let deadlineAt = Infinity
+    for (const { round } of batch) if (round !== null) deadlineAt = Math.min(deadlineAt, round.deadline.at)
     call(requests.length === 1 ? first : join(requests), deadlineAt === Infinity ? null : deadlineAt).then(
       (reply) => {
         this.callFinished(size, batch.length)
@@ -228,9 +226,9 @@ export class Merger<Q, R> {
       },
       (error: unknown) => {
         // If the call had no effect, requests whose deadline is later than the call's go back into the queue.
-        const requeued = hadNoEffect(error)
-          ? batch.filter(({ round }) => round !== null && round.deadline.at > deadlineAt)
-          : []
+        const hasTimeLeft = ({ round }: QueuedRequest<Q, R>): boolean =>
+          round !== null && round.deadline.at > deadlineAt
+        const requeued = hadNoEffect(error) ? batch.filter(hasTimeLeft) : []
         this.waiting.unshift(...requeued)
         for (const waiting of requeued) this.waitingSize += waiting.size
         this.callFinished(size, batch.length)
@@ -241,6 +239,15 @@ export class Merger<Q, R> {
         }
       },
     )
+  }
+}
+
+/** Returns a function that takes the next `count` results of a merged reply on each call. Used to implement `split`. */
+export function resultReader<T>(results: readonly T[]): (count: number) => T[] {
+  let end = 0
+  return (count) => {
+    end += count
+    return results.slice(end - count, end)
   }
 }
 

@@ -38,6 +38,12 @@ export interface StoreContact {
   readonly lastError: HoldfastError | null
 }
 
+interface NextTry {
+  readonly sentAt: number
+  readonly remainingMs: number
+  readonly isFirstTry: boolean
+}
+
 /** The last STORE_BUSY failure, and how long the store waited for the lock before it failed. */
 interface LockFailure {
   readonly at: number
@@ -100,11 +106,8 @@ export class StoreCaller {
       const lockError = this.blockingLockError(type, { sentAt, remainingMs, isFirstTry: failures === 0 })
       if (lockError !== null) throw mayBeDone ? withUnknownOutcome(lockError) : lockError
       try {
-        const reply = await this.tryOnce(
-          type,
-          revise(request, mayBeDone),
-          Math.min(this.options.callDeadlineMs, remainingMs),
-        )
+        const timeoutMs = Math.min(this.options.callDeadlineMs, remainingMs)
+        const reply = await this.tryOnce(type, revise(request, mayBeDone), timeoutMs)
         this.recordContact(type, request, { lastOkAt: clock.now(), failuresInARow: 0, lastError: null })
         if (this.lockFailures.size > 0) this.lockFailures.delete(type)
         const { finishedParents } = reply as WithFinishedParents
@@ -134,14 +137,7 @@ export class StoreCaller {
    * The first try of a call is sent anyway if the error is old, or if no try could ever wait long enough. Otherwise,
    * calls with short deadlines would never discover that the lock is free again.
    */
-  private blockingLockError(
-    type: MessageType,
-    {
-      sentAt,
-      remainingMs,
-      isFirstTry,
-    }: { readonly sentAt: number; readonly remainingMs: number; readonly isFirstTry: boolean },
-  ): HoldfastError | null {
+  private blockingLockError(type: MessageType, { sentAt, remainingMs, isFirstTry }: NextTry): HoldfastError | null {
     const lockFailure = this.lockFailures.get(type)
     if (lockFailure === undefined) return null
     const neededMs = lockFailure.tookMs + LOCK_SLACK_MS
@@ -277,9 +273,7 @@ export class OutageTracker {
 
   /** Returns the full length in milliseconds of the longest outage that overlaps the given period. */
   longest(from: number, to: number): number {
-    const lengths = this.recentOutages
-      .filter((outage) => outage.from < to && outage.to > from)
-      .map((outage) => outage.to - outage.from)
-    return Math.max(0, ...lengths)
+    const overlapping = this.recentOutages.filter((outage) => outage.from < to && outage.to > from)
+    return Math.max(0, ...overlapping.map((outage) => outage.to - outage.from))
   }
 }

@@ -3,12 +3,10 @@ import type { DeadRetention, RetentionCounts, StateCounts } from '../../backends
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
 export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
-  const overrides = [...queues]
-    .filter(([, queue]) => queue.deadMs !== deadMs)
-    .map(([name, queue]) => [name, queue.deadMs])
-  return overrides.length === 0
-    ? { keepDeadMs: deadMs }
-    : { keepDeadMs: deadMs, keepDeadMsOf: Object.fromEntries(overrides) }
+  const overrides = [...queues].filter(([, queue]) => queue.deadMs !== deadMs)
+  if (overrides.length === 0) return { keepDeadMs: deadMs }
+  const keepDeadMsOf = Object.fromEntries(overrides.map(([name, queue]) => [name, queue.deadMs]))
+  return { keepDeadMs: deadMs, keepDeadMsOf }
 }
 
 /** Returns undefined if no count limit is set, so that the store can skip the check. */

@@ -188,11 +188,8 @@ export class HandlerProcess {
     const killIfUnconfirmed = (): void => {
       if (this.#run === run && !this.#hasConfirmedRun) this.kill()
     }
-    this.#confirmationTimer = this.#options.timers.set(
-      () => this.#afterChannelDrained(killIfUnconfirmed),
-      DEFAULTS.takeDeadlineMs,
-      true,
-    )
+    const onTimeout = (): void => this.#afterChannelDrained(killIfUnconfirmed)
+    this.#confirmationTimer = this.#options.timers.set(onTimeout, DEFAULTS.takeDeadlineMs, true)
   }
 
   #afterChannelDrained(callback: () => void, ticks = READ_TICKS): void {

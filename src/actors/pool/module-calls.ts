@@ -55,13 +55,8 @@ function isCall(fields: Readonly<Record<string, unknown>>, hasValidOuterStep: bo
 function toErrorMessage(error: unknown): ErrorMessage {
   if (isHoldfastError(error)) {
     const { code, message, details, cause } = error
-    return {
-      code,
-      message,
-      details,
-      ...(code === 'STEP_FAILED' && { cause }),
-      ...('permanent' in error && { permanent: true }),
-    }
+    const permanence = 'permanent' in error && ({ permanent: true } as const)
+    return { code, message, details, ...(code === 'STEP_FAILED' && { cause }), ...permanence }
   }
   if (error instanceof PermanentError && error.code === 'BAD_OUTPUT')
     return { code: error.code, message: error.message, details: {} }

@@ -36,11 +36,8 @@ export class ModuleFailures {
       backoff.timer = null
       this.onRetry()
     }
-    backoff.timer = this.timers.set(
-      onBackoffElapsed,
-      Math.min(BACKOFF_MAX_MS, BACKOFF_BASE_MS * 2 ** (failures - 1)),
-      true,
-    )
+    const backoffMs = Math.min(BACKOFF_MAX_MS, BACKOFF_BASE_MS * 2 ** (failures - 1))
+    backoff.timer = this.timers.set(onBackoffElapsed, backoffMs, true)
     this.byType.set(type, backoff)
   }
 

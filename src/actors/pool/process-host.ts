@@ -43,10 +43,8 @@ export class ProcessHost extends ModuleHost implements ProcessListener {
       const path = this.pathOf(moduleIndex)
       const failOnExit = async (child: HandlerProcess): Promise<never> => {
         await child.exited
-        throw moduleInvalid(
-          path,
-          `handler module ${path}: its process died while loading it: ${child.exitReason.message}`,
-        )
+        const { message } = child.exitReason
+        throw moduleInvalid(path, `handler module ${path}: its process died while loading it: ${message}`)
       }
       const problems = await Promise.all(
         children.map((child) => Promise.race([child.load(moduleIndex), failOnExit(child)])),

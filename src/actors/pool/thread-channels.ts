@@ -86,11 +86,8 @@ export class ThreadChannels {
 
   #receiveRemaining(run: PoolRun, sentMessages: number | null): void {
     for (const port of this.#portsOf(run)) {
-      for (
-        let count = 0;
-        run.thread.received !== sentMessages && (sentMessages !== null || count < DRAIN_MAX);
-        count += 1
-      ) {
+      const readsMax = sentMessages === null ? DRAIN_MAX : Number.POSITIVE_INFINITY
+      for (let count = 0; count < readsMax && run.thread.received !== sentMessages; count += 1) {
         const entry = receiveMessageOnPort(port)
         if (entry === undefined) break
         this.#receive(port, entry.message)

@@ -217,10 +217,6 @@ function crashMessage(run: PoolRun, error: Failure): string {
 export function crashOutcome(run: PoolRun, error: unknown): ThreadOutcome {
   const cause = toFailure(error)
   const message = crashMessage(run, cause)
-  const failure: Failure = {
-    code: 'PANIC',
-    message,
-    ...(run.state === 'killed' || run.state === 'lost' ? {} : { cause }),
-  }
-  return { kind: 'crashed', failure }
+  const wasTerminated = run.state === 'killed' || run.state === 'lost'
+  return { kind: 'crashed', failure: { code: 'PANIC', message, ...(wasTerminated ? {} : { cause }) } }
 }

@@ -43,12 +43,12 @@ const SCHEDULES_PER_PAGE = 100
 /** The maximum number of ticks that one schedule fires in one call. */
 const TICKS_PER_CALL = 100
 
-/** A schedule with a tick that is due. */
-interface DueSchedule extends Schedule {
+interface ParsedSchedule extends Schedule {
   readonly id: string
   readonly revision: string
-  readonly hasUnfinishedJobs: boolean
 }
+
+type DueSchedule = ParsedSchedule & { readonly hasUnfinishedJobs: boolean }
 
 /** Fires one page of due schedules. */
 export async function fireDue(context: FiringContext, { ids, until }: FiringQuery = {}): Promise<Fired> {
@@ -58,7 +58,7 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
   const now = Math.min(nowMs, until ?? nowMs)
   const due = schedules.flatMap((stored) => parseIfDue(context, stored, now))
   const dueSchedules = await withUnfinished(backend, due)
-  let remaining = dueSchedules
+  let remaining: readonly DueSchedule[] = dueSchedules
   let jobs = 0
   // A rate-limited queue may reject the batch. Retry with one tick, then with none, which postpones the tick.
   for (const ticksMax of [Math.min(TICKS_PER_CALL, backend.backend.limits.enqueueJobs), 1, 0]) {
@@ -71,11 +71,7 @@ export async function fireDue(context: FiringContext, { ids, until }: FiringQuer
 }
 
 /** Skips a schedule that this process cannot read. Another process may be able to fire it. */
-function parseIfDue(
-  { warn }: FiringContext,
-  stored: StoredSchedule,
-  now: number,
-): readonly Omit<DueSchedule, 'hasUnfinishedJobs'>[] {
+function parseIfDue({ warn }: FiringContext, stored: StoredSchedule, now: number): readonly ParsedSchedule[] {
   try {
     const schedule = readRecord(stored)
     return isDue(schedule, now) ? [{ ...schedule, id: stored.id, revision: stored.revision }] : []
@@ -88,10 +84,7 @@ function parseIfDue(
   }
 }
 
-async function withUnfinished(
-  backend: BackendActor,
-  schedules: readonly Omit<DueSchedule, 'hasUnfinishedJobs'>[],
-): Promise<readonly DueSchedule[]> {
+async function withUnfinished(backend: BackendActor, schedules: readonly ParsedSchedule[]): Promise<DueSchedule[]> {
   return Promise.all(
     schedules.map(async (schedule) => {
       const { progress } = schedule
@@ -129,11 +122,7 @@ async function fire(
   return { created, refused: schedules.filter(({ id }) => refused.has(id)) }
 }
 
-function buildChange(
-  { random, warn }: FiringContext,
-  due: DueSchedule,
-  firing: FiringState,
-): readonly ScheduleChange[] {
+function buildChange({ random, warn }: FiringContext, due: DueSchedule, firing: FiringState): ScheduleChange[] {
   const { id, revision: from, plan, hasUnfinishedJobs } = due
   const { now, nowMs, ticksMax } = firing
   if (ticksMax === 0)

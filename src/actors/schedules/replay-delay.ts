@@ -57,10 +57,8 @@ async function registerAndGetDelay(
     const { plan, progress } = found.schedule
     const position = progress.running.indexOf(job.id)
     const isListed = position !== -1
-    const earlierRuns = await findUnfinishedJobs(
-      backend,
-      isListed ? progress.running.slice(0, position) : progress.running,
-    )
+    const earlierIds = isListed ? progress.running.slice(0, position) : progress.running
+    const earlierRuns = await findUnfinishedJobs(backend, earlierIds)
     if (!isListed) {
       const to = toRecord({ plan, progress: { ...progress, running: [...earlierRuns, job.id] } }, nonce(random), nowMs)
       const changes = [{ id: scheduleId, from: found.revision, to }]

@@ -113,10 +113,8 @@ export class Checkpoints {
 
   /** Returns the oldest unconsumed signal with this name that arrived by `until`, on the store's clock. */
   findSignal(name: string, until = Number.POSITIVE_INFINITY): StoredSignal | null {
-    return (
-      this.#signals.find((each) => each.name === name && each.at <= until && !this.#consumedSignals.has(each.number)) ??
-      null
-    )
+    const isAvailable = ({ at, number }: StoredSignal): boolean => at <= until && !this.#consumedSignals.has(number)
+    return this.#signals.find((signal) => signal.name === name && isAvailable(signal)) ?? null
   }
 
   takeSignal({ number }: StoredSignal): void {

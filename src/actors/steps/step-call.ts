@@ -7,6 +7,7 @@ import { retryDelayMs } from '../../backends/rules.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../core/job.ts'
+import { LazyStepInfo } from '../../core/steps/step-info.ts'
 import { usesOption } from '../../definitions/deduplication.ts'
 import type { StepInfo } from '../../definitions/step.ts'
 import { nested } from '../../steps/errors.ts'
@@ -115,10 +116,8 @@ export class StepCall {
   }
 
   get #stopReason(): HoldfastError | null {
-    return (
-      this.#parts.owner.abortedBy ??
-      (this.#stopController.signal.aborted ? (this.#stopController.signal.reason as HoldfastError) : null)
-    )
+    const { signal } = this.#stopController
+    return this.#parts.owner.abortedBy ?? (signal.aborted ? (signal.reason as HoldfastError) : null)
   }
 
   /**
@@ -152,7 +151,7 @@ export class StepCall {
     const timeoutController = new AbortController()
     const combineSignals = (): AbortSignal =>
       AbortSignal.any([owner.signal(), this.#stopController.signal, timeoutController.signal])
-    const info = new CalledStep({ name, key: stepKey(owner.job.id, name), attempt }, combineSignals)
+    const info = new LazyStepInfo({ name, key: stepKey(owner.job.id, name), attempt }, combineSignals)
     const result = promiseOf(() => currentStep.run({ owner, name }, run, info))
     const { timeoutMs } = settings
     return timeoutMs === null ? result : this.#withTimeout(result, timeoutMs, timeoutController)
@@ -181,26 +180,5 @@ function promiseOf(call: () => unknown): Promise<unknown> {
     return Promise.resolve(call())
   } catch (error) {
     return Promise.reject(error)
-  }
-}
-
-/** The argument of a step's function. Its signal is created on first use. */
-class CalledStep implements StepInfo {
-  readonly name: string
-  readonly key: string
-  readonly attempt: number
-  readonly #makeSignal: () => AbortSignal
-  #signal: AbortSignal | null = null
-
-  constructor({ name, key, attempt }: Omit<StepInfo, 'signal'>, makeSignal: () => AbortSignal) {
-    this.name = name
-    this.key = key
-    this.attempt = attempt
-    this.#makeSignal = makeSignal
-  }
-
-  get signal(): AbortSignal {
-    this.#signal ??= this.#makeSignal()
-    return this.#signal
   }
 }

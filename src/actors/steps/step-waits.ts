@@ -130,9 +130,9 @@ export class StepWaits {
   /** Returns the time at which the wait was over, on the store's clock, or null if it cannot end now. */
   #endTime(wait: OpenWait): number | null {
     if (!isActive(wait)) return null
-    return (
-      this.#findSignal(wait)?.at ?? (this.#openWaits.get(wait)?.isDue === true ? this.#expiryOnStoreClock(wait) : null)
-    )
+    const signal = this.#findSignal(wait)
+    if (signal !== null) return signal.at
+    return this.#openWaits.get(wait)?.isDue === true ? this.#expiryOnStoreClock(wait) : null
   }
 
   async #endWaitsInOrder(): Promise<void> {
@@ -155,11 +155,10 @@ export class StepWaits {
     }
     const ready = this.list.flatMap((wait) => {
       const endedAt = this.#endTime(wait)
-      return endedAt === null
-        ? []
-        : { wait, at: endedAt, number: this.#findSignal(wait)?.number ?? Number.MAX_SAFE_INTEGER }
+      if (endedAt === null) return []
+      return { wait, endedAt, signalNumber: this.#findSignal(wait)?.number ?? Number.MAX_SAFE_INTEGER }
     })
-    ready.sort((left, right) => left.at - right.at || left.number - right.number)
+    ready.sort((left, right) => left.endedAt - right.endedAt || left.signalNumber - right.signalNumber)
     for (const [index, { wait }] of ready.entries()) {
       if (index > 0 && wait.use.interest === 'racing') return
       // An earlier wait for the same signal may have just taken it.

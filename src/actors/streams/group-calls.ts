@@ -4,7 +4,7 @@
  */
 import type { EventsRead, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { Merger } from '../kernel/merger.ts'
+import { Merger, resultReader } from '../kernel/merger.ts'
 
 type GroupReply = Reply<'stream.group'>
 
@@ -64,13 +64,7 @@ export class GroupCalls {
 }
 
 /** Splits `results` into one slice per request, each as long as its request. */
-function splitByRequest<T>(
-  results: readonly T[],
-  requests: readonly (readonly unknown[])[],
-): readonly (readonly T[])[] {
-  let sliceEnd = 0
-  return requests.map(({ length }) => {
-    sliceEnd += length
-    return results.slice(sliceEnd - length, sliceEnd)
-  })
+function splitByRequest<T>(results: readonly T[], requests: readonly (readonly unknown[])[]): T[][] {
+  const nextResults = resultReader(results)
+  return requests.map(({ length }) => nextResults(length))
 }

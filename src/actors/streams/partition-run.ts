@@ -166,15 +166,10 @@ export class PartitionRun {
     this.inheritedRecord = null
   }
 
-  private async storeCrashRecord(lease: Lease, storeCrashRecord: CrashRecord): Promise<void> {
+  private async storeCrashRecord(lease: Lease, record: CrashRecord): Promise<void> {
     const { partition, epoch } = lease.info
-    const outcome = await this.env.calls.changeOne({
-      kind: 'record',
-      partition,
-      epoch,
-      text: JSON.stringify(storeCrashRecord),
-    })
-    if (outcome === 'done') this.crashRecord = storeCrashRecord
+    const outcome = await this.env.calls.changeOne({ kind: 'record', partition, epoch, text: JSON.stringify(record) })
+    if (outcome === 'done') this.crashRecord = record
     else lease.lose()
   }
 

@@ -13,6 +13,7 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import { type Member, PartitionOwners } from '../../partitions/owners.ts'
 import { type Choose, loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
+import { listWorkers } from '../kernel/store-reads.ts'
 
 export interface PartitionAssignmentOptions extends ActorServices {
   readonly queues: readonly string[]
@@ -123,15 +124,9 @@ export class PartitionAssignment {
 
   /** If the worker list cannot be read, each worker assumes that it is alone, so that every partition is served. */
   private async listLiveWorkers(): Promise<readonly StoredWorker[]> {
-    const request = { forgetAfterMs: DEFAULTS.ownerSilentMs, limit: DEFAULTS.workerListMax }
-    try {
-      const { workers } = await this.options.backend.ask('worker.list', request)
-      this.workerCount = workers.length
-      return workers
-    } catch (error) {
-      if ((error as HoldfastError).retryable) throw error
-      return []
-    }
+    const { workers } = await listWorkers(this.options.backend, DEFAULTS.ownerSilentMs)
+    this.workerCount = workers.length
+    return workers
   }
 
   private async ownedAmong(topics: readonly Topic[], workers: readonly StoredWorker[]): Promise<Partitions> {
