@@ -126,14 +126,8 @@ export class PostgresBackend implements Backend {
       const notifyPublished = (hint: string): void => finishNotifications.published(hint)
       const deduplication = new PostgresDeduplication(runner, notify)
       const keysUnlocked = (): void => deduplication.releaseInBackground()
-      const transactional = new PostgresTransactional({
-        statements,
-        mark,
-        server,
-        notify,
-        notifyPublished,
-        keysUnlocked,
-      })
+      const callbacks = { notify, notifyPublished, keysUnlocked }
+      const transactional = new PostgresTransactional({ statements, mark, server, ...callbacks })
       const { schema } = location
       const sweep = new Sweep(db, schema, options.clock)
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)

@@ -46,7 +46,8 @@ const UNDEFINED_OBJECT = '42704'
 /** Migration statements run rarely, so they are not prepared. */
 const unprepared = (name: string, text: string): Prepared => ({ name, text, isOnce: true })
 
-interface MigrationTarget {
+/** The schema to migrate. */
+interface Target {
   readonly schema: string
   readonly migrations: readonly Migration[]
   readonly role: string | undefined
@@ -60,7 +61,7 @@ interface MigrationTarget {
  */
 export async function migrate(db: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
   const { location, timeoutMs = options.openDeadlineMs } = options
-  const target = migrationTarget(db, options)
+  const target = toTarget(db, options)
   const ledger = await readLedger((statement, values) => db.query(statement, values), target)
   const missing = missingMigrations(target.migrations, ledger, target.label)
   const version = lastVersion(target.migrations, ledger)
@@ -86,7 +87,7 @@ export async function migrate(db: PostgresDatabase, options: MigrateOptions): Pr
 
 /** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
 export async function checkLedger(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
-  const target = migrationTarget(db, options)
+  const target = toTarget(db, options)
   const ledger = await readLedger((statement, values) => db.query(statement, values), target)
   missingMigrations(target.migrations, ledger, target.label)
 }
@@ -99,18 +100,16 @@ export async function planMigration(
   db: PostgresDatabase,
   options: MigrateOptions,
 ): Promise<Migrated & { sql: string }> {
-  const target = migrationTarget(db, options)
+  const target = toTarget(db, options)
   const query: Database['query'] = (statement, values) => db.query(statement, values)
   const ledger = await readLedger(query, target)
   const applied = missingMigrations(target.migrations, ledger, target.label)
+  const { schema } = target
   const { hasSchema, hasLedger } = await inspectSchema(query, target)
   const steps = [
     ...(hasSchema ? [] : [createSchema(target.schema)]),
     ...(hasLedger ? [] : [createLedger(target.schema)]),
-    ...applied.flatMap((migration) => [
-      migrationSql(migration, target.schema),
-      recordMigrationSql(migration, target.schema),
-    ]),
+    ...applied.flatMap((migration) => [migrationSql(migration, schema), ledgerEntrySql(migration, schema)]),
     ...(target.role === undefined ? [] : [grantsFor(target.schema, target.role)]),
   ]
   const transaction =
@@ -127,10 +126,7 @@ function grantAdvice(schema: string): string {
   ].join('\n')
 }
 
-function migrationTarget(
-  db: PostgresDatabase,
-  { location, role, migrations = readMigrations() }: MigrateOptions,
-): MigrationTarget {
+function toTarget(db: PostgresDatabase, { location, role, migrations = readMigrations() }: MigrateOptions): Target {
   const { server } = db.facts
   const { schema } = location
   const label = { store: `PostgreSQL at ${server}, schema ${schema}`, details: { server, schema } }
@@ -138,7 +134,7 @@ function migrationTarget(
 }
 
 function notMigrated(
-  { label, migrations }: MigrationTarget,
+  { label, migrations }: Target,
   { ledger, reason, error }: { ledger: readonly LedgerRow[]; reason: string; error?: unknown },
 ): HoldfastError {
   const [currentVersion, neededVersion] = [lastVersion(ledger), lastVersion(migrations)]
@@ -150,11 +146,7 @@ function notMigrated(
   })
 }
 
-async function apply(
-  query: Database['query'],
-  target: MigrationTarget,
-  timeoutMs: number,
-): Promise<readonly Migration[]> {
+async function apply(query: Database['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
   const { schema, migrations, role, label } = target
   const run = (name: string, text: string) => query(unprepared(name, text), [])
   // Override any timeouts set by a pooler, the role or the database.
@@ -169,14 +161,14 @@ async function apply(
   const missing = missingMigrations(migrations, await readLedger(query, target), label)
   for (const migration of missing) {
     await run(migration.name, migrationSql(migration, schema))
-    await run('record', recordMigrationSql(migration, schema))
+    await run('record', ledgerEntrySql(migration, schema))
   }
   if (role !== undefined) await run('grants', grantsFor(schema, role))
   return missing
 }
 
 /** Builds the SQL that takes the schema's advisory lock. */
-function lockSql({ schema }: MigrationTarget): string {
+function lockSql({ schema }: Target): string {
   const key = createHash('sha1').update(`holdfast migration ${schema}`).digest().readBigInt64BE()
   return `SELECT pg_advisory_xact_lock(${key});`
 }
@@ -187,7 +179,7 @@ interface SchemaState {
 }
 
 /** Checks whether the schema and ledger exist, using only public catalogs. */
-async function inspectSchema(query: Database['query'], { schema }: MigrationTarget): Promise<SchemaState> {
+async function inspectSchema(query: Database['query'], { schema }: Target): Promise<SchemaState> {
   const text = `SELECT EXISTS (SELECT FROM pg_catalog.pg_namespace WHERE nspname = $1) AS "hasSchema",
   EXISTS (SELECT FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
     WHERE n.nspname = $1 AND c.relname = 'migration') AS "hasLedger"`
@@ -204,7 +196,7 @@ export async function resolveSchema<T extends PostgresLocation>(db: PostgresData
   return row?.areThere === true ? { ...location, schema: earlierSchema } : location
 }
 
-async function readLedger(query: Database['query'], target: MigrationTarget): Promise<readonly LedgerRow[]> {
+async function readLedger(query: Database['query'], target: Target): Promise<readonly LedgerRow[]> {
   const { hasLedger } = await inspectSchema(query, target)
   if (!hasLedger) return []
   return (await query(unprepared('ledger', selectLedgerSql(target.schema)), [])).rows as readonly LedgerRow[]
@@ -233,7 +225,7 @@ const selectLedgerSql = (schema: string): string =>
 /** Returns the migration's SQL for the store's schema. */
 const migrationSql = ({ text }: Migration, schema: string): string => inSchema(text, schema).trim()
 
-function recordMigrationSql({ version, name, checksum, isBreaking }: Migration, schema: string): string {
+function ledgerEntrySql({ version, name, checksum, isBreaking }: Migration, schema: string): string {
   const values = [version, literal(name), literal(checksum), isBreaking].join(', ')
   return `INSERT INTO ${quoted(schema)}.migration (version, name, checksum, breaking) VALUES (${values});`
 }

@@ -10,11 +10,7 @@ import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { type Statements, valuesFor } from './statement.ts'
 
 /** A count takes no row locks, so it gets the same timeout as a statement outside a transaction. */
-const COUNT_SETTINGS = {
-  name: 'count',
-  text: 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT',
-  isOnce: true,
-}
+const COUNT_SETTINGS = 'SET LOCAL jit = off; SET LOCAL statement_timeout TO DEFAULT'
 
 export class Runner {
   constructor(
@@ -37,7 +33,7 @@ export class Runner {
     const { isPooled, planCacheMode } = this.db.facts
     if (!isPooled && hasExpectedPlanMode(planCacheMode)) return this.run(plan)
     return this.db.transaction(async (query) => {
-      await query(COUNT_SETTINGS, [])
+      await query({ name: 'count', text: COUNT_SETTINGS, isOnce: true }, [])
       return this.execute(plan(), query)
     })
   }

@@ -203,34 +203,21 @@ function outcomeOf({ kind, code }: StateRule, error: ServerError, stage: Stage):
   const isFatal = MAY_DISCONNECT.test(error.code) && error.severity !== 'ERROR' && !isFromPooler(error)
   const isDisconnected = kind === 'disconnect' || isFatal
   if (isDisconnected && (stage === 'statement' || stage === 'commit')) return 'unknown'
-  return isDisconnected || kind !== 'rolledBack' || code === 'STORE_FULL' || code === 'STORE_UNAVAILABLE'
-    ? 'notDone'
-    : 'refused'
+  const isTransient = isDisconnected || kind !== 'rolledBack' || code === 'STORE_FULL' || code === 'STORE_UNAVAILABLE'
+  return isTransient ? 'notDone' : 'refused'
 }
 
 function classifyServerError(error: ServerError, server: string, stage: Stage): ClassifiedError {
   const stateRule = findRule(error)
   const isConflict = stateRule.kind === 'conflict'
   const outcome = isConflict ? 'notDone' : outcomeOf(stateRule, error, stage)
+  const message = `PostgreSQL at ${server} ${stateRule.advice} (${safeMessage(error)}, ${error.code})`
+  const details = { outcome, server, sqlState: error.code, ...(stateRule === NOT_MIGRATED && { code: 'NOT_MIGRATED' }) }
+  const needsNewConnection =
+    stateRule.kind === 'disconnect' || stateRule.kind === 'failover' || stateRule === STALE_PLAN
   return {
-    error: new HoldfastError(
-      stateRule.code,
-      `PostgreSQL at ${server} ${stateRule.advice} (${safeMessage(error)}, ${error.code})`,
-      {
-        details: {
-          outcome,
-          server,
-          sqlState: error.code,
-          ...(stateRule === NOT_MIGRATED ? { code: 'NOT_MIGRATED' } : {}),
-        },
-        cause: sanitized(error),
-      },
-    ),
-    isDiscarded:
-      stateRule.kind === 'disconnect' ||
-      stateRule.kind === 'failover' ||
-      stateRule === STALE_PLAN ||
-      error.severity !== 'ERROR',
+    error: new HoldfastError(stateRule.code, message, { details, cause: sanitized(error) }),
+    isDiscarded: needsNewConnection || error.severity !== 'ERROR',
     isConflict,
     isUnnamedOnly: PREPARED_NAME_CODES.has(error.code),
     isCrash: CRASH_CODES.has(error.code),
@@ -255,14 +242,8 @@ export function classifyError(thrown: unknown, server: string, stage: Stage): Cl
 function connectionLost(server: string, error: Error, outcome: FailedCallOutcome): HoldfastError {
   const subject =
     outcome === 'unknown' ? 'was lost while a statement was in flight' : 'was lost before anything was committed'
-  return new HoldfastError(
-    'STORE_UNAVAILABLE',
-    `PostgreSQL at ${server}: the connection ${subject} (${safeMessage(error)})`,
-    {
-      details: { outcome, server },
-      cause: sanitized(error),
-    },
-  )
+  const message = `PostgreSQL at ${server}: the connection ${subject} (${safeMessage(error)})`
+  return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome, server }, cause: sanitized(error) })
 }
 
 /** Builds the error for a failed connection attempt. Nothing was sent, so the operation was not applied. */

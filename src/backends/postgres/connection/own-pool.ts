@@ -163,22 +163,17 @@ export class OwnPool implements ClientSource {
   }
 
   failOver(client: PoolClient): void {
-    const endpointIndex = this.options.target.endpoints.findIndex(
-      ({ host, port }) => client.host === host && client.port === port,
-    )
-    this.advanceFrom(endpointIndex)
+    const { endpoints } = this.options.target
+    this.advanceFrom(endpoints.findIndex(({ host, port }) => client.host === host && client.port === port))
   }
 
   async close(): Promise<void> {
     this.borrower.close()
     await this.pool.end()
-    this.timers.set(
-      () => {
-        for (const { connection } of this.clients) connection.stream.destroy()
-      },
-      CLOSE_GRACE_MS,
-      true,
-    )
+    const destroySockets = (): void => {
+      for (const { connection } of this.clients) connection.stream.destroy()
+    }
+    this.timers.set(destroySockets, CLOSE_GRACE_MS, true)
   }
 
   /** Advances to the next endpoint, unless a concurrent caller already has. */

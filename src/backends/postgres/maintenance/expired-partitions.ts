@@ -59,6 +59,12 @@ interface DayProgress {
   idleRuns: number
 }
 
+interface BatchResult {
+  readonly deleted: number
+  /** The last id scanned, or null at the end of the partition. */
+  readonly last: string | null
+}
+
 export class ExpiredPartitions {
   private readonly limits: ExpiryLimits
   private readonly progressByDay = new Map<number, DayProgress>()
@@ -138,12 +144,7 @@ export class ExpiredPartitions {
    * Deletes records with their keys and counts in one statement. It goes through `archive`, because other roles have
    * privileges only on the parent table. `$1` is the last id scanned, `$2` the batch size and `$3` the most rows to scan.
    */
-  private removeBatch({
-    day,
-    after,
-    batch,
-    deletesAll,
-  }: DayProgress): Promise<{ deleted: number; last: string | null }> {
+  private removeBatch({ day, after, batch, deletesAll }: DayProgress): Promise<BatchResult> {
     const text = `WITH batch AS MATERIALIZED (
       SELECT scanned.row_id, scanned.id FROM (
         SELECT stored.ctid AS row_id, stored.id, stored.idempotency_key FROM holdfast.archive AS stored
@@ -170,9 +171,7 @@ export class ExpiredPartitions {
     return this.transaction(async (query) => {
       await query(unprepared(`${SHORT_LOCK_TIMEOUT}; ${USE_INDEXES}`), [])
       const { rows } = await query(unprepared(text, this.parts.schema), [after, batch, batch * SCAN_FACTOR])
-      return (
-        (rows as readonly { readonly deleted: number; readonly last: string | null }[])[0] ?? { deleted: 0, last: null }
-      )
+      return (rows as readonly BatchResult[])[0] ?? { deleted: 0, last: null }
     })
   }
 

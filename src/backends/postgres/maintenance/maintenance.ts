@@ -77,10 +77,8 @@ export class Maintenance {
       await resultOrError(this.undated.run(state))
       await this.createPartitions(state, days)
     }
-    return this.expiredPartitions.run(
-      days.filter((day) => day < state.today),
-      state.is_owner,
-    )
+    const expiredDays = days.filter((day) => day < state.today)
+    return this.expiredPartitions.run(expiredDays, state.is_owner)
   }
 
   /** Creates the partitions that jobs finishing today may need. */

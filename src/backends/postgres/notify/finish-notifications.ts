@@ -86,15 +86,12 @@ export class FinishNotifications {
   private scheduleAnnouncement(): void {
     if (this.isAnnouncementScheduled || this.options.notifier === null) return
     this.isAnnouncementScheduled = true
-    this.timer = this.options.timers.set(
-      () => {
-        this.isAnnouncementScheduled = false
-        if (!this.listeners.isAwaited) return
-        for (const mark of this.listeners.awaited) this.options.notifier?.notify(WAITING + mark)
-        this.scheduleAnnouncement()
-      },
-      ANNOUNCE_EVERY_MS,
-      true,
-    )
+    const announce = (): void => {
+      this.isAnnouncementScheduled = false
+      if (!this.listeners.isAwaited) return
+      for (const mark of this.listeners.awaited) this.options.notifier?.notify(WAITING + mark)
+      this.scheduleAnnouncement()
+    }
+    this.timer = this.options.timers.set(announce, ANNOUNCE_EVERY_MS, true)
   }
 }

@@ -32,32 +32,24 @@ export async function openWake(
   const notifier = location.isNotifying ? new Notifier({ db, channel, clock, timers }) : null
   const source = location.isNotifying ? await listenSourceFor(location, { db, wiring, channel }) : null
   const finishNotifier = notifier && new Notifier({ db, channel, clock, timers, payloadOf: finishPayloadOf })
-  if (source === null) {
-    const finishNotifications = new FinishNotifications({
-      clock,
-      timers,
-      notifier: finishNotifier,
-      listen: null,
-      isReceiving: () => false,
+  const listener: Listener | null =
+    source &&
+    new Listener({
+      ...source,
+      channel,
+      wiring,
+      sendProbe: (payload) => db.query(NOTIFY, [channel, payload]),
+      onHint: (marks) => wake.received(marks),
+      onCancelled: () => wake.receivedCancel(),
+      onFinishes: (message) => finishNotifications.received(message),
     })
-    return { wake: new Wake({ clock, notifier, listener: null }), finishNotifications }
-  }
-  const listener: Listener = new Listener({
-    ...source,
-    channel,
-    wiring,
-    sendProbe: (payload) => db.query(NOTIFY, [channel, payload]),
-    onHint: (marks) => wake.received(marks),
-    onCancelled: () => wake.receivedCancel(),
-    onFinishes: (message) => finishNotifications.received(message),
-  })
   const wake = new Wake({ clock, notifier, listener })
   const finishNotifications = new FinishNotifications({
     clock,
     timers,
     notifier: finishNotifier,
-    listen: () => listener.start(),
-    isReceiving: () => listener.isReliable,
+    listen: listener && (() => listener.start()),
+    isReceiving: () => listener?.isReliable === true,
   })
   return { wake, finishNotifications }
 }

@@ -27,13 +27,8 @@ const LOCK_WAIT_MS = 200
 
 /** A follow-up is stored like a child without parents. It has nothing to poll, so its first poll is never due. */
 const NEVER_MS = 2 ** 52
-const NO_PARENTS: Waits = { parents: [], onFailure: 'run', delayMs: null }
-const followUpRow = ({ id, queue }: JobDefinition): Row => ({
-  id,
-  queue,
-  waits: writeObject(NO_PARENTS),
-  in_ms: NEVER_MS,
-})
+const NO_PARENTS = writeObject({ parents: [], onFailure: 'run', delayMs: null } satisfies Waits)
+const followUpRow = ({ id, queue }: JobDefinition): Row => ({ id, queue, waits: NO_PARENTS, in_ms: NEVER_MS })
 
 export const isDeduplicated = ({ deduplication }: JobDefinition): boolean => deduplication !== undefined
 
@@ -60,10 +55,8 @@ export function deduplicate(
     const results: Results = options.mayBeResend ? yield* findResent(keyedJobs) : new Map()
     yield* releaseFollowUps(lockedKeys)
     yield* refreshStates(lockedKeys)
-    for (const { job, rule, name } of keyedJobs) {
-      const key = keys.get(name)
-      if (!results.has(job.id)) results.set(job.id, applyDeduplication(job, rule, key, options.mayBeResend))
-    }
+    for (const keyedJob of keyedJobs.filter(({ job }) => !results.has(job.id)))
+      results.set(keyedJob.job.id, applyDeduplication(keyedJob, keys.get(keyedJob.name), options.mayBeResend))
     yield* replaceJobs(lockedKeys)
     const resultsInOrder = yield* createJobs(jobs, lockedKeys, results, options)
     yield* saveKeys(lockedKeys)
@@ -83,10 +76,8 @@ function* lockKeys(keyedJobs: readonly KeyedJob[], skipsLocked: boolean): Plan<R
     wait_ms: skipsLocked ? LOCK_WAIT_MS : null,
   })
   const busyNames = new Set(busyKeys.map(({ name }) => name))
-  const keyRows = yield* read<KeyRow>(
-    'deduplication_find',
-    rows.filter(({ name }) => !busyNames.has(name)),
-  )
+  const lockedRows = rows.filter(({ name }) => !busyNames.has(name))
+  const keyRows = yield* read<KeyRow>('deduplication_find', lockedRows)
   return new Map(keyRows.map((row) => [row.name, new Key(row)]))
 }
 
@@ -104,12 +95,7 @@ function* refreshStates(keys: readonly Key[]): Plan<void> {
   for (const owner of owners) owner.state = states.get(owner.id) ?? owner.state
 }
 
-function applyDeduplication(
-  job: JobDefinition,
-  rule: Deduplication,
-  key: Key | undefined,
-  mayBeResend: boolean,
-): EnqueueResult {
+function applyDeduplication({ job, rule }: KeyedJob, key: Key | undefined, mayBeResend: boolean): EnqueueResult {
   if (key === undefined) return { outcome: 'refused', id: job.id, retryAfterMs: LOCK_WAIT_MS, isLocked: true }
   const isTopic = key.row.is_topic === 1
   if (isForTopic(job) !== isTopic) return { outcome: 'misplaced', id: job.id, isTopic }

@@ -85,13 +85,13 @@ export class Key {
   /** Applies one enqueue. `state` is the state that the job would have without deduplication. */
   enqueue(job: JobDefinition, rule: Deduplication, state: JobState, mayBeResend: boolean): EnqueueResult {
     const sameJob = this.holders.find(({ id }) => id === job.id)
-    if (sameJob !== undefined) return enqueueResult('created', sameJob)
+    if (sameJob !== undefined) return toResult('created', sameJob)
     if (rule.kind === 'debounce') return this.debounce(job, rule, mayBeResend)
     const newestHolder = this.followUp ?? this.owner
-    if (newestHolder !== null) return enqueueResult('deduplicated', newestHolder)
+    if (newestHolder !== null) return toResult('deduplicated', newestHolder)
     if (rule.kind === 'throttle') this.expiresAt = this.row.now + rule.forMs
     this.owner = { id: job.id, state, replaceableSince: null, isNew: true, job }
-    return enqueueResult('created', this.owner)
+    return toResult('created', this.owner)
   }
 
   private debounce(job: JobDefinition, rule: Debounce, mayBeResend: boolean): EnqueueResult {
@@ -100,18 +100,18 @@ export class Key {
     const lastId = this.senders.find(([sender]) => sender === rule.sender)?.[1] ?? ''
     const isSuperseded = lastId >= job.id
     // @guard sql-resend-keeps-newer-input
-    if (newestHolder !== null && mayBeResend && isSuperseded) return enqueueResult('deduplicated', newestHolder)
+    if (newestHolder !== null && mayBeResend && isSuperseded) return toResult('deduplicated', newestHolder)
     const otherSenders = this.senders.filter(([sender]) => sender !== rule.sender).slice(1 - DEBOUNCE_SENDERS_MAX)
     this.senders = [...otherSenders, [rule.sender, isSuperseded ? lastId : job.id]]
     if (newestHolder !== null && newestHolder.replaceableSince !== null) {
       this.replace(newestHolder, job, rule, newestHolder.replaceableSince)
-      return enqueueResult('deduplicated', newestHolder)
+      return toResult('deduplicated', newestHolder)
     }
     const holder: Holder = { id: job.id, state: 'waiting', replaceableSince: now, isNew: true, job }
     if (this.owner === null) this.owner = holder
     else this.followUp = holder
     this.replace(holder, job, rule, now)
-    return enqueueResult('created', holder)
+    return toResult('created', holder)
   }
 
   private replace(holder: Holder, job: JobDefinition, rule: Debounce, createdAt: number): void {
@@ -149,8 +149,4 @@ export class Key {
   }
 }
 
-const enqueueResult = (outcome: 'created' | 'deduplicated', { id, state }: Holder): EnqueueResult => ({
-  outcome,
-  id,
-  state,
-})
+const toResult = (outcome: 'created' | 'deduplicated', { id, state }: Holder): EnqueueResult => ({ outcome, id, state })

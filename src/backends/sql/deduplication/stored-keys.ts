@@ -20,10 +20,8 @@ const findKeys = (names: readonly string[]): Plan<readonly KeyRow[]> =>
 /** Releases the follow-ups that have become owners, and returns their ids. They keep their run time. */
 export function* releaseFollowUps(keys: readonly Key[]): Plan<readonly JobId[]> {
   const ids = keys.flatMap(({ released }) => released ?? [])
-  yield* change(
-    'child_release',
-    ids.map((id) => ({ id, delay_ms: null })),
-  )
+  const releases = ids.map((id) => ({ id, delay_ms: null }))
+  yield* change('child_release', releases)
   return ids
 }
 
@@ -70,10 +68,8 @@ function keysHeldBy({ id, lane: queue, type, deduplication }: KeyedJobRow): read
 /** Updates the keys of jobs that the current transaction has finished. */
 export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
   const keyNames = [...new Set(jobs.flatMap(keysHeldBy))]
-  const rows = yield* read<{ name: string }>(
-    'deduplication_try_lock',
-    keyNames.map((name) => ({ name })),
-  )
+  const keyRows = keyNames.map((name) => ({ name }))
+  const rows = yield* read<{ name: string }>('deduplication_try_lock', keyRows)
   const deferredNames = new Set(rows.map(({ name }) => name))
   const released = yield* updateKeys(keyNames.filter((name) => !deferredNames.has(name)))
   return { released, hasDeferred: deferredNames.size > 0 }

@@ -59,14 +59,10 @@ function* notifyAll(
   const waitingChildren = [...children.values()]
   const childrenWith = (outcome: NotificationOutcome): readonly Child[] =>
     waitingChildren.filter((child) => child.outcome === outcome)
-  yield* change(
-    'child_set',
-    childrenWith('waits').flatMap((child) => child.changedRows),
-  )
-  yield* change(
-    'child_release',
-    childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs })),
-  )
+  const stillWaiting = childrenWith('waits').flatMap((child) => child.changedRows)
+  yield* change('child_set', stillWaiting)
+  const releases = childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs }))
+  yield* change('child_release', releases)
   const { finishedParents } = yield* finishJobs(waitingChildren.flatMap(({ finish: jobFinish }) => jobFinish ?? []))
   return { outcomes, ...finishedParentsField(finishedParents) }
 }

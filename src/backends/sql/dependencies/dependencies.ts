@@ -53,14 +53,12 @@ function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): 
     [...statuses.filter(({ id }) => !unmarkedIds.includes(id)), ...recheckedStatuses].map((row) => [row.id, row]),
   )
   if (lockedIds.length > 0) return { rows, lockedIds }
-  yield* change(
-    'parent_pin',
-    byId([...unregistered, ...recheckedStatuses].filter((row) => !isLive(row)).map(({ id }) => id)),
-  )
-  yield* change(
-    'dependency_add',
-    dependencies.toSorted(inOrder).flatMap((dependency) => dependencyRows(dependency, rows.get(dependency.parent))),
-  )
+  const finishedParents = [...unregistered, ...recheckedStatuses].filter((row) => !isLive(row))
+  yield* change('parent_pin', byId(finishedParents.map(({ id }) => id)))
+  const newDependencies = dependencies
+    .toSorted(inOrder)
+    .flatMap((dependency) => dependencyRows(dependency, rows.get(dependency.parent)))
+  yield* change('dependency_add', newDependencies)
   return { rows, lockedIds }
 }
 
@@ -90,10 +88,10 @@ export const dueDependencyWork = ({
   limit,
 }: Request<'dependency.due'>): Plan<Reply<'dependency.due'>> =>
   atomically(function* () {
-    yield* change(
-      'dependency_notified',
-      notified.flatMap(({ parent, children }) => children.map((child) => ({ parent, child }))).sort(inOrder),
-    )
+    const deliveries = notified
+      .flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
+      .sort(inOrder)
+    yield* change('dependency_notified', deliveries)
     yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
     const parentsToForget = yield* withoutNewChildren(forget, finishedChildren)
     yield* change('parent_forget', byId([...new Set(parentsToForget)].sort()))
@@ -107,13 +105,10 @@ export const dueDependencyWork = ({
   })
 
 /** Filters out the parents that have gained children since the caller counted them. */
-function* withoutNewChildren(
-  parents: readonly JobId[],
-  knownChildCounts: readonly number[] | undefined,
-): Plan<readonly JobId[]> {
-  if (knownChildCounts === undefined) return parents
+function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[] | undefined): Plan<readonly JobId[]> {
+  if (counts === undefined) return parents
   const rows = yield* read<{ children: number }>('dependency_count', byId(parents))
-  return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (knownChildCounts[index] ?? 0))
+  return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (counts[index] ?? 0))
 }
 
 function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
@@ -136,10 +131,8 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   const rows = yield* read<PollingChildRow>('child_poll', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
-  yield* change(
-    'child_defer',
-    waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) })),
-  )
+  const nextPolls = waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) }))
+  yield* change('child_defer', nextPolls)
   return waiting.map(({ id, waits }) => ({ child: id, parents: openParentsIn(waits, id) }))
 }
 
@@ -152,18 +145,14 @@ interface ExpiringParentRow {
 
 function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring']> {
   const rows = yield* read<ExpiringParentRow>('parent_leaving', [{ limit }])
-  const dependencies = yield* read<Dependency>(
-    'dependency_list',
-    rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX })),
-  )
-  yield* change(
-    'parent_defer',
-    rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) })),
-  )
+  const pages = rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX }))
+  const dependencies = yield* read<Dependency>('dependency_list', pages)
+  const nextChecks = rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) }))
+  yield* change('parent_defer', nextChecks)
   const children = childrenIn(dependencies)
-  return rows.map(({ id, ended_ago_ms: finishedAgoMs }) => ({
+  return rows.map(({ id, ended_ago_ms }) => ({
     parent: id,
-    finishedAgoMs,
+    finishedAgoMs: ended_ago_ms,
     children: children.get(id) ?? [],
   }))
 }

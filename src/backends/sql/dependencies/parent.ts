@@ -29,10 +29,8 @@ export interface FinishResult extends Written {
 }
 
 export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
-  const firstWrite = yield* write(
-    'job_finish',
-    finishes.map((jobFinish) => finishRow(jobFinish)),
-  )
+  const finishRows = finishes.map((jobFinish) => finishRow(jobFinish))
+  const firstWrite = yield* write('job_finish', finishRows)
   const skipped = missed(finishes, firstWrite)
   const relatedRows = yield* read<RelatedRow>('parent_find', byId(skipped.map(({ id }) => id)))
   if (relatedRows.length === 0) return { ...firstWrite, finishedParents: [] }
@@ -110,10 +108,8 @@ interface InlineNotifications {
 
 function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotifications> {
   const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
-  const dependencies = yield* read<Dependency>(
-    'dependency_pending',
-    parents.map((id) => ({ id, news: FINISHED, limit })),
-  )
+  const pages = parents.map((id) => ({ id, news: FINISHED, limit }))
+  const dependencies = yield* read<Dependency>('dependency_pending', pages)
   const children = childrenIn(dependencies)
   const fullyNotified = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
   if (dependencies.length === 0) return { fullyNotified, released: [] }
@@ -172,10 +168,8 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
 
 /** Returns the parents that have pending notifications, each with the children to notify. */
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly FinishedParent[]> {
-  const dependencies = yield* read<Dependency>(
-    'dependency_pending',
-    parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX })),
-  )
+  const pages = parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX }))
+  const dependencies = yield* read<Dependency>('dependency_pending', pages)
   const children = childrenIn(dependencies)
   return parents.flatMap(({ id, state, news }) => {
     const pending = children.get(id)

@@ -37,22 +37,15 @@ export function* removeCompletedParents(dependencies: readonly Dependency[]): Pl
     .filter(({ state }) => state === 'waiting')
     .map(({ id, waits: text }) => {
       const waits = waitsIn(text, id)
-      return {
-        id,
-        waits: { ...waits, parents: waits.parents.filter((parent) => completedParents.get(id)?.has(parent) !== true) },
-      }
+      const parents = waits.parents.filter((parent) => completedParents.get(id)?.has(parent) !== true)
+      return { id, waits: { ...waits, parents } }
     })
   const unblocked = updatedChildren.filter(({ waits }) => waits.parents.length === 0)
-  yield* change(
-    'child_set',
-    updatedChildren
-      .filter((child) => !unblocked.includes(child))
-      .map(({ id, waits }) => ({ id, waits: writeObject(waits) })),
-  )
-  yield* change(
-    'child_release',
-    unblocked.map(({ id, waits }) => ({ id, delay_ms: waits.delayMs })),
-  )
+  const blocked = updatedChildren.filter(({ waits }) => waits.parents.length > 0)
+  const updates = blocked.map(({ id, waits }) => ({ id, waits: writeObject(waits) }))
+  yield* change('child_set', updates)
+  const releases = unblocked.map(({ id, waits }) => ({ id, delay_ms: waits.delayMs }))
+  yield* change('child_release', releases)
   return unblocked.map(({ id }) => id)
 }
 

@@ -7,7 +7,7 @@ import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { applied, atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 import { storeFinalUpdates } from './update.ts'
@@ -33,9 +33,7 @@ export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<Applie
   for (const group of groupAcks(acks)) {
     const { written, finishedParents = [] } = yield* applyWithUpdates(group, ifExpired)
     parents.push(...finishedParents)
-    group.forEach((ack, index) => {
-      if (written[index] === true) ackResults.set(ack, 'applied')
-    })
+    for (const ack of applied(group, { written })) ackResults.set(ack, 'applied')
     yield* trimAttemptHistory(group.filter((ack) => ackResults.has(ack)))
     const unapplied = group.filter((ack) => !ackResults.has(ack))
     for (const [ack, ackResult] of yield* explainUnapplied(unapplied, { ifExpired, parents }))
@@ -135,9 +133,8 @@ function* explainUnapplied(
   }
   const outcome = yield* finishJobs(cancelled.map((ack) => ({ ...cancelledFinish(ack), ifExpired })))
   parents.push(...outcome.finishedParents)
-  cancelled.forEach((ack, index) => {
-    ackResults.set(ack, outcome.written[index] === true ? 'cancelled' : 'leaseLost')
-  })
+  for (const ack of applied(cancelled, outcome)) ackResults.set(ack, 'cancelled')
+  for (const ack of missed(cancelled, outcome)) ackResults.set(ack, 'leaseLost')
   return ackResults
 }
 
@@ -147,7 +144,7 @@ const isAlreadyApplied = (ack: Ack, { state }: FoundRow): boolean => statesAfter
 function* complete(acks: readonly Complete[]): Plan<GroupResult> {
   const unretained = acks.filter(({ keepMs }) => keepMs === 0)
   const deleted = yield* write('job_delete', unretained.map(deletionRow))
-  const deletedAcks = new Set(unretained.filter((_, index) => deleted.written[index] === true))
+  const deletedAcks = new Set(applied(unretained, deleted))
   const undeleted = acks.filter((ack) => !deletedAcks.has(ack))
   const finished = yield* finishJobs(undeleted.map(completedFinish))
   const unapplied = new Set(missed(undeleted, finished))

@@ -4,7 +4,7 @@ import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { atomically, byId, missed, type Plan, read, write } from '../plan.ts'
+import { applied, atomically, byId, missed, type Plan, read, write } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -67,14 +67,10 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
     else finishes.push(cancellationFinish(row, options))
   }
   const requested = yield* write('cancel_request', byId(runningIds))
-  runningIds.forEach((id, index) => {
-    if (requested.written[index] === true) outcomes.set(id, 'requested')
-  })
+  for (const id of applied(runningIds, requested)) outcomes.set(id, 'requested')
   const finished = yield* finishJobs(finishes)
   options.parents.push(...finished.finishedParents)
-  finishes.forEach(({ id }, index) => {
-    if (finished.written[index] === true) outcomes.set(id, 'cancelled')
-  })
+  for (const { id } of applied(finishes, finished)) outcomes.set(id, 'cancelled')
   return outcomes
 }
 

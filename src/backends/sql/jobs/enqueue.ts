@@ -6,7 +6,7 @@ import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { holdRow, isWaiting } from '../dependencies/child.ts'
 import { markRow } from '../dependencies/dependencies.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
-import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { applied, atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
 import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
@@ -64,10 +64,10 @@ function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions
   const keyedJobs = jobs.filter(({ idempotencyKey }) => idempotencyKey !== null)
   if (keyedJobs.length === 0 || options.triesLeft === 0) return results
   const retryResults = yield* enqueueAll(keyedJobs, { ...options, triesLeft: options.triesLeft - 1 })
-  keyedJobs.forEach((job, index) => {
+  for (const [index, job] of keyedJobs.entries()) {
     const result = retryResults[index]
     if (result !== undefined) results.set(job, result)
-  })
+  }
   return results
 }
 
@@ -92,24 +92,19 @@ function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean
   yield* change('child_hold', created.filter(isWaiting).map(holdRow))
   yield* continueSources(created)
   const parents = created.filter(({ children = [] }) => children.length > 0)
-  yield* write(
-    'parent_mark',
-    parents.map(({ id }) => markRow(id)),
+  const parentMarks = parents.map(({ id }) => markRow(id))
+  yield* write('parent_mark', parentMarks)
+  const dependencies = parents.flatMap(({ id, children = [] }) =>
+    children.map((child) => ({ parent: id, child, told: 0 })),
   )
-  yield* change(
-    'dependency_add',
-    parents.flatMap(({ id, children = [] }) => children.map((child) => ({ parent: id, child, told: 0 }))),
-  )
+  yield* change('dependency_add', dependencies)
   return stored
 }
 
 function* insertJobs(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   if (!jobs.some(isForTopic)) return yield* insertWith('job_enqueue', jobs, isAdmitted)
-  const queueJobs = yield* insertWith(
-    'job_enqueue',
-    jobs.filter((job) => !isForTopic(job)),
-    isAdmitted,
-  )
+  const ordinaryJobs = jobs.filter((job) => !isForTopic(job))
+  const queueJobs = yield* insertWith('job_enqueue', ordinaryJobs, isAdmitted)
   const topicJobs = yield* insertWith('topic_enqueue', jobs.filter(isForTopic), isAdmitted)
   return {
     created: new Map([...queueJobs.created, ...topicJobs.created]),
@@ -123,11 +118,9 @@ function* insertWith(
   isAdmitted: boolean,
 ): Plan<Stored> {
   const toRow = name === 'job_enqueue' ? enqueueRow : topicRow
-  const outcome = yield* write(
-    name,
-    jobs.map((job) => toRow(job, isAdmitted)),
-  )
-  const written = jobs.filter((_, index) => outcome.written[index] === true)
+  const rows = jobs.map((job) => toRow(job, isAdmitted))
+  const outcome = yield* write(name, rows)
+  const written = applied(jobs, outcome)
   return { created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])), left: missed(jobs, outcome) }
 }
 
@@ -191,16 +184,14 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
     if (state !== undefined) results.set(job, { outcome: 'created', id: job.id, state })
   }
   const keyedJobs = jobs.filter((job) => !results.has(job))
-  const keyRows = yield* read<KeyRow>(
-    'job_find_key',
-    keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key })),
-  )
+  const requestedKeys = keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key }))
+  const keyRows = yield* read<KeyRow>('job_find_key', requestedKeys)
   const takenKeys = keyRows.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
-  yield* change(
-    'key_free',
-    keyRows.filter(({ state }) => state === null).map(({ lane, key, id }) => ({ queue: lane, key, id })),
-  )
+  const orphanedKeys = keyRows
+    .filter(({ state }) => state === null)
+    .map(({ lane, key, id }) => ({ queue: lane, key, id }))
+  yield* change('key_free', orphanedKeys)
   const holders = new Map(takenKeys.map((row) => [scopedKey(row.lane, row.key), row]))
   for (const job of keyedJobs) {
     const holder = holders.get(scopedKey(job.queue, job.idempotencyKey))

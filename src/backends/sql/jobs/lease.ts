@@ -9,10 +9,8 @@ import { CLAIM_COLUMN, type JobRow, readLeased, type TimedRow } from './row.ts'
 import { knownIds, leaseName } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
-  const rows = yield* read<{ id: string; token: string; cancel_requested: number }>(
-    'lease_renew',
-    leases.map(({ id, token }) => ({ id, token, lease_ms: leaseMs })),
-  )
+  const renewals = leases.map(({ id, token }) => ({ id, token, lease_ms: leaseMs }))
+  const rows = yield* read<{ id: string; token: string; cancel_requested: number }>('lease_renew', renewals)
   // Two jobs may have the same token, so the map key includes the job id.
   const renewed = new Map(rows.map((row) => [leaseName(row), row]))
   const existingIds = yield* knownIds(leases.filter((lease) => !renewed.has(leaseName(lease))).map(({ id }) => id))

@@ -51,12 +51,8 @@ function* buildFilter(query: ListQuery): Plan<Filter> {
   const queues = queue === null ? ALL_QUEUES : { first: queue, last: queue }
   const row = { ...queues, states: JSON.stringify(liveStates ?? LIVE_STATES), limit: CANDIDATES_MAX }
   const [candidates] = yield* read<{ seqs: string | null }>('list_few', [row])
-  return {
-    query,
-    liveStates,
-    finishedStates,
-    candidateSeqs: JSON.parse(candidates?.seqs ?? 'null') as readonly number[] | null,
-  }
+  const candidateSeqs = JSON.parse(candidates?.seqs ?? 'null') as readonly number[] | null
+  return { query, liveStates, finishedStates, candidateSeqs }
 }
 
 /** Returns true if the query may have to scan many jobs per match. */
@@ -75,10 +71,8 @@ interface SearchBudget {
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
-function* listWithinBudget(
-  filter: Filter,
-  { before: startBefore, endsAt, clock }: SearchBudget,
-): Plan<Reply<'job.list'>> {
+function* listWithinBudget(filter: Filter, budget: SearchBudget): Plan<Reply<'job.list'>> {
+  const { before: startBefore, endsAt, clock } = budget
   const { limit } = filter.query
   const rows: JobRow[] = []
   let before = filter.query.cursor === null ? yield* nextUpperBound(filter, startBefore) : startBefore
@@ -116,16 +110,9 @@ function* nextUpperBound(filter: Filter, before: number): Plan<number> {
 function* countBetween(filter: Filter, before: number, floor: number): Plan<number> {
   const { query, finishedStates, candidateSeqs } = filter
   const scansWholeArchive = scansArchive(filter)
-  const row = {
-    queue: query.queue,
-    before,
-    floor,
-    live: candidateSeqs === null ? 1 : 0,
-    every: scansWholeArchive ? 1 : 0,
-  }
-  const [probe] = yield* read<{ jobs: number }>('list_probe', [
-    { ...row, states: JSON.stringify(scansWholeArchive ? [] : finishedStates) },
-  ])
+  const flags = { live: Number(candidateSeqs === null), every: Number(scansWholeArchive) }
+  const states = JSON.stringify(scansWholeArchive ? [] : finishedStates)
+  const [probe] = yield* read<{ jobs: number }>('list_probe', [{ queue: query.queue, before, floor, states, ...flags }])
   return (probe?.jobs ?? 0) + seqsBetween(candidateSeqs ?? [], { before, floor }).length
 }
 
@@ -150,11 +137,9 @@ function* matchingRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> 
   return rows.sort((a, b) => b.seq - a.seq).slice(0, bounds.limit)
 }
 
-function* liveRows(
-  { query: { queue, type }, liveStates, candidateSeqs }: Filter,
-  bounds: Bounds,
-): Plan<readonly JobRow[]> {
-  const row = { ...bounds, queue, type, states: liveStates === null ? null : JSON.stringify(liveStates) }
+function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
+  const { query, liveStates, candidateSeqs } = filter
+  const row = { ...bounds, queue: query.queue, type: query.type, states: liveStates && JSON.stringify(liveStates) }
   if (candidateSeqs === null) return yield* read<JobRow>('job_list', [row])
   const seqs = seqsBetween(candidateSeqs, bounds)
   return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
@@ -187,10 +172,8 @@ function readListed(row: JobRow): StoredJob {
   try {
     return readJob(row)
   } catch (error) {
-    const failure = writeObject({
-      code: 'STORE_CORRUPT',
-      message: error instanceof Error ? error.message : String(error),
-    })
+    const message = error instanceof Error ? error.message : String(error)
+    const failure = writeObject({ code: 'STORE_CORRUPT', message })
     return readJob({ ...row, payload: '', metadata: null, retry: null, progress: null, last_failure: failure })
   }
 }

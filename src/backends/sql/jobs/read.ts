@@ -35,10 +35,8 @@ function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<Stor
 
 /** Returns queue positions. Only the front of the queue is read, so a job with `limit` or more ahead gets null. */
 export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<'job.position'>> {
-  const rows = yield* read<{ id: string; ahead: number }>(
-    'job_position',
-    [...new Set(ids)].map((id) => ({ id, limit })),
-  )
+  const lookups = [...new Set(ids)].map((id) => ({ id, limit }))
+  const rows = yield* read<{ id: string; ahead: number }>('job_position', lookups)
   const positionById = new Map(rows.map((row) => [row.id, row.ahead]))
   return { ahead: ids.map((id) => positionById.get(id) ?? null) }
 }
@@ -62,18 +60,10 @@ interface LastAttemptRow
 
 export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.history'>> {
   const lastAttempts = yield* read<LastAttemptRow>('attempt_last', byId([...new Set(ids)]))
-  const pastAttempts = yield* read<AttemptRow & { readonly id: string }>(
-    'attempt_list',
-    byId(lastAttempts.map(({ id }) => id)),
-  )
-  return {
-    attempts: ids.map((id) =>
-      buildHistory(
-        lastAttempts.find((row) => row.id === id),
-        pastAttempts,
-      ),
-    ),
-  }
+  const existingJobs = byId(lastAttempts.map(({ id }) => id))
+  const pastAttempts = yield* read<AttemptRow & { readonly id: string }>('attempt_list', existingJobs)
+  const lastAttemptById = new Map(lastAttempts.map((row) => [row.id, row]))
+  return { attempts: ids.map((id) => buildHistory(lastAttemptById.get(id), pastAttempts)) }
 }
 
 function buildHistory(

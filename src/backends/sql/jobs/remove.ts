@@ -45,10 +45,8 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId
   const pending = jobRows.filter((row) => !finished.includes(row) && row.state !== 'running')
   const archiveRemoval = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
   yield* change('parent_drop', byId(finished.map(({ id }) => id)))
-  const pendingRemoval = yield* write(
-    'job_delete',
-    pending.map(({ id, state, token }) => ({ id, from: state, token })),
-  )
+  const deletions = pending.map(({ id, state, token }) => ({ id, from: state, token }))
+  const pendingRemoval = yield* write('job_delete', deletions)
   const undeleted = missed(pending, pendingRemoval)
   const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', keepMs: 0, isRemoval: true } as const
   const cancellation = yield* finishJobs(

@@ -154,21 +154,7 @@ export interface ClaimLease {
 
 /** Throws if the row is corrupt, so call it before writing the lease. */
 export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: ClaimLease): ClaimedJob {
-  const [
-    ,
-    id,
-    type,
-    queue,
-    payload,
-    ,
-    maxAttempts,
-    maxAttemptsFixed,
-    crashes,
-    maxCrashes,
-    retry,
-    timeoutMs,
-    deadlineAt,
-  ] = row
+  const [, id, type, queue, payload, , maxAttempts, isFixed, crashes, maxCrashes, retry, timeoutMs, deadlineAt] = row
   const job: ClaimedJob & { concurrencyKey?: string } = {
     id,
     type,
@@ -177,7 +163,7 @@ export function readClaimed(row: ClaimRow | TimedRow, { token, attempt, now }: C
     token,
     attempt,
     maxAttempts,
-    maxAttemptsFixed: maxAttemptsFixed === 1,
+    maxAttemptsFixed: isFixed === 1,
     crashes,
     maxCrashes,
     retry: readObject<RetryPolicy>(retry, id, 'retry'),

@@ -19,9 +19,8 @@ export function hintsOf<T extends MessageType>(
   reply: Reply<T>,
 ): readonly (string | null)[] {
   const released = 'finishedParents' in reply ? queuesOfReleasedChildren(reply) : []
-  return released.length === 0
-    ? queuesWithNewWork(type, request, reply)
-    : [...released, ...queuesWithNewWork(type, request, reply)]
+  const withNewWork = queuesWithNewWork(type, request, reply)
+  return released.length === 0 ? withNewWork : [...released, ...withNewWork]
 }
 
 /** Returns the queues of the children that were released when their parents completed. */

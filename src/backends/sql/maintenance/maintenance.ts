@@ -43,10 +43,8 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   yield* change('topic_close', byQueue(topics.map(({ queue }) => queue)))
   for (const topic of topics) yield* moveLate(topic)
-  const deferred = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics))].slice(
-    0,
-    DEFERRED_TYPES_MAX,
-  )
+  const waitingTypes = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics))]
+  const deferred = waitingTypes.slice(0, DEFERRED_TYPES_MAX)
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
   const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
@@ -111,10 +109,8 @@ function* deadLetterUnknown(
   report: TypeReport,
   now: number,
 ): Plan<readonly JobId[]> {
-  yield* change(
-    'type_drop',
-    report.known.map(({ queue, type }) => ({ queue, type })),
-  )
+  const handledTypes = report.known.map(({ queue, type }) => ({ queue, type }))
+  yield* change('type_drop', handledTypes)
   if (report.unknown.length === 0) return []
   const storedReports = yield* read<UnknownTypeRow>('type_list', [{}])
   const rows = report.unknown.map(({ queue, type }) => {
@@ -138,9 +134,8 @@ function* deadLetterType(
   request: Request<'store.maintain'>,
   selection: { readonly before: number; readonly limit: number },
 ): Plan<readonly JobId[]> {
-  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [
-    { queue, key: labelOf(type), ...selection },
-  ])
+  const query = { queue, key: labelOf(type), ...selection }
+  const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [query])
   const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= selection.before)
   const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, selection.limit)
   const failureIfNone = unknownTypeFailure(type)

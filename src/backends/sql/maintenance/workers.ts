@@ -16,10 +16,8 @@ export function* heartbeat({
   series = [],
 }: Request<'worker.heartbeat'>): Plan<Reply<'worker.heartbeat'>> {
   yield* change('worker_gone', byId(gone))
-  const rows = yield* read<NextCheckRow>(
-    'worker_heartbeat',
-    workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs })),
-  )
+  const heartbeats = workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs }))
+  const rows = yield* read<NextCheckRow>('worker_heartbeat', heartbeats)
   if (series.length > 0) yield* addSeries(series)
   const scheduleInMs = nextCheckIn(rows.at(-1))
   return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }

@@ -62,10 +62,8 @@ export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
     return yield* atomically(() => changeLocked(request))
   }
   const rows = yield* read<GroupRow & { readonly now: number }>('group_find', [{ stream, name }])
-  return {
-    outcomes: changes.map(() => 'done'),
-    positions: rows.map((row) => positionOf(toStoredPosition(row), row.now)),
-  }
+  const positions = rows.map((row) => positionOf(toStoredPosition(row), row.now))
+  return { outcomes: changes.map(() => 'done'), positions }
 }
 
 /**
@@ -163,10 +161,8 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
     return count === 0 ? [] : [{ part, first, until: first + count }]
   })
   yield* change('event_drop', expired)
-  yield* change(
-    'part_first',
-    expired.map(({ part, until }) => ({ part, first: until })),
-  )
+  const newFirstOffsets = expired.map(({ part, until }) => ({ part, first: until }))
+  yield* change('part_first', newFirstOffsets)
   return pruning.reply
 }
 

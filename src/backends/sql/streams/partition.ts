@@ -46,10 +46,8 @@ export function* listPartsWithOffsets(streamIds: readonly number[]): Plan<readon
 export function* assignOffsets(parts: readonly number[]): Plan<void> {
   let remainingParts = parts
   while (remainingParts.length > 0) {
-    const rows = yield* read<{ part: number }>(
-      'event_place',
-      remainingParts.map((part) => ({ part })),
-    )
+    const partRows = remainingParts.map((part) => ({ part }))
+    const rows = yield* read<{ part: number }>('event_place', partRows)
     remainingParts = rows.map(({ part }) => part)
   }
 }

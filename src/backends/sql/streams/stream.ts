@@ -1,13 +1,14 @@
 /** Creates, describes and reads streams. Publishing, which assigns offsets, is implemented by each dialect. */
 import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
 import { readPayload } from '../jobs/row.ts'
+import type { Fence } from '../limits/policy.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import { groupsOf } from './group.ts'
 import { assignOffsets, listPartsWithOffsets, type StreamRow } from './partition.ts'
 
 export function* describeStreams(
   { changes, names }: Request<'stream.describe'>,
-  fence: (() => Plan<unknown>) | null,
+  fence: Fence,
 ): Plan<Reply<'stream.describe'>> {
   for (const streamChange of changes) {
     yield* createOrUpdate(streamChange)
@@ -48,10 +49,7 @@ function* createOrUpdate({ stream, partitions, keep }: StreamChange): Plan<void>
  * Creating or dropping a trigger waits for the job table, whose writers may be waiting for the fence, so that happens
  * without the fence.
  */
-function* configureFeed(
-  { stream, isFed = false, hasMoves }: StreamChange,
-  fence: (() => Plan<unknown>) | null,
-): Plan<void> {
+function* configureFeed({ stream, isFed = false, hasMoves }: StreamChange, fence: Fence): Plan<void> {
   const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
   const hadMoves = stored?.has_moves === 1
   const wantsMoves = isFed && (hasMoves ?? hadMoves)

@@ -61,11 +61,8 @@ function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   const isDraining = occupied.some(({ line }) => isOld(topic, line))
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
   if (!isRequested) return summary
-  const heads = yield* headsIn(
-    queue,
-    counts.map(({ line }) => line),
-  )
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
+  const heads = yield* headsIn(queue, [...depths.keys()])
   const lines = heads.map((head) =>
     toPartitionBacklog(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }),
   )
@@ -104,8 +101,6 @@ export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
  */
 export function* moveLate(topic: TopicLines): Plan<void> {
   const late = (yield* nonEmptyLines(topic.queue)).filter(({ line }) => isLate(topic, line))
-  yield* change(
-    'line_move',
-    late.map(({ line }) => ({ queue: topic.queue, line })),
-  )
+  const moves = late.map(({ line }) => ({ queue: topic.queue, line }))
+  yield* change('line_move', moves)
 }

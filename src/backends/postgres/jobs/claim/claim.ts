@@ -76,15 +76,10 @@ function* ackAndClaimInOneStatement(
   const inStatement = new Set<Ack>(completes)
   const otherAcks = acks.filter((ack) => !inStatement.has(ack))
   const otherResults = yield* applyAcks(otherAcks)
-  otherAcks.forEach((ack, index) => {
-    ackResults.set(ack, otherResults.ackResults[index] ?? 'leaseLost')
-  })
+  for (const [index, ack] of otherAcks.entries()) ackResults.set(ack, otherResults.ackResults[index] ?? 'leaseLost')
   yield* storeFinalUpdates(completes)
-  const rows = yield* read<AckAndClaimRow>(
-    'job_ack_and_claim',
-    completes.map(completionRow),
-    claimArgs(claim, claim.limit, false),
-  )
+  const args = claimArgs(claim, claim.limit, false)
+  const rows = yield* read<AckAndClaimRow>('job_ack_and_claim', completes.map(completionRow), args)
   const [, , ...finishedRow] = rows.find(([kind]) => kind === FINISHED) ?? []
   for (const position of splitList(finishedRow[SUMMARY_COLUMN.finished] ?? null)) {
     const ack = completes[Number(position) - 1]
@@ -93,9 +88,7 @@ function* ackAndClaimInOneStatement(
   // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
   const skipped = completes.filter((ack) => !ackResults.has(ack))
   const skippedResults = yield* applyAcks(skipped)
-  skipped.forEach((ack, index) => {
-    ackResults.set(ack, skippedResults.ackResults[index] ?? 'leaseLost')
-  })
+  for (const [index, ack] of skipped.entries()) ackResults.set(ack, skippedResults.ackResults[index] ?? 'leaseLost')
   const firstBatch = yield* readClaimResult(rows)
   // Children released by these acks became ready after the statement above had claimed.
   const hasReleased = skippedResults.finishedParents.some(({ released }) => released !== undefined)
@@ -159,12 +152,8 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
   // A due job that could not be promoted is locked, perhaps by the application's transaction. Reporting it as due now
   // would make the worker claim in a tight loop.
   const isLocked = promoted === 0 && forcedClaim.dueInMs !== null && forcedClaim.dueInMs <= 0
-  return {
-    ...forcedClaim,
-    ...(isLocked && { dueInMs: LOCKED_RECHECK_MS }),
-    jobs: [...leased, ...forcedClaim.jobs],
-    deadlined,
-  }
+  const dueInMs = isLocked ? LOCKED_RECHECK_MS : forcedClaim.dueInMs
+  return { ...forcedClaim, dueInMs, jobs: [...leased, ...forcedClaim.jobs], deadlined }
 }
 
 /**
@@ -286,13 +275,8 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
     }
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
-  return {
-    isBlocked,
-    mixed,
-    limited,
-    separate,
-    result: { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] },
-  }
+  const result = { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] }
+  return { isBlocked, mixed, limited, separate, result }
 }
 
 function* decodeOrDeadLetter(row: TimedRow): Plan<ClaimedJob | null> {

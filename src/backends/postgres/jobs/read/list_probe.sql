@@ -2,15 +2,7 @@
 -- The three parts are unfinished jobs (if `live` is 1), archived jobs by queue (all queues if `every` is 1), and archived
 -- jobs in `states`.
 --! args: live integer, every integer, states text, queue text, before bigint, floor bigint
-WITH RECURSIVE queues AS (
-  (SELECT lane FROM holdfast.archive WHERE ns = :ns ORDER BY lane LIMIT 1)
-  UNION ALL
-  SELECT (
-    SELECT archive.lane FROM holdfast.archive AS archive WHERE archive.ns = :ns AND archive.lane > queues.lane
-    ORDER BY archive.lane LIMIT 1
-  )
-  FROM queues WHERE queues.lane IS NOT NULL
-)
+--@include archived_queues
 SELECT (
   SELECT count(*) FROM holdfast.job WHERE :live = 1 AND seq < :before AND seq >= :floor AND ns + 0 = :ns
 ) + (
