@@ -12,7 +12,7 @@ import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, RetryPolicy } from '../src/core/job.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
-import type { LeftOut } from '../src/core/values/serializable-output.ts'
+import type { OmittedOutput } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 
@@ -36,7 +36,13 @@ export type LoadReply = string | null
  * started, and this thread or process may never be able to load it.
  */
 export type RunReply =
-  | readonly [sent: number, output: unknown, failure?: undefined, leftOut?: LeftOut | null, isUnloaded?: undefined]
+  | readonly [
+      sent: number,
+      output: unknown,
+      failure?: undefined,
+      leftOut?: OmittedOutput | null,
+      isUnloaded?: undefined,
+    ]
   | readonly [sent: number, output: undefined, failure: Failure, leftOut?: undefined, isUnloaded?: true]
 
 /** The first message of a thread, sent through its `parentPort`. */

@@ -6,14 +6,19 @@
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { openAfterMs } from '../src/backends/lease/lease-policy.ts'
-import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from '../src/backends/lease/lease-thread-messages.ts'
+import type {
+  FromLeaseThread,
+  LeaseConnection,
+  LeaseThreadData,
+  ToLeaseThread,
+} from '../src/backends/lease/lease-thread-messages.ts'
 import { RemoteLogin } from '../src/backends/lease/remote-login.ts'
 import type { Renewer, RenewerOptions } from '../src/backends/lease/renewer.ts'
 import { delay, sharedMonotonic, systemTimers } from '../src/core/clock.ts'
 import { isHoldfastError } from '../src/core/errors.ts'
 import { systemRandom } from '../src/core/random.ts'
 
-async function openRenewer(location: LeasePlace, options: RenewerOptions): Promise<Renewer> {
+async function openRenewer(location: LeaseConnection, options: RenewerOptions): Promise<Renewer> {
   switch (location.kind) {
     case 'redis': {
       const { openRedisRenewer } = await import('../src/backends/redis/jobs/renewer.ts')
@@ -32,7 +37,7 @@ async function openRenewer(location: LeasePlace, options: RenewerOptions): Promi
 const NEXT_PASSWORD_MS = 1_000
 
 /** Connects to the store. It retries indefinitely while the store is unavailable, and throws on a permanent error. */
-async function connect(location: LeasePlace, options: RenewerOptions): Promise<Renewer> {
+async function connect(location: LeaseConnection, options: RenewerOptions): Promise<Renewer> {
   for (;;) {
     try {
       return await openRenewer(location, options)
@@ -45,8 +50,8 @@ async function connect(location: LeasePlace, options: RenewerOptions): Promise<R
   }
 }
 
-function run(port: MessagePort, { place, originMs, tables, requestsLogin }: KeeperData): void {
-  const post = (message: FromKeeper): void => port.postMessage(message)
+function run(port: MessagePort, { place, originMs, tables, requestsLogin }: LeaseThreadData): void {
+  const post = (message: FromLeaseThread): void => port.postMessage(message)
   const clock = { now: () => Date.now(), monotonic: () => sharedMonotonic() - originMs }
   const remoteLogin = new RemoteLogin(() => post({ kind: 'login' }), systemTimers)
   const login = requestsLogin ? { login: () => remoteLogin.read() } : {}
@@ -77,7 +82,7 @@ function run(port: MessagePort, { place, originMs, tables, requestsLogin }: Keep
       process.exit()
     },
   )
-  port.on('message', (message: ToKeeper) => {
+  port.on('message', (message: ToLeaseThread) => {
     switch (message.kind) {
       case 'table':
         backgroundRenewer.add(message.id, message.terms, message.pages, message.scope)
@@ -101,4 +106,4 @@ function run(port: MessagePort, { place, originMs, tables, requestsLogin }: Keep
 }
 
 if (parentPort === null) throw new Error('this file runs as a worker thread only')
-run(parentPort, workerData as KeeperData)
+run(parentPort, workerData as LeaseThreadData)

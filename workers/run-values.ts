@@ -5,7 +5,7 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import type { Failure } from '../src/core/job.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
-import { type LeftOut, salvage } from '../src/core/values/serializable-output.ts'
+import { extractSerializable, type OmittedOutput } from '../src/core/values/serializable-output.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { sendable } from './clonable.ts'
 
@@ -36,7 +36,7 @@ export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'is
 }
 
 /** The elements of a successful `RunReply` that follow the message count. */
-type PreparedOutput = readonly [output: unknown, failure?: undefined, leftOut?: LeftOut | null]
+type PreparedOutput = readonly [output: unknown, failure?: undefined, leftOut?: OmittedOutput | null]
 
 /** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
 export function prepareOutput(output: unknown): PreparedOutput {
@@ -48,7 +48,7 @@ export function prepareOutput(output: unknown): PreparedOutput {
 }
 
 function prepareSalvagedOutput(output: unknown): PreparedOutput {
-  const { value, leftOut } = salvage(output)
+  const { value, leftOut } = extractSerializable(output)
   try {
     return [sendable(value, 'output'), undefined, leftOut]
   } catch (error) {

@@ -10,7 +10,7 @@ import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
-import { checked, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
+import { reportAsMisuse, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
 import { LazyStepInfo } from '../src/core/steps/step-info.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
 import { retryDelay } from '../src/core/time/retry-delay.ts'
@@ -117,7 +117,7 @@ export class ThreadSteps implements StepTransport {
   ): Promise<unknown> {
     requireFunction(type, name, run)
     const { task } = this.#scope
-    const stepArguments = checked(type, name, () => toStepArguments(name, options))
+    const stepArguments = reportAsMisuse(type, name, () => toStepArguments(name, options))
     let thrown: unknown
     let latestTry: Promise<unknown> | null = null
     const onInstruction = (instruction: StepInstruction): void => {
@@ -161,7 +161,7 @@ export class ThreadSteps implements StepTransport {
       )
     }
     try {
-      const stepArguments = checked(isSleep ? 'sleep' : 'waitFor', name, () => toStepArguments(name, options))
+      const stepArguments = reportAsMisuse(isSleep ? 'sleep' : 'waitFor', name, () => toStepArguments(name, options))
       this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...stepArguments })
     } catch (error) {
       isResultRequested = true

@@ -6,7 +6,7 @@ import { type ContextTransport, HandlerContext } from '../src/actors/attempt/han
 import type { JobInfo, RunRequest } from '../src/actors/pool/run-message.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { parseJobType, parseName } from '../src/core/options/config.ts'
-import { writtenForm } from '../src/core/time/instant.ts'
+import { unwrapToJson } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { resolveDeduplication } from '../src/definitions/deduplication.ts'
@@ -141,7 +141,7 @@ function plainDefinition({ queue, topic, timeoutMs, maxCrashes, keepResultMs, re
 const withPlainTimes = (options: unknown): unknown =>
   typeof options !== 'object' || options === null
     ? options
-    : Object.fromEntries(Object.entries(options).map(([key, value]) => [key, writtenForm(value)]))
+    : Object.fromEntries(Object.entries(options).map(([key, value]) => [key, unwrapToJson(value)]))
 
 /**
  * The `key` function of a job definition cannot be cloned, so it is called here and its result is sent as an option.

@@ -91,7 +91,7 @@ export function failureClass(code: string): FailureClass {
     : 'retryable'
 }
 
-/** What waits after a `Snooze` or `RateLimited`: the job alone, its concurrency key or its queue. */
+/** The scope that waits after a `Snooze` or `RateLimited`: the job alone, its concurrency key or its queue. */
 export type SnoozeScope = 'job' | 'key' | 'queue'
 
 /** The error of a failed attempt, as plain data. `message` has at most 2,000 characters and `stack` at most 8,000. */

@@ -18,4 +18,4 @@ export function replayUlid({ id, createdAt, finishedAt }: Source, salt: string):
 }
 
 /** Returns the id of the replay that uses the shared salt. A job has at most one such replay. */
-export const onceIdOf = (source: Source): JobId => `${source.queue}/${replayUlid(source, SHARED_SALT)}`
+export const sharedReplayId = (source: Source): JobId => `${source.queue}/${replayUlid(source, SHARED_SALT)}`

@@ -7,7 +7,7 @@ import type { KeyUsage, QueuePolicy, StoredJob, Topic } from '../backends/protoc
 import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
-import { onceIdOf } from '../core/replay-id.ts'
+import { sharedReplayId } from '../core/replay-id.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import type { ExplainContext, Head } from './blockers.ts'
@@ -28,7 +28,7 @@ export async function readExplainContext(
   const { nowMs } = await backend.ask('store.health', {})
   const { openParents = [], children } = job
   const parents = openParents.length === 0 ? null : await orNull(readStates(openParents, backend))
-  const replay = job.state === 'dlq' ? await readState(onceIdOf(job)) : undefined
+  const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
   const relatives = {
     ...(previous?.state != null && { previousState: previous.state }),

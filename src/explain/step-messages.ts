@@ -2,7 +2,7 @@
 import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { shellWord } from '../core/options/shell-word.ts'
-import { failedForGood } from '../steps/checkpoint.ts'
+import { stepFailedPrefix } from '../steps/checkpoint.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
 import { formatDuration, listNames, pluralize } from './wording.ts'
 
@@ -24,7 +24,7 @@ export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, 
 
 /** The first line of the error from the step that dead-lettered the job. */
 export const fatalReason = ({ lastFailure }: JobRecord, name: string): string =>
-  lastFailure?.message.slice(failedForGood(name).length).split('\n', 1)[0] ?? ''
+  lastFailure?.message.slice(stepFailedPrefix(name).length).split('\n', 1)[0] ?? ''
 
 /** Returns null unless a step failure dead-lettered the job. */
 export function fatalText(job: JobRecord, steps: StepStanding | undefined): string | null {

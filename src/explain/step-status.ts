@@ -4,8 +4,8 @@
  */
 import type { StoredCheckpoint, StoredWorker } from '../backends/protocol/index.ts'
 import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
-import { endOf, failedForGood, headOf, isReceipts, type StepHead } from '../steps/checkpoint.ts'
-import { isWait, TAKEN_OVER } from '../steps/waterfall.ts'
+import { endOf, headOf, isReceipts, type StepHead, stepFailedPrefix } from '../steps/checkpoint.ts'
+import { COPIED_EPOCH, isWait } from '../steps/waterfall.ts'
 import type { StepHeads } from './step-summaries.ts'
 
 /** A sleep, or a wait for a signal, in a handler. Times are the store's, in epoch milliseconds. */
@@ -68,7 +68,7 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
     if (!awaited.has(name)) unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
   const deadLetterMessage = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
   const fatal = records.find(
-    ({ head }) => head.outcome === 'failed' && deadLetterMessage.startsWith(failedForGood(head.name)),
+    ({ head }) => head.outcome === 'failed' && deadLetterMessage.startsWith(stepFailedPrefix(head.name)),
   )?.head
   return {
     done: records.filter(({ head }) => head.outcome === 'done' && !isWait(head.kind)).length,
@@ -101,12 +101,12 @@ function summarizeSuspensions(
     runs.set(head.leaseEpoch, { from, to: step.at, isWaiting: openNames.size > 0 })
   }
   // A run that is listed as an attempt, or that a replay inherited, did not end in a suspension of this job.
-  const otherEpochs = new Set([TAKEN_OVER, ...attempts.map(({ leaseEpoch }) => leaseEpoch)])
+  const otherEpochs = new Set([COPIED_EPOCH, ...attempts.map(({ leaseEpoch }) => leaseEpoch)])
   const suspended = [...runs].filter(([epoch, { isWaiting }]) => isWaiting && !otherEpochs.has(epoch))
   return {
     count: suspended.length,
     processingMs: suspended.reduce((sum, [, { from, to }]) => sum + to - from, 0),
-    isLast: (suspended.at(-1)?.[0] ?? TAKEN_OVER) > Math.max(...otherEpochs),
+    isLast: (suspended.at(-1)?.[0] ?? COPIED_EPOCH) > Math.max(...otherEpochs),
   }
 }
 

@@ -2,7 +2,7 @@
  * Assigns the partitions of a topic to its live workers. The assignment is only a preference and ordering never depends
  * on it, so two processes may disagree for a while.
  */
-import type { Choose } from './rendezvous.ts'
+import type { ChooseOwner } from './rendezvous.ts'
 
 export interface Member {
   readonly id: string
@@ -26,7 +26,7 @@ export class PartitionOwners {
 
   constructor(
     private readonly topic: string,
-    private readonly choose: Choose,
+    private readonly choose: ChooseOwner,
   ) {}
 
   /** Returns the owner's id for each partition, or null if there are no members. */

@@ -6,17 +6,17 @@
 import { createHash } from 'node:crypto'
 
 /** Picks a name for a key, independent of the order of `names`. Returns null if `names` is empty. */
-export type Choose = (key: string, names: readonly string[]) => string | null
+export type ChooseOwner = (key: string, names: readonly string[]) => string | null
 
-let loaded: Promise<Choose> | null = null
+let loaded: Promise<ChooseOwner> | null = null
 
 /** Loads the implementation on first use. */
-export function loadRendezvous(): Promise<Choose> {
+export function loadRendezvous(): Promise<ChooseOwner> {
   loaded ??= load()
   return loaded
 }
 
-async function load(): Promise<Choose> {
+async function load(): Promise<ChooseOwner> {
   const { noDeprecation } = process
   process.noDeprecation = true
   try {
@@ -38,11 +38,11 @@ async function load(): Promise<Choose> {
 
 /** Sorts the names so that ties are broken consistently: the first name wins. */
 const withSortedNames =
-  (choose: Choose): Choose =>
+  (choose: ChooseOwner): ChooseOwner =>
   (key, names) =>
     choose(key, [...names].sort())
 
-export const chooseBySha256: Choose = withSortedNames((key, names) => {
+export const chooseBySha256: ChooseOwner = withSortedNames((key, names) => {
   let best: string | null = null
   let bestRank = -1
   for (const name of names) {

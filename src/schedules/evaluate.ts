@@ -102,7 +102,7 @@ function fireEach(due: DueTicks, ticksMax: number): Evaluation {
 }
 
 /** Returns the progress after jobs were enqueued for ticks. `at` is the last of those ticks. */
-export function fired(
+export function progressAfterFiring(
   { overlap }: Plan,
   progress: Progress,
   { at, ids }: { readonly at: number; readonly ids: readonly JobId[] },

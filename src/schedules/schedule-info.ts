@@ -53,7 +53,7 @@ export interface ScheduleInfo extends LaneAlias {
   readonly missed: number
 }
 
-export function infoOf(id: string, { plan, progress }: Schedule, count: number): ScheduleInfo {
+export function toScheduleInfo(id: string, { plan, progress }: Schedule, count: number): ScheduleInfo {
   const { rule, startAt, endAt, overlap, catchUp, jitterMs, job } = plan
   const { isPaused, lastAt, lastJobId, skipped, lastSkippedAt = null, missed } = progress
   const nextAt = isPaused ? null : progress.nextAt

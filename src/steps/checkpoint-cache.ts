@@ -8,7 +8,7 @@ import type { Checkpoint, StoredCheckpoint } from '../backends/protocol/index.ts
 import type { JobId, Payload } from '../core/job.ts'
 import type { StepKind } from '../definitions/step.ts'
 import { headOf, headText, isReceipts, type StepHead } from './checkpoint.ts'
-import { badStep, nameTaken, otherKind } from './errors.ts'
+import { badStep, duplicateNameError, kindChangedError } from './errors.ts'
 
 export const RECORDS_MAX = 10_000
 /** The limit on the total size of a job's checkpoints, as a multiple of the maximum payload size. */
@@ -20,18 +20,18 @@ const PAYLOADS_MAX = 16
 const BOOKKEEPING_RECORDS_MAX = 5_000
 const BOOKKEEPING_BYTES_MAX = 32 * 1024 * 1024
 
-export interface Stored {
+export interface ParsedCheckpoint {
   readonly step: StoredCheckpoint
   readonly head: StepHead
 }
 
 /** The checkpoints that earlier runs have stored under one name. */
-export interface Known {
+export interface NamedCheckpoints {
   readonly kind: StepKind
   /** The start of a wait. Null for a step or a transaction. */
-  readonly begin: Stored | null
+  readonly begin: ParsedCheckpoint | null
   /** The result. Null for a wait that has not ended. */
-  readonly end: Stored | null
+  readonly end: ParsedCheckpoint | null
   /** True if the wait was last recorded as the loser of a race. */
   readonly isLost?: boolean
 }
@@ -40,7 +40,7 @@ export class CheckpointCache {
   /** The jobs that steps have enqueued, by key. */
   readonly receipts = new Map<string, JobId>()
   readonly #payloadBytesMax: number
-  readonly #checkpointsByName = new Map<string, Known>()
+  readonly #checkpointsByName = new Map<string, NamedCheckpoints>()
   readonly #usedNames = new Set<string>()
   /** The number of stored results that this run has not requested yet. */
   #unreadResults = 0
@@ -101,11 +101,11 @@ export class CheckpointCache {
    * Marks a name as used and returns its checkpoints, or null if it has none. Throws BAD_STEP if this run has already
    * used the name, or if it was stored for a different kind of call.
    */
-  use(name: string, kind: StepKind): Known | null {
+  use(name: string, kind: StepKind): NamedCheckpoints | null {
     // @guard step-rejects-duplicate-name
-    if (this.#usedNames.has(name)) throw nameTaken(name)
+    if (this.#usedNames.has(name)) throw duplicateNameError(name)
     const stored = this.#checkpointsByName.get(name) ?? null
-    if (stored !== null && stored.kind !== kind) throw otherKind(name, stored.kind, kind)
+    if (stored !== null && stored.kind !== kind) throw kindChangedError(name, stored.kind, kind)
     if (stored?.end == null && this.#records >= RECORDS_MAX) throw tooManyError(name)
     this.#usedNames.add(name)
     if (stored !== null && stored.end !== null) this.#unreadResults -= 1

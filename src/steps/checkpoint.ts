@@ -44,7 +44,7 @@ export const isReceipts = ({ name }: StepHead): boolean => name === RECEIPTS_HEA
  * The prefix of a STEP_FAILED message. `explain` matches it against stored failures to find the step that failed a job,
  * so changing the text would break that for existing jobs.
  */
-export const failedForGood = (name: string): string => `the step '${name}' failed for good: `
+export const stepFailedPrefix = (name: string): string => `the step '${name}' failed for good: `
 
 export const headText = (head: StepHead): string => JSON.stringify(head)
 

@@ -6,21 +6,21 @@ export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many'
 export const badStep = (reason: StepMistake, name: string, problem: string): HoldfastError =>
   new HoldfastError('BAD_STEP', problem, { details: { reason, step: name } })
 
-export const nameTaken = (name: string): HoldfastError =>
+export const duplicateNameError = (name: string): HoldfastError =>
   badStep(
     'name_taken',
     name,
     `the step name '${name}' was already used in this run; give each step a unique name, in a loop for example \`${name}:\${item.id}\``,
   )
 
-export const nested = (name: string, outer: string): HoldfastError =>
+export const nestedStepError = (name: string, outer: string): HoldfastError =>
   badStep(
     'nested',
     name,
     `'${name}' was called inside the step '${outer}'; steps cannot be nested, so call it before or after that step`,
   )
 
-export const otherKind = (name: string, storedKind: string, currentKind: string): HoldfastError =>
+export const kindChangedError = (name: string, storedKind: string, currentKind: string): HoldfastError =>
   badStep(
     'kind',
     name,

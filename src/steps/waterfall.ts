@@ -8,7 +8,7 @@ import type { StepKind, StepRecord } from '../definitions/step.ts'
 const IDLE_SHARE = 0.15
 
 /** The `leaseEpoch` of a checkpoint that a replay has copied from its source job. */
-export const TAKEN_OVER = 0
+export const COPIED_EPOCH = 0
 
 export const isWait = (kind: StepKind): boolean => kind === 'sleep' || kind === 'signal'
 
@@ -27,7 +27,7 @@ export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs:
     const { at, durationMs, leaseEpoch } = step
     const isOpen = durationMs === null
     const [start, end] = isOpen ? [at, Math.max(at, nowMs)] : [at - Math.max(0, durationMs), at]
-    return { step, start, end, ranInThisJob: isOpen || leaseEpoch !== TAKEN_OVER, isWork: !isWait(step.kind) }
+    return { step, start, end, ranInThisJob: isOpen || leaseEpoch !== COPIED_EPOCH, isWork: !isWait(step.kind) }
   })
   const { positions, length } = compressIdleTime(spans.filter(({ ranInThisJob }) => ranInThisJob))
   return spans.map(({ step, start, end, ranInThisJob }) => {
@@ -66,7 +66,7 @@ function compressIdleTime(
 
 /** Numbers the runs that stored checkpoints, starting at 1. Checkpoints copied by a replay get run 0. */
 export function withRuns<Step extends Timed>(steps: readonly Step[]): readonly (Step & { readonly run: number })[] {
-  const runs = new Map([[TAKEN_OVER, 0]])
+  const runs = new Map([[COPIED_EPOCH, 0]])
   return steps.map((step) => {
     const run = runs.get(step.leaseEpoch) ?? runs.size
     runs.set(step.leaseEpoch, run)
@@ -75,7 +75,7 @@ export function withRuns<Step extends Timed>(steps: readonly Step[]): readonly (
 }
 
 /** Returns the status label of a step record. */
-export function outcomeWord({ kind, outcome }: Pick<StepRecord, 'kind' | 'outcome'>, hasJobEnded: boolean): string {
+export function stepStatusLabel({ kind, outcome }: Pick<StepRecord, 'kind' | 'outcome'>, hasJobEnded: boolean): string {
   if (outcome === 'failed') return 'failed'
   if (outcome === 'timed_out') return 'timed out'
   if (outcome === 'lost') return 'lost race'

@@ -18,7 +18,7 @@ import {
 import type { Clock } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
-import { checked, misuse } from '../core/steps/misuse.ts'
+import { misuse, reportAsMisuse } from '../core/steps/misuse.ts'
 import { headText } from '../steps/checkpoint.ts'
 import { requireCapacity } from '../steps/checkpoint-cache.ts'
 import { encodeResult } from '../steps/result.ts'
@@ -98,8 +98,8 @@ class StepCommit {
 
   work(transaction: unknown): Promise<void> | undefined {
     const { order, run, inside } = this.#parts
-    const caller = checked('transaction', order.name, () => recogniseTransaction(transaction))
-    checked('transaction', order.name, () => requireDialect(caller, order.write.dialect))
+    const caller = reportAsMisuse('transaction', order.name, () => recogniseTransaction(transaction))
+    reportAsMisuse('transaction', order.name, () => requireDialect(caller, order.write.dialect))
     this.#requireOpen(caller)
     const call = (): unknown => inside(() => run(transaction as never))
     if (caller.isSynchronous) {
@@ -122,7 +122,7 @@ class StepCommit {
     if (types.isPromise(result)) result.catch(() => undefined)
     if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES_WARNING}`)
     // The function may have committed the transaction itself. A retry would then write its rows again.
-    checked('transaction', order.name, () => this.#requireOpen(caller))
+    reportAsMisuse('transaction', order.name, () => this.#requireOpen(caller))
     runSteps(this.#write(order.number, this.#encode(result)), caller.execute)
   }
 

@@ -1,7 +1,7 @@
 /** Evaluating a schedule handles each tick exactly once, regardless of when it is evaluated. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { CATCH_UP_MAX, evaluate, fired } from '#dist/src/schedules/evaluate.js'
+import { CATCH_UP_MAX, evaluate, progressAfterFiring } from '#dist/src/schedules/evaluate.js'
 import { occurrenceOf } from '#dist/src/schedules/occurrence.js'
 import { INITIAL_PROGRESS, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
 import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'
@@ -143,9 +143,9 @@ describe('schedule evaluation', () => {
 
   it('tracks running jobs unless overlap is allowed', () => {
     const progress = { ...INITIAL_PROGRESS, running: ['a/1'] }
-    expect(fired(planOf({ overlap: 'queue' }), progress, { at: 7, ids: ['a/2'] })).toMatchObject({
+    expect(progressAfterFiring(planOf({ overlap: 'queue' }), progress, { at: 7, ids: ['a/2'] })).toMatchObject({
       ...{ lastAt: 7, lastJobId: 'a/2', running: ['a/1', 'a/2'] },
     })
-    expect(fired(planOf(), INITIAL_PROGRESS, { at: 7, ids: ['a/2'] }).running).toEqual([])
+    expect(progressAfterFiring(planOf(), INITIAL_PROGRESS, { at: 7, ids: ['a/2'] }).running).toEqual([])
   })
 })

@@ -13,7 +13,7 @@ import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
 import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
-import { partsOf } from '#dist/src/backends/sqlite/statement.js'
+import { statementsOf } from '#dist/src/backends/sqlite/statement.js'
 import { openStore } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOf, claimOne, complete, put, release, settle } from '../support/protocol.ts'
@@ -88,7 +88,7 @@ describe('PostgreSQL statements', () => {
     )
     expect(reads.length).toBeGreaterThan(10)
     for (const name of reads) {
-      const last = partsOf(name).at(-1)?.text ?? ''
+      const last = statementsOf(name).at(-1)?.text ?? ''
       const theirs = store.connection.database.prepare(last).columns()
       expect([...(await columnsIn(name))].sort(), name).toEqual(theirs.map((column) => column.name).sort())
     }

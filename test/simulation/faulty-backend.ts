@@ -9,7 +9,7 @@ import type { LeaseTerms } from '#dist/src/backends/lease/lease-policy.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { everyHint, neverChanges } from '#dist/src/backends/shared/local.js'
+import { localSubscription, neverChanges } from '#dist/src/backends/shared/local.js'
 import { withDeadline } from '#dist/src/core/clock.js'
 import { type ErrorCode, HoldfastError } from '#dist/src/core/errors.js'
 import { type Fact, factsOf } from './history.ts'
@@ -258,7 +258,7 @@ export class FaultyBackend implements Backend {
     const stop = this.store.listen((queue) => {
       if (!this.random.chance(this.faults.dropHints)) this.process.set(() => listener(queue), this.travel())
     })
-    return everyHint(stop)
+    return localSubscription(stop)
   }
 
   /** All completion hints are dropped here, so waiters must poll. */

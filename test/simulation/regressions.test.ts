@@ -5,7 +5,7 @@ import { StoreCaller } from '#dist/src/actors/kernel/store-call.js'
 import type { Backend, HintSubscription } from '#dist/src/backends/backend.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { everyHint, neverChanges, noLeaseTracking } from '#dist/src/backends/shared/local.js'
+import { localSubscription, neverChanges, noLeaseTracking } from '#dist/src/backends/shared/local.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
@@ -41,7 +41,7 @@ class ScriptedBackend implements Backend {
   }
 
   subscribe(): HintSubscription {
-    return everyHint(() => {})
+    return localSubscription(() => {})
   }
 
   onJobsFinished(): () => void {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { Statements } from '#dist/src/backends/postgres/statement.js'
 import { JOB_FIELD_LIST } from '#dist/src/backends/protocol/index.js'
-import { partsOf } from '#dist/src/backends/sqlite/statement.js'
+import { statementsOf } from '#dist/src/backends/sqlite/statement.js'
 
 const fields = JOB_FIELD_LIST.flatMap(([, { sql, bulk }]) => (sql === 'separate' ? [] : [{ param: sql.param, bulk }]))
 const params = fields.map(({ param }) => param)
@@ -17,7 +17,7 @@ it.each(['job_enqueue', 'topic_enqueue', 'job_write'] as const)('%s takes every 
 })
 
 it.each(['job_enqueue', 'topic_enqueue'] as const)('%s takes every field on SQLite', (name) => {
-  const bound = partsOf(name).flatMap(({ bind, text }) => bind ?? text.match(/(?<=:)\w+/g) ?? [])
+  const bound = statementsOf(name).flatMap(({ bind, text }) => bind ?? text.match(/(?<=:)\w+/g) ?? [])
   expect(bound).toEqual(expect.arrayContaining(params))
 })
 

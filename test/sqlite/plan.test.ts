@@ -2,14 +2,15 @@
 import { expect, test } from 'vitest'
 import { statementsIn } from '#dist/src/backends/sql/sql-texts.js'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '#dist/src/backends/sql/statement-name.js'
-import { partsOf } from '#dist/src/backends/sqlite/statement.js'
+import { statementsOf } from '#dist/src/backends/sqlite/statement.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { TEXTS } from '#dist/src/backends/sqlite/texts.js'
 import { job, openStore } from './support.ts'
 
 const STATEMENTS: readonly StatementName[] = [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS]
 
-const textsOf = (name: StatementName): readonly string[] => partsOf(name).map(({ text }) => text.replace(/--.*/g, ''))
+const textsOf = (name: StatementName): readonly string[] =>
+  statementsOf(name).map(({ text }) => text.replace(/--.*/g, ''))
 
 function planOf({ connection }: SqliteStore, name: StatementName): readonly string[] {
   return textsOf(name).flatMap((text) => {

@@ -1,7 +1,7 @@
 /** Backend wrappers that simulate network faults or observe replies. */
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { everyHint } from '#dist/src/backends/shared/local.js'
+import { localSubscription } from '#dist/src/backends/shared/local.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 
 /** The same store, with some members replaced. */
@@ -23,7 +23,7 @@ export function over(backend: Backend, changes: Partial<Backend>): Backend {
 }
 
 export const withoutHints = (backend: Backend): Backend =>
-  over(backend, { subscribe: () => everyHint(() => {}), onJobsFinished: () => () => {} })
+  over(backend, { subscribe: () => localSubscription(() => {}), onJobsFinished: () => () => {} })
 
 /** Executes each call, and drops the reply if `isLost` returns true. */
 export function losingReplies(backend: Backend, isLost: (type: MessageType) => boolean): Backend {

@@ -7,7 +7,7 @@ import { decodeValue } from '../../backends/codec.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure, Payload } from '../../core/job.ts'
-import type { LeftOut } from '../../core/values/serializable-output.ts'
+import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
 import type { ThreadRun, ThreadTask } from '../pool/thread-run.ts'
@@ -183,7 +183,7 @@ export class HandlerCall {
   }
 
   /** `leftOut` describes the parts of the output that a thread could not send. */
-  protected onHandlerReturned(output: unknown, leftOut: LeftOut | null): void {
+  protected onHandlerReturned(output: unknown, leftOut: OmittedOutput | null): void {
     const { owner } = this
     if (owner.isOver) return
     const code = owner.abortedBy?.code
@@ -192,7 +192,7 @@ export class HandlerCall {
     else this.validateOutput(output, leftOut)
   }
 
-  protected validateOutput(output: unknown, leftOut: LeftOut | null): void {
+  protected validateOutput(output: unknown, leftOut: OmittedOutput | null): void {
     const { owner } = this
     const schema = this.handler.contract.output ?? null
     if (schema === null) this.complete(output, leftOut, false)
@@ -203,7 +203,7 @@ export class HandlerCall {
   /**
    * An output with a schema must be stored whole. Without a schema the job completes even if parts cannot be stored.
    */
-  private complete(value: unknown, unsent: LeftOut | null, hasSchema: boolean): void {
+  private complete(value: unknown, unsent: OmittedOutput | null, hasSchema: boolean): void {
     const { owner } = this
     const { payload, leftOut } = outputToStore(owner.env, owner.job, { value, leftOut: unsent })
     if (leftOut !== null && hasSchema) {

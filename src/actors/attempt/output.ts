@@ -4,7 +4,11 @@ import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
-import { type LeftOut, type Salvaged, salvage } from '../../core/values/serializable-output.ts'
+import {
+  extractSerializable,
+  type OmittedOutput,
+  type SerializableOutput,
+} from '../../core/values/serializable-output.ts'
 import { retentionIn } from '../../definitions/retention.ts'
 import type { AttemptEnvironment } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -13,11 +17,11 @@ import { lineText } from './log-line.ts'
 export interface StoredOutput {
   /** Null if the output cannot be stored at all. */
   readonly payload: Payload | null
-  readonly leftOut: LeftOut | null
+  readonly leftOut: OmittedOutput | null
 }
 
 /** Never throws. For a handler in a thread, `returned.leftOut` describes the parts that the thread could not send. */
-export function outputToStore(env: AttemptEnvironment, job: ClaimedJob, returned: Salvaged): StoredOutput {
+export function outputToStore(env: AttemptEnvironment, job: ClaimedJob, returned: SerializableOutput): StoredOutput {
   const output = encodeOutput(env, returned)
   const isRetained = retentionIn(env.retention, job.queue).completedMs !== 0 && job.keepResultMs !== 0
   // A child can be added while this job runs, so only the store knows whether the output is needed. The worker always
@@ -25,7 +29,7 @@ export function outputToStore(env: AttemptEnvironment, job: ClaimedJob, returned
   return isRetained ? output : { payload: output.payload, leftOut: null }
 }
 
-function encodeOutput(env: AttemptEnvironment, returned: Salvaged): StoredOutput {
+function encodeOutput(env: AttemptEnvironment, returned: SerializableOutput): StoredOutput {
   if (returned.leftOut?.isAll === true) return { payload: null, leftOut: returned.leftOut }
   try {
     return encode(returned, env.payloadBytesMax)
@@ -35,8 +39,8 @@ function encodeOutput(env: AttemptEnvironment, returned: Salvaged): StoredOutput
   }
 }
 
-function encodeSalvaged(env: AttemptEnvironment, { value }: Salvaged): StoredOutput {
-  const salvaged = salvage(value)
+function encodeSalvaged(env: AttemptEnvironment, { value }: SerializableOutput): StoredOutput {
+  const salvaged = extractSerializable(value)
   if (salvaged.leftOut?.isAll === true) return { payload: null, leftOut: salvaged.leftOut }
   try {
     return encode(salvaged, env.payloadBytesMax)
@@ -45,7 +49,7 @@ function encodeSalvaged(env: AttemptEnvironment, { value }: Salvaged): StoredOut
   }
 }
 
-const encode = ({ value, leftOut }: Salvaged, bytesMax: number): StoredOutput => ({
+const encode = ({ value, leftOut }: SerializableOutput, bytesMax: number): StoredOutput => ({
   payload: encodeValue(value, 'output', bytesMax),
   leftOut,
 })
@@ -58,7 +62,7 @@ const unstorableOutput = (error: unknown): StoredOutput => ({
 /**
  * Adds a warning to the job's log and to the worker's log. The worker's log gets at most one such warning per second.
  */
-export function warnLeftOut(attempt: AttemptOwner, { why, isAll }: LeftOut): void {
+export function warnLeftOut(attempt: AttemptOwner, { why, isAll }: OmittedOutput): void {
   const { env, job } = attempt
   const message = isAll ? "the handler's output was not stored" : "part of the handler's output was not stored"
   if (env.updates.keepLines > 0) {

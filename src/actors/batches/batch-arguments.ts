@@ -5,14 +5,14 @@
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { loggedLine } from '../../core/values/log-fields.ts'
-import type { LeftOut } from '../../core/values/serializable-output.ts'
+import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { BatchContext, BatchJob } from '../../definitions/batch-handler.ts'
 import type { JobContext, JobLogger } from '../../definitions/job-definition.ts'
 
 export type BatchItem = Pick<BatchJob, 'id' | 'input' | 'attempt' | 'metadata' | 'concurrencyKey'>
 
 /** The outcome of one job. `leftOut` describes the parts of the output that a thread could not send. */
-export type Mark = readonly [output: unknown, failure?: Failure | undefined, leftOut?: LeftOut | null]
+export type Mark = readonly [output: unknown, failure?: Failure | undefined, leftOut?: OmittedOutput | null]
 
 export interface BatchOutcome {
   /** The mark of each job, in order. Null if the job is unmarked. */

@@ -11,7 +11,7 @@ import type { MainMessage, StepReply, ThreadStep } from '../../../workers/handle
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
-import type { LeftOut } from '../../core/values/serializable-output.ts'
+import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type AbortReason, encodeRun, type JobInfo, type RunMessage } from './run-message.ts'
 
@@ -79,7 +79,7 @@ export interface ThreadStepServices {
  * `unloaded`: its module failed to load twice.
  */
 export type ThreadOutcome =
-  | { readonly kind: 'succeeded'; readonly output: unknown; readonly leftOut: LeftOut | null }
+  | { readonly kind: 'succeeded'; readonly output: unknown; readonly leftOut: OmittedOutput | null }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'crashed'; readonly failure: Failure }
   | { readonly kind: 'unloaded'; readonly failure: Failure }

@@ -9,7 +9,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { JobId } from '../../core/job.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
-import { evaluate, fired, isDue } from '../../schedules/evaluate.ts'
+import { evaluate, isDue, progressAfterFiring } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import { type ActorServices, type BackendActor, weightOf } from '../kernel/backend-actor.ts'
@@ -136,7 +136,7 @@ function buildChange({ random, warn }: FiringContext, due: DueSchedule, firing: 
   const lastTick = evaluation.ticks.at(-1)
   const ids: readonly JobId[] = jobs.map((job) => job.id)
   const progress =
-    lastTick === undefined ? evaluation.progress : fired(plan, evaluation.progress, { at: lastTick, ids })
+    lastTick === undefined ? evaluation.progress : progressAfterFiring(plan, evaluation.progress, { at: lastTick, ids })
   const to = toRecord({ plan, progress }, nonce(random), nowMs)
   const skipped = { queue: plan.job.queue, type: plan.job.type, count: progress.skipped - due.progress.skipped }
   return [{ id, from, to, jobs, ...(plan.overlap === 'skip' && { skipped }) }]

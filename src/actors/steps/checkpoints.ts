@@ -9,8 +9,8 @@ import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { extended } from '../../core/values/extended.ts'
-import { failedForGood, headOf, type StepHead } from '../../steps/checkpoint.ts'
-import { CheckpointCache, type Stored } from '../../steps/checkpoint-cache.ts'
+import { headOf, type StepHead, stepFailedPrefix } from '../../steps/checkpoint.ts'
+import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from '../attempt/attempt-owner.ts'
 import { OrderedResults } from './ordered-results.ts'
@@ -29,7 +29,7 @@ export interface ReservedNumber {
    * Call this when the database library has ended the transaction. Resolves with the checkpoint, or with undefined if
    * the transaction did not commit and the lease is still valid.
    */
-  settle(): Promise<Stored | undefined>
+  settle(): Promise<ParsedCheckpoint | undefined>
 }
 
 export class Checkpoints {
@@ -191,7 +191,7 @@ export class Checkpoints {
     }
   }
 
-  async #findCommitted(number: number): Promise<Stored | undefined> {
+  async #findCommitted(number: number): Promise<ParsedCheckpoint | undefined> {
     const { env, job } = this.owner
     try {
       const stored = await this.#readOwnCheckpoint(number)
@@ -211,7 +211,7 @@ export class Checkpoints {
   /**
    * Reads the checkpoint with this number if this attempt wrote it. A later lease holder may have used the same number.
    */
-  async #readOwnCheckpoint(number: number): Promise<Stored | undefined> {
+  async #readOwnCheckpoint(number: number): Promise<ParsedCheckpoint | undefined> {
     const { env, job } = this.owner
     const { jobSteps } = await this.#retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
     const step = jobSteps?.steps[0]
@@ -236,7 +236,7 @@ export class Checkpoints {
   }
 
   /** Delivers, in order, a result that an earlier run or a transaction has stored. */
-  async deliverStored({ step, head }: Stored): Promise<unknown> {
+  async deliverStored({ step, head }: ParsedCheckpoint): Promise<unknown> {
     await this.order.whenNext(step.number)
     return decodeResult(head, step.value)
   }
@@ -246,7 +246,7 @@ export class Checkpoints {
 function decodeResult({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
   if (outcome !== 'failed') return decodeValue(value)
   const reason = failure?.message ?? 'no reason was stored'
-  throw new HoldfastError('STEP_FAILED', failedForGood(name) + reason, {
+  throw new HoldfastError('STEP_FAILED', stepFailedPrefix(name) + reason, {
     details: { step: name },
     cause: failure,
   })

@@ -10,7 +10,7 @@ import { type Failure, failureClass, type Payload } from '../../core/job.ts'
 import { LazyStepInfo } from '../../core/steps/step-info.ts'
 import { usesOption } from '../../definitions/deduplication.ts'
 import type { StepInfo } from '../../definitions/step.ts'
-import { nested } from '../../steps/errors.ts'
+import { nestedStepError } from '../../steps/errors.ts'
 import { EnqueueKeys, type StepEnqueue, stepKey } from '../../steps/key.ts'
 import { RETRY_DELAY_MS_MAX, type StepSettings } from '../../steps/options.ts'
 import { encodeResult } from '../../steps/result.ts'
@@ -33,7 +33,7 @@ const currentStep = new AsyncLocalStorage<StepScope>()
 /** Throws BAD_STEP if called inside another step of the same attempt. */
 export function requireNotNested(owner: AttemptOwner, name: string): void {
   const outer = currentStep.getStore()
-  if (outer?.owner === owner) throw nested(name, outer.name)
+  if (outer?.owner === owner) throw nestedStepError(name, outer.name)
 }
 
 export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.run(scope, call)

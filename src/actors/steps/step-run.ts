@@ -8,11 +8,11 @@ import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { tagWithStep } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited } from '../../core/steps/awaited.ts'
-import { checked, requireFunction } from '../../core/steps/misuse.ts'
+import { reportAsMisuse, requireFunction } from '../../core/steps/misuse.ts'
 import { Unawaited } from '../../core/steps/unawaited.ts'
 import type { StepKind, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { endOf } from '../../steps/checkpoint.ts'
-import type { Known } from '../../steps/checkpoint-cache.ts'
+import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
@@ -85,7 +85,7 @@ export class StepRun implements RunningSteps {
     const result = this.#trackCall(async () => {
       parseStepName(name)
       requireFunction('step', name, run)
-      const settings = checked('step', name, () => parseStepOptions(name, options))
+      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, options))
       const earlier = await this.#lookUpStep(name, 'step', false)
       // `end` is the checkpoint with the result, if an earlier run has finished the step.
       if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
@@ -96,7 +96,7 @@ export class StepRun implements RunningSteps {
 
   transaction(name: string, commit: Commit): Promise<unknown> {
     const result = this.#trackCall(async () => {
-      const write = checked('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
+      const write = reportAsMisuse('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
       const earlier = await this.#lookUpStep(parseStepName(name), 'transaction', false)
       if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
       if (this.#waits.size > 0) await this.#yieldToWaits()
@@ -124,13 +124,13 @@ export class StepRun implements RunningSteps {
       name: parseStepName(name),
       kind: 'sleep',
       signal: null,
-      waitEnd: checked('sleep', name, () => parseSleep(until)),
+      waitEnd: reportAsMisuse('sleep', name, () => parseSleep(until)),
     }))
   }
 
   waitFor(name: string, options: WaitForOptions): Promise<unknown> {
     return this.#wait(name, () => {
-      const { end: waitEnd, signal } = checked('waitFor', name, () => parseWaitFor(parseStepName(name), options))
+      const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', waitEnd, signal }
     })
   }
@@ -139,7 +139,7 @@ export class StepRun implements RunningSteps {
    * Marks the name as used and returns its checkpoints, or null if it has none. A new call first waits until all
    * requested results have been delivered.
    */
-  async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<Known | null> {
+  async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<NamedCheckpoints | null> {
     const { cache, order } = this.#checkpoints
     this.#owner.env.steps.requireSupported()
     requireNotNested(this.#owner, name)
@@ -234,7 +234,10 @@ export class StepRun implements RunningSteps {
   }
 
   /** Returns when the wait ends. The first run that reaches the wait stores its start. */
-  #beginWait({ name, kind, waitEnd, signal }: Wait, earlier: Known | null): Pick<OpenWait, 'endsAt' | 'until'> {
+  #beginWait(
+    { name, kind, waitEnd, signal }: Wait,
+    earlier: NamedCheckpoints | null,
+  ): Pick<OpenWait, 'endsAt' | 'until'> {
     const endingAt = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
     // @guard step-wait-keeps-its-start
     if (earlier !== null && earlier.begin !== null) return endingAt(endOf(earlier.begin.step, earlier.begin.head))

@@ -7,7 +7,7 @@ import type { RecordWrite } from '../../backends/transactional.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { misuse } from '../../core/steps/misuse.ts'
-import type { Stored } from '../../steps/checkpoint-cache.ts'
+import type { ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
 import { refuse } from '../../transactions/caller-transaction.ts'
 import type { CommitOrder } from '../../transactions/step-commit.ts'
 import { leaseEpochOf } from '../attempt/attempt-owner.ts'
@@ -34,7 +34,7 @@ export class StepTransaction {
   /**
    * Resolves when the transaction has committed and all earlier checkpoints are stored. Throws if it did not commit.
    */
-  async runToCommit(write: RecordWrite, commit: Commit): Promise<Stored> {
+  async runToCommit(write: RecordWrite, commit: Commit): Promise<ParsedCheckpoint> {
     const { cache, owner } = this.#checkpoints
     // A synchronous transaction in a thread cannot request a number later. SQLite has a single writer, so no other
     // checkpoint could be stored first anyway.

@@ -11,7 +11,7 @@ import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { type Member, PartitionOwners } from '../../partitions/owners.ts'
-import { type Choose, loadRendezvous } from '../../partitions/rendezvous.ts'
+import { type ChooseOwner, loadRendezvous } from '../../partitions/rendezvous.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 
@@ -43,7 +43,7 @@ const REFRESH_MS_PER_WORKER = 50
 
 export class PartitionAssignment {
   private readonly owners = new Map<string, PartitionOwners>()
-  private rendezvous: Choose | null = null
+  private rendezvous: ChooseOwner | null = null
   private topics: readonly string[]
   private partitions: TopicPartitions | undefined
   private refreshedAt = Number.NEGATIVE_INFINITY

@@ -6,7 +6,7 @@ import type { Login } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 
 /** The connection settings of the store, in a form that can be cloned to a thread. */
-export type LeasePlace = RedisPlace | PostgresPlace
+export type LeaseConnection = RedisPlace | PostgresPlace
 
 export interface LeaseTableMessage {
   readonly kind: 'table'
@@ -18,8 +18,8 @@ export interface LeaseTableMessage {
 }
 
 /** The data that the thread receives when it starts. */
-export interface KeeperData {
-  readonly place: LeasePlace
+export interface LeaseThreadData {
+  readonly place: LeaseConnection
   /** The offset between the process-wide monotonic clock and the main thread's clock. */
   readonly originMs: number
   readonly tables: readonly LeaseTableMessage[]
@@ -33,8 +33,9 @@ export type RenewerMessage =
   | { readonly kind: 'page'; readonly id: number; readonly memory: SharedArrayBuffer }
   | { readonly kind: 'end'; readonly id: number }
 
-export type ToKeeper = RenewerMessage | { readonly kind: 'login'; readonly login: Login } | { readonly kind: 'close' }
+export type ToLeaseThread =
+  RenewerMessage | { readonly kind: 'login'; readonly login: Login } | { readonly kind: 'close' }
 
 /** `refused` means that the store rejected the connection permanently, so retrying is pointless. */
-export type FromKeeper =
+export type FromLeaseThread =
   { readonly kind: 'ready' } | { readonly kind: 'login' } | { readonly kind: 'refused'; readonly message: string }

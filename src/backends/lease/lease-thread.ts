@@ -18,7 +18,7 @@ import type { LeaseTracking } from '../backend.ts'
 import type { ReadLogin } from '../shared/login.ts'
 import type { LeaseTerms } from './lease-policy.ts'
 import { LeaseTables } from './lease-tables.ts'
-import type { FromKeeper, KeeperData, LeasePlace, ToKeeper } from './lease-thread-messages.ts'
+import type { FromLeaseThread, LeaseConnection, LeaseThreadData, ToLeaseThread } from './lease-thread-messages.ts'
 
 const BACK_OFF_BASE_MS = 100
 const BACK_OFF_MAX_MS = 10_000
@@ -29,7 +29,7 @@ const CLOSE_WAIT_MS = 500
 
 export interface LeaseThreadOptions {
   /** The connection settings of the store. */
-  readonly place: LeasePlace
+  readonly place: LeaseConnection
   readonly clock: Pick<Clock, 'monotonic'>
   readonly timers: Timers
   readonly random: Random
@@ -75,14 +75,14 @@ export class LeaseThread {
     this.options.timers.clear(timer)
   }
 
-  private post(message: ToKeeper): void {
+  private post(message: ToLeaseThread): void {
     this.worker?.postMessage(message)
   }
 
   private start(): void {
     if (this.worker !== null || this.isAbandoned || this.isClosed || this.timer !== null) return
     const { place, clock, login } = this.options
-    const workerData: KeeperData = {
+    const workerData: LeaseThreadData = {
       place,
       originMs: sharedMonotonic() - clock.monotonic(),
       tables: this.tables.list(),
@@ -99,7 +99,7 @@ export class LeaseThread {
     worker.on('error', (error) => {
       cause ??= error
     })
-    worker.on('message', (message: FromKeeper) => {
+    worker.on('message', (message: FromLeaseThread) => {
       if (message.kind === 'ready') this.becomeReady()
       else if (message.kind === 'login') void this.sendLogin()
       else this.giveUp(message.message)
@@ -156,7 +156,7 @@ export class LeaseThread {
  * for example because they contain a function or a socket.
  */
 export function openLeaseThread(
-  place: LeasePlace | null,
+  place: LeaseConnection | null,
   options: Omit<LeaseThreadOptions, 'place'>,
 ): LeaseThread | null {
   const cloned = place === null ? null : tryClone(place)
@@ -168,7 +168,7 @@ export function openLeaseThread(
   return null
 }
 
-function tryClone(place: LeasePlace): LeasePlace | null {
+function tryClone(place: LeaseConnection): LeaseConnection | null {
   try {
     return structuredClone(place)
   } catch {

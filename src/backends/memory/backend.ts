@@ -7,7 +7,7 @@ import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { FinishListeners, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
-import { everyHint, neverChanges, noLeaseTracking } from '../shared/local.ts'
+import { localSubscription, neverChanges, noLeaseTracking } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
 
 export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
@@ -104,7 +104,7 @@ export class MemoryBackend implements Backend {
     const { listeners, cancelListeners } = this.shared
     listeners.add(listener)
     if (onCancel !== undefined) cancelListeners.add(onCancel)
-    const subscription = everyHint(() => {
+    const subscription = localSubscription(() => {
       listeners.delete(listener)
       if (onCancel !== undefined) cancelListeners.delete(onCancel)
     })

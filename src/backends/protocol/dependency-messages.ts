@@ -61,11 +61,12 @@ export interface WithFinishedParents {
 export type ParentNotification = Dependency & (ParentCompleted | ParentFailed)
 
 interface ParentCompleted {
+  /** `well` means that the parent completed, or that a replay resolved it. */
   readonly ended: 'well'
 }
 
 export interface ParentFailed {
-  /** `unknown` means that the parent does not exist. */
+  /** `badly` means that the parent was dead-lettered or cancelled. `unknown` means that the parent does not exist. */
   readonly ended: 'badly' | 'unknown'
   /** The failure to record if this notification finishes the child. */
   readonly failure: Failure

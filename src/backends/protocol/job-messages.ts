@@ -364,7 +364,7 @@ export interface JobProtocol {
   /** Newest first. Payloads and outputs are left empty. */
   'job.list': {
     request: ListQuery
-    /** The reply also counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
+    /** `looked` counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
     reply: { readonly jobs: readonly StoredJob[]; readonly cursor: string | null; readonly looked?: number }
   }
   /** Returns each job's attempts in order, with the running attempt last. */

@@ -84,7 +84,7 @@ export function allowanceOf(limits: QueueLimits, bucket: Bucket, inFlight: numbe
 }
 
 /** The result of a claim on a queue with limits. */
-export interface Outcome {
+export interface ClaimOutcome {
   readonly requested: number
   readonly granted: number
   /** The queue has more ready jobs that the claim did not examine. */
@@ -94,7 +94,7 @@ export interface Outcome {
 }
 
 /** Returns the limit that made a claim return fewer jobs than requested although work remained, or null if none did. */
-export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): ThrottleReason | null {
+export function throttleOf({ slots, tokens }: Allowance, outcome: ClaimOutcome): ThrottleReason | null {
   const { requested, granted, hasReady, hasParked } = outcome
   if (granted >= requested || !(hasReady || hasParked)) return null
   if (granted < Math.min(slots, tokens)) return hasReady ? null : 'KEY_LIMIT_EXCEEDED'
@@ -102,7 +102,7 @@ export function throttleOf({ slots, tokens }: Allowance, outcome: Outcome): Thro
 }
 
 /** Returns whether repeating the claim might return more jobs. */
-export function mayClaimMore({ slots, tokens }: Allowance, outcome: Outcome): boolean {
+export function mayClaimMore({ slots, tokens }: Allowance, outcome: ClaimOutcome): boolean {
   const { requested, granted, hasReady, hasParked } = outcome
   if (granted >= Math.min(slots, tokens)) return false
   return granted >= requested ? hasReady || hasParked : hasReady

@@ -5,7 +5,7 @@
 import type { HintSubscription } from '../backend.ts'
 
 /** A subscription for stores where wake-ups are free, so it ignores whether the worker wants them. */
-export function everyHint(stop: () => void): HintSubscription {
+export function localSubscription(stop: () => void): HintSubscription {
   return { want: () => {}, isReliable: false, stop }
 }
 

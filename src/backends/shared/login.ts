@@ -13,7 +13,7 @@ export interface Login {
 export type ReadLogin = () => Login | Promise<Login>
 
 /** Resolves a password option, which is a string or a function that returns one, possibly asynchronously. */
-export async function passwordIn(source: unknown): Promise<string | undefined> {
+export async function resolvePassword(source: unknown): Promise<string | undefined> {
   const password: unknown = typeof source === 'function' ? await source() : source
   if (password === undefined || password === null) return undefined
   if (typeof password !== 'string') throw new TypeError(`the password must be a string, got ${typeof password}`)

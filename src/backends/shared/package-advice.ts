@@ -57,7 +57,7 @@ export function commandToReplace(name: string, version: string, manager: Package
   return `yarn install, with "resolutions": { "${name}": "^${version}" } and ${yarnBuildSetting(name)} in package.json`
 }
 
-export interface Missing {
+export interface MissingDependency {
   readonly dependency: string
   /** The feature that needs the package, such as `the SQLite store`. */
   readonly user: string
@@ -66,7 +66,7 @@ export interface Missing {
   readonly cause?: unknown
 }
 
-export function dependencyMissing({ dependency, user, problem, advice, cause }: Missing): HoldfastError {
+export function dependencyMissing({ dependency, user, problem, advice, cause }: MissingDependency): HoldfastError {
   return new HoldfastError('DEPENDENCY_MISSING', `${user} needs the package ${dependency}: ${problem}. ${advice}`, {
     details: { dependency, problem, advice, outcome: 'refused' },
     cause,

@@ -18,7 +18,7 @@ import { LeaseTables } from '../lease/lease-tables.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { FinishListeners, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
-import { everyHint, neverChanges } from '../shared/local.ts'
+import { localSubscription, neverChanges } from '../shared/local.ts'
 import { hintsOf } from '../sql/jobs/wake-hints.ts'
 import { type ConnectionOptions, MEMORY_PATH } from './connection/connection.ts'
 import type { Call } from './connection/group-commit.ts'
@@ -152,7 +152,7 @@ export class SqliteBackend implements Backend {
   subscribe(_queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
     this.updateListeners(() => this.listeners.add(listener))
     if (onCancel !== undefined) this.cancelListeners.add(onCancel)
-    const subscription = everyHint(() => {
+    const subscription = localSubscription(() => {
       if (onCancel !== undefined) this.cancelListeners.delete(onCancel)
       this.updateListeners(() => this.listeners.delete(listener))
     })

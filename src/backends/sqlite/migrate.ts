@@ -65,7 +65,7 @@ export function migrate(target: MigrationTarget, migrations: readonly Migration[
 }
 
 /** Returns the migrations that `migrate` would apply. Throws the same ledger errors. */
-export function missingIn(
+export function pendingMigrations(
   database: Database.Database,
   path: string,
   migrations: readonly Migration[] = readMigrations(),
@@ -77,7 +77,7 @@ function apply({ database, path, nowMs }: MigrationTarget, migrations: readonly 
   database.exec(LEDGER)
   const insertLedgerRow = database.prepare('INSERT INTO holdfast_migration VALUES (?, ?, ?, ?, ?)')
   // Check again: another process may have migrated the file while this one waited for the lock.
-  for (const { version, name, text, checksum, isBreaking } of missingIn(database, path, migrations)) {
+  for (const { version, name, text, checksum, isBreaking } of pendingMigrations(database, path, migrations)) {
     database.exec(text)
     insertLedgerRow.run(version, name, checksum, isBreaking ? 1 : 0, nowMs)
   }

@@ -4,7 +4,7 @@ import { lastVersion, type Migration } from '../sql/migration.ts'
 import { MEMORY_PATH } from './connection/connection.ts'
 import { loadDriver } from './connection/driver.ts'
 import { storeError } from './connection/errors.ts'
-import { LEDGER, missingIn, readMigrations } from './migrate.ts'
+import { LEDGER, pendingMigrations, readMigrations } from './migrate.ts'
 
 export interface MigrationPlan {
   /** The schema version before the migrations. */
@@ -29,7 +29,7 @@ function missingInFile(path: string): readonly Migration[] {
   try {
     const database = new (loadDriver())(path, { readonly: true, fileMustExist: true })
     try {
-      return missingIn(database, path)
+      return pendingMigrations(database, path)
     } finally {
       database.close()
     }

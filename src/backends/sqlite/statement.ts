@@ -16,7 +16,7 @@ import { feedTriggers } from './streams/feed-triggers.ts'
 import { TEXTS } from './texts.js'
 
 /** One statement of a file. */
-export interface Part {
+export interface ParsedStatement {
   readonly text: string
   readonly bind: readonly string[] | null
   readonly when: readonly string[]
@@ -32,7 +32,7 @@ const readHeader = (text: string, name: string): string | null =>
  */
 const avoidReplanning = (text: string): string => text.replace(/\bLIMIT (:limit|\?)/g, 'LIMIT $1 + 0')
 
-function parseStatements(file: string): readonly Part[] {
+function parseStatements(file: string): readonly ParsedStatement[] {
   return file.split(/;[ \t]*\n/).map((text) => ({
     text: avoidReplanning(text.trim()),
     bind: readHeader(text, 'bind')?.split(/,\s*/) ?? null,
@@ -43,14 +43,14 @@ function parseStatements(file: string): readonly Part[] {
 
 const STATEMENT_TEXTS = statementsIn(TEXTS)
 
-const files = new Map<StatementName, readonly Part[]>(
+const files = new Map<StatementName, readonly ParsedStatement[]>(
   [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS].map((name) => [name, parseStatements(textAt(STATEMENT_TEXTS, name))]),
 )
 
-export const partsOf = (name: StatementName): readonly Part[] => files.get(name) ?? []
+export const statementsOf = (name: StatementName): readonly ParsedStatement[] => files.get(name) ?? []
 
 interface Prepared {
-  readonly part: Part
+  readonly part: ParsedStatement
   readonly statement: Database.Statement<unknown[], unknown>
   readonly isReading: boolean
 }
@@ -111,7 +111,7 @@ export class Statements {
   private prepare(name: StatementName): readonly Prepared[] {
     let parts = this.prepared.get(name)
     if (parts === undefined) {
-      parts = partsOf(name).map((part) => {
+      parts = statementsOf(name).map((part) => {
         const statement = this.database.prepare<unknown[], unknown>(part.text)
         return { part, statement: part.arrays ? statement.raw(true) : statement, isReading: statement.reader }
       })
@@ -144,10 +144,10 @@ function select(parts: readonly Prepared[], row: Row, scope: Scope): readonly Ro
   return rows
 }
 
-const appliesToRow = ({ when }: Part, row: Row): boolean =>
+const appliesToRow = ({ when }: ParsedStatement, row: Row): boolean =>
   when.length === 0 || when.every((name) => row[name] !== null && row[name] !== 0)
 
-function valuesFor({ bind }: Part, row: Row, { ns, now }: Scope): unknown {
+function valuesFor({ bind }: ParsedStatement, row: Row, { ns, now }: Scope): unknown {
   if (bind === null) return { ...row, ns, now }
   const values: unknown[] = []
   for (const name of bind) values.push(name === 'ns' ? ns : name === 'now' ? now : row[name])

@@ -10,7 +10,7 @@ import { change, type Plan, read } from '../sql/plan.ts'
 import { Connection, type ConnectionOptions, type Environment, logBytes } from './connection/connection.ts'
 import { storeError } from './connection/errors.ts'
 import { ackAndClaimAt } from './jobs/claim/claim.ts'
-import { missingIn } from './migrate.ts'
+import { pendingMigrations } from './migrate.ts'
 import { publish } from './streams/publish.ts'
 
 export interface SqliteStoreOptions extends ConnectionOptions {
@@ -57,7 +57,7 @@ export class SqliteStore {
   private checkSchemaVersion(): void {
     const { database, path } = this.connection
     try {
-      missingIn(database, path)
+      pendingMigrations(database, path)
     } catch (error) {
       if (isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW') this.fatalError = error
       throw error

@@ -25,7 +25,7 @@ import {
   type TransactionValue,
 } from '../transactional.ts'
 import { storeError } from './connection/errors.ts'
-import { type Part, partsOf, type Scope } from './statement.ts'
+import { type ParsedStatement, type Scope, statementsOf } from './statement.ts'
 
 export interface SqliteTransactionalOptions {
   readonly path: string
@@ -68,7 +68,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { namespace, clock } = this.options
     const values = { namespace, id, token, now: Math.floor(clock.now()) }
-    return { dialect: this.dialect, statements: partsOf('step_add_in_transaction').map(positional), values }
+    return { dialect: this.dialect, statements: statementsOf('step_add_in_transaction').map(positional), values }
   }
 
   /** Throws if the store is read-only or the transaction is on a different file. */
@@ -132,7 +132,7 @@ function* runStep(step: Step | AtomicStep, scope: Scope): TransactionSteps<StepR
 
 function* run(name: StatementName, row: Row, suffix = ''): TransactionSteps<TransactionRows> {
   let rows: TransactionRows = []
-  for (const part of partsOf(name)) {
+  for (const part of statementsOf(name)) {
     const { text, names } = positional(part)
     rows = yield { text: text + suffix, values: names.map((each) => toValue(row[each])) }
   }
@@ -140,7 +140,7 @@ function* run(name: StatementName, row: Row, suffix = ''): TransactionSteps<Tran
 }
 
 /** Converts named parameters to `?`, which every library supports. Strips comments, which a library might misparse. */
-function positional({ text, bind }: Part): { readonly text: string; readonly names: readonly string[] } {
+function positional({ text, bind }: ParsedStatement): { readonly text: string; readonly names: readonly string[] } {
   const withoutComments = text.replaceAll(/^--.*\n/gm, '')
   if (bind !== null) return { text: withoutComments, names: bind }
   const names: string[] = []

@@ -1,7 +1,7 @@
 /** Prints the steps of a job as a waterfall chart, followed by its running steps and open waits. */
 import { toJson } from '../../core/values/json-value.ts'
 import type { Holdfast, JobDetail, StepRecord, StepStanding } from '../../index.ts'
-import { isWait, outcomeWord, type StepBar, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
+import { isWait, type StepBar, stepStatusLabel, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
 import type { Cell, Output, Style } from './output.ts'
 import { shorten, showNumber, showSpan } from './text.ts'
 
@@ -41,7 +41,7 @@ export function showSteps(output: Output, job: JobDetail, found: JobSteps, last 
     return [
       step.run === 0 ? '-' : String(step.run),
       shorten(step.name, NAME_CHARS),
-      { text: outcomeWord(step, job.finishedAt !== null), style },
+      { text: stepStatusLabel(step, job.finishedAt !== null), style },
       bar.place === null && isWait(step.kind) ? '-' : showSpan(ms),
       { text: drawn(bar), style },
       shorten(resultOf(step), VALUE_CHARS),

@@ -15,7 +15,7 @@ import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
-import { onceIdOf } from '../../core/replay-id.ts'
+import { sharedReplayId } from '../../core/replay-id.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
@@ -184,7 +184,7 @@ class ReplayPlan {
       if (!matches(job)) continue
       this.#sizeGuard.take(job.payload)
       this.#failed.set(job.id, job.replayOf)
-      const definition = { ...replayed(job, {}, this.#context), id: onceIdOf(job) }
+      const definition = { ...replayed(job, {}, this.#context), id: sharedReplayId(job) }
       found.push({ definition, children: await childrenOf(job, this.#context.backend) })
     }
     return found

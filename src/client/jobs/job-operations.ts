@@ -8,7 +8,7 @@ import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
-import { onceIdOf } from '../../core/replay-id.ts'
+import { sharedReplayId } from '../../core/replay-id.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
@@ -200,7 +200,7 @@ export class JobOperations {
     }
     const steps = await inheritedSteps(id, options, this.#context.backend)
     const replay = await buildReplay(source, options, this.#context)
-    const rootReplay = { ...replay, ...steps, ...(isOnce && { id: onceIdOf(source) }) }
+    const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))
     return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)
   }

@@ -16,7 +16,7 @@ import { usesOption } from '../../definitions/deduplication.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import { parseCron } from '../../schedules/cron.ts'
 import { cronText, cronWarning } from '../../schedules/cron-dialect.ts'
-import { fired } from '../../schedules/evaluate.ts'
+import { progressAfterFiring } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { checkNames, jobOptionsOf, parseBehaviour, parseTiming, type ScheduleOptions } from '../../schedules/options.ts'
 import {
@@ -28,7 +28,7 @@ import {
   type Schedule,
   toRecord,
 } from '../../schedules/schedule.ts'
-import { infoOf, type ScheduleInfo } from '../../schedules/schedule-info.ts'
+import { type ScheduleInfo, toScheduleInfo } from '../../schedules/schedule-info.ts'
 import { type Timing, tickAfter } from '../../schedules/tick.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
@@ -158,7 +158,7 @@ export class ScheduleOperations {
     for (let after: string | null = null; ; ) {
       const query: Request<'schedule.list'> = { due: false, after, limit: LIST_PAGE_SIZE }
       const { schedules }: Reply<'schedule.list'> = await this.#context.backend.ask('schedule.list', query)
-      infos.push(...schedules.map((stored) => infoOf(stored.id, readRecord(stored), count)))
+      infos.push(...schedules.map((stored) => toScheduleInfo(stored.id, readRecord(stored), count)))
       if (schedules.length < LIST_PAGE_SIZE) return infos
       after = schedules.at(-1)?.id ?? null
     }
@@ -198,7 +198,7 @@ export class ScheduleOperations {
       const { plan, progress } = requireSchedule(current, id)
       const undelayedPlan = { ...plan, jitterMs: 0, job: { ...plan.job, delayMs: 0 } }
       const job = occurrenceOf(undelayedPlan, { scheduleId: id, at: now, now, mark: runNonce })
-      const newProgress = fired(plan, progress, { at: now, ids: [job.id] })
+      const newProgress = progressAfterFiring(plan, progress, { at: now, ids: [job.id] })
       return { to: { plan, progress: newProgress }, jobs: [job], result: job }
     })
     // A direct enqueue gives the reason why the queue rejected the job.

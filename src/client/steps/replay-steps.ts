@@ -11,7 +11,7 @@ import type { JobDefinition, JobId } from '../../core/job.ts'
 import { parseFlag, show } from '../../core/options/config.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { headOf, headText, isReceipts } from '../../steps/checkpoint.ts'
-import { TAKEN_OVER } from '../../steps/waterfall.ts'
+import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
@@ -28,7 +28,7 @@ export async function inheritedSteps(
   // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
   const inherited = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
-  const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: TAKEN_OVER })
+  const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })
   return {
     steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),
     signals: await unconsumedSignals(source, checkpoints.at(-1)?.number ?? 0, backend),

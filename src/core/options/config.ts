@@ -4,7 +4,7 @@
  */
 import { types } from 'node:util'
 import { HoldfastError, invalidArgument } from '../errors.ts'
-import { insteadOf } from './foreign-names.ts'
+import { unknownOptionHint } from './foreign-names.ts'
 
 export const LIMITS = {
   /** The shortest poll interval. With 0, an idle worker would keep the store and the process busy. */
@@ -153,7 +153,7 @@ export function refuseUnknown(options: unknown, known: ReadonlySet<string>, fiel
     if (known.has(key)) continue
     throw invalidArgument(
       `${field}.${key}`,
-      `unknown option; ${insteadOf(key, known, field)}valid options: ${formatNames(known)}`,
+      `unknown option; ${unknownOptionHint(key, known, field)}valid options: ${formatNames(known)}`,
     )
   }
 }

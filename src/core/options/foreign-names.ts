@@ -167,7 +167,7 @@ const DEDUPLICATION_EQUIVALENTS = byName<Equivalent>([
 const ADVICE = byName(ADVICE_GROUPS)
 
 /** The hint that precedes the list of known options in an error message. Empty if there is none. */
-export function insteadOf(name: string, known: ReadonlySet<string>, field = ''): string {
+export function unknownOptionHint(name: string, known: ReadonlySet<string>, field = ''): string {
   // Inside `unique` and `debounce`, the names of BullMQ's deduplication options have other equivalents.
   const { names = [], difference } =
     (field === 'unique' || field === 'debounce' ? DEDUPLICATION_EQUIVALENTS : EQUIVALENTS).get(name) ?? {}

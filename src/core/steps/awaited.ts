@@ -114,7 +114,7 @@ export class Awaited<T> extends Promise<T> {
     return promise
   }
 
-  /** Reports the interest in a stand-in for `promise`, such as its counterpart in a thread. */
+  /** Reports the interest in a proxy for `promise`, such as its counterpart in a thread. */
   static relay(promise: Promise<unknown>, interest: Interest, isNew: boolean): void {
     if (#listener in promise) promise.#listener(interest, isNew)
   }

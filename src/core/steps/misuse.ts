@@ -20,7 +20,7 @@ export function misuse(call: StepCallName, name: unknown, { code, message, detai
 }
 
 /** Runs `check` and reports its validation errors as a misuse of the call. */
-export function checked<T>(call: StepCallName, name: unknown, check: () => T): T {
+export function reportAsMisuse<T>(call: StepCallName, name: unknown, check: () => T): T {
   try {
     return check()
   } catch (error) {

@@ -5,7 +5,7 @@
 
 import { HoldfastError, invalidArgument } from '../errors.ts'
 import { LIMITS, show } from '../options/config.ts'
-import { writtenForm } from './instant.ts'
+import { unwrapToJson } from './instant.ts'
 
 type Unit =
   | ('ms' | 'msec' | 'msecs' | 'millisecond' | 'milliseconds')
@@ -59,7 +59,7 @@ const YEAR_MS = 365 * 86_400_000
 
 /** Like `parseDuration`, but the error message names a lower limit, in whole years. The caller enforces that limit. */
 export function parseSpan(value: unknown, field: string, limitMs: number, keyword?: string): number {
-  const rawValue = writtenForm(value)
+  const rawValue = unwrapToJson(value)
   const ms = typeof rawValue === 'string' ? parseDurationText(rawValue) : rawValue
   // A positive duration never rounds down to 0, which some options read as "no limit".
   if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)

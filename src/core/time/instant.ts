@@ -17,7 +17,7 @@ export interface LibraryInstant {
 /**
  * Returns the result of `toJSON` if it is a string, as it is for date libraries. Other values are returned unchanged.
  */
-export function writtenForm(value: unknown): unknown {
+export function unwrapToJson(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || types.isDate(value)) return value
   try {
     const text: unknown = 'toJSON' in value && typeof value.toJSON === 'function' ? value.toJSON() : undefined
@@ -53,7 +53,7 @@ const isInSeconds = (epoch: number): boolean => epoch >= 1e9 && epoch < 1e10
 
 function toMs(value: unknown): unknown {
   if (types.isDate(value)) return Date.prototype.getTime.call(value)
-  const rawValue = writtenForm(value)
+  const rawValue = unwrapToJson(value)
   if (typeof rawValue === 'string') return parseIsoText(rawValue)
   return typeof rawValue === 'number' && isInSeconds(rawValue) ? rawValue * 1_000 : rawValue
 }
@@ -64,7 +64,7 @@ export function parseInstant(value: unknown, field: string): number {
   if (typeof ms === 'number' && Math.abs(ms) <= INSTANT_MAX_MS) return Math.round(ms)
   throw new HoldfastError(
     'INVALID_INSTANT',
-    `${field}: expected a valid Date, an ISO string with a zone such as '2030-01-31T09:00:00Z', or epoch milliseconds; got ${show(writtenForm(value))}`,
+    `${field}: expected a valid Date, an ISO string with a zone such as '2030-01-31T09:00:00Z', or epoch milliseconds; got ${show(unwrapToJson(value))}`,
     { details: { field } },
   )
 }

@@ -9,15 +9,15 @@ import { toFailure } from '../failure.ts'
 import { classNameOf } from './plain-data.ts'
 
 /** Describes the omitted parts of an output. `isAll` is true if the whole output was omitted. */
-export interface LeftOut {
+export interface OmittedOutput {
   readonly why: string
   readonly isAll: boolean
 }
 
-export interface Salvaged {
+export interface SerializableOutput {
   readonly value: unknown
   /** Null if nothing was omitted. */
-  readonly leftOut: LeftOut | null
+  readonly leftOut: OmittedOutput | null
 }
 
 /** This is more values than any store accepts, and still quick to traverse. */
@@ -137,7 +137,7 @@ interface Location {
 }
 
 /** Returns the serializable part of a value. Never throws. */
-export function salvage(value: unknown): Salvaged {
+export function extractSerializable(value: unknown): SerializableOutput {
   const copier = new SerializableCopier()
   const copy = copier.copy(value, 'output')
   const { problems } = copier

@@ -5,7 +5,7 @@
 import type { Pool, PoolClient } from 'pg'
 import { invalidArgument } from '../../../core/errors.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
-import { passwordIn, type ReadLogin } from '../../shared/login.ts'
+import { type ReadLogin, resolvePassword } from '../../shared/login.ts'
 import { type ClientSource, PoolBorrower } from './client-source.ts'
 import { addressOf, DEFAULT_PORT, DEFAULT_SCHEMA, type PoolLocation, schemaProblem, type Target } from './location.ts'
 import type { PoolOptions } from './pool-options.ts'
@@ -99,7 +99,7 @@ export function targetOfPool({ options }: Pool): PoolTarget | null {
  */
 export function loginOfPool({ options }: Pool): ReadLogin | undefined {
   if (options.connectionString !== undefined || options.password === undefined) return undefined
-  return async () => ({ username: options.user, password: await passwordIn(options.password) })
+  return async () => ({ username: options.user, password: await resolvePassword(options.password) })
 }
 
 function targetOfUrl(url: string): PoolTarget | null {

@@ -4,7 +4,7 @@
  */
 import type { RedisOptions } from 'ioredis'
 import { invalidArgument } from '../../../core/errors.ts'
-import { type Login, passwordIn } from '../../shared/login.ts'
+import { type Login, resolvePassword } from '../../shared/login.ts'
 import { type ClientOptions, type ClientSettings, parseClientOptions } from './client-options.ts'
 import { type DriverOptions, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
 
@@ -91,7 +91,7 @@ function readSettings(options: RedisOptions): Omit<ClientLocation, 'topology' | 
  * one.
  */
 async function readLogin({ username, password }: RedisOptions): Promise<Login> {
-  return { username: username ?? undefined, password: await passwordIn(password) }
+  return { username: username ?? undefined, password: await resolvePassword(password) }
 }
 
 /** A node is given as a port, as `host:port` or a URL, or as an object. */

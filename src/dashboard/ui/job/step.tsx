@@ -1,7 +1,7 @@
 /** One row of the step timeline. When expanded, it shows the step's error, its result on demand, and its actions. */
 import { useSignal } from '@preact/signals'
 import { isTerminal, type JobState } from '../../../core/job.ts'
-import { isWait, outcomeWord, type StepBar } from '../../../steps/waterfall.ts'
+import { isWait, stepStatusLabel, type StepBar } from '../../../steps/waterfall.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { span } from '../parts/format.ts'
@@ -38,7 +38,7 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
             <Text>{step.name}</Text>
           </span>
         </span>
-        <span class="step-word">{outcomeWord(step, isTerminal(job.job.state))}</span>
+        <span class="step-word">{stepStatusLabel(step, isTerminal(job.job.state))}</span>
         <span class="duration">{(place !== null || !isWait(step.kind)) && span(ms)}</span>
         {place !== null && (
           <span class="track" aria-hidden="true">
