@@ -7,7 +7,7 @@
  */
 export interface Member {
   /** The member's index, maintained by the set, or -1 if it is in none. A member can be in only one set at a time. */
-  place: number
+  setIndex: number
 }
 
 export class InFlightSet<T extends Member> {
@@ -19,12 +19,12 @@ export class InFlightSet<T extends Member> {
 
   has(member: T): boolean {
     // V8 treats -1 as a property name rather than an index, which would deoptimize every lookup here.
-    return member.place !== -1 && this.members[member.place] === member
+    return member.setIndex !== -1 && this.members[member.setIndex] === member
   }
 
   add(member: T): void {
     if (this.has(member)) return
-    member.place = this.members.length
+    member.setIndex = this.members.length
     this.members.push(member)
   }
 
@@ -32,14 +32,14 @@ export class InFlightSet<T extends Member> {
     if (!this.has(member)) return
     const last = this.members.pop()
     if (last !== undefined && last !== member) {
-      last.place = member.place
-      this.members[member.place] = last
+      last.setIndex = member.setIndex
+      this.members[member.setIndex] = last
     }
-    member.place = -1
+    member.setIndex = -1
   }
 
   clear(): void {
-    for (const member of this.members) member.place = -1
+    for (const member of this.members) member.setIndex = -1
     this.members.length = 0
   }
 

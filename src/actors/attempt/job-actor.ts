@@ -76,7 +76,7 @@ export class JobActor implements CallOwner, Member {
   /** The position of this lease in the lease keeper's table, or -1 if it has none. */
   tableSlot = -1
   /** The index of this actor in its `InFlightSet`, or -1 if it is in none. */
-  place = -1
+  setIndex = -1
   isOver = false
   private readonly hooks: JobHooks
   private abortReason: HoldfastError | null = null

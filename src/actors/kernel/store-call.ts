@@ -157,7 +157,7 @@ export class StoreCaller {
     return new Promise((resolve, reject) => {
       this.outages.asked(clock.monotonic())
       const pendingReply = backend.call(type, request)
-      const pendingCall = { place: -1, end: () => reject(closedError()) }
+      const pendingCall = { setIndex: -1, end: () => reject(closedError()) }
       const deadline = this.deadlines.add(deadlineMs, () => {
         this.pending.delete(pendingCall)
         reject(replyTimeoutError(backend.name, type, deadlineMs))
@@ -187,7 +187,7 @@ export class StoreCaller {
     const { timers } = this.options
     return new Promise((resolve) => {
       const pendingCall = {
-        place: -1,
+        setIndex: -1,
         end: (): void => {
           timers.clear(timer)
           this.pending.delete(pendingCall)

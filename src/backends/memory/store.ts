@@ -17,7 +17,7 @@ import type {
   Throttle,
 } from '../protocol/index.ts'
 import { DEADLINE_FAILURE, leaseToken, nextEpoch } from '../rules.ts'
-import { Load } from '../shared/claim-bytes.ts'
+import { ByteLimit } from '../shared/claim-bytes.ts'
 import { activePause } from '../shared/key-flow.ts'
 import { deadRetentionIn } from '../shared/retention.ts'
 import { edit } from './deduplication/edit.ts'
@@ -233,7 +233,7 @@ export class MemoryStore {
   private claim(claim: Claim, now: number, resend: boolean): ClaimResult {
     const rows = resend ? this.findResentClaim(claim) : []
     const limit = rows.length > 0 ? rows.length : claim.limit
-    const load = new Load(claim.bytes)
+    const load = new ByteLimit(claim.bytes)
     const deadlined: JobId[] = []
     let dueAt = Number.POSITIVE_INFINITY
     const throttled: Throttle[] = []

@@ -1,7 +1,7 @@
 /** Limits the payload bytes of one claim or one stream read. The memory and SQL backends use it. */
 
 /** Tracks the payload bytes of a claim against its limit. It is never full while empty, so one job always fits. */
-export class Load {
+export class ByteLimit {
   private remainingBytes: number
   private totalBytes = 0
   private count = 0

@@ -12,16 +12,16 @@ export function sequenceBefore(cursor: string | null): number {
 }
 
 /** The position of a purge, which scans several indexes (for example, one per state) in sequence. */
-export interface Place {
+export interface PurgePosition {
   /** The number of the index that is being scanned. */
   readonly order: number
   /** The scan continues after this sequence number. */
   readonly after: number
 }
 
-export const cursorAt = ({ order, after }: Place): string => `${order}.${after}`
+export const toPurgeCursor = ({ order, after }: PurgePosition): string => `${order}.${after}`
 
-export function placeAt(cursor: string | null): Place {
+export function parsePurgeCursor(cursor: string | null): PurgePosition {
   const [, order, after] = /^(\d)\.(\d{1,16})$/.exec(cursor ?? '0.0') ?? []
   if (order === undefined)
     throw invalidArgument('cursor', 'expected the cursor of the previous batch', { outcome: 'refused' })

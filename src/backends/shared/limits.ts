@@ -26,7 +26,7 @@ export function tokensAt(rate: RateLimit, bucket: Bucket, now: number): number {
 }
 
 /** Returns the bucket after `count` tokens were taken at `now`. */
-export function taken(rate: RateLimit, bucket: Bucket, now: number, count: number): Bucket {
+export function takeTokens(rate: RateLimit, bucket: Bucket, now: number, count: number): Bucket {
   return { debt: debtAt(rate, bucket, now) + count * rate.perMs, at: now }
 }
 
@@ -48,7 +48,7 @@ export function bucketUnder(before: RateLimit | null, after: RateLimit | null, b
 }
 
 /** Applies a partial change to the limits. */
-export function changed(limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits {
+export function applyLimitChange(limits: QueueLimits, change: Partial<QueueLimits>): QueueLimits {
   const { ratePerKey = limits.ratePerKey ?? null, fair = limits.fair ?? false } = change
   return {
     maxInFlight: change.maxInFlight === undefined ? limits.maxInFlight : change.maxInFlight,

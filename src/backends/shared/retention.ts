@@ -28,7 +28,7 @@ export const NEWEST_ATTEMPTS = 50
  * Returns the finished attempts to show, in order. `prunedCount` is the number of attempts after the first ones that are
  * no longer stored. Workers of an older release store every attempt, so `history` may exceed the limits.
  */
-export function abridged(history: readonly AttemptRecord[], prunedCount = 0): readonly AttemptRecord[] {
+export function trimHistory(history: readonly AttemptRecord[], prunedCount = 0): readonly AttemptRecord[] {
   const surplus = Math.max(0, history.length - FIRST_ATTEMPTS - NEWEST_ATTEMPTS)
   const omittedBefore = prunedCount + surplus
   const afterGap = history[FIRST_ATTEMPTS + surplus]

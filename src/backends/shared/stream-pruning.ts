@@ -20,7 +20,7 @@ export interface PrunedPart extends StreamPartition {
   readonly groups: readonly { readonly group: string; readonly offset: number }[]
 }
 
-export class Pruning {
+export class PruneCounter {
   private readonly missed = new Map<string, number>()
   private removed = 0
   private more = false

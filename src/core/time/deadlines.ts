@@ -22,7 +22,7 @@ export class Deadlines {
 
   /** Calls `expire` after `timeoutMs`, unless the returned deadline is passed to `delete` first. */
   add(timeoutMs: number, expire: () => void): Deadline {
-    const deadline = { at: this.clock.monotonic() + timeoutMs, expire, place: -1 }
+    const deadline = { at: this.clock.monotonic() + timeoutMs, expire, setIndex: -1 }
     this.pending.add(deadline)
     if (deadline.at < this.firesAt) this.startTimer(deadline.at)
     return deadline

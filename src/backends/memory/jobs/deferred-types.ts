@@ -5,7 +5,7 @@
  */
 
 import type { TypeReport } from '../../protocol/index.ts'
-import type { Load } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import type { JobRow } from './row.ts'
 import { byReadiness, entryOf, isCurrent, RowQueue } from './row-heap.ts'
 
@@ -127,7 +127,7 @@ export function readyFor(ready: RowQueue, deferred: DeferredTypes, types: Readon
 }
 
 /** Takes up to `requested` jobs, stopping early at the byte limit. */
-export function takeReadyJobs(requested: number, ready: ReadyRows, load: Load): readonly JobRow[] {
+export function takeReadyJobs(requested: number, ready: ReadyRows, load: ByteLimit): readonly JobRow[] {
   const rows: JobRow[] = []
   while (rows.length < requested && !load.isFull) {
     const row = ready.takeReady()

@@ -87,7 +87,7 @@ export class JobRow implements Member {
    */
   parkedVersion = -1
   /** The row's index in the store's set of running jobs, or -1. */
-  place = -1
+  setIndex = -1
   /** The page of the queue's `JobIndex` that lists the row. */
   page: Page<this> | null = null
   private runData: RunData | null = null

@@ -15,7 +15,7 @@ import type {
   StoredLine,
 } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
-import { abridged } from '../../shared/retention.ts'
+import { trimHistory } from '../../shared/retention.ts'
 import { TopicRow } from '../topics/topic.ts'
 import { isBefore } from './deferred-types.ts'
 import type { Queue } from './queue.ts'
@@ -31,7 +31,7 @@ const deepCopy = <T>(value: T): T => (value === null ? value : structuredClone(v
 export function attemptsOf(row: JobRow | undefined): readonly AttemptRecord[] {
   if (row === undefined) return []
   const { view } = row
-  const pastAttempts = abridged(deepCopy(view.history) ?? [], view.leftOut)
+  const pastAttempts = trimHistory(deepCopy(view.history) ?? [], view.leftOut)
   if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
   const lastAttempt: AttemptRecord = {
     attempt: view.attempts,

@@ -1,7 +1,7 @@
 /** The overrides, pauses and token buckets of the concurrency keys of one queue in the memory store. */
 import type { KeyChange, KeyOverride, KeyUsage, Pause, QueueLimits, RateLimit } from '../../protocol/index.ts'
 import { activePause, keyBlockerOf, keyRateOf, overrideAfter, pauseAfter } from '../../shared/key-flow.ts'
-import { type Bucket, bucketUnder, FULL_BUCKET, taken, tokensAt } from '../../shared/limits.ts'
+import { type Bucket, bucketUnder, FULL_BUCKET, takeTokens, tokensAt } from '../../shared/limits.ts'
 
 export type KeyBlock = Pick<KeyUsage, 'blockedBy' | 'blockedForMs'>
 
@@ -72,7 +72,7 @@ export class KeyLimits {
   started(key: string, now: number): void {
     const rate = this.rateOf(key)
     // @guard memory-start-takes-key-token
-    if (rate !== null) this.buckets.set(key, { rate, bucket: taken(rate, this.bucketOf(key, rate), now, 1) })
+    if (rate !== null) this.buckets.set(key, { rate, bucket: takeTokens(rate, this.bucketOf(key, rate), now, 1) })
   }
 
   /** Removes the pauses that have ended and the buckets that are full. */

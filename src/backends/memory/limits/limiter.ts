@@ -12,7 +12,7 @@ import type {
   ThrottleReason,
 } from '../../protocol/index.ts'
 import { FULL_KEYS_MAX } from '../../protocol/index.ts'
-import type { Load } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import {
   allowanceOf,
   type Bucket,
@@ -21,7 +21,7 @@ import {
   limitsClaims,
   mayClaimMore,
   nextTokenInMs,
-  taken,
+  takeTokens,
   throttleOf,
   tokensAt,
 } from '../../shared/limits.ts'
@@ -41,7 +41,7 @@ export interface ClaimContext {
   readonly running: Iterable<JobRow>
   readonly types: Types
   readonly now: number
-  readonly load: Load
+  readonly load: ByteLimit
 }
 
 /** The state of one claim while it chooses jobs. */
@@ -122,7 +122,7 @@ export class Limiter {
     const { enqueueRate } = this.limits
     if (enqueueRate === null) return 0
     const waitMs = nextTokenInMs(enqueueRate, this.enqueueBucket, now)
-    if (waitMs === 0) this.enqueueBucket = taken(enqueueRate, this.enqueueBucket, now, 1)
+    if (waitMs === 0) this.enqueueBucket = takeTokens(enqueueRate, this.enqueueBucket, now, 1)
     else this.countThrottle('ENQUEUE_RATE_EXCEEDED', now)
     return waitMs
   }
@@ -142,7 +142,7 @@ export class Limiter {
     const claim = { ready, types, now, runningByKey, hasSkipped: false }
     const rows = this.pick(claim, Math.min(requested, allowance.slots, allowance.tokens), load)
     const { rate } = this.limits
-    if (rate !== null && rows.length > 0) this.startBucket = taken(rate, this.startBucket, now, rows.length)
+    if (rate !== null && rows.length > 0) this.startBucket = takeTokens(rate, this.startBucket, now, rows.length)
     const hasReady = ready.firstReady() !== undefined || this.firstIndexed(claim) !== undefined
     const hasParked = claim.hasSkipped || this.index.hasBlocked(types)
     const outcome = { requested, granted: rows.length, hasReady, hasParked }
@@ -158,7 +158,7 @@ export class Limiter {
     return reason === 'RATE_EXCEEDED' && rate !== null ? nextTokenInMs(rate, this.startBucket, now) : null
   }
 
-  private pick(claim: ClaimState, allowed: number, load: Load): readonly JobRow[] {
+  private pick(claim: ClaimState, allowed: number, load: ByteLimit): readonly JobRow[] {
     const rows: JobRow[] = []
     while (rows.length < allowed && !load.isFull) {
       const row = this.takeNext(claim)

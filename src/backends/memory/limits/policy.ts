@@ -2,7 +2,7 @@
 
 import type { PolicyChange, QueuePolicy, QueueUsage } from '../../protocol/index.ts'
 import { activePause, pauseAfter } from '../../shared/key-flow.ts'
-import { changed, isLimited, NO_LIMITS } from '../../shared/limits.ts'
+import { applyLimitChange, isLimited, NO_LIMITS } from '../../shared/limits.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { Limiter } from './limiter.ts'
@@ -10,7 +10,7 @@ import { Limiter } from './limiter.ts'
 /** Omitted fields are unchanged. */
 export function changePolicy(queue: Queue, change: PolicyChange, now: number): void {
   queue.pause = pauseAfter(activePause(queue.pause, now), change, now)
-  queue.setLimits(changed(queue.limiter?.limits ?? NO_LIMITS, change))
+  queue.setLimits(applyLimitChange(queue.limiter?.limits ?? NO_LIMITS, change))
 }
 
 /** Returns an empty array if the queue has no policy. */

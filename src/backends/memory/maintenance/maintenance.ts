@@ -11,7 +11,7 @@ import {
   type RetentionCounts,
 } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
-import { cursorAt, placeAt } from '../../shared/cursor.ts'
+import { parsePurgeCursor, toPurgeCursor } from '../../shared/cursor.ts'
 import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
 import { deadLetter } from '../jobs/ack.ts'
@@ -128,7 +128,7 @@ export function purge(
   { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
   { now, remove }: PurgeContext,
 ): Reply<'queue.purge'> {
-  const { after } = placeAt(cursor)
+  const { after } = parsePurgeCursor(cursor)
   const isOld = ({ state, updatedAt, createdAt }: JobRow): boolean =>
     now - (isTerminal(state) ? updatedAt : createdAt) >= olderThanMs
   let removed = 0
@@ -136,7 +136,7 @@ export function purge(
     const { definition, sequence, state } = row
     if (sequence <= after || definition.queue !== queue || state === 'running' || !states.includes(state)) continue
     if (!isOld(row)) continue
-    if (removed >= limit) return { removed, cursor: cursorAt({ order: 0, after: sequence - 1 }) }
+    if (removed >= limit) return { removed, cursor: toPurgeCursor({ order: 0, after: sequence - 1 }) }
     remove(row)
     removed += 1
   }

@@ -14,9 +14,9 @@ import {
   type StreamRetention,
 } from '../../protocol/index.ts'
 import { PUBLISH_DEDUP_MS } from '../../rules.ts'
-import { Load } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-bytes.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
-import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
+import { feedPruning, PruneCounter } from '../../shared/stream-pruning.ts'
 import type { JobRow } from '../jobs/row.ts'
 
 interface Partition {
@@ -116,7 +116,7 @@ export class Streams {
         if (part === undefined) return null
         const first = firstOffsetOf(part)
         const startIndex = part.prunedCount + Math.max(0, after + 1 - first)
-        const load = new Load(bytes)
+        const load = new ByteLimit(bytes)
         const events: StoredEvent[] = []
         for (const event of part.events.slice(startIndex, startIndex + limit)) {
           if (load.isFull) break
@@ -140,7 +140,7 @@ export class Streams {
 
   prune(request: Request<'stream.prune'>, now: number): Reply<'stream.prune'> {
     const log = this.logs.get(request.stream)
-    const pruning = new Pruning(request)
+    const pruning = new PruneCounter(request)
     for (const [partition, part] of log?.partitions.entries() ?? []) {
       const groups = [...(log?.groups ?? [])].map(([group, stored]) => ({
         group,

@@ -6,7 +6,7 @@
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Throttle } from '../../protocol/index.ts'
 import { leaseToken, nextEpochUs } from '../../rules.ts'
-import { Load } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-bytes.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
@@ -154,7 +154,7 @@ export class ClaimState {
   readonly deadlined: JobId[] = []
   private readonly jobs: ClaimedJob[]
   private readonly limit: number
-  private readonly load: Load
+  private readonly load: ByteLimit
   private more = false
   private dueInMs: number | null = null
   private readonly throttled: Throttle[] = []
@@ -165,7 +165,7 @@ export class ClaimState {
     leased: readonly ClaimedJob[],
   ) {
     this.jobs = [...leased]
-    this.load = new Load(claim.bytes)
+    this.load = new ByteLimit(claim.bytes)
     this.limit = leased.length > 0 ? leased.length : claim.limit
   }
 

@@ -11,7 +11,7 @@ import {
   type Request,
   type StateCounts,
 } from '../../protocol/index.ts'
-import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
+import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
 import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
 import type { RedisArgument } from '../connection/servers.ts'
@@ -260,7 +260,7 @@ export async function purge(
   { queue, states, olderThanMs, limit, cursor }: Request<'queue.purge'>,
   onRemoved: OnRemoved,
 ): Promise<Reply<'queue.purge'>> {
-  const { order, after } = placeAt(cursor)
+  const { order, after } = parsePurgeCursor(cursor)
   const sources = SOURCES.filter(([, sourceStates]) => sourceStates.some((state) => states.includes(state)))
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
@@ -272,5 +272,5 @@ export async function purge(
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
-  return { removed: numberOf(removed), cursor: next.order < sources.length ? cursorAt(next) : null }
+  return { removed: numberOf(removed), cursor: next.order < sources.length ? toPurgeCursor(next) : null }
 }

@@ -1,7 +1,7 @@
 /** Reads jobs and their attempts, and decodes the reply of `job_read.lua`. Reads never write. */
 import type { AttemptRecord, JobId, JobState } from '../../../core/job.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
-import { abridged, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
+import { NEWEST_ATTEMPTS, trimHistory } from '../../shared/retention.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, hasNone, listOf, numberOf, optionalNumber, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, localId, mapInBatches, type RedisSession } from '../session.ts'
@@ -122,7 +122,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
 function decodePastAttempts(history: string, laterAttemptCount: number): readonly AttemptRecord[] {
   if (history === '') return []
   const attempts = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)
-  return abridged(attempts, Math.max(0, laterAttemptCount - NEWEST_ATTEMPTS))
+  return trimHistory(attempts, Math.max(0, laterAttemptCount - NEWEST_ATTEMPTS))
 }
 
 /** Returns the attempts in order. The running or successful attempt is derived from the run record. */

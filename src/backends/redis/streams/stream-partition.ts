@@ -12,7 +12,7 @@ import {
   type StreamPartition,
   streamHint,
 } from '../../protocol/index.ts'
-import { Load } from '../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../shared/claim-bytes.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { valueArgument } from '../jobs/update.ts'
 import { bufferOf, listOf, numberOf, optionalText, storedValue } from '../reply.ts'
@@ -121,7 +121,7 @@ const GROWTH = 8
 
 async function eventsWithinByteLimit(session: RedisSession, read: EventRead): Promise<readonly StoredEvent[]> {
   if (read.bytes === undefined) return eventsAfter(session, read)
-  const load = new Load(read.bytes)
+  const load = new ByteLimit(read.bytes)
   const events: StoredEvent[] = []
   while (events.length < read.limit && !load.isFull) {
     const requested = Math.min(read.limit - events.length, Math.max(1, events.length) * GROWTH)

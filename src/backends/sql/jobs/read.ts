@@ -2,7 +2,7 @@
 
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
-import { abridged } from '../../shared/retention.ts'
+import { trimHistory } from '../../shared/retention.ts'
 import { openParentsIn } from '../dependencies/child.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
@@ -72,7 +72,7 @@ function buildHistory(
 ): readonly AttemptRecord[] {
   if (row === undefined) return []
   const stored = attemptRows.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
-  const pastAttempts = abridged(stored, row.left_out ?? 0)
+  const pastAttempts = trimHistory(stored, row.left_out ?? 0)
   if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
   const lastAttempt: AttemptRecord = {
     attempt: row.attempt,

@@ -4,7 +4,7 @@
  */
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
 import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
-import { cursorAt, placeAt, SET_BACK_MS } from '../../shared/cursor.ts'
+import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
 import { finishJobs } from '../dependencies/parent.ts'
 import { byId, change, missed, type Plan, read, write } from '../plan.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
@@ -75,7 +75,7 @@ const purgeScans = (states: readonly JobState[]): readonly JobState[] => [
 
 export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge'>> {
   const { queue, states, olderThanMs, limit } = request
-  const { order, after } = placeAt(request.cursor)
+  const { order, after } = parsePurgeCursor(request.cursor)
   const scans = purgeScans(states)
   const state = scans[order]
   if (state === undefined) return { removed: 0, cursor: null }
@@ -89,5 +89,5 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   const last = rows.at(-1)
   const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
   const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
-  return { removed: removed.length, cursor: next.order < scans.length ? cursorAt(next) : null }
+  return { removed: removed.length, cursor: next.order < scans.length ? toPurgeCursor(next) : null }
 }

@@ -4,7 +4,7 @@
  */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
-import { nextTokenInMs, taken, tokensAt } from '../../shared/limits.ts'
+import { nextTokenInMs, takeTokens, tokensAt } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { bucketOf, type EnqueueRateRow, enqueueRateOf } from './policy-row.ts'
 
@@ -73,7 +73,7 @@ function* admitTo(
   for (const [job, result] of yield* findKnown(rest)) results.set(job, result)
   if (rate === null) return results
   if (created.size > 0) {
-    bucket = taken(rate, bucket, enqueueRate.now, created.size)
+    bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)
     yield* change(isTopic ? 'topic_rate' : 'gate_set', [
       { ...enqueueRate, queue: enqueueRate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
     ])

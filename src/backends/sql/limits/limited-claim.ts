@@ -12,8 +12,8 @@
  *
  * Queues with per-key flow control use `keys/key-claim.ts` instead.
  */
-import type { Load } from '../../shared/claim-bytes.ts'
-import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, taken, throttleOf } from '../../shared/limits.ts'
+import type { ByteLimit } from '../../shared/claim-bytes.ts'
+import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { claimByKey } from './keys/key-claim.ts'
@@ -60,7 +60,7 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   const hasParked = yield* isAnyParked(queue, AFTER_LABELS)
   const outcome = { requested, granted: picker.picked.length, hasReady, hasParked }
   let bucket = bucketOf(row)
-  if (limits.rate !== null && jobs.length > 0) bucket = taken(limits.rate, bucket, row.now, jobs.length)
+  if (limits.rate !== null && jobs.length > 0) bucket = takeTokens(limits.rate, bucket, row.now, jobs.length)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   const staysLimited = limitsClaims(limits) || hasParked
@@ -79,7 +79,7 @@ class JobPicker {
   private readonly queue: string
   /** The job types that the worker handles. Null means all types. */
   private readonly types: ReadonlySet<string> | null
-  private readonly load: Load
+  private readonly load: ByteLimit
   /** True if there may be more parked jobs than were read. */
   isTruncated = false
   isForOthers = false

@@ -7,7 +7,15 @@ import { isDeepStrictEqual } from 'node:util'
 import type { PolicyChange, QueuePolicy, QueueUsage, Reply, Request, ThrottleCount } from '../../protocol/index.ts'
 import { FULL_KEYS_MAX } from '../../protocol/index.ts'
 import { pauseAfter } from '../../shared/key-flow.ts'
-import { bucketUnder, changed, FULL_BUCKET, isLimited, limitsClaims, NO_LIMITS, tokensAt } from '../../shared/limits.ts'
+import {
+  applyLimitChange,
+  bucketUnder,
+  FULL_BUCKET,
+  isLimited,
+  limitsClaims,
+  NO_LIMITS,
+  tokensAt,
+} from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { indexBacklog, statusOf } from './keys/key-index.ts'
 import { KeyTable } from './keys/key-table.ts'
@@ -93,7 +101,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const [rateRow] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
   const before = limitsOf(row, rateRow)
-  const after = changed(before, requested)
+  const after = applyLimitChange(before, requested)
   const pauseState = yield* pauseStateAfter(row, requested)
   const isFair = after.fair === true
   // The ranks and wake times of the keys depend on these two settings.

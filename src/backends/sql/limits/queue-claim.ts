@@ -1,7 +1,7 @@
 /** The types that all claims under a queue's limits share. */
 import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
-import type { Load } from '../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import type { Plan } from '../plan.ts'
 
 export interface Candidate {
@@ -25,7 +25,7 @@ export interface QueueClaim {
   /** The position of the first claimed job within the whole claim. It becomes part of the lease token. */
   readonly ordinal: number
   /** The payload bytes of the whole claim, across its queues. */
-  readonly load: Load
+  readonly load: ByteLimit
 }
 
 export interface QueueClaimResult {

@@ -2,7 +2,7 @@
 
 import { FEED, type GroupChange, type Reply, type Request, type StreamGroup } from '../../protocol/index.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
-import { feedPruning, Pruning } from '../../shared/stream-pruning.ts'
+import { feedPruning, PruneCounter } from '../../shared/stream-pruning.ts'
 import { atomically, change, type Plan, type Row, read, write } from '../plan.ts'
 import { listParts, listPartsWithOffsets, type PartRow, type StreamRow } from './partition.ts'
 
@@ -148,7 +148,7 @@ export function* pruneFeed(): Plan<boolean> {
 
 /** Must run in a transaction, so that no group can seek back to events that are being deleted. */
 function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
-  const pruning = new Pruning(request)
+  const pruning = new PruneCounter(request)
   const [locked] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
   if (locked === undefined) return pruning.reply
   const groups = yield* groupsOf([locked.stream_id])

@@ -11,7 +11,7 @@ import {
   mayClaimMore,
   NO_LIMITS,
   nextTokenInMs,
-  taken,
+  takeTokens,
   throttleOf,
 } from '../../shared/limits.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -86,7 +86,7 @@ export function* claimHeads(
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   if (policy === undefined || limits.rate === null)
     return { jobs, more, throttle: reason && { queue, reason, inMs: null } }
-  const bucketAfterClaim = jobs.length > 0 ? taken(limits.rate, bucket, topic.now, jobs.length) : bucket
+  const bucketAfterClaim = jobs.length > 0 ? takeTokens(limits.rate, bucket, topic.now, jobs.length) : bucket
   const rateLimitRow = {
     queue,
     rate_debt: bucketAfterClaim.debt,

@@ -4,7 +4,7 @@
  */
 
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
-import { Load } from '../../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, partitionsOf } from '../../../sql/topics/heads.ts'
@@ -46,7 +46,7 @@ function isTopicFirst(claim: Claim): boolean {
 function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult> {
   const jobs: ClaimedJob[] = [...queueResult.jobs]
   const throttled: Throttle[] = [...(queueResult.throttled ?? [])]
-  const load = new Load(claim.bytes)
+  const load = new ByteLimit(claim.bytes)
   for (const { payload } of jobs) load.add(payload.length)
   let { more } = queueResult
   // Ordinals must be unique within the claim, and ordinary queues that are served afterwards start at 0.

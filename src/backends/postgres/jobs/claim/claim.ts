@@ -16,7 +16,7 @@ import type {
   Request,
   Throttle,
 } from '../../../protocol/index.ts'
-import { Load } from '../../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
@@ -171,7 +171,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
   const forOthers: string[] = []
   const separate = new Set<string>()
   const limited = new Set(firstBatch.limited)
-  const load = new Load(claim.bytes)
+  const load = new ByteLimit(claim.bytes)
   let more = false
   let mixed: string | null = null
   let queueIndex = 0

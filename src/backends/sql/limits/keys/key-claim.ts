@@ -3,7 +3,7 @@
  * pauses. The cost depends on the number of claimed and running jobs, but not on the backlog or the number of keys.
  */
 import { NEVER } from '../../../shared/key-flow.ts'
-import { allowanceOf, mayClaimMore, nextTokenInMs, taken, throttleOf } from '../../../shared/limits.ts'
+import { allowanceOf, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../../shared/limits.ts'
 import { change, type Plan } from '../../plan.ts'
 import { runningCounts } from '../policy.ts'
 import { bucketOf, type QueueRow } from '../policy-row.ts'
@@ -29,7 +29,7 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   yield* picker.pick(status)
   const { picked, isForOthers } = picker
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []
-  if (rate !== null && jobs.length > 0) bucket = taken(rate, bucket, now, jobs.length)
+  if (rate !== null && jobs.length > 0) bucket = takeTokens(rate, bucket, now, jobs.length)
   index.set({ rate_debt: bucket.debt, rate_at: bucket.at })
   yield* index.save()
   const hasReady = picker.hasReady || isBehind

@@ -5,7 +5,7 @@
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
-import type { Load } from '../../../shared/claim-bytes.ts'
+import type { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
 import { deferredTypesOf, isLabel, keyedLabelOf } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'
@@ -36,7 +36,7 @@ export class KeyPicker {
   /** True if the claim parked jobs for other workers. */
   isForOthers = false
   private readonly types: ReadonlySet<string> | null
-  private readonly load: Load
+  private readonly load: ByteLimit
   private readonly sources: Source[] = []
   private readonly moved: { readonly job: Candidate; readonly label: string | null; readonly place: string }[] = []
   /** The keys with parked jobs that the claim has met, including those at their concurrency limit. */

@@ -18,7 +18,7 @@ import {
   overrideAfter,
   pauseAfter,
 } from '../../../shared/key-flow.ts'
-import { type Bucket, FULL_BUCKET, NO_LIMITS, taken } from '../../../shared/limits.ts'
+import { type Bucket, FULL_BUCKET, NO_LIMITS, takeTokens } from '../../../shared/limits.ts'
 import { isLabel, keyIn, typeIn } from '../../jobs/deferred-types.ts'
 import { corrupt } from '../../jobs/row.ts'
 import { change, type Plan, type Row, read } from '../../plan.ts'
@@ -118,7 +118,7 @@ export class KeyState implements KeyLimits, KeySettings {
 
   useToken(now: number): void {
     const { rate } = this
-    if (rate !== null) this.bucket = taken(rate, this.bucket, now, 1)
+    if (rate !== null) this.bucket = takeTokens(rate, this.bucket, now, 1)
   }
 
   /** Returns null if the key is idle and needs no row. */

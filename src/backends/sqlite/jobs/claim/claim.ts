@@ -6,7 +6,7 @@ import { isHoldfastError } from '../../../../core/errors.ts'
 import type { JobId } from '../../../../core/job.ts'
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { leaseToken, nextEpoch } from '../../../rules.ts'
-import { Load } from '../../../shared/claim-bytes.ts'
+import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { applyAcks } from '../../../sql/jobs/ack.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
@@ -43,7 +43,7 @@ export function ackAndClaimAt(
 function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolean }): Plan<ClaimResult> {
   const jobs = resend ? yield* alreadyClaimedBy(claim) : []
   const limit = jobs.length > 0 ? jobs.length : claim.limit
-  const load = new Load(claim.bytes)
+  const load = new ByteLimit(claim.bytes)
   const deadlined: JobId[] = []
   let dueAt: number | null = null
   let more = false
@@ -123,7 +123,7 @@ interface ReadyClaim {
   readonly queue: string
   readonly now: number
   readonly limit: number
-  readonly load: Load
+  readonly load: ByteLimit
 }
 
 /**
