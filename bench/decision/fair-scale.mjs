@@ -1,8 +1,9 @@
 // Measures whether flow control per key depends on the backlog or on the number of keys. Starts its own server.
-// Needs a build: `node bench/decision/fair-scale.mjs STORE [backlog|keys] [SIZE]`.
+// Needs a build: `node bench/decision/fair-scale.mjs STORE [backlog|keys] [SIZE] [CASE]`.
 // - backlog: one key has SIZE waiting jobs (default 1,000,000). How soon does the job of a new key start?
 // - keys: how long does a job take with 10 keys, and with SIZE keys (default 100,000) that are active or blocked?
 //   The worker has one slot and the queue has a concurrency limit, so each job takes one ack-and-claim.
+//   The first claims also index the new keys, so they are reported separately. CASE selects one case by its name.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,13 +12,15 @@ import { connect, handle } from '../holdfast.mjs'
 import { SERVERS, STORES, usage } from '../options.mjs'
 import { noop } from '../scenario/shared.mjs'
 
-const [store, part, size] = process.argv.slice(2)
+const [store, part, size, onlyCase] = process.argv.slice(2)
 if (!Object.hasOwn(STORES, store)) usage(`the first argument is one of ${Object.keys(STORES).join(', ')}`)
 const QUEUE = 'default'
 const BATCH = 5_000
 const NEW_KEYS = 20
 const FEW_KEYS = 10
-const CLAIMS = 2_000
+/** A claim on a SQL store indexes 250 keys, so 100,000 keys take 400 claims. */
+const INDEXING_CLAIMS = Math.max(500, Math.ceil(Number(size ?? 0) / 200))
+const STEADY_CLAIMS = 1_000
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
 const server = Object.hasOwn(SERVERS, store) ? await (await SERVERS[store]()).open({ folder }) : null
@@ -99,17 +102,24 @@ async function runUntil(hf, concurrency, isDone) {
   await worker.stop()
 }
 
-/** Returns the median and the mean time between two starts, in microseconds. */
+function describeGaps(times) {
+  const gaps = times.slice(1).map((time, index) => time - times[index])
+  const meanMs = (times.at(-1) - times[0]) / gaps.length
+  return `median ${median(gaps).toFixed(2)} ms, mean ${meanMs.toFixed(2)} ms, max ${Math.max(...gaps).toFixed(1)} ms`
+}
+
+/** Describes the time between two starts, for the first claims of a worker and for the claims after them. */
 async function claimCost(hf, { fair, kind, others }) {
   await hf.setPolicy(QUEUE, { fair })
-  if (others > 0) await OTHER_KEYS[kind](hf, others)
+  await OTHER_KEYS[kind](hf, others)
   await hf.setPolicy(QUEUE, { maxInFlight: 10 })
-  await fill(hf, CLAIMS + 1, (index) => `busy-${index % FEW_KEYS}`)
+  const claims = INDEXING_CLAIMS + STEADY_CLAIMS
+  await fill(hf, claims, (index) => `busy-${index % FEW_KEYS}`)
   await server?.analyze?.()
-  const starts = []
-  await runUntil(hf, 1, () => starts.push(performance.now()) > CLAIMS)
-  const gaps = starts.slice(1, CLAIMS + 1).map((at, index) => (at - starts[index]) * 1_000)
-  return `${median(gaps).toFixed(0)} µs (mean ${(gaps.reduce((sum, gap) => sum + gap) / gaps.length).toFixed(0)})`
+  const times = [performance.now()]
+  await runUntil(hf, 1, () => times.push(performance.now()) > claims)
+  const indexing = describeGaps(times.slice(0, INDEXING_CLAIMS + 1))
+  return `indexing: ${indexing}; steady: ${describeGaps(times.slice(INDEXING_CLAIMS, claims + 1))}`
 }
 
 async function keys(count) {
@@ -119,13 +129,13 @@ async function keys(count) {
       [fair, 'paused'],
       [fair, 'rate limited'],
     ]),
-  ]
-  await withClient((hf) => claimCost(hf, { fair: true, others: 0 }))
-  for (const [fair, kind] of cases) {
-    const few = await withClient((hf) => claimCost(hf, { fair, kind, others: 1 }))
-    const many = await withClient((hf) => claimCost(hf, { fair, kind, others: count - FEW_KEYS }))
-    console.log(`${fair ? 'fair' : 'not fair'}, other keys ${kind}: ${FEW_KEYS + 1} keys ${few}, ${count} keys ${many}`)
-  }
+  ].map(([fair, kind]) => ({ fair, kind, name: `${fair ? 'fair' : 'not fair'}, ${kind}` }))
+  const chosen = cases.filter(({ name }) => onlyCase === undefined || name === onlyCase)
+  if (chosen.length === 0) usage(`the fourth argument is one of ${cases.map(({ name }) => `'${name}'`).join(', ')}`)
+  await withClient((hf) => claimCost(hf, { fair: true, kind: 'active', others: 0 }))
+  for (const { fair, kind, name } of chosen)
+    for (const others of [1, count - FEW_KEYS])
+      console.log(`${name}, ${FEW_KEYS + others} keys: ${await withClient((hf) => claimCost(hf, { fair, kind, others }))}`)
 }
 
 try {
