@@ -28,12 +28,15 @@ const ALLOW_SEQUENTIAL_SCAN = 'SET LOCAL enable_seqscan = on'
 const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
 const LOCK = 'LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE'
-/** Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. */
+/**
+ * Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. The scan
+ * stops once there are too many live rows for a sweep, because reading a large backlog would slow down the claims.
+ */
 const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, count(*) AS live, coalesce(sum(
   200 + coalesce(pg_column_size(payload), 0) + coalesce(pg_column_size(payload_bytes), 0) + coalesce(pg_column_size(progress), 0)
   + coalesce(pg_column_size(progress_bytes), 0) + coalesce(pg_column_size(metadata), 0)
   + coalesce(pg_column_size(last_failure), 0)
-), 0)::bigint AS bytes FROM holdfast.job`
+), 0)::bigint AS bytes FROM (SELECT * FROM holdfast.job LIMIT ${LIVE_ROWS_MAX + 1}) AS job`
 const COPY_LIVE_ROWS = 'CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.job'
 const TRUNCATE = 'TRUNCATE holdfast.job'
 const REFILL = 'INSERT INTO holdfast.job OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live'
