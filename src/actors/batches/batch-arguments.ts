@@ -33,9 +33,9 @@ export async function callBatch(
   const jobs = items.map((item, index) => {
     const mark = (outcome: Mark): void => {
       // An error in a callback that outlives the handler would crash the process.
-      if (isFinished) context.log.warn({ job_id: item.id }, LATE_MARK)
+      if (isFinished) context.log.warn({ job_id: item.id }, LATE_MARK_WARNING)
       else if (marks[index] === null) marks[index] = outcome
-      else throw markedTwice(item.id)
+      else throw alreadyMarkedError(item.id)
     }
     return new HandlerJob(item, context, mark, failureOf)
   })
@@ -49,9 +49,10 @@ export async function callBatch(
   return { marks, thrown }
 }
 
-const LATE_MARK = 'a job was marked after its batch handler had finished, so the mark was ignored. Await all work'
+const LATE_MARK_WARNING =
+  'a job was marked after its batch handler had finished, so the mark was ignored. Await all work'
 
-const markedTwice = (jobId: string): HoldfastError =>
+const alreadyMarkedError = (jobId: string): HoldfastError =>
   new HoldfastError('INVALID_STATE', `job ${jobId} is already marked; call complete() or fail() only once per job`, {
     details: { jobId },
   })
@@ -84,14 +85,14 @@ class HandlerJob implements BatchJob {
 
   /** The batch's logger stores a line with the job that its `job_id` field names. */
   get log(): JobLogger {
-    const at =
+    const logAt =
       (level: keyof JobLogger): JobLogger['info'] =>
       (first, second) => {
         const { fields, message } = loggedLine(first, second)
         this.#context.log[level]({ job_id: this.id, ...fields }, message)
       }
-    const [trace, debug, info] = [at('trace'), at('debug'), at('info')]
-    return { trace, debug, info, warn: at('warn'), error: at('error'), fatal: at('fatal') }
+    const [trace, debug, info] = [logAt('trace'), logAt('debug'), logAt('info')]
+    return { trace, debug, info, warn: logAt('warn'), error: logAt('error'), fatal: logAt('fatal') }
   }
 }
 

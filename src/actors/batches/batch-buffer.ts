@@ -14,7 +14,7 @@ export class BatchBuffer {
   /** In the order in which they were opened. */
   private readonly open = new Map<string, OpenBatch>()
   private ready: OpenBatch[] = []
-  /** The total weight of the open and ready batches. */
+  /** The total weight of the open and ready batches. A full batch weighs 1. */
   private weight = 0
 
   get isEmpty(): boolean {
@@ -34,21 +34,22 @@ export class BatchBuffer {
   add(actor: JobActor, { size, maxWaitMs, byKey }: BatchSettings, now: number): number {
     const { job, env } = actor
     const { type, queue, attempt, crashes, maxCrashes, timeoutMs, concurrencyKey = '' } = job
-    // After a crash the job has no stored policy yet. The reaper then uses its own limit, and a failure the inherited one.
+    // A job whose first attempt crashed has no stored retry policy yet. Another crash would apply the job's stored
+    // limit, and a thrown error the handler's limit, so the lower one counts.
     const maxAttempts = attempt === 1 ? job.maxAttempts : Math.min(job.maxAttempts, expectedAttempts(env, job))
-    const limit = batchSizeOf(size, { attempt, maxAttempts, crashes, maxCrashes })
-    const key = `${type}\n${queue}\n${attempt}\n${limit}\n${timeoutMs}\n${byKey ? concurrencyKey : ''}`
+    const maxJobs = batchSizeOf(size, { attempt, maxAttempts, crashes, maxCrashes })
+    const key = `${type}\n${queue}\n${attempt}\n${maxJobs}\n${timeoutMs}\n${byKey ? concurrencyKey : ''}`
     let batch = this.open.get(key)
     if (batch === undefined) {
-      batch = new OpenBatch(queue, limit, maxWaitMs)
+      batch = new OpenBatch(queue, maxJobs, maxWaitMs)
       this.open.set(key, batch)
     }
-    const before = batch.weight
+    const weightBefore = batch.weight
     batch.add(actor, now)
     const { weight } = batch
-    this.weight += weight - before
+    this.weight += weight - weightBefore
     if (weight === 1) this.close(key, batch)
-    return weight - before
+    return weight - weightBefore
   }
 
   /** Returns the open batch of a queue that has the most jobs. */
@@ -64,13 +65,13 @@ export class BatchBuffer {
    * at which the next batch is due, or null if none is open.
    */
   closeDue(now: number, capacity: number, hasBacklog: (queue: string) => boolean): number | null {
-    let excess = -capacity
-    for (const { weight } of this.open.values()) excess += weight
+    let excessWeight = -capacity
+    for (const { weight } of this.open.values()) excessWeight += weight
     let nextAt: number | null = null
     for (const [key, batch] of this.open) {
       const startsAt = batch.startsAt(hasBacklog(batch.queue))
-      if (startsAt <= now || excess > 0) {
-        excess -= batch.weight
+      if (startsAt <= now || excessWeight > 0) {
+        excessWeight -= batch.weight
         this.close(key, batch)
       } else nextAt = Math.min(nextAt ?? startsAt, startsAt)
     }

@@ -1,6 +1,6 @@
 /**
- * One call of a batch handler, inline or in the pool. It plays the role of the attempt for the handler's `ctx`, and
- * turns the handler's marks into an outcome for each member. It never throws.
+ * One call of a batch handler, inline or in the pool. `BatchRun` starts it. It acts as the attempt behind the handler's
+ * `ctx`, and turns the handler's marks (`job.complete`, `job.fail`) into an outcome for each job. It never throws.
  */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
@@ -36,7 +36,7 @@ export class BatchCall implements AttemptOwner {
   private readonly transport: BatchTransport
   private thread: ThreadRun | null = null
   /** Resolves when an inline handler has finished. */
-  private pending: Promise<void> = Promise.resolve()
+  private inlineCall: Promise<void> = Promise.resolve()
 
   constructor(private readonly members: Members) {
     const [{ owner }] = members
@@ -80,16 +80,16 @@ export class BatchCall implements AttemptOwner {
       return
     }
     const { id: jobId, type, attempt } = this.job
-    this.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.pending)
+    this.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.inlineCall)
     this.finish({ marks: [], thrown: failureOf(reason, this.env.clock) })
   }
 
   private runInline({ run }: InlineHandler<unknown>): void {
     const { spans, inContext, clock } = this.env
     const context = new HandlerContext(this.transport)
-    const call = () => callBatch(run, this.members.map(itemOf), context, (error) => failureOf(error, clock))
+    const call = () => callBatch(run, this.members.map(toBatchItem), context, (error) => failureOf(error, clock))
     const outcome = inContext(() => (spans.on === null ? call() : spans.on.within(this.job, call)))
-    this.pending = outcome.then((finished) => this.finish(finished))
+    this.inlineCall = outcome.then((finished) => this.finish(finished))
   }
 
   private runInPool({ module, isolation }: ThreadHandler, pool: PoolActor): void {
@@ -100,7 +100,7 @@ export class BatchCall implements AttemptOwner {
     const task: ThreadTask = {
       module,
       isolation,
-      input: members.map(messageOf),
+      input: members.map(toItemMessage),
       isBatch: true,
       logFrom: lowestEnabledLevel(env.logger, storedLogLevel(env)),
       startBefore: null,
@@ -108,7 +108,7 @@ export class BatchCall implements AttemptOwner {
       job: jobInfoOf(this),
     }
     this.thread = pool.run(task, new AttemptServices(this, this.transport))
-    void this.thread.outcome.then((outcome) => this.finish(fromThread(outcome), outcome.kind === 'unloaded'))
+    void this.thread.outcome.then((outcome) => this.finish(parseThreadOutcome(outcome), outcome.kind === 'unloaded'))
   }
 
   private finish({ marks, thrown }: BatchOutcome, isUnloaded = false): void {
@@ -141,19 +141,27 @@ function sharedFailure(failure: Failure, size: number): Failure {
   return { code: 'BATCH_FAILED', message: `a batch of ${size} jobs failed: ${failure.message}`, cause: failure }
 }
 
-function itemOf({ owner: { job }, input }: BatchMember): BatchItem {
+function toBatchItem({ owner: { job }, input }: BatchMember): BatchItem {
   const { id, attempt, concurrencyKey = null } = job
   return { id, input, attempt, metadata: ownMetadata(job.metadata), concurrencyKey }
 }
 
-function messageOf({ owner: { job, deadlineInMs }, input, isSentEncoded }: BatchMember): ItemMessage {
+function toItemMessage({ owner: { job, deadlineInMs }, input, isSentEncoded }: BatchMember): ItemMessage {
   const startBefore = deadlineInMs === null ? null : sharedMonotonic() + deadlineInMs
-  const sent = isSentEncoded ? input : toCloneable(input)
-  return [job.id, job.attempt, ownMetadata(job.metadata), job.concurrencyKey ?? null, sent, isSentEncoded, startBefore]
+  const sentInput = isSentEncoded ? input : toCloneable(input)
+  return [
+    job.id,
+    job.attempt,
+    ownMetadata(job.metadata),
+    job.concurrencyKey ?? null,
+    sentInput,
+    isSentEncoded,
+    startBefore,
+  ]
 }
 
 /** The marks travel as the output of the run, so they are lost if the thread dies. */
-function fromThread(outcome: ThreadOutcome): BatchOutcome {
+function parseThreadOutcome(outcome: ThreadOutcome): BatchOutcome {
   if (outcome.kind !== 'succeeded') return { marks: [], thrown: outcome.failure }
   const { marks, thrown } = Object(outcome.output) as Partial<BatchOutcome>
   if (!Array.isArray(marks) || thrown === undefined)

@@ -1,6 +1,6 @@
 /**
- * One batch in a slot. It starts the attempt of each job, calls the handler once all inputs are validated, and is over
- * when the last attempt is.
+ * One batch in a worker slot, started by the `Batcher`. It starts the attempt of each job, calls the handler once all
+ * inputs are validated, and finishes with its last attempt.
  *
  * Each job keeps its own `JobActor`, and so its own lease, timeout and abort. An aborted job ends when the handler
  * finishes, or after the grace period. The handler itself is aborted only when no job needs it any more.
@@ -15,9 +15,9 @@ import { BatchMember, type MemberListener } from './batch-member.ts'
 export class BatchRun implements MemberListener {
   /** The attempts that have not ended, in claim order. The member is null until its input is validated. */
   private readonly attempts = new Map<CallOwner, BatchMember | null>()
-  private validating: number
+  private validatingCount: number
   /** The attempts in the call that have not been aborted. */
-  private readonly wanted = new Set<CallOwner>()
+  private readonly notAborted = new Set<CallOwner>()
   /** The attempts in the call whose grace period has not ended. */
   private readonly inCall = new Set<CallOwner>()
   private call: BatchCall | null = null
@@ -27,7 +27,7 @@ export class BatchRun implements MemberListener {
     private readonly handler: Handler<unknown>,
   ) {
     for (const actor of actors) this.attempts.set(actor, null)
-    this.validating = actors.length
+    this.validatingCount = actors.length
   }
 
   start(now: number): void {
@@ -51,9 +51,9 @@ export class BatchRun implements MemberListener {
   }
 
   aborted({ owner }: BatchMember, reason: HoldfastError): void {
-    this.wanted.delete(owner)
+    this.notAborted.delete(owner)
     // @guard one-aborted-job-does-not-abort-its-batch
-    if (this.wanted.size > 0) return
+    if (this.notAborted.size > 0) return
     this.call?.abort(reason)
   }
 
@@ -70,15 +70,15 @@ export class BatchRun implements MemberListener {
   }
 
   private leaveValidation(): void {
-    this.validating -= 1
-    if (this.validating > 0) return
+    this.validatingCount -= 1
+    if (this.validatingCount > 0) return
     const members = [...this.attempts.values()].filter(
       (member): member is BatchMember => member?.owner.begin() === true,
     )
     const [first, ...others] = members
     if (first === undefined) return
     for (const { owner } of members) {
-      this.wanted.add(owner)
+      this.notAborted.add(owner)
       this.inCall.add(owner)
     }
     this.call = new BatchCall([first, ...others])

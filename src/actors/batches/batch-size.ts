@@ -12,8 +12,9 @@ export function batchSizeOf(size: number, { attempt, maxAttempts, crashes, maxCr
   const failures = attempt - 1
   if (failures === 0) return size
   const crashesLeft = maxCrashes - crashes - 1
-  // A job that has not crashed is not expected to, unless a single crash would dead-letter it.
-  const retriesLeft = Math.min(maxAttempts - attempt, crashes > 0 || crashesLeft <= 0 ? crashesLeft : maxAttempts)
-  const geometric = size ** (Math.max(0, retriesLeft) / (Math.max(0, retriesLeft) + failures))
+  // The crash limit counts only for a job that has crashed, or that a single crash would dead-letter.
+  const isCrashLimited = crashes > 0 || crashesLeft <= 0
+  const retriesLeft = Math.max(0, Math.min(maxAttempts - attempt, isCrashLimited ? crashesLeft : maxAttempts))
+  const geometric = size ** (retriesLeft / (retriesLeft + failures))
   return Math.max(1, Math.floor(Math.min(geometric, size / 2 ** failures)))
 }

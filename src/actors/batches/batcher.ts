@@ -40,9 +40,9 @@ export class Batcher {
   private readonly runs = new Map<JobActor, BatchRun>()
   private readonly demands = new Map<string, QueueDemand>()
   /** The queues that are due for fill claims, in order. */
-  private readonly filling = new Set<string>()
+  private readonly queuesToFill = new Set<string>()
   /** The queues that returned batch jobs in the current claim. */
-  private readonly claimed = new Set<string>()
+  private readonly claimedQueues = new Set<string>()
   /** True if the current claim filled a batch or returned a job that needs a slot of its own. */
   private usedSlot = false
   private finished: FinishedAttempts = { attempts: [], freedSlots: 0 }
@@ -72,7 +72,11 @@ export class Batcher {
 
   /** The hooks for the actors of batch jobs. */
   hooksFrom(hooks: JobHooks): JobHooks {
-    return { ...hooks, onOver: (actor, ack) => this.ended(actor, ack), onAbortedEarly: (actor) => this.aborted(actor) }
+    return {
+      ...hooks,
+      onOver: (actor, ack) => this.onAttemptFinished(actor, ack),
+      onAbortedEarly: (actor) => this.onAbortedEarly(actor),
+    }
   }
 
   /** Buffers a claimed job. Returns false if there is no room, and the job must be released. */
@@ -85,7 +89,7 @@ export class Batcher {
     const demand = this.demandOf(job.queue)
     demand.add(this.buffer.add(actor, this.options.waitsForJobs ? batch : { ...batch, maxWaitMs: 0 }, now))
     demand.size = batch.size
-    this.claimed.add(job.queue)
+    this.claimedQueues.add(job.queue)
     this.usedSlot ||= this.buffer.readyCount > readyCount
     return true
   }
@@ -96,30 +100,30 @@ export class Batcher {
     this.usedSlot = true
   }
 
-  /** Called after the jobs of a claim were added. `filled` is the queue of a fill claim, and null for a regular claim. */
-  answered({ more, jobs }: ClaimResult, filled: string | null): void {
-    if (filled !== null && (this.usedSlot || jobs.length === 0)) this.filling.delete(filled)
+  /** Called after the jobs of a claim were added. `fillQueue` is the queue of a fill claim, and null for a regular claim. */
+  answered({ more, jobs }: ClaimResult, fillQueue: string | null): void {
+    if (fillQueue !== null && (this.usedSlot || jobs.length === 0)) this.queuesToFill.delete(fillQueue)
     if (more) {
-      for (const queue of this.claimed) {
+      for (const queue of this.claimedQueues) {
         this.demandOf(queue).hasBacklog = true
-        if (filled === null) this.filling.add(queue)
+        if (fillQueue === null) this.queuesToFill.add(queue)
       }
     } else {
-      for (const queue of filled === null ? this.demands.keys() : [filled]) {
+      for (const queue of fillQueue === null ? this.demands.keys() : [fillQueue]) {
         this.demandOf(queue).hasBacklog = false
-        this.filling.delete(queue)
+        this.queuesToFill.delete(queue)
       }
     }
-    this.claimed.clear()
+    this.claimedQueues.clear()
     this.usedSlot = false
     this.closeDue()
   }
 
   /** Returns the queue for the next claim if that should be a fill claim, and null otherwise. */
   nextToFill(): string | null {
-    for (const queue of this.filling) {
+    for (const queue of this.queuesToFill) {
       if (this.buffer.fullest(queue) !== null) return queue
-      this.filling.delete(queue)
+      this.queuesToFill.delete(queue)
     }
     return null
   }
@@ -128,10 +132,11 @@ export class Batcher {
   claimLimit(queue: string, slots: number): number {
     const demand = this.demandOf(queue)
     const batch = this.buffer.fullest(queue)
-    const [size, gathered] = batch === null ? [demand.size, 0] : [batch.size, batch.actors.length]
-    const limit = Math.min(slots * demand.jobsPerSlot, slots * size - gathered, this.options.claimJobs)
+    const size = batch?.size ?? demand.size
+    const bufferedJobs = batch?.actors.length ?? 0
+    const limit = Math.min(slots * demand.jobsPerSlot, slots * size - bufferedJobs, this.options.claimJobs)
     // Jobs beyond the last full batch would open another one, which may not get its turn to fill.
-    const surplus = gathered + limit > size ? (gathered + limit) % size : 0
+    const surplus = bufferedJobs + limit > size ? (bufferedJobs + limit) % size : 0
     return limit - surplus
   }
 
@@ -162,7 +167,7 @@ export class Batcher {
     if (this.abortedEarly.size > 0) {
       // Starting an aborted job ends it without a handler call or a slot.
       const now = this.options.env.clock.monotonic()
-      for (const actor of this.takeMatching((each) => this.abortedEarly.has(each))) actor.start(now)
+      for (const actor of this.takeMatching((buffered) => this.abortedEarly.has(buffered))) actor.start(now)
       this.abortedEarly.clear()
     }
     const { finished } = this
@@ -171,12 +176,12 @@ export class Batcher {
   }
 
   /** A job that is cancelled, or loses its lease, does not wait for its batch to start. */
-  private aborted(actor: JobActor): void {
+  private onAbortedEarly(actor: JobActor): void {
     if (this.abortedEarly.size === 0) this.options.onChange()
     this.abortedEarly.add(actor)
   }
 
-  private ended(actor: JobActor, ack: Ack | null): void {
+  private onAttemptFinished(actor: JobActor, ack: Ack | null): void {
     const run = this.runs.get(actor)
     this.runs.delete(actor)
     if (this.finished.attempts.length === 0) this.options.onChange()
@@ -196,6 +201,7 @@ export class Batcher {
     this.timer = nextAt === null ? null : env.timers.set(onDue, Math.ceil(nextAt - now))
   }
 
+  /** How many full batches may be open at once. */
   private get capacity(): number {
     return Math.max(OPEN_BATCHES_MIN, this.options.concurrency())
   }

@@ -1,5 +1,6 @@
 /**
- * Estimates how many jobs of one queue fill a slot, from the jobs that recent claims returned.
+ * Estimates how many jobs of one queue fill a slot, from the jobs that recent claims returned. The `Batcher` sizes
+ * its claims with this estimate.
  *
  * A claim cannot cheaply ask for batch jobs only, because a store has to defer every other job in front of them. A
  * claim is therefore only as large as the recent mix of the queue justifies. The estimate never exceeds the number of
