@@ -135,7 +135,9 @@ async function keys(count) {
   await withClient((hf) => claimCost(hf, { fair: true, kind: 'active', others: 0 }))
   for (const { fair, kind, name } of chosen)
     for (const others of [1, count - FEW_KEYS])
-      console.log(`${name}, ${FEW_KEYS + others} keys: ${await withClient((hf) => claimCost(hf, { fair, kind, others }))}`)
+      console.log(
+        `${name}, ${FEW_KEYS + others} keys: ${await withClient((hf) => claimCost(hf, { fair, kind, others }))}`,
+      )
 }
 
 try {

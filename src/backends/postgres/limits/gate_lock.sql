@@ -5,11 +5,11 @@ SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions
 FROM (
   SELECT * FROM (
     SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, partitions, partitions_before, first_line
-    FROM holdfast.topic WHERE ns = $1 AND lane = ANY ($2::text[]) ORDER BY lane FOR NO KEY UPDATE
+    FROM holdfast.topic WHERE ns = :ns AND lane = ANY (:queue) ORDER BY lane FOR NO KEY UPDATE
   ) AS topic
   UNION ALL
   SELECT * FROM (
     SELECT lane, rate_limit, rate_per_ms, rate_debt, rate_at, NULL::integer, NULL::integer, NULL::integer
-    FROM holdfast.gate WHERE ns = $1 AND lane = ANY ($2::text[]) AND topic IS NULL ORDER BY lane FOR NO KEY UPDATE
+    FROM holdfast.gate WHERE ns = :ns AND lane = ANY (:queue) AND topic IS NULL ORDER BY lane FOR NO KEY UPDATE
   ) AS gate
 ) AS locked

@@ -4,6 +4,6 @@
 UPDATE holdfast.job AS job SET
   parked = true, concurrency_key = coalesce(input.label, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END),
   own_key = CASE WHEN input.label IS NOT NULL THEN CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END END
-FROM unnest($2::bigint[], $3::text[]) AS input (seq, label)
+FROM unnest(:rows) AS input (seq, label)
 WHERE job.state || '' = 'queued'
 --@include by_seq

@@ -4,7 +4,7 @@ SELECT
 --@include policy_columns
 FROM (
   SELECT *, floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now FROM (
-    SELECT * FROM holdfast.lane WHERE ns = $1 AND lane = ANY ($2::text[]) ORDER BY lane
+    SELECT * FROM holdfast.lane WHERE ns = :ns AND lane = ANY (:queue) ORDER BY lane
     -- @guard postgres-limited-claim-locks-queue
     FOR NO KEY UPDATE
   ) AS locked

@@ -1,13 +1,14 @@
--- Lists the first jobs parked under a concurrency key or type label, in claim order. `place` is that key or label, and
--- `key` is the job's real concurrency key.
---! rows: queue text, key text, limit bigint
-SELECT first.* FROM unnest($2::text[], $3::text[], $4::bigint[]) AS input (lane, key, "limit")
+-- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
+-- label, and `key` is the job's real concurrency key.
+--! args: queue text
+--! rows: key text, limit bigint
+SELECT first.* FROM unnest(:rows) AS input (key, "limit")
 CROSS JOIN LATERAL (
-  SELECT job.seq, job.id, job.type, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END AS key,
-    job.concurrency_key AS place, job.priority, job.run_at,
+  SELECT job.seq, job.type, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END AS key,
+    job.concurrency_key AS parked_under, job.priority, job.run_at,
     coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
   FROM holdfast.job AS job
-  WHERE job.ns = $1 AND job.lane = input.lane AND job.concurrency_key = input.key AND job.state = 'queued' AND job.parked
+  WHERE job.ns = :ns AND job.lane = :queue AND job.concurrency_key = input.key AND job.state = 'queued' AND job.parked
 --@include skip_replaced
   ORDER BY job.priority DESC, job.run_at, job.seq LIMIT input."limit"
 ) AS first

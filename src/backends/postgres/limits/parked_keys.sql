@@ -2,15 +2,15 @@
 --! args: queue text, after text, limit bigint
 WITH RECURSIVE keys AS (
   (
-    SELECT concurrency_key AS key, 1 AS n FROM holdfast.job
-    WHERE ns = $1 AND lane = $2::text AND state = 'queued' AND parked AND concurrency_key > $3::text
+    SELECT concurrency_key AS key, 1 AS key_count FROM holdfast.job
+    WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked AND concurrency_key > :after
     ORDER BY concurrency_key LIMIT 1
   )
   UNION ALL
   SELECT (
     SELECT job.concurrency_key FROM holdfast.job AS job
-    WHERE job.ns = $1 AND job.lane = $2::text AND job.state = 'queued' AND job.parked AND job.concurrency_key > keys.key
+    WHERE job.ns = :ns AND job.lane = :queue AND job.state = 'queued' AND job.parked AND job.concurrency_key > keys.key
     ORDER BY job.concurrency_key LIMIT 1
-  ), n + 1 FROM keys WHERE keys.key IS NOT NULL AND n < $4::bigint
+  ), key_count + 1 FROM keys WHERE keys.key IS NOT NULL AND key_count < :limit
 )
 SELECT key FROM keys WHERE key IS NOT NULL

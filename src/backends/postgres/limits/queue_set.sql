@@ -4,13 +4,9 @@ INSERT INTO holdfast.lane (
   ns, lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited,
   pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )
-SELECT $1, lane, paused <> 0, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited <> 0,
+SELECT :ns, lane, paused <> 0, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited <> 0,
   pause_since, pause_by, pause_reason, pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair <> 0
-FROM unnest(
-  $2::text[], $3::integer[], $4::bigint[], $5::bigint[], $6::bigint[], $7::bigint[], $8::bigint[], $9::bigint[],
-  $10::bigint[], $11::integer[], $12::bigint[], $13::text[], $14::text[], $15::bigint[], $16::bigint[], $17::bigint[],
-  $18::bigint[], $19::integer[]
-) AS input (
+FROM unnest(:rows) AS input (
   lane, paused, max_in_flight, rate_limit, rate_per_ms, rate_burst, rate_debt, rate_at, max_per_key, limited, pause_since, pause_by, pause_reason,
   pause_until, key_rate_limit, key_rate_per_ms, key_rate_burst, fair
 )

@@ -1,3 +1,3 @@
 -- Deletes a queue's throttle counters.
 --! rows: queue text
-DELETE FROM holdfast.throttle WHERE ns = $1 AND lane = ANY ($2::text[])
+DELETE FROM holdfast.throttle WHERE ns = :ns AND lane = ANY (:queue)

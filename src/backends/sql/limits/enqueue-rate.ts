@@ -30,35 +30,35 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
     const enqueueRates = yield* read<EnqueueRateRow>('gate_lock', byQueue(queues))
     for (const queue of queues) {
-      const ofQueue = jobs.filter((job) => job.queue === queue)
+      const queueJobs = jobs.filter((job) => job.queue === queue)
       const enqueueRate = enqueueRates.find((row) => row.lane === queue)
-      for (const [job, result] of yield* admitTo(enqueueRate, ofQueue, steps)) results.set(job, result)
+      for (const [job, result] of yield* admitToQueue(enqueueRate, queueJobs, steps)) results.set(job, result)
     }
     return results
   })
 }
 
 /** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
-function* admitTo(
+function* admitToQueue(
   enqueueRate: EnqueueRateRow | undefined,
-  all: readonly JobDefinition[],
+  requested: readonly JobDefinition[],
   { store, findKnown, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
   const isTopic = (enqueueRate?.partitions ?? null) !== null
-  const jobs = all.filter((job) => isForTopic(job) === isTopic)
+  const jobs = requested.filter((job) => isForTopic(job) === isTopic)
   const results = new Map<JobDefinition, EnqueueResult>()
-  for (const job of all)
+  for (const job of requested)
     if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
   if (jobs.length === 0) return results
   if (enqueueRate === undefined) {
     // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
     // created the job, which has since run and been deleted.
-    const gone = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
-    for (const job of gone) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
+    const finishedJobs = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
+    for (const job of finishedJobs) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
     return results
   }
   const keys = new Set<string>()
-  const first = jobs.filter(({ idempotencyKey }) => {
+  const distinctJobs = jobs.filter(({ idempotencyKey }) => {
     if (idempotencyKey === null) return true
     const isFirst = !keys.has(idempotencyKey)
     keys.add(idempotencyKey)
@@ -66,11 +66,11 @@ function* admitTo(
   })
   const rate = enqueueRateOf(enqueueRate)
   let bucket = bucketOf(enqueueRate)
-  const tokens = rate === null ? first.length : tokensAt(rate, bucket, enqueueRate.now)
-  const { created } = yield* store(first.slice(0, tokens), true)
+  const tokens = rate === null ? distinctJobs.length : tokensAt(rate, bucket, enqueueRate.now)
+  const { created } = yield* store(distinctJobs.slice(0, tokens), true)
   for (const [job, result] of created) results.set(job, result)
-  const rest = jobs.filter((job) => !results.has(job))
-  for (const [job, result] of yield* findKnown(rest)) results.set(job, result)
+  const remainingJobs = jobs.filter((job) => !results.has(job))
+  for (const [job, result] of yield* findKnown(remainingJobs)) results.set(job, result)
   if (rate === null) return results
   if (created.size > 0) {
     bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)

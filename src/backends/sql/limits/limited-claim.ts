@@ -2,7 +2,7 @@
  * Claims jobs from a queue that has limits. The transaction locks the queue's policy row, so claims run one at a time
  * and the counts are still correct when the leases are written. Running jobs are counted from their leases.
  *
- * A claim parks each job whose concurrency key is at its limit. Later claims look up parked jobs by key, and only when
+ * A claim parks each job whose concurrency key is at its limit: the job stays queued, but leaves the ready index. Later claims look up parked jobs by key, and only when
  * the key has a free slot. A claim also parks each job whose type its worker cannot handle, under a label for that
  * type. Only claims for the type read those jobs again.
  *
@@ -25,13 +25,14 @@ import { byReadiness, type Candidate, type Lease, type QueueClaim, type QueueCla
 const KEYS_MAX = 250
 /** The most ready jobs that one claim scans, and therefore parks. */
 const SCANNED_MAX = 1_000
-const BATCH = 100
+/** How many ready jobs a scan reads beyond those it needs, in case it has to park some. */
+const EXTRA_READY_JOBS = 100
 /** The most parked jobs that one claim reads. */
 const PARKED_READ_MAX = 5_000
 
 export type { Candidate, QueueClaim } from './queue-claim.ts'
 
-const NOTHING: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
+const EMPTY_RESULT: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 
 /**
  * Handles the first claim that finds job types for other workers in a queue. It marks the queue, so that later claims
@@ -46,17 +47,16 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   const { queue, requested } = queueClaim
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
-  if (row === undefined || row.paused === 1 || row.limited === 0) return { ...NOTHING, more: row?.paused !== 1 }
+  if (row === undefined || row.paused === 1 || row.limited === 0) return { ...EMPTY_RESULT, more: row?.paused !== 1 }
   if (row.by_key === 1) return yield* claimByKey(queueClaim, row, lease)
   const limits = limitsOf(row, undefined)
   const { inFlight, keys } = yield* runningCounts(queue)
   const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
   const allowed = Math.min(requested, allowance.slots, allowance.tokens)
   const picker = new JobPicker(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
-  const after = allowed > 0 ? yield* picker.pick(allowed, row.parked_after) : row.parked_after
+  const keyCursor = allowed > 0 ? yield* picker.pick(allowed, row.parked_after) : row.parked_after
   const jobs = picker.picked.length > 0 ? yield* lease(picker.picked, queueClaim) : []
-  const isReady = (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
-  const hasReady = isReady || picker.isTruncated
+  const hasReady = picker.isTruncated || (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
   const hasParked = yield* isAnyParked(queue, AFTER_LABELS)
   const outcome = { requested, granted: picker.picked.length, hasReady, hasParked }
   let bucket = bucketOf(row)
@@ -65,13 +65,15 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   const staysLimited = limitsClaims(limits) || hasParked
   if (!staysLimited && !(yield* isAnyParked(queue))) yield* dropUnusedRows(queue)
-  else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt || after !== row.parked_after)
-    yield* change('limit_use', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: after }])
+  else if (bucket.at !== row.rate_at || bucket.debt !== row.rate_debt || keyCursor !== row.parked_after)
+    yield* change('limit_use', [{ queue, rate_debt: bucket.debt, rate_at: bucket.at, parked_after: keyCursor }])
   const inMs = reason === 'RATE_EXCEEDED' && limits.rate !== null ? nextTokenInMs(limits.rate, bucket, row.now) : null
   const throttle = reason === null ? null : { queue, reason, inMs }
   const isLimited = staysLimited || picker.hadKeys
   return { jobs, more: mayClaimMore(allowance, outcome), throttle, isLimited, isForOthers: picker.isForOthers }
 }
+
+const isParkedByType = (job: Candidate): boolean => isLabel(job.parked_under ?? '')
 
 /** Picks the jobs for a claim in run order, and parks the jobs that it has to skip. */
 class JobPicker {
@@ -87,12 +89,12 @@ class JobPicker {
   hadKeys = false
   private parked: Candidate[] = []
   private readyPicked = 0
-  private toPark: { readonly seq: number; readonly label: string | null }[] = []
+  private readonly toPark: { readonly seq: number; readonly label: string | null }[] = []
 
   constructor(
     { queue, claim, load }: QueueClaim,
-    private readonly keys: Map<string, number>,
-    private readonly max: number,
+    private readonly runningByKey: Map<string, number>,
+    private readonly maxPerKey: number,
   ) {
     this.queue = queue
     this.load = load
@@ -106,26 +108,28 @@ class JobPicker {
     this.hadKeys = keys.some((key) => !isLabel(key))
     yield* this.readParked(this.eligibleKeys(keys, isTruncated), allowed)
     for (let scanned = 0; this.hasRoom(allowed) && scanned < SCANNED_MAX; ) {
-      const limit = Math.min(allowed - this.picked.length + BATCH, SCANNED_MAX)
-      const ready = yield* this.readReady(limit)
+      const limit = Math.min(allowed - this.picked.length + EXTRA_READY_JOBS, SCANNED_MAX)
+      const ready = yield* read<Candidate>('ready_keys', [{ queue: this.queue, limit, offset: this.readyPicked }])
       scanned += ready.length
       this.merge(ready, allowed)
       if (ready.length < limit) this.takeParked(allowed, null)
-      yield* this.park()
+      yield* change('job_park', this.toPark.splice(0))
       if (ready.length < limit) break
     }
-    this.isTruncated ||= this.load.isFull || this.parked.some(({ place = '' }) => isLabel(place))
+    this.isTruncated ||= this.load.isFull || this.parked.some(isParkedByType)
     return isTruncated ? (keys.at(-1) ?? '') : ''
   }
 
   /** Returns the keys and labels that have parked jobs, starting after `after` and wrapping around. */
   private *parkedKeys(after: string): Plan<readonly string[]> {
-    const find = (from: string, limit: number): Plan<readonly { readonly key: string }[]> =>
+    const readKeys = (from: string, limit: number): Plan<readonly { readonly key: string }[]> =>
       read<{ key: string }>('parked_keys', [{ queue: this.queue, after: from, limit }])
-    const keys = (yield* find(after, KEYS_MAX)).map(({ key }) => key)
+    const keys = (yield* readKeys(after, KEYS_MAX)).map(({ key }) => key)
     if (after === '' || keys.length === KEYS_MAX) return keys
-    const before = (yield* find('', KEYS_MAX - keys.length)).map(({ key }) => key).filter((key) => key <= after)
-    return [...keys, ...before]
+    const wrappedKeys = (yield* readKeys('', KEYS_MAX - keys.length))
+      .map(({ key }) => key)
+      .filter((key) => key <= after)
+    return [...keys, ...wrappedKeys]
   }
 
   /**
@@ -134,30 +138,25 @@ class JobPicker {
    */
   private eligibleKeys(keys: readonly string[], isTruncated: boolean): readonly string[] {
     if (this.types === null) return keys
-    const own = [...this.types].map(labelOf)
-    const seen = new Set(keys)
-    return [...keys.filter((key) => !isLabel(key)), ...own.filter((label) => isTruncated || seen.has(label))]
+    const handledLabels = [...this.types].map(labelOf)
+    const listed = new Set(keys)
+    return [
+      ...keys.filter((key) => !isLabel(key)),
+      ...handledLabels.filter((label) => isTruncated || listed.has(label)),
+    ]
   }
 
   /** Reads as many parked jobs per key as the key has free slots. */
   private *readParked(keys: readonly string[], allowed: number): Plan<void> {
-    const most = Math.max(1, Math.floor(PARKED_READ_MAX / Math.max(1, keys.length)))
+    const maxJobsPerKey = Math.max(1, Math.floor(PARKED_READ_MAX / Math.max(1, keys.length)))
     const rows = keys.flatMap((key) => {
-      const free = isLabel(key) ? allowed : Math.min(allowed, this.max - this.running(key))
-      this.isTruncated ||= free > most && !isLabel(key)
-      return free > 0 ? [{ queue: this.queue, key, limit: Math.min(free, most) }] : []
+      const freeSlots = isLabel(key) ? allowed : Math.min(allowed, this.maxPerKey - this.running(key))
+      this.isTruncated ||= freeSlots > maxJobsPerKey && !isLabel(key)
+      return freeSlots > 0 ? [{ queue: this.queue, key, limit: Math.min(freeSlots, maxJobsPerKey) }] : []
     })
-    const found = yield* read<Omit<Candidate, 'isParked'>>('parked_first', rows)
-    this.parked = found.map((row) => ({ ...row, isParked: true })).sort(byReadiness)
+    this.parked = (yield* read<Candidate>('parked_first', rows)).toSorted(byReadiness)
     // A type may have more jobs than were read. Those remaining jobs must not be reported as throttled by a limit.
-    const ofTypes = found.filter(({ place = '' }) => isLabel(place))
-    this.isTruncated ||= ofTypes.length >= Math.min(allowed, most)
-  }
-
-  private *readReady(limit: number): Plan<readonly Candidate[]> {
-    const row = { queue: this.queue, limit, offset: this.readyPicked }
-    const rows = yield* read<Omit<Candidate, 'isParked'>>('ready_keys', [row])
-    return rows.map((each) => ({ ...each, isParked: false }))
+    this.isTruncated ||= this.parked.filter(isParkedByType).length >= Math.min(allowed, maxJobsPerKey)
   }
 
   /** Merges ready and parked jobs in run order, until the claim is full or `ready` is exhausted. */
@@ -167,11 +166,6 @@ class JobPicker {
       if (!this.hasRoom(allowed)) return
       this.take(candidate)
     }
-  }
-
-  private *park(): Plan<void> {
-    yield* change('job_park', this.toPark)
-    this.toPark = []
   }
 
   private hasRoom(allowed: number): boolean {
@@ -189,24 +183,25 @@ class JobPicker {
   }
 
   private running(key: string | null): number {
-    return key === null ? 0 : (this.keys.get(key) ?? 0)
+    return key === null ? 0 : (this.runningByKey.get(key) ?? 0)
   }
 
   /** Picks the job, or parks it where a claim that can run it will find it. */
-  private take({ seq, type, key, place, ...candidate }: Candidate): void {
+  private take(candidate: Candidate): void {
+    const { seq, type, key, parked_under: parkedUnder } = candidate
     const isUnhandled = this.types !== null && !this.types.has(type)
-    if (isUnhandled || (key !== null && this.running(key) >= this.max)) {
+    if (isUnhandled || (key !== null && this.running(key) >= this.maxPerKey)) {
       const label = isUnhandled ? labelOf(type) : null
-      if (place === (label ?? key)) return
+      if (parkedUnder === (label ?? key)) return
       // The job moves to another key or label. Its old one may have more jobs that were not read.
-      this.isTruncated ||= place !== undefined
+      this.isTruncated ||= parkedUnder !== undefined
       this.isForOthers ||= isUnhandled
       this.toPark.push({ seq, label })
       return
     }
-    if (key !== null) this.keys.set(key, this.running(key) + 1)
-    if (!candidate.isParked) this.readyPicked += 1
-    this.picked.push({ seq, type, key, ...candidate })
+    if (key !== null) this.runningByKey.set(key, this.running(key) + 1)
+    if (parkedUnder === undefined) this.readyPicked += 1
+    this.picked.push(candidate)
     this.load.add(candidate.bytes)
   }
 }

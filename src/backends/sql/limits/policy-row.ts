@@ -1,5 +1,5 @@
 /**
- * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. A `EnqueueRateRow`
+ * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. An `EnqueueRateRow`
  * (named after its table) holds the enqueue rate limit and, for a topic, the partition count.
  */
 
@@ -14,10 +14,13 @@ export interface QueueRow {
   readonly rate_limit: number | null
   readonly rate_per_ms: number | null
   readonly rate_burst: number | null
+  /** `rate_debt` and `rate_at` are the state of the token bucket (see `Bucket`). */
   readonly rate_debt: number
   readonly rate_at: number
   readonly max_per_key: number | null
+  /** 1 if claims must check limits or parked jobs. */
   readonly limited: number
+  /** The key after which the next claim continues through the parked jobs. */
   readonly parked_after: string
   /** Null if the queue is not paused or was paused by release 0.1.0. */
   readonly pause_since: number | null

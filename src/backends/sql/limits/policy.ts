@@ -37,7 +37,7 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
   if (changes.length > 0) {
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
-      for (const one of changes) yield* changeQueue(one)
+      for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
   let isIndexing = false
@@ -45,22 +45,20 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
     if (fair === true && (yield* atomically(() => indexBacklog(queue)))) isIndexing = true
   const rows = yield* read<QueueRow>('queue_list', [{}])
   const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
-  const used: QueueUsage[] = []
-  for (const queue of usage) {
-    const same = (row: { readonly lane: string }): boolean => row.lane === queue
-    used.push(yield* usageOf(queue, rows.find(same), enqueueRates.find(same)))
-  }
-  return { policies: policiesOf(rows, enqueueRates), usage: used, ...(isIndexing && { isIndexing }) }
+  const queueUsage: QueueUsage[] = []
+  for (const queue of usage)
+    queueUsage.push(yield* readUsage(queue, findQueue(rows, queue), findQueue(enqueueRates, queue)))
+  return { policies: policiesOf(rows, enqueueRates), usage: queueUsage, ...(isIndexing && { isIndexing }) }
 }
+
+const findQueue = <Row extends { readonly lane: string }>(rows: readonly Row[], queue: string): Row | undefined =>
+  rows.find(({ lane }) => lane === queue)
 
 function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRateRow[]): readonly QueuePolicy[] {
   const queues = [...new Set([...rows, ...enqueueRates].map(({ lane }) => lane))]
   return queues.flatMap((queue) => {
-    const row = rows.find((each) => each.lane === queue)
-    const limits = limitsOf(
-      row,
-      enqueueRates.find((each) => each.lane === queue),
-    )
+    const row = findQueue(rows, queue)
+    const limits = limitsOf(row, findQueue(enqueueRates, queue))
     const paused = row?.paused === 1
     const pause = pauseOf(row)
     return paused || isLimited(limits) ? [{ queue, paused, ...(pause !== null && { pause }), ...limits }] : []
@@ -75,8 +73,8 @@ function* pauseStateAfter(
   const before = pauseOf(row)
   const paused = requested.paused ?? row?.paused === 1
   // An older release pauses without details. Such a pause has no end, so no other pause is longer.
-  const isKept = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
-  if (!paused || isKept) return { paused }
+  const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
+  if (!paused || keepsOldPause) return { paused }
   const { now } = row ?? (yield* statusOf(requested.queue))
   const pause = pauseAfter(before, requested, now)
   return { paused, ...(pause !== null && { pause }) }
@@ -84,8 +82,8 @@ function* pauseStateAfter(
 
 /** Clears the timed pauses that have run out. Until then, reads of the policy already report them as ended. */
 export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
-  const ended = rows.filter(({ paused, pause_until }) => paused === 0 && pause_until !== null)
-  yield* change('queue_resume', byQueue(ended.map(({ lane }) => lane)))
+  const expired = rows.filter(({ paused, pause_until }) => paused === 0 && pause_until !== null)
+  yield* change('queue_resume', byQueue(expired.map(({ lane }) => lane)))
 }
 
 /** Deletes the policy and throttle rows of a queue that has no limits and no parked jobs. */
@@ -112,10 +110,10 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   if (pauseState.paused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
     const policy = { queue, ...pauseState, ...after }
-    const set = { ...queueRow(policy, bucket), limited: needsLimitedClaim ? 1 : 0 }
-    yield* change('queue_set', [set])
+    yield* change('queue_set', [{ ...queueRow(policy, bucket), limited: Number(needsLimitedClaim) }])
     if (mustRescan) yield* change('queue_rescan', [{ queue }])
   } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
+  // Enqueues read only the row of the enqueue rate limiter, so it also tells them whether the queue is fair.
   const isTopic = (rateRow?.partitions ?? null) !== null
   if (after.enqueueRate !== null || isTopic || isFair) {
     const rate = after.enqueueRate
@@ -151,7 +149,7 @@ interface ThrottleRow {
   readonly last_at: number
 }
 
-function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
+function* readUsage(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
   const limits = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
   const { rate } = limits
   const { inFlight, keys } = yield* runningCounts(queue)
@@ -159,7 +157,7 @@ function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRate
   if (row?.by_key === 1) yield* table.load([...keys.keys()])
   const isFull = ([key, running]: readonly [string, number]): boolean =>
     running >= (table.get(key).maxInFlight ?? Number.POSITIVE_INFINITY)
-  const full = [...keys].filter(isFull).map(([key]) => key)
+  const fullKeys = [...keys].filter(isFull).map(([key]) => key)
   // A fair queue parks every ready job, so the count would say nothing about its limits.
   const [parked] = row?.fair === 1 ? [] : yield* read<{ jobs: number }>('parked_count', [{ queue }])
   const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
@@ -170,7 +168,7 @@ function* usageOf(queue: string, row: QueueRow | undefined, rateRow: EnqueueRate
     tokens: row === undefined || rate === null ? null : tokensAt(rate, bucketOf(row), row.now),
     enqueueTokens:
       rateRow === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(rateRow), rateRow.now),
-    fullKeys: full.sort().slice(0, FULL_KEYS_MAX),
+    fullKeys: fullKeys.sort().slice(0, FULL_KEYS_MAX),
     parked: parked?.jobs ?? 0,
     throttles: throttles.map(({ reason, count, first_at, last_at }) => ({
       reason,

@@ -1,23 +1,22 @@
 /** The types that all claims under a queue's limits share. */
-import type { JobId } from '../../../core/job.ts'
 import type { Claim, ClaimedJob, Throttle } from '../../protocol/index.ts'
 import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import type { Plan } from '../plan.ts'
 
+/** A waiting job that a claim may pick. `key` is its concurrency key. */
 export interface Candidate {
   readonly seq: number
-  readonly id: JobId
   readonly type: string
   readonly key: string | null
   readonly priority: number
   readonly run_at: number
   /** The size of the stored payload. */
   readonly bytes: number
-  readonly isParked: boolean
-  /** The key or type label under which the job is parked. */
-  readonly place?: string
+  /** The key or type label under which the job is parked. Absent if the job is not parked. */
+  readonly parked_under?: string
 }
 
+/** The part of a claim that concerns one queue. */
 export interface QueueClaim {
   readonly claim: Claim
   readonly queue: string

@@ -22,8 +22,8 @@ import { change, type Plan, read } from '../plan.ts'
 import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
 
 export interface HeadRow
-  extends Omit<Candidate, 'isParked' | 'place'>,
-    Pick<JobRow, 'state' | 'created_at' | 'updated_at' | 'worker_id' | 'lease_epoch'> {
+  extends Candidate,
+    Pick<JobRow, 'id' | 'state' | 'created_at' | 'updated_at' | 'worker_id' | 'lease_epoch'> {
   readonly line: number
   readonly token: string | null
   readonly now: number
@@ -75,7 +75,7 @@ export function* claimHeads(
       if (running >= limits.maxPerKey) continue
       keys.set(head.key, running + 1)
     }
-    picked.push({ ...head, isParked: false })
+    picked.push(head)
     load.add(head.bytes)
   }
   const jobs = picked.length > 0 ? yield* lease(picked, queueClaim) : []

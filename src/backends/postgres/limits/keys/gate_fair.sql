@@ -1,3 +1,3 @@
 -- Sets whether enqueues park the jobs of a queue by key.
 --! args: queue text, fair integer
-UPDATE holdfast.gate SET fair = $3::integer <> 0 WHERE ns = $1 AND lane = $2::text
+UPDATE holdfast.gate SET fair = :fair <> 0 WHERE ns = :ns AND lane = :queue

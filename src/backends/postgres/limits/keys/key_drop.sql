@@ -2,7 +2,7 @@
 --! args: queue text
 --! rows: key text
 DELETE FROM holdfast.key_state WHERE ctid = ANY (ARRAY(
-  SELECT found.ctid FROM unnest($3::text[]) AS input (wanted) CROSS JOIN LATERAL (
-    SELECT ctid FROM holdfast.key_state WHERE ns = $1 AND lane = $2::text AND key = input.wanted LIMIT 1
-  ) AS found
+  SELECT stored.ctid FROM unnest(:rows) AS input (key_name) CROSS JOIN LATERAL (
+    SELECT ctid FROM holdfast.key_state WHERE ns = :ns AND lane = :queue AND key = input.key_name LIMIT 1
+  ) AS stored
 ))

@@ -1,4 +1,4 @@
 -- Lists the keys whose pause has ended and whose token bucket is full again.
 --! args: queue text, until bigint, limit bigint
-SELECT key FROM holdfast.key_state WHERE ns = $1 AND lane = $2::text AND limited_until <= $3::bigint
-ORDER BY limited_until LIMIT $4::bigint
+SELECT key FROM holdfast.key_state WHERE ns = :ns AND lane = :queue AND limited_until <= :until
+ORDER BY limited_until LIMIT :limit

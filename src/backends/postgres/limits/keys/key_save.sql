@@ -4,10 +4,7 @@
 INSERT INTO holdfast.key_state (
   ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings, type
 )
-SELECT $1, $2::text, input.* FROM unnest(
-  $3::text[], $4::bigint[], $5::bigint[], $6::bigint[], $7::bigint[], $8::bigint[], $9::bigint[],
-  $10::bigint[], $11::bigint[], $12::text[], $13::text[], $14::text[]
-) AS input
+SELECT :ns, :queue, input.* FROM unnest(:rows) AS input
 ON CONFLICT (ns, lane, key) DO UPDATE SET
   rank_priority = excluded.rank_priority, rank_at = excluded.rank_at, rank_seq = excluded.rank_seq,
   served = excluded.served, wake_at = excluded.wake_at, limited_until = excluded.limited_until,

@@ -7,8 +7,11 @@ import { dropUnusedRows, type Fence } from '../policy.ts'
 import type { QueueRow } from '../policy-row.ts'
 import { KEYS_PER_BATCH, KeyIndex, keysAfter, keysIn, statusOf } from './key-index.ts'
 
-/** Runs `plan` under the lock on the queue's policy, after making sure that claims serve the queue by key. */
-function* withKeys<T>(queue: string, fence: Fence, plan: (row: QueueRow) => Plan<T>): Plan<T> {
+/**
+ * Runs `plan` under the lock on the queue's policy. If claims do not serve the queue by key yet, a second transaction
+ * switches the queue over first.
+ */
+function* withKeyedQueue<T>(queue: string, fence: Fence, plan: (row: QueueRow) => Plan<T>): Plan<T> {
   for (let isFenced = false; ; isFenced = true) {
     const result = yield* atomically(function* () {
       if (isFenced) {
@@ -25,12 +28,12 @@ function* withKeys<T>(queue: string, fence: Fence, plan: (row: QueueRow) => Plan
 
 export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fence): Plan<Reply<'key.change'>> {
   if (changes.length === 0) return {}
-  return yield* withKeys(queue, fence, function* (row) {
+  return yield* withKeyedQueue(queue, fence, function* (row) {
     const index = new KeyIndex(row)
     const { table } = index
     const keys = keysIn(changes)
     yield* table.load(keys)
-    for (const one of changes) table.get(one.key).apply(one, table.now)
+    for (const keyChange of changes) table.get(keyChange.key).apply(keyChange, table.now)
     const types = yield* deferredTypesOf(queue)
     yield* table.refresh(keys.flatMap((key) => placesOf(key, types)))
     yield* index.save()
@@ -40,12 +43,13 @@ export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fe
 
 /** Returns true if some queue has more work than one call does. */
 export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence: Fence): Plan<boolean> {
-  const names = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ lane }) => lane))
+  const keyedQueues = new Set(queues.filter(({ by_key }) => by_key === 1).map(({ lane }) => lane))
   // An enqueue that saw a fair queue can commit after the queue has become an ordinary one again.
   // @guard sql-late-hint-reopens-keys
-  for (const { lane } of yield* read<{ lane: string }>('hint_queues', [{}])) names.add(lane)
+  for (const { lane } of yield* read<{ lane: string }>('hint_queues', [{}])) keyedQueues.add(lane)
   let hasMore = false
-  for (const queue of names) if (yield* withKeys(queue, fence, (row) => maintainQueue(row, limit))) hasMore = true
+  for (const queue of keyedQueues)
+    if (yield* withKeyedQueue(queue, fence, (row) => maintainQueue(row, limit))) hasMore = true
   return hasMore
 }
 
@@ -59,8 +63,10 @@ function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
   yield* index.table.refresh(expired)
   const status = yield* statusOf(queue)
   const hasMore = (yield* index.update(status, KEYS_PER_BATCH, true)) || expired.length >= limit
-  const mayEnd = limits.fair !== true && (limits.ratePerKey ?? null) === null && !hasMore
-  const isUnused = mayEnd && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* statusOf(queue)).has_hints === 0
+  // The queue becomes an ordinary one again once nothing needs its per-key state.
+  const mayBeUnused = limits.fair !== true && (limits.ratePerKey ?? null) === null && !hasMore
+  const isUnused =
+    mayBeUnused && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* statusOf(queue)).has_hints === 0
   if (isUnused) index.set({ by_key: 0 })
   yield* index.save()
   if (isUnused && row.paused === 0 && !limitsClaims(limits)) yield* dropUnusedRows(queue)

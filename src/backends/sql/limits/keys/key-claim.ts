@@ -17,11 +17,11 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   const index = new KeyIndex(row)
   const { limits, now } = index.table
   const status = yield* statusOf(queue)
-  const isBehind = yield* index.update(status, Math.max(KEYS_PER_BATCH, requested))
+  const hasUnindexedKeys = yield* index.update(status, Math.max(KEYS_PER_BATCH, requested))
   const { maxInFlight, rate, maxPerKey, ratePerKey } = limits
   // Fairness alone is no limit, so workers keep prefetching and running jobs need not be counted.
-  const isLimited =
-    (maxInFlight ?? rate ?? maxPerKey ?? ratePerKey ?? null) !== null || (status.limited_until ?? 0) > now
+  const hasQueueLimit = (maxInFlight ?? rate ?? maxPerKey ?? ratePerKey ?? null) !== null
+  const isLimited = hasQueueLimit || (status.limited_until ?? 0) > now
   const { inFlight, keys } = isLimited ? yield* runningCounts(queue) : { inFlight: 0, keys: new Map<string, number>() }
   let bucket = bucketOf(row)
   const allowance = allowanceOf(limits, bucket, inFlight, now)
@@ -32,7 +32,7 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   if (rate !== null && jobs.length > 0) bucket = takeTokens(rate, bucket, now, jobs.length)
   index.set({ rate_debt: bucket.debt, rate_at: bucket.at })
   yield* index.save()
-  const hasReady = picker.hasReady || isBehind
+  const hasReady = picker.hasReady || hasUnindexedKeys
   const wakeAt = isLimited && !hasReady ? (yield* statusOf(queue)).wake_at : null
   const outcome = { requested, granted: picked.length, hasReady, hasParked: wakeAt !== null || picker.hasBlocked }
   const reason = throttleOf(allowance, outcome)

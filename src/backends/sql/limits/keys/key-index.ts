@@ -20,6 +20,7 @@ export const KEYS_PER_BATCH = 250
 /** A batch parks this many ready jobs per key that it may update. */
 const JOBS_PER_KEY = 4
 
+/** The row of `key_status`. */
 export interface KeyStatus {
   readonly has_ready: number
   readonly has_hints: number
@@ -47,12 +48,12 @@ export function* keysAfter(queue: string, after: string, limit: number, withSett
   return [...new Set(keysIn([...parked, ...stored]))].sort(byBytes).slice(0, limit)
 }
 
-interface Batch {
+interface KeyBatch {
   readonly keys: readonly string[]
   readonly hasMore: boolean
 }
 
-const NO_BATCH: Batch = { keys: [], hasMore: false }
+const NO_KEYS: KeyBatch = { keys: [], hasMore: false }
 
 type Progress = Pick<QueueRow, 'rate_debt' | 'rate_at' | 'parked_after' | 'scan_after' | 'is_rescanning' | 'by_key'>
 
@@ -75,9 +76,13 @@ export class KeyIndex {
     const due = isDue ? keysIn(yield* read('key_due', [{ queue, until: table.now, limit }])) : []
     const jobsMax = limit * JOBS_PER_KEY
     const parked = table.isFair && status.has_ready === 1 ? yield* this.parkReady(jobsMax) : []
-    const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : NO_BATCH
-    const scanned = isScanning ? yield* this.scan(limit) : NO_BATCH
-    yield* table.refresh([...due, ...parked, ...hints.keys, ...scanned.keys])
+    const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : NO_KEYS
+    const scanned = isScanning ? yield* this.scan(limit) : NO_KEYS
+    const keysWithNewJobs = [...parked, ...hints.keys]
+    yield* table.load(keysWithNewJobs)
+    // New jobs do not change the turn of a key, so its jobs need not be read.
+    const joining = keysWithNewJobs.filter((key) => !table.hasTurn(table.get(key)))
+    yield* table.refresh([...due, ...joining, ...scanned.keys])
     yield* table.save()
     const isRescanning = this.row.is_rescanning === 1 && scanned.hasMore
     return due.length >= limit || parked.length >= jobsMax || hints.hasMore || isRescanning
@@ -94,7 +99,7 @@ export class KeyIndex {
   }
 
   /** Returns hinted keys in the order of their enqueues. The cursor wraps around, so that every key is reached. */
-  private *takeHints(limit: number): Plan<Batch> {
+  private *takeHints(limit: number): Plan<KeyBatch> {
     const after = this.row.parked_after
     const hints = yield* read<{ key: string; seq: number }>('hint_take', [{ queue: this.queue, after, limit }])
     const keys = keysIn(hints.toSorted((a, b) => a.seq - b.seq))
@@ -104,10 +109,10 @@ export class KeyIndex {
   }
 
   /** Also moves jobs that were deferred under their type alone to keyed labels. The cursor waits until all have moved. */
-  private *scan(limit: number): Plan<Batch> {
+  private *scan(limit: number): Plan<KeyBatch> {
     const { queue } = this
-    const places = yield* keysAfter(queue, this.row.scan_after, limit)
-    const labels = places.filter(isTypeLabel)
+    const scannedKeys = yield* keysAfter(queue, this.row.scan_after, limit)
+    const labels = scannedKeys.filter(isTypeLabel)
     const perLabel = Math.ceil((limit * JOBS_PER_KEY) / Math.max(1, labels.length))
     const jobs = yield* read<Candidate>(
       'parked_first',
@@ -115,13 +120,14 @@ export class KeyIndex {
     )
     const moves = jobs.map(({ seq, type, key }) => ({ seq, label: keyedLabelOf(type, key) }))
     yield* change('job_park', moves)
-    const keys = [...places.filter((place) => !isTypeLabel(place)), ...moves.map(({ label }) => label)]
+    const keys = [...scannedKeys.filter((key) => !isTypeLabel(key)), ...moves.map(({ label }) => label)]
     if (moves.length >= perLabel) return { keys, hasMore: true }
-    const hasMore = places.length >= limit
-    this.set(hasMore ? { scan_after: places.at(-1) ?? '' } : { scan_after: '', is_rescanning: 0 })
+    const hasMore = scannedKeys.length >= limit
+    this.set(hasMore ? { scan_after: scannedKeys.at(-1) ?? '' } : { scan_after: '', is_rescanning: 0 })
     return { keys, hasMore }
   }
 
+  /** Records changes to the queue's row, which `save` writes. */
   set(progress: Partial<Progress>): void {
     this.progress = { ...this.progress, ...progress }
   }

@@ -1,4 +1,4 @@
-/** Lists a queue's keys with their usage. It takes no lock, so the figures of a page may be a moment apart. */
+/** Lists a queue's keys with their usage, for `hf.keys`. It takes no lock, so the figures may be a moment apart. */
 import { invalidArgument } from '../../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyUsage, type Reply, type Request } from '../../../protocol/index.ts'
 import { keyBlockerOf } from '../../../shared/key-flow.ts'
@@ -19,7 +19,7 @@ import { byBytes, keysAfter, keysIn, statusOf } from './key-index.ts'
 import { KeyTable } from './key-table.ts'
 
 /** How many ready jobs, and how many jobs under type labels, are examined. Those jobs are not indexed by key. */
-const FRONT_MAX = 2_000
+const UNINDEXED_JOBS_MAX = 2_000
 const CURSOR_PREFIX = 'k.'
 
 export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
@@ -28,38 +28,40 @@ export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): 
   const table = new KeyTable(queue, limitsOf(row, undefined), now)
   const { keys: running } = yield* runningCounts(queue)
   const types = yield* deferredTypesOf(queue)
-  const { front, isPartial } = yield* frontOf(queue, types)
-  const unindexed = [...running.keys(), ...front.keys()].filter((key) => key !== null)
-  const found = keys ?? (yield* pageOf({ queue, types, unindexed }, keyAfter(cursor), limit + 1))
-  const page = keys ?? found.slice(0, limit)
+  const { unindexedJobs, isPartial } = yield* readUnindexedJobs(queue, types)
+  const unindexedKeys = [...running.keys(), ...unindexedJobs.keys()].filter((key) => key !== null)
+  const listedKeys = keys ?? (yield* readKeyPage({ queue, types, unindexedKeys }, parseCursor(cursor), limit + 1))
+  const page = keys ?? listedKeys.slice(0, limit)
   yield* table.load(page)
-  const perKey = (most: number) =>
-    [...new Set(page)].flatMap((key) => placesOf(key, types)).map((key) => ({ queue, key, limit: most }))
-  const counts = yield* read<{ key: string; jobs: number }>('key_count', perKey(KEY_WAITING_MAX))
+  const rowsPerKey = (maxJobs: number) =>
+    [...new Set(page)].flatMap((key) => placesOf(key, types)).map((key) => ({ queue, key, limit: maxJobs }))
+  const counts = yield* read<{ key: string; jobs: number }>('key_count', rowsPerKey(KEY_WAITING_MAX))
   const parked = groupBy(counts, ({ key }) => keyIn(key))
-  const heads = groupBy(yield* read<Candidate>('parked_first', perKey(1)), ({ key }) => key)
+  const firstJobs = groupBy(yield* read<Candidate>('parked_first', rowsPerKey(1)), ({ key }) => key)
   const usage = page.map((key): KeyUsage => {
     const state = table.get(key)
-    const ready = front.get(key) ?? []
-    const [next] = [...(heads.get(key) ?? []), ...ready].sort(byReadiness)
+    const ready = unindexedJobs.get(key) ?? []
+    const waiting = (parked.get(key) ?? []).reduce((sum, { jobs }) => sum + jobs, ready.length)
+    const [nextJob] = [...(firstJobs.get(key) ?? []), ...ready].sort(byReadiness)
     return {
       key,
-      waiting: Math.min(
-        KEY_WAITING_MAX,
-        (parked.get(key) ?? []).reduce((sum, { jobs }) => sum + jobs, ready.length),
-      ),
+      waiting: Math.min(KEY_WAITING_MAX, waiting),
       running: running.get(key) ?? 0,
-      oldestReadyMs: next === undefined ? null : Math.max(0, now - next.run_at),
+      oldestReadyMs: nextJob === undefined ? null : Math.max(0, now - nextJob.run_at),
       ...keyBlockerOf(state, running.get(key) ?? 0, now),
       pause: state.pause,
       override: state.override,
     }
   })
   if (keys !== null) return { keys: usage, cursor: null, isPartial }
-  return { keys: usage.filter(isInUse), cursor: found.length > limit ? CURSOR_PREFIX + page.at(-1) : null, isPartial }
+  return {
+    keys: usage.filter(isInUse),
+    cursor: listedKeys.length > limit ? CURSOR_PREFIX + page.at(-1) : null,
+    isPartial,
+  }
 }
 
-function keyAfter(cursor: string | null): string {
+function parseCursor(cursor: string | null): string {
   if (cursor === null) return AFTER_LABELS
   const key = cursor.slice(CURSOR_PREFIX.length)
   if (cursor.startsWith(CURSOR_PREFIX) && key > AFTER_LABELS && !key.includes('\0')) return key
@@ -73,12 +75,16 @@ const isInUse = ({ waiting, running, pause, override }: KeyUsage): boolean =>
 interface KeySources {
   readonly queue: string
   readonly types: readonly string[]
-  readonly unindexed: readonly string[]
+  readonly unindexedKeys: readonly string[]
 }
 
 /** Returns at least the first `limit` keys after `after`, in order. */
-function* pageOf({ queue, types, unindexed }: KeySources, after: string, limit: number): Plan<readonly string[]> {
-  const keys = [...(yield* keysAfter(queue, after, limit, true)), ...unindexed]
+function* readKeyPage(
+  { queue, types, unindexedKeys }: KeySources,
+  after: string,
+  limit: number,
+): Plan<readonly string[]> {
+  const keys = [...(yield* keysAfter(queue, after, limit, true)), ...unindexedKeys]
   for (const type of types) {
     const labels = keysIn(yield* read('parked_keys', [{ queue, after: keyedLabelOf(type, after), limit }]))
     keys.push(...labels.filter((label) => typeIn(label) === type).flatMap((label) => keyIn(label) ?? []))
@@ -87,19 +93,19 @@ function* pageOf({ queue, types, unindexed }: KeySources, after: string, limit: 
 }
 
 /** Returns the first waiting jobs that are not indexed by key, grouped by key. */
-function* frontOf(
+function* readUnindexedJobs(
   queue: string,
   types: readonly string[],
-): Plan<{ readonly front: ReadonlyMap<string | null, readonly Candidate[]>; readonly isPartial: boolean }> {
-  const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: FRONT_MAX + 1, offset: 0 }])
-  const limit = Math.ceil(FRONT_MAX / Math.max(1, types.length))
+): Plan<{ readonly unindexedJobs: ReadonlyMap<string | null, readonly Candidate[]>; readonly isPartial: boolean }> {
+  const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: UNINDEXED_JOBS_MAX + 1, offset: 0 }])
+  const limit = Math.ceil(UNINDEXED_JOBS_MAX / Math.max(1, types.length))
   const deferred = yield* read<Candidate>(
     'parked_first',
     types.map((type) => ({ queue, key: labelOf(type), limit })),
   )
   const hasLongLabel = [...groupBy(deferred, ({ type }) => type).values()].some(({ length }) => length >= limit)
   return {
-    front: groupBy([...ready, ...deferred], ({ key }) => key),
-    isPartial: ready.length > FRONT_MAX || hasLongLabel,
+    unindexedJobs: groupBy([...ready, ...deferred], ({ key }) => key),
+    isPartial: ready.length > UNINDEXED_JOBS_MAX || hasLongLabel,
   }
 }

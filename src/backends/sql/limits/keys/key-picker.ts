@@ -1,7 +1,7 @@
 /**
- * Picks the jobs of one claim from a queue that is served by key. It reads the next keys from `key_state` and a few
- * parked jobs of each. A fair queue takes them in weighted round robin. Any other queue merges them with its ready jobs
- * in run order, and parks the ready jobs whose key is blocked.
+ * Picks the jobs of one claim for `claimByKey`. It reads the next keys from `key_state`, and a few of the jobs that are
+ * parked (indexed) under each. A fair queue takes them in weighted round robin. Any other queue merges them with its
+ * ready jobs in run order, and parks the ready jobs whose key is blocked. Labels are explained in `deferred-types.ts`.
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
@@ -21,7 +21,8 @@ interface Source {
   readonly state: KeyState | null
   /** The jobs that were read and are not yet taken. */
   readonly jobs: Candidate[]
-  readonly seen: Set<number>
+  /** The `seq` of every job that was read. A further read starts at the key's first job again. */
+  readonly seenSeqs: Set<number>
   /** The limit of the latest read. */
   limit: number
   isDrained: boolean
@@ -38,12 +39,12 @@ export class KeyPicker {
   private readonly types: ReadonlySet<string> | null
   private readonly load: ByteLimit
   private readonly sources: Source[] = []
-  private readonly moved: { readonly job: Candidate; readonly label: string | null; readonly place: string }[] = []
-  /** The keys with parked jobs that the claim has met, including those at their concurrency limit. */
-  private readonly met: KeyState[] = []
+  private readonly toPark: { readonly job: Candidate; readonly parkUnder: string }[] = []
+  /** The keys with parked jobs that the claim has visited, including those at their concurrency limit. */
+  private readonly visitedKeys: KeyState[] = []
   /** The rotations to read: the main one, and one for each of the worker's types that has deferred jobs. */
   private readonly rotations = ['']
-  private skipped = 0
+  private skippedCount = 0
   private keysRead = 0
   private hasMoreKeys = true
   private lastRank: Rank | null = null
@@ -65,23 +66,23 @@ export class KeyPicker {
 
   /** True if jobs remain under a key that may not start any. */
   get hasBlocked(): boolean {
-    return this.met.some((state) => state.rank !== null && this.isBlocked(state))
+    return this.visitedKeys.some((state) => state.rank !== null && this.isBlocked(state))
   }
 
   *pick(status: KeyStatus): Plan<void> {
-    const deferred = status.has_deferred === 1 ? yield* deferredTypesOf(this.table.queue) : []
-    this.rotations.push(...deferred.filter((type) => this.types?.has(type) !== false))
-    const first = yield* this.openKeys()
-    if (this.table.isFair) yield* this.rotate(first)
+    const deferredTypes = status.has_deferred === 1 ? yield* deferredTypesOf(this.table.queue) : []
+    this.rotations.push(...deferredTypes.filter((type) => this.types?.has(type) !== false))
+    const firstRound = yield* this.openKeys()
+    if (this.table.isFair) yield* this.rotate(firstRound)
     else {
-      if (status.has_ready === 1) this.sources.push(sourceOf(null))
+      if (status.has_ready === 1) this.sources.push(newSource(null))
       yield* this.merge()
     }
     yield* this.finish()
   }
 
-  private *rotate(first: readonly KeySource[]): Plan<void> {
-    let round = first
+  private *rotate(firstRound: readonly KeySource[]): Plan<void> {
+    let round = firstRound
     let nextRound: KeySource[] = []
     while (this.hasRoom()) {
       for (const source of round) if (yield* this.serveTurn(source)) nextRound.push(source)
@@ -107,30 +108,33 @@ export class KeyPicker {
     return false
   }
 
+  /** Takes jobs from all sources in run order. */
   private *merge(): Plan<void> {
     while (this.hasRoom()) {
       if (this.sources.some(needsRead)) yield* this.readMore()
-      let best: Source | undefined
+      let headSource: Source | undefined
       let head: Candidate | undefined
       for (const source of this.sources) {
         const job = source.jobs[0]
         if (job === undefined || (head !== undefined && byReadiness(job, head) > 0) || !this.isOpen(source)) continue
-        best = source
+        headSource = source
         head = job
       }
-      const mayBeLate = head === undefined || this.lastRank === null || byRank(this.lastRank, rankOf(head)) < 0
-      if (this.hasMoreKeys && mayBeLate) yield* this.openKeys()
-      else if (best === undefined) return
-      else this.takeFrom(best)
+      // A key that has not been read yet may have a job that runs before `head`.
+      const mayHaveEarlierJob = head === undefined || this.lastRank === null || byRank(this.lastRank, rankOf(head)) < 0
+      if (this.hasMoreKeys && mayHaveEarlierJob) yield* this.openKeys()
+      else if (headSource === undefined) return
+      else this.takeFrom(headSource)
     }
   }
 
-  /** Reads the next page of keys, and for each about as many jobs as it will start, plus one. */
+  /** Reads the next page of keys, and for each about as many jobs as it will start, plus one that shows whether it has more. */
   private *openKeys(): Plan<readonly KeySource[]> {
     const { table, keysRead: offset } = this
-    const max = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
-    const full = offset > 0 ? 0 : [...this.running.values()].filter((jobs) => jobs >= max).length
-    const limit = offset + Math.max(this.room + full + 1, offset)
+    const maxPerKey = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
+    // Keys at their concurrency limit stay in the rotation, so the first page makes room for them. Later pages double.
+    const fullKeys = offset > 0 ? 0 : [...this.running.values()].filter((jobs) => jobs >= maxPerKey).length
+    const limit = offset + Math.max(this.room + fullKeys + 1, offset)
     const rows = yield* read<KeyRow>(
       'key_next',
       this.rotations.map((type) => ({ queue: table.queue, type, limit })),
@@ -140,15 +144,16 @@ export class KeyPicker {
     this.hasMoreKeys = rows.length >= limit
     const states = yield* table.adopt(page)
     this.lastRank = states.at(-1)?.rank ?? this.lastRank
-    this.met.push(...states)
-    const opened = states.filter((state) => !this.isBlocked(state)).map(sourceOf)
+    this.visitedKeys.push(...states)
+    const opened = states.filter((state) => !this.isBlocked(state)).map(newSource)
     const shareOf = ({ state }: KeySource): number => (table.isFair ? state.owner.weight : 1)
-    const shares = opened.reduce((sum, source) => sum + shareOf(source), 0)
+    const totalShares = opened.reduce((sum, source) => sum + shareOf(source), 0)
     for (const source of opened)
-      source.limit = Math.min(Math.ceil((this.room * shareOf(source)) / shares), this.free(source.state)) + 1
+      source.limit =
+        Math.min(Math.ceil((this.room * shareOf(source)) / totalShares), this.startsAllowed(source.state)) + 1
     this.sources.push(...opened)
     yield* this.readJobs(opened)
-    this.skipped += opened.filter(({ jobs }) => jobs.length === 0).length
+    this.skippedCount += opened.filter(({ jobs }) => jobs.length === 0).length
     return opened
   }
 
@@ -162,19 +167,19 @@ export class KeyPicker {
 
   private *readJobs(sources: readonly Source[]): Plan<void> {
     const { queue } = this.table
-    const wanted = sources.flatMap(({ state, limit }) => (state === null ? [] : [{ queue, key: state.key, limit }]))
-    const parked = groupBy(yield* read<Candidate>('parked_first', wanted), ({ place }) => place)
+    const keyLimits = sources.flatMap(({ state, limit }) => (state === null ? [] : [{ queue, key: state.key, limit }]))
+    const parked = groupBy(yield* read<Candidate>('parked_first', keyLimits), (job) => job.parked_under)
     const keys: string[] = []
     for (const source of sources) {
-      const { state, limit, seen } = source
+      const { state, limit, seenSeqs } = source
       const jobs =
         state === null
           ? yield* read<Candidate>('ready_keys', [{ queue, limit, offset: 0 }])
           : (parked.get(state.key) ?? [])
       source.isDrained = jobs.length < limit
       for (const job of jobs) {
-        if (seen.has(job.seq)) continue
-        seen.add(job.seq)
+        if (seenSeqs.has(job.seq)) continue
+        seenSeqs.add(job.seq)
         source.jobs.push(job)
         if (job.key !== null && state === null) keys.push(job.key)
       }
@@ -189,54 +194,56 @@ export class KeyPicker {
     const state = job.key === null ? null : this.table.get(job.key)
     if (this.types !== null && !this.types.has(job.type)) {
       this.isForOthers = true
-      this.move(job, keyedLabelOf(job.type, job.key))
-    } else if (state !== null && this.isBlocked(state)) this.move(job, state.key)
+      this.park(job, keyedLabelOf(job.type, job.key))
+    } else if (state !== null && this.isBlocked(state)) this.park(job, state.key)
     else {
       if (state !== null) this.running.set(state.key, (this.running.get(state.key) ?? 0) + 1)
       state?.useToken(this.table.now)
-      this.picked.push({ ...job, isParked: source.state !== null })
+      this.picked.push(job)
       this.load.add(job.bytes)
     }
     return true
   }
 
-  private move(job: Candidate, place: string): void {
-    this.skipped += 1
-    this.moved.push({ job, place, label: isLabel(place) ? place : null })
+  private park(job: Candidate, parkUnder: string): void {
+    this.skippedCount += 1
+    this.toPark.push({ job, parkUnder })
   }
 
-  /** Parks the moved jobs, and gives each key that the claim touched the rank of the jobs that it has left. */
+  /** Parks the skipped jobs, and gives each key that the claim touched the rank of the jobs that it has left. */
   private *finish(): Plan<void> {
-    const { table, moved } = this
+    const { table, toPark } = this
     if (this.sources.some(needsRead)) yield* this.readMore()
     for (const { state, jobs } of this.sources) if (state !== null) table.setHead(state, jobs[0])
     yield* change(
       'job_park',
-      moved.map(({ job, label }) => ({ seq: job.seq, label })),
+      toPark.map(({ job, parkUnder }) => ({ seq: job.seq, label: isLabel(parkUnder) ? parkUnder : null })),
     )
-    yield* table.load(moved.map(({ place }) => place))
-    for (const { job, place } of moved) {
-      const state = table.get(place)
+    yield* table.load(toPark.map(({ parkUnder }) => parkUnder))
+    for (const { job, parkUnder } of toPark) {
+      const state = table.get(parkUnder)
       if (state.rank === null || byRank(rankOf(job), state.rank) < 0) table.setHead(state, job)
-      this.met.push(state)
+      this.visitedKeys.push(state)
     }
   }
 
+  /** How many more jobs the claim may pick. */
   private get room(): number {
     return this.allowed - this.picked.length
   }
 
   private hasRoom(): boolean {
-    return this.room > 0 && !this.load.isFull && this.skipped < SKIPPED_MAX
+    return this.room > 0 && !this.load.isFull && this.skippedCount < SKIPPED_MAX
   }
 
-  private free({ owner }: KeyState): number {
+  /** How many more jobs the key's limits allow to start. */
+  private startsAllowed({ owner }: KeyState): number {
     return keyAllowance(owner, this.running.get(owner.key) ?? 0, this.table.now)
   }
 
   private isBlocked(state: KeyState): boolean {
     // @guard sql-claim-skips-blocked-key
-    return this.free(state) === 0
+    return this.startsAllowed(state) === 0
   }
 
   private isOpen({ state, jobs, isDrained }: Source): boolean {
@@ -244,10 +251,10 @@ export class KeyPicker {
   }
 }
 
-const sourceOf = <State extends KeyState | null>(state: State): Source & { readonly state: State } => ({
+const newSource = <State extends KeyState | null>(state: State): Source & { readonly state: State } => ({
   state,
   jobs: [],
-  seen: new Set(),
+  seenSeqs: new Set(),
   limit: 0,
   isDrained: false,
 })

@@ -4,7 +4,7 @@
  *
  * A key with parked jobs has a rank. Claims serve keys in rank order, and never read a key while `wake_at` is set. In a
  * fair queue the rank is a turn number, so the least recently served key is next. Otherwise it is the position of the
- * key's first job in the queue's order. Labels have rows too, and follow the limits of their key.
+ * key's first job in the queue's order. Labels (see `deferred-types.ts`) have rows too, and follow the limits of their key.
  */
 import type { KeyChange, QueueLimits, RateLimit } from '../../../protocol/index.ts'
 import {
@@ -24,13 +24,11 @@ import { corrupt } from '../../jobs/row.ts'
 import { change, type Plan, type Row, read } from '../../plan.ts'
 import type { Candidate } from '../queue-claim.ts'
 
-export type Rank = readonly [priority: number, at: number, seq: number]
+/** Lower ranks are served first. In a fair queue, a rank is `[TURN, 0, turn number]`. */
+export type Rank = readonly [negatedPriority: number, runAt: number, seq: number]
 
-export const rankOf = ({ priority, run_at, seq }: Pick<Candidate, 'priority' | 'run_at' | 'seq'>): Rank => [
-  0 - priority,
-  run_at,
-  seq,
-]
+/** `0 - priority` avoids the negative zero that `-priority` would give. */
+export const rankOf = ({ priority, run_at, seq }: Candidate): Rank => [0 - priority, run_at, seq]
 
 export const byRank = (a: Rank, b: Rank): number => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
 
@@ -42,7 +40,9 @@ export interface KeyRow {
   readonly rank_priority: number | null
   readonly rank_at: number | null
   readonly rank_seq: number | null
+  /** How many jobs the key has started in its current turn. */
   readonly served: number | null
+  /** When the key's pause or rate limit allows the next start. Null if the key is not blocked. */
   readonly wake_at: number | null
   /** Until then, the key has a limit, a pause or a token bucket that is not full. */
   readonly limited_until: number | null
@@ -58,10 +58,10 @@ export const rankIn = (row: KeyRow): Rank => [row.rank_priority ?? 0, row.rank_a
 
 const NO_SETTINGS: KeySettings = { override: null, pause: null }
 
-const nameOf = (rate: RateLimit | null): string | null =>
+const rateSignature = (rate: RateLimit | null): string | null =>
   rate === null ? null : `${rate.limit}/${rate.perMs}/${rate.burst}`
 
-function settingsIn({ key, settings }: KeyRow): KeySettings {
+function parseSettings({ key, settings }: KeyRow): KeySettings {
   if (settings === null) return NO_SETTINGS
   try {
     return { ...NO_SETTINGS, ...JSON.parse(settings) }
@@ -88,10 +88,10 @@ export class KeyState implements KeyLimits, KeySettings {
     now: number,
   ) {
     if (stored === null) return
-    const { override, pause } = settingsIn(stored)
+    const { override, pause } = parseSettings(stored)
     this.override = override
     this.pause = activePause(pause, now)
-    if (stored.rate_of !== null && stored.rate_of === nameOf(this.rate))
+    if (stored.rate_of !== null && stored.rate_of === rateSignature(this.rate))
       this.bucket = { debt: stored.rate_debt ?? 0, at: stored.rate_at ?? 0 }
     if (stored.rank_seq !== null) this.rank = rankIn(stored)
     this.served = stored.served ?? 0
@@ -110,10 +110,10 @@ export class KeyState implements KeyLimits, KeySettings {
   }
 
   apply(keyChange: KeyChange, now: number): void {
-    const rateBefore = nameOf(this.rate)
+    const rateBefore = rateSignature(this.rate)
     this.override = overrideAfter(this.override, keyChange)
     this.pause = pauseAfter(this.pause, keyChange, now)
-    if (nameOf(this.rate) !== rateBefore) this.bucket = FULL_BUCKET
+    if (rateSignature(this.rate) !== rateBefore) this.bucket = FULL_BUCKET
   }
 
   useToken(now: number): void {
@@ -140,17 +140,17 @@ export class KeyState implements KeyLimits, KeySettings {
       limited_until: limitedUntil > now ? limitedUntil : null,
       rate_debt: hasDebt ? bucket.debt : null,
       rate_at: hasDebt ? bucket.at : null,
-      rate_of: hasDebt ? nameOf(rate) : null,
+      rate_of: hasDebt ? rateSignature(rate) : null,
       settings: hasSettings ? JSON.stringify({ override, pause }) : null,
     }
   }
 }
 
-const isSame = (row: KeyRow, stored: KeyRow): boolean =>
+const isSameRow = (row: KeyRow, stored: KeyRow): boolean =>
   (Object.keys(row) as (keyof KeyRow)[]).every((column) => row[column] === stored[column])
 
-/** Returns the keys in the keyed labels among `places`. */
-const ownersOf = (places: readonly string[]): string[] => places.filter(isLabel).flatMap((label) => keyIn(label) ?? [])
+/** Returns the keys that the labels among `keys` contain. */
+const ownersOf = (keys: readonly string[]): string[] => keys.filter(isLabel).flatMap((label) => keyIn(label) ?? [])
 
 export class KeyTable {
   private readonly states = new Map<string, KeyState>()
@@ -187,11 +187,11 @@ export class KeyTable {
   *load(keys: readonly string[]): Plan<void> {
     // Owners come first, because `add` looks them up.
     const missing = [...new Set([...ownersOf(keys), ...keys])].filter((key) => !this.states.has(key))
-    const found = yield* read<KeyRow>(
+    const storedRows = yield* read<KeyRow>(
       'key_find',
       missing.map((key) => ({ queue: this.queue, key })),
     )
-    const rows = new Map(found.map((row) => [row.key, row]))
+    const rows = new Map(storedRows.map((row) => [row.key, row]))
     for (const key of missing) this.add(key, rows.get(key) ?? null)
   }
 
@@ -203,14 +203,16 @@ export class KeyTable {
   }
 
   /** Sets the rank of a key, given its first parked job. A key that is already in the rotation keeps its turn. */
-  setHead(state: KeyState, head: Pick<Candidate, 'priority' | 'run_at' | 'seq'> | undefined): void {
+  setHead(state: KeyState, head: Candidate | undefined): void {
     if (head === undefined) state.rank = null
     else if (!this.isFair) state.rank = rankOf(head)
-    else if (state.rank?.[0] !== TURN || this.isWaking(state)) this.endTurn(state)
+    else if (!this.hasTurn(state)) this.endTurn(state)
   }
 
-  private isWaking(state: KeyState): boolean {
-    return (state.stored?.wake_at ?? null) !== null && blockedUntil(state.owner, this.now) === null
+  /** True if the key is in the rotation of a fair queue. A key loses its turn when its pause or rate limit ends. */
+  hasTurn({ rank, stored, owner }: KeyState): boolean {
+    const isWaking = (stored?.wake_at ?? null) !== null && blockedUntil(owner, this.now) === null
+    return this.isFair && rank?.[0] === TURN && !isWaking
   }
 
   /** Updates the ranks of keys from their parked jobs. Keys that are new to a fair queue get their turns in this order. */
@@ -218,7 +220,7 @@ export class KeyTable {
     const distinct = [...new Set(keys)]
     yield* this.load(distinct)
     const rows = distinct.map((key) => ({ queue: this.queue, key, limit: 1 }))
-    const heads = new Map((yield* read<Candidate>('parked_first', rows)).map((head) => [head.place, head]))
+    const heads = new Map((yield* read<Candidate>('parked_first', rows)).map((head) => [head.parked_under, head]))
     for (const key of distinct) this.setHead(this.get(key), heads.get(key))
   }
 
@@ -231,7 +233,7 @@ export class KeyTable {
       const { key, stored } = state
       const row = state.toRow(this.now)
       if (row === null && stored !== null) idle.push({ queue, key })
-      else if (row !== null && (stored === null || !isSame(row, stored)))
+      else if (row !== null && (stored === null || !isSameRow(row, stored)))
         changed.push({ queue, type: typeIn(key), ...row })
       state.stored = row
     }

@@ -148,7 +148,7 @@ const sizeOf = (payload: unknown): number => (payload as { readonly length?: num
 /** Leases the jobs that a limited claim or a topic claim picked. */
 function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueClaim, now: number): Plan<ClaimedJob[]> {
   const seqs = (candidates: readonly Candidate[]): readonly Row[] => candidates.map(({ seq }) => ({ seq }))
-  yield* change('job_unpark', seqs(picked.filter(({ isParked }) => isParked)))
+  yield* change('job_unpark', seqs(picked.filter((job) => job.parked_under !== undefined)))
   const jobs: ClaimedJob[] = []
   yield* lease(yield* read<ClaimRow>('ready_one', seqs(picked)), { claim, now, ordinal }, jobs)
   return jobs
