@@ -105,6 +105,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parked_first', () => ({ queue: 'a', key: 'k', limit: 1 }), undefined],
   ['key_status', () => ({}), { queue: 'a' }],
   ['key_next', (index) => ({ type: index === 0 ? '' : `t${index}` }), { queue: 'a', limit: BATCH }],
+  ['key_rotate', (i) => ({ first_turn: 2 * i, last_turn: 2 * i + 1, shift: JOBS }), { queue: 'a', rank_priority: 0 }],
   ['key_due', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
   ['key_expired', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
   ['key_page', () => ({}), { queue: 'a', after: '', with_settings: 0, limit: BATCH }],

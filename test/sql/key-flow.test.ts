@@ -94,6 +94,13 @@ describe.each([
     expect(await store.count('key_hint')).toBe(0)
   })
 
+  it('keeps the order of the rotation across claims while keys run out of jobs', async () => {
+    await setPolicy({ fair: true })
+    const rounds = [0, 1, 2, 3].flatMap((round) => names(20).filter((_, index) => index % 5 >= round))
+    await add(rounds)
+    expect(keysOf(await drain(7))).toEqual(rounds)
+  })
+
   it('serves a retry before a backlog of jobs without a key', async () => {
     await setPolicy({ fair: true })
     await add(['a', ...times(3_000, null)])

@@ -30,6 +30,8 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   parked_keys: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key>?)',
   parked_first: 'SEARCH holdfast_job USING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key=?)',
   key_next: 'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (ns=? AND lane=? AND type=?)',
+  key_rotate:
+    'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (ns=? AND lane=? AND type=? AND rank_priority=? AND rank_at=? AND rank_seq>? AND rank_seq<?)',
   key_find: 'SEARCH holdfast_key_state USING PRIMARY KEY (ns=? AND lane=? AND key=?)',
   job_index: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   head_list: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line=?)',

@@ -82,6 +82,7 @@ export const SHARED_STATEMENTS = [
   'key_find',
   'key_next',
   'key_page',
+  'key_rotate',
   'key_save',
   'key_status',
   'queue_advance',

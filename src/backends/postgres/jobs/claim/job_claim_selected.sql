@@ -15,6 +15,8 @@ claimed AS (
   FROM clock, unnest(:seqs) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
 --@include by_seq
-  RETURNING job.*, input.i - 1 + :ordinal AS ordinal
+  RETURNING job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
+    deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, concurrency_key, own_key,
+    input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs

@@ -1,6 +1,6 @@
 /**
  * The state of a queue's keys during one transaction. Keys are loaded from `key_state` on demand, changed in memory, and
- * saved with one statement. Writers hold the lock on the queue's policy, so nothing else changes these rows meanwhile.
+ * saved together. Writers hold the lock on the queue's policy, so nothing else changes these rows meanwhile.
  *
  * A key with parked jobs has a rank. Claims serve keys in rank order, and never read a key while `wake_at` is set. In a
  * fair queue the rank is a turn number, so the least recently served key is next. Otherwise it is the position of the
@@ -146,8 +146,23 @@ export class KeyState implements KeyLimits, KeySettings {
   }
 }
 
-const isSameRow = (row: KeyRow, stored: KeyRow): boolean =>
-  (Object.keys(row) as (keyof KeyRow)[]).every((column) => row[column] === stored[column])
+const changedColumns = (row: KeyRow, stored: KeyRow): string[] =>
+  (Object.keys(row) as (keyof KeyRow)[]).filter((column) => row[column] !== stored[column])
+
+/** Consecutive turns that all move back by `shift`. */
+interface TurnRange {
+  readonly first_turn: number
+  last_turn: number
+  readonly shift: number
+}
+
+/** Extends the last range if the turn continues it. A claim usually serves consecutive turns, which make one range. */
+function addTurn(ranges: TurnRange[], oldTurn: number, newTurn: number): void {
+  const shift = newTurn - oldTurn
+  const range = ranges.at(-1)
+  if (range?.last_turn === oldTurn - 1 && range.shift === shift) range.last_turn = oldTurn
+  else ranges.push({ first_turn: oldTurn, last_turn: oldTurn, shift })
+}
 
 /** Returns the keys that the labels among `keys` contain. */
 const ownersOf = (keys: readonly string[]): string[] => keys.filter(isLabel).flatMap((label) => keyIn(label) ?? [])
@@ -229,14 +244,27 @@ export class KeyTable {
     const { queue } = this
     const changed: Row[] = []
     const idle: Row[] = []
+    const rotated: TurnRange[] = []
     for (const state of this.states.values()) {
       const { key, stored } = state
       const row = state.toRow(this.now)
-      if (row === null && stored !== null) idle.push({ queue, key })
-      else if (row !== null && (stored === null || !isSameRow(row, stored)))
-        changed.push({ queue, type: typeIn(key), ...row })
       state.stored = row
+      if (row === null) {
+        if (stored !== null) idle.push({ queue, key })
+        continue
+      }
+      const type = typeIn(key)
+      const columns = stored === null ? Object.keys(row) : changedColumns(row, stored)
+      const isInMainRotation = row.rank_priority === TURN && row.wake_at === null && type === ''
+      const hasOnlyNewTurn = isInMainRotation && columns.length === 1 && columns[0] === 'rank_seq'
+      if (hasOnlyNewTurn) addTurn(rotated, stored?.rank_seq ?? 0, row.rank_seq ?? 0)
+      else if (columns.length > 0) changed.push({ queue, type, ...row })
     }
+    rotated.sort((a, b) => a.first_turn - b.first_turn)
+    yield* change(
+      'key_rotate',
+      rotated.map((range) => ({ queue, rank_priority: TURN, ...range })),
+    )
     yield* change('key_save', changed)
     yield* change('key_drop', idle)
   }
