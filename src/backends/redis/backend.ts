@@ -118,11 +118,8 @@ export class RedisBackend implements Backend {
       queues: wake,
       onFinished: (queue) => finishNotifications.ended(queue),
     })
-    const { login, ...locationWithoutLogin } = location
-    const leases = openLeaseThread(
-      { kind: 'redis', location: locationWithoutLogin, namespace },
-      { ...options, timers, login },
-    )
+    const { login, ...plainLocation } = location
+    const leases = openLeaseThread({ kind: 'redis', location: plainLocation, namespace }, { ...options, timers, login })
     return new RedisBackend({ servers, store, wake, finishNotifications, leases, location })
   }
 

@@ -1,7 +1,7 @@
 /** Combines several Redis calls into one result for the caller. */
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 
-const isNotDone = (error: unknown): error is HoldfastError =>
+export const isNotDone = (error: unknown): error is HoldfastError =>
   isHoldfastError(error) && error.details.outcome === 'notDone'
 
 /** Waits for all calls. If one was not applied but others may have been, the outcome of the whole call is `unknown`. */
@@ -13,8 +13,8 @@ export async function awaitAll<T>(calls: readonly Promise<T>[]): Promise<readonl
   const [failure] = failures
   // @guard redis-reports-partial-enqueue
   if (!mayBePartlyApplied || !isNotDone(failure)) throw failure
-  throw new HoldfastError(failure.code, failure.message, {
-    details: { ...failure.details, outcome: 'unknown' },
-    cause: failure,
-  })
+  throw asUnknownOutcome(failure)
 }
+
+export const asUnknownOutcome = (error: HoldfastError): HoldfastError =>
+  new HoldfastError(error.code, error.message, { details: { ...error.details, outcome: 'unknown' }, cause: error })

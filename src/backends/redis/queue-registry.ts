@@ -20,7 +20,7 @@ const FEED_ON = 'on'
 const FEED_MOVES = 'moves'
 
 /** Selects the names from a list of alternating names and timestamps. */
-const isNameElement = (_: string, index: number): boolean => index % 2 === 0
+const isName = (_: string, index: number): boolean => index % 2 === 0
 
 export class QueueRegistry {
   private readonly key: string
@@ -134,15 +134,13 @@ export class QueueRegistry {
     const queues = await this.readWithTimes(this.key)
     const listing = queues.join()
     if (listing !== this.lastListing) {
-      const names = (await this.readWithTimes(topicsKey(this.session.namespace))).filter(isNameElement)
+      const names = (await this.readWithTimes(topicsKey(this.session.namespace))).filter(isName)
       for (const topic of names) this.session.markTopic(topic)
       this.topicNames = names.sort()
-      this.withDependencies = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(
-        isNameElement,
-      )
+      this.withDependencies = (await this.readWithTimes(dependencyQueuesKey(this.session.namespace))).filter(isName)
       this.lastListing = listing
     }
-    return queues.filter(isNameElement).sort()
+    return queues.filter(isName).sort()
   }
 
   /** Returns the names of all topics, sorted. */

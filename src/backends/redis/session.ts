@@ -38,6 +38,9 @@ export const BATCH = {
   bytes: 524_288,
 } as const
 
+/** A function builds arguments that depend on whether the queue has dependencies, which a first try can reveal. */
+type ScriptArguments = readonly RedisArgument[] | (() => readonly RedisArgument[])
+
 export class RedisSession {
   readonly scripts: LuaCatalog = loadCatalog()
   readonly dependencyQueues = new DependencyQueues()
@@ -82,21 +85,21 @@ export class RedisSession {
   async runOnJobs(
     name: ScriptName,
     queue: string,
-    args: readonly RedisArgument[] | (() => readonly RedisArgument[]),
+    args: ScriptArguments,
     isMissing: (reply: RedisReply) => boolean,
   ): Promise<RedisReply> {
     const wasTopic = this.isTopic(queue)
-    const argsOf = typeof args === 'function' ? args : () => args
-    const reply = await this.runFinishing(name, queue, argsOf)
+    const reply = await this.runFinishing(name, queue, args)
     if (wasTopic || !isMissing(reply) || !(await this.detectTopic(queue))) return reply
-    return this.runFinishing(name, queue, argsOf)
+    return this.runFinishing(name, queue, args)
   }
 
   /**
    * Runs a script that may finish jobs. In a queue with dependencies, the plain variant fails with HOLDFAST_LINKED and
    * changes nothing. This process then remembers the queue and runs the dependency-aware variant.
    */
-  async runFinishing(name: ScriptName, queue: string, argsOf: () => readonly RedisArgument[]): Promise<RedisReply> {
+  async runFinishing(name: ScriptName, queue: string, args: ScriptArguments): Promise<RedisReply> {
+    const argsOf = typeof args === 'function' ? args : () => args
     try {
       return await this.run(name, queue, argsOf())
     } catch (error) {
@@ -199,6 +202,12 @@ export function groupByQueue<T>(items: readonly T[], idOf: (item: T) => string):
     group.items.push({ item, local: id.slice(prefix.length), index })
   }
   return [...groups.values()]
+}
+
+/** Yields the jobs in chunks of one queue each, for scripts that change their state. */
+export function* moveBatches(ids: readonly string[]) {
+  for (const { queue, items } of groupByQueue(ids, (id) => id))
+    for (const chunk of chunksOf(items, BATCH.moves)) yield { queue, chunk, locals: chunk.map(({ local }) => local) }
 }
 
 interface BatchOptions<T, R> {

@@ -5,6 +5,7 @@
 -- Takes over pending jobs of schedules that another process did not enqueue. If this caller fails too, they become due
 -- again after `retry_ms`.
 --@include lib/now
+--@include lib/batch
 redis.call('ZCARD', schedule_looks)
 redis.call('HLEN', schedule_jobs)
 local reply = {}
@@ -13,8 +14,7 @@ for arg_index = args_read + 1, #ARGV do
   local jobs = redis.call('HGET', schedule_jobs, name)
   if jobs then
     redis.call('ZADD', schedule_looks, string.format('%.0f', now + retry_ms), 'j' .. name)
-    reply[#reply + 1] = name
-    reply[#reply + 1] = jobs
+    add(reply, name, jobs)
   else
     redis.call('ZREM', schedule_looks, 'j' .. name)
   end

@@ -4,6 +4,7 @@
 --! returns: now; the earliest check time or empty; the names of pending jobs that are overdue or block the next tick; then the id and record of each schedule
 -- Lists schedules. `kind` is d (due, earliest first), a (all, by id, starting after `after`) or n (the listed ids).
 --@include lib/now
+--@include lib/batch
 local ids, pending_names = {}, {}
 if kind == 'd' then
   local now_score = string.format('%.0f', now)
@@ -21,8 +22,7 @@ local reply = { string.format('%.0f', now), redis.call('ZRANGE', schedule_looks,
 for _, id in ipairs(ids) do
   local record = redis.call('HGET', schedules, id)
   if record then
-    reply[#reply + 1] = id
-    reply[#reply + 1] = record
+    add(reply, id, record)
     -- A record starts with its revision.
     local name = string.match(record, '^[^ ]*') .. ' ' .. id
     if kind ~= 'a' and redis.call('HEXISTS', schedule_jobs, name) == 1 then pending_names[#pending_names + 1] = name end

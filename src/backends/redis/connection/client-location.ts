@@ -6,7 +6,7 @@ import type { RedisOptions } from 'ioredis'
 import { invalidArgument } from '../../../core/errors.ts'
 import { type Login, resolvePassword } from '../../shared/login.ts'
 import { type ClientOptions, type ClientSettings, parseClientOptions } from './client-options.ts'
-import { type DriverOptions, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
+import { DRIVER_OPTIONS, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
 
 /**
  * The parts of an ioredis client that are read. Clients are recognized by shape, because they may come from another
@@ -21,19 +21,6 @@ export function isRedisClient(value: unknown): value is RedisClient {
   if (typeof value !== 'object' || value === null || !('options' in value) || !('duplicate' in value)) return false
   return typeof value.options === 'object' && value.options !== null && typeof value.duplicate === 'function'
 }
-
-const DRIVER_OPTIONS = [
-  'tls',
-  'path',
-  'family',
-  'keepAlive',
-  'natMap',
-  'name',
-  'sentinelUsername',
-  'sentinelPassword',
-  'sentinelTLS',
-  'enableTLSForSentinelMode',
-] as const satisfies readonly (keyof DriverOptions)[]
 
 /** Throws INVALID_ARGUMENT for an invalid option. */
 export function locationOfClient(client: RedisClient, clientOptions?: ClientOptions): RedisLocation {

@@ -47,15 +47,11 @@ function serialize(name: string, args: readonly (string | number)[]): string {
 const separator = (bytes: number): string => `\r\n$${bytes}\r\n`
 const SEPARATORS = Array.from({ length: 256 }, (_, bytes) => separator(bytes))
 
-function joinArguments(
-  name: string,
-  args: readonly (string | number)[],
-  byteLengthOf: (text: string) => number,
-): string {
+function joinArguments(name: string, args: readonly (string | number)[], sizeOf: (text: string) => number): string {
   let serialized = `*${args.length + 1}\r\n$${name.length}\r\n${name}`
   for (const argument of args) {
     const text = typeof argument === 'string' ? argument : String(argument)
-    const bytes = byteLengthOf(text)
+    const bytes = sizeOf(text)
     serialized += (bytes < SEPARATORS.length ? SEPARATORS[bytes] : separator(bytes)) + text
   }
   return `${serialized}\r\n`

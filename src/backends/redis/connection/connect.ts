@@ -34,8 +34,8 @@ interface UnconnectedServers extends RedisServers {
 }
 
 export async function openServers(location: RedisLocation, options: ServersOptions): Promise<RedisServers> {
-  const resolvedLocation = await withCertificates(location)
-  const settings = new SettingsCheck(resolvedLocation, options.warn)
+  const resolved = await withCertificates(location)
+  const settings = new SettingsCheck(resolved, options.warn)
   const wiring: Wiring = {
     clock: options.clock,
     timers: options.timers ?? systemTimers,
@@ -45,11 +45,9 @@ export async function openServers(location: RedisLocation, options: ServersOptio
     settings,
   }
   const servers: UnconnectedServers =
-    resolvedLocation.topology === 'cluster'
-      ? new Cluster(resolvedLocation, wiring)
-      : new Standalone(resolvedLocation, wiring)
+    resolved.topology === 'cluster' ? new Cluster(resolved, wiring) : new Standalone(resolved, wiring)
   try {
-    settings.onOpen(await untilConnected(servers, wiring, options.openDeadlineMs, resolvedLocation))
+    settings.onOpen(await untilConnected(servers, wiring, options.openDeadlineMs, resolved))
     return servers
   } catch (error) {
     await servers.close()

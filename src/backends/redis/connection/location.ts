@@ -12,19 +12,19 @@ export interface Endpoint {
 export type Topology = 'single' | 'sentinel' | 'cluster'
 
 /** The ioredis options other than address and credentials: TLS, Sentinel names and address translation. */
-export type DriverOptions = Pick<
-  RedisOptions,
-  | 'tls'
-  | 'path'
-  | 'family'
-  | 'keepAlive'
-  | 'natMap'
-  | 'name'
-  | 'sentinelUsername'
-  | 'sentinelPassword'
-  | 'sentinelTLS'
-  | 'enableTLSForSentinelMode'
->
+export const DRIVER_OPTIONS = [
+  'tls',
+  'path',
+  'family',
+  'keepAlive',
+  'natMap',
+  'name',
+  'sentinelUsername',
+  'sentinelPassword',
+  'sentinelTLS',
+  'enableTLSForSentinelMode',
+] as const
+export type DriverOptions = Pick<RedisOptions, (typeof DRIVER_OPTIONS)[number]>
 
 export interface RedisLocation extends ClientSettings {
   readonly topology: Topology

@@ -60,14 +60,8 @@ export class Standalone implements RedisServers {
     this.isSharded = true
     this.cachedFacts = undefined
     const { server } = this.connection
-    return new HoldfastError(
-      'STORE_UNAVAILABLE',
-      `Redis at ${server} is sharded; each queue now gets its own calls, so try again`,
-      {
-        details: { outcome: 'notDone', server },
-        cause,
-      },
-    )
+    const message = `Redis at ${server} is sharded; each queue now gets its own calls, so try again`
+    return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone', server }, cause })
   }
 
   command(name: string, _key: string, args: readonly RedisArgument[]): Promise<RedisReply> {

@@ -38,13 +38,8 @@ export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   }
   const { host, port } = endpoint ?? endpoints[0] ?? { host: 'localhost', port: 6379 }
   const server = driver.path ?? addressOf({ host, port })
-  const { name: _, natMap: __, ...directOptions } = driver
-  return {
-    login,
-    database,
-    server,
-    driver: () => ({ ...directOptions, ...withServerName(directOptions.tls, host), host, port }),
-  }
+  const { name: _, natMap: __, ...options } = driver
+  return { login, database, server, driver: () => ({ ...options, ...withServerName(options.tls, host), host, port }) }
 }
 
 /**

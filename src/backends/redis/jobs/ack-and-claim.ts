@@ -3,7 +3,6 @@
  * worker with one queue usually makes a single call. Acks are idempotent. A resent claim is first looked up by its
  * nonce, in case only the reply was lost.
  */
-import { HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import type {
   AckResult,
   Claim,
@@ -15,6 +14,7 @@ import type {
   ThrottleReason,
 } from '../../protocol/index.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
+import { asUnknownOutcome, isNotDone } from '../combined-call.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { listOf, meaningOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
@@ -30,7 +30,7 @@ import {
   NO_CLAIM,
   sendOtherAcks,
 } from './ack.ts'
-import { type ClaimReply, ClaimState, type QueueCallResult, readClaimReply, readLeasedJob } from './claim.ts'
+import { type ClaimReply, ClaimState, type QueueResult, readClaimReply, readLeasedJob } from './claim.ts'
 import { probe } from './lease.ts'
 import { type MixedQueues, refundKeyTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
 import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'
@@ -88,16 +88,12 @@ export class AckAndClaimCall {
   /** If earlier scripts of the request may have run, a `notDone` outcome becomes `unknown`. */
   private withUnknownOutcome(error: unknown): unknown {
     const { acks, claims } = this.request
-    if (!isHoldfastError(error) || error.details.outcome !== 'notDone') return error
-    if (acks.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1) return error
-    return new HoldfastError(error.code, error.message, {
-      details: { ...error.details, outcome: 'unknown' },
-      cause: error,
-    })
+    const isSingleScript = acks.length === 0 && claims.length === 1 && claims[0]?.queues.length === 1
+    return isNotDone(error) && !isSingleScript ? asUnknownOutcome(error) : error
   }
 
   /** Applies all acks. If the request has a single claim, the last call on that claim's first queue also claims. */
-  private async applyAcks(claimWithAcks: Claim | null): Promise<QueueCallResult | null> {
+  private async applyAcks(claimWithAcks: Claim | null): Promise<QueueResult | null> {
     const queue = claimWithAcks?.queues[0]
     const groups = groupByQueue(this.request.acks, ({ id }) => id)
     const claimQueueGroup = groups.find((group) => group.queue === queue)
@@ -112,10 +108,10 @@ export class AckAndClaimCall {
     queue: string,
     items: readonly LocalAck[],
     claim: Claim | null = null,
-  ): Promise<QueueCallResult | null> {
+  ): Promise<QueueResult | null> {
     const batches = splitRepeatedJobs(items).flatMap((batch) => chunksOf(batch, BATCH.acks, ackBytes))
     const hadDependencies = this.session.dependencyQueues.has(queue)
-    let result: QueueCallResult | null = null
+    let result: QueueResult | null = null
     for (const [index, batch] of batches.entries()) {
       const isLast = claim !== null && index === batches.length - 1
       const limit = isLast ? Math.min(claim.limit, BATCH.claimJobs) : -1
@@ -134,11 +130,7 @@ export class AckAndClaimCall {
   }
 
   /** Runs one script, and stores its ack results. */
-  private async runScript(
-    queue: string,
-    items: readonly LocalAck[],
-    claim: QueueClaim | null,
-  ): Promise<QueueCallResult> {
+  private async runScript(queue: string, items: readonly LocalAck[], claim: QueueClaim | null): Promise<QueueResult> {
     const { workerId, nonce, leaseMs } = claim?.claim ?? NO_CLAIM
     const { ordinal, limit: count } = claim ?? NO_CLAIM
     const isTopic = this.session.isTopic(queue)
@@ -179,7 +171,7 @@ export class AckAndClaimCall {
     return reply
   }
 
-  private async handleReply(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueCallResult> {
+  private async handleReply(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueResult> {
     const { jobs, corruptJobs, flags, nextDueAt, nowMs } = reply
     // The flags are w (a client waits for results), t (jobs for other workers are parked), a (the first job of a type
     // was parked), o (a job was unblocked), l (the queue has limits), m (more could run) and d (a deadline has passed).
@@ -208,17 +200,14 @@ export class AckAndClaimCall {
   }
 
   /** Dead-letters jobs whose records are corrupt, so that they do not block their queue. */
-  private async deadLetterCorrupt(
-    queue: string,
-    corruptJobs: readonly { readonly local: string; readonly token: string }[],
-  ): Promise<void> {
+  private async deadLetterCorrupt(queue: string, corruptJobs: ClaimReply['corruptJobs']): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'The stored record of the job is corrupt' }
     const dead = { kind: 'dead', durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 } as const
     const acks = corruptJobs.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
     await sendOtherAcks(this.session, queue, acks)
   }
 
-  private async claim(claim: Claim, claimedWithAcks: QueueCallResult | null): Promise<ClaimResult> {
+  private async claim(claim: Claim, claimedWithAcks: QueueResult | null): Promise<ClaimResult> {
     // @guard redis-resent-claim-finds-its-jobs
     const leased = this.request.resend ? await this.findLeased(claim) : []
     const state = new ClaimState(claim, leased)
@@ -254,7 +243,7 @@ export class AckAndClaimCall {
     })
   }
 
-  private async claimQueue(queue: string, state: ClaimState, claimedWithAcks: QueueCallResult | null): Promise<void> {
+  private async claimQueue(queue: string, state: ClaimState, claimedWithAcks: QueueResult | null): Promise<void> {
     let result = claimedWithAcks
     for (let round = 0; ; round += 1) {
       const limit = Math.min(state.remaining, BATCH.claimJobs)
@@ -299,11 +288,10 @@ export class AckAndClaimCall {
       }
     }
     const unhandled = unhandledIn(leasedJobs, claim)
-    for (const queue of new Set(unhandled.map((job) => job.queue)))
-      await this.releaseUnhandled(
-        queue,
-        unhandled.filter((job) => job.queue === queue),
-      )
+    for (const { queue, items } of groupByQueue(unhandled, ({ id }) => id)) {
+      const jobs = items.map(({ item }) => item)
+      await this.releaseUnhandled(queue, jobs)
+    }
     return leasedJobs.filter((job) => !unhandled.includes(job)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
   }
 }

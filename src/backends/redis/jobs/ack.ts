@@ -156,16 +156,13 @@ export function ackAndClaimArguments(claim: ClaimArguments, acks: AckSections): 
 export async function sendOtherAcks(session: RedisSession, queue: string, acks: readonly OtherAck[]): Promise<void> {
   const items = acks.map((item, index) => ({ item, local: item.id.slice(queue.length + 1), index }))
   const args = ackAndClaimArguments(NO_CLAIM, new AckSections(items, false))
-  await session.runFinishing('job_ack_and_claim', queue, () => args)
+  await session.runFinishing('job_ack_and_claim', queue, args)
 }
 
 /** Dead-letters one batch of jobs whose deadline has passed, and returns their ids. */
 export async function expireDeadlines(session: RedisSession, queue: string, keepMs: number | null): Promise<string[]> {
-  const ids = await session.runFinishing('queue_expire_deadlines', queue, () => [
-    BATCH.deadLetters,
-    numberOrEmpty(keepMs),
-    DEADLINE_PASSED,
-  ])
+  const args = [BATCH.deadLetters, numberOrEmpty(keepMs), DEADLINE_PASSED]
+  const ids = await session.runFinishing('queue_expire_deadlines', queue, args)
   return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
 }
 

@@ -140,7 +140,7 @@ export function readLeasedJob(
 }
 
 /** The claimed jobs and the state of a queue after one script call. */
-export interface QueueCallResult {
+export interface QueueResult {
   readonly more: boolean
   readonly dueInMs: number | null
   readonly hasPassedDeadline: boolean
@@ -186,7 +186,7 @@ export class ClaimState {
     for (const { payload } of jobs) this.load.add(payload.length)
   }
 
-  addLimits(queue: string, { isLimited, throttle }: QueueCallResult): void {
+  addLimits(queue: string, { isLimited, throttle }: QueueResult): void {
     if (isLimited) this.limited.add(queue)
     if (throttle !== null) this.throttled.push(throttle)
   }

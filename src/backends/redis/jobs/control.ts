@@ -20,8 +20,9 @@ import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { hasMissing, hasReleased, listOf, meaningOf, numberOf, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, type RedisSession, serverTimeMs } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, moveBatches, type RedisSession, serverTimeMs } from '../session.ts'
 import { expireDeadlines } from './ack.ts'
+import { WAITING_STATE_LETTERS } from './list-queue.ts'
 
 // The scripts reply with one letter per job. These tables map each letter to an outcome.
 const CANCEL_OUTCOMES: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
@@ -60,17 +61,13 @@ export async function cancel(
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
-  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
-    for (const chunk of chunksOf(items, BATCH.moves)) {
-      const cancelArguments =
-        dead === undefined ? [force ? 1 : 0, keepMs ?? '', FORCE_CANCEL_FAILURE] : deadLetterArguments(dead, keepMs)
-      const args = [...cancelArguments, ...chunk.map(({ local }) => local)]
-      const letters = textOf(await session.runOnJobs('job_cancel', queue, args, hasMissing))
-      if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
-      chunk.forEach(({ item, index }, position) => {
-        outcomes[index] = unlessCorrupt(meaningOf(CANCEL_OUTCOMES, letters[position]), item)
-      })
-    }
+  const cancelArguments =
+    dead === undefined ? [force ? 1 : 0, keepMs ?? '', FORCE_CANCEL_FAILURE] : deadLetterArguments(dead, keepMs)
+  for (const { queue, chunk, locals } of moveBatches(ids)) {
+    const letters = textOf(await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...locals], hasMissing))
+    if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
+    for (const [position, { item, index }] of chunk.entries())
+      outcomes[index] = unlessCorrupt(meaningOf(CANCEL_OUTCOMES, letters[position]), item)
   }
   return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
@@ -82,15 +79,11 @@ export async function promote(
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
-  for (const { queue, items } of groupByQueue(ids, (id) => id)) {
-    for (const chunk of chunksOf(items, BATCH.moves)) {
-      const args = chunk.map(({ local }) => local)
-      const letters = textOf(await session.runOnJobs('job_promote', queue, args, hasMissing))
-      if (letters.includes('p')) onReady(queue)
-      chunk.forEach(({ item, index }, position) => {
-        outcomes[index] = unlessCorrupt(meaningOf(PROMOTE_OUTCOMES, letters[position]), item)
-      })
-    }
+  for (const { queue, chunk, locals } of moveBatches(ids)) {
+    const letters = textOf(await session.runOnJobs('job_promote', queue, locals, hasMissing))
+    if (letters.includes('p')) onReady(queue)
+    for (const [position, { item, index }] of chunk.entries())
+      outcomes[index] = unlessCorrupt(meaningOf(PROMOTE_OUTCOMES, letters[position]), item)
   }
   return { outcomes }
 }
@@ -118,42 +111,32 @@ export async function maintain(
       break
     }
     const previousDeadCount = overdue.length + unknownDead.length
-    const reply = listOf(
-      await session.runFinishing('queue_maintain', queue, () => [Math.min(remainingLimit, BATCH.acks)]),
-    )
-    const [
-      pruned = 0,
-      outputsDropped = 0,
-      promoted = 0,
-      hasMore = 0,
-      hasPassedDeadline = 0,
-      hasParked = 0,
-      isKeyed = 0,
-      hasReleasedFollowUp = 0,
-    ] = reply.map(numberOf)
+    const reply = await session.runFinishing('queue_maintain', queue, [Math.min(remainingLimit, BATCH.acks)])
+    const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
+    const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp] = flags.map((flag) => flag === 1)
     total.pruned += pruned
     total.outputsDropped += outputsDropped
     total.promoted += promoted
-    total.more ||= hasMore === 1 || promoted >= PROMOTED_MAX
-    if (promoted > 0 || hasReleasedFollowUp === 1) onReady(queue)
+    total.more ||= hasMore || promoted >= PROMOTED_MAX
+    if (promoted > 0 || hasReleasedFollowUp) onReady(queue)
     const trimLimit = Math.min(remainingLimit - pruned - outputsDropped, BATCH.acks)
     const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: trimLimit })
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= trimLimit
-    if (hasPassedDeadline === 1) {
+    if (hasPassedDeadline) {
       const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
       total.deadlined += expired.length
       overdue.push(...expired)
       total.more ||= expired.length >= BATCH.deadLetters
     }
     // Parked jobs wait for their concurrency key, or for a worker that has a handler for their type.
-    if (hasParked === 1) {
+    if (hasParked) {
       const unknown = await maintainTypes(session, queue, request, limit - unknownDead.length)
       deferred.push(...unknown.types)
       unknownDead.push(...unknown.dead)
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
-    if (isKeyed === 1 && (await maintainKeys(session, queue))) total.more = true
+    if (isKeyed && (await maintainKeys(session, queue))) total.more = true
     // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
     const hasDeadLettered = overdue.length + unknownDead.length > previousDeadCount
     if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)
@@ -180,9 +163,7 @@ async function trim(session: RedisSession, queue: string, { counts, limit }: Tri
   if (counts === null || limit <= 0) return 0
   const { completed, cancelled, dlq } = counts
   if (completed === null && cancelled === null && dlq === null) return 0
-  return numberOf(
-    await session.runFinishing('queue_trim', queue, () => [completed ?? '', cancelled ?? '', dlq ?? '', limit]),
-  )
+  return numberOf(await session.runFinishing('queue_trim', queue, [completed ?? '', cancelled ?? '', dlq ?? '', limit]))
 }
 
 /** The most jobs that `queue_maintain.lua` promotes from each of `scheduled` and `retrying`. */
@@ -247,13 +228,6 @@ const SOURCES: readonly (readonly [letter: string, states: readonly JobState[]])
   ['k', ['cancelled']],
   ['d', ['dlq']],
 ]
-/** The letters by which `queue_purge.lua` selects the states of unfinished jobs. */
-const STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
-  waiting: 'h',
-  queued: 'q',
-  scheduled: 's',
-  retry_wait: 'w',
-}
 
 export async function purge(
   session: RedisSession,
@@ -265,7 +239,7 @@ export async function purge(
   const source = sources[order]?.[0]
   if (source === undefined) return { removed: 0, cursor: null }
   const maxJobs = Math.min(limit, source === 'a' ? BATCH.moves : BATCH.leases)
-  const letters = states.map((state) => STATE_LETTERS[state] ?? '').join('')
+  const letters = states.map((state) => WAITING_STATE_LETTERS[state] ?? '').join('')
   const args = [source, after, maxJobs, olderThanMs, SET_BACK_MS, letters]
   const [removed, lastSequence, isReleased] = listOf(
     await session.runOnJobs('queue_purge', queue, args, (reply) => numberOf(listOf(reply)[0]) === 0),

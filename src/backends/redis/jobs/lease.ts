@@ -57,7 +57,7 @@ export async function reap(
   const ackResults: AckResult[] = decisions.map(() => 'gone')
   for (const { queue, items } of groupByQueue(decisions, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.otherAcks)) {
-      const reply = listOf(await session.runFinishing('lease_reap', queue, () => reapArguments(0, chunk)))
+      const reply = listOf(await session.runFinishing('lease_reap', queue, reapArguments(0, chunk)))
       const letters = textOf(reply[0])
       chunk.forEach(({ index }, position) => {
         ackResults[index] = meaningOf(ACK_RESULTS, letters[position])
@@ -69,11 +69,8 @@ export async function reap(
   const expired: ExpiredLease[] = []
   for (const queue of await expiredQueues(session, registry)) {
     if (expired.length >= limit) break
-    const reply = listOf(
-      await session.runFinishing('lease_reap', queue, () =>
-        reapArguments(Math.min(BATCH.reads, limit - expired.length), []),
-      ),
-    )
+    const args = reapArguments(Math.min(BATCH.reads, limit - expired.length), [])
+    const reply = listOf(await session.runFinishing('lease_reap', queue, args))
     if (hasReleased(textOf(reply[0]))) onReady(queue)
     expired.push(...readExpired(reply, queue))
   }
@@ -147,12 +144,8 @@ export async function probe(session: RedisSession, queues: readonly string[]): P
     )
     // The reply has three values per queue, and ends with the registry version.
     chunk.forEach((_queue, index) => {
-      const [ready, due, expires] = reply.slice(index * 3, index * 3 + 3)
-      probes.push({
-        isReady: numberOf(ready) === 1,
-        dueInMs: optionalNumber(due),
-        expiresInMs: optionalNumber(expires),
-      })
+      const [ready, dueInMs = null, expiresInMs = null] = reply.slice(index * 3, index * 3 + 3).map(optionalNumber)
+      probes.push({ isReady: ready === 1, dueInMs, expiresInMs })
     })
     version = textOf(reply.at(-1))
   }

@@ -21,8 +21,8 @@ const SOURCES: Readonly<Record<JobState, string>> = {
   cancelled: 'k',
   dlq: 'd',
 }
-/** The states that share the secondary index of waiting jobs, as letters for `job_list.lua`. */
-const WAITING_STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
+/** The states that share the secondary index of waiting jobs, as letters for `job_list.lua` and `queue_purge.lua`. */
+export const WAITING_STATE_LETTERS: Readonly<Partial<Record<JobState, string>>> = {
   waiting: 'h',
   scheduled: 's',
   queued: 'q',
@@ -172,9 +172,8 @@ const toBase64Json = (value: unknown): string => Buffer.from(JSON.stringify(valu
 
 export function writeCursor(positions: readonly QueuePosition[], next: TimePosition): string {
   const exact = positions.length * 4 > CURSOR_LENGTH ? null : toBase64Json(positions)
-  return exact !== null && exact.length <= CURSOR_LENGTH
-    ? exact
-    : toBase64Json([next.createdBy, next.queue, next.before])
+  if (exact !== null && exact.length <= CURSOR_LENGTH) return exact
+  return toBase64Json([next.createdBy, next.queue, next.before])
 }
 
 /** Throws INVALID_ARGUMENT if this store did not produce the cursor. */

@@ -31,11 +31,8 @@ export async function listJobs(
   const deadline = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
   const filter = buildFilter(query)
   const cursorPosition = query.cursor === null ? null : readCursor(query.cursor)
-  const merge = new ScanMerger(
-    session,
-    filter,
-    await openScans(session, queues, { cursorPosition, sources: filter.sources }),
-  )
+  const scans = await openScans(session, queues, { cursorPosition, sources: filter.sources })
+  const merge = new ScanMerger(session, filter, scans)
   const jobs: StoredJob[] = []
   let isOutOfTime = false
   do {
@@ -109,14 +106,12 @@ class ScanMerger {
 
   /** Continues the scan of every queue that may hold one of the next `count` jobs. */
   async readMore(count: number): Promise<void> {
-    const creationTimes = this.scans.filter((scan) => !isExhausted(scan)).map(nextCreatedAt)
-    creationTimes.sort((a, b) => b - a)
+    const unfinished = this.scans.filter((scan) => !isExhausted(scan))
+    const creationTimes = unfinished.map(nextCreatedAt).sort((a, b) => b - a)
     const [newest = 0, oldestNeeded = 0] = [creationTimes[0], creationTimes[count - 1]]
     const since =
       newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - oldestNeeded + 1) * this.rangeFactor)
-    const activeScans = this.scans.filter(
-      (scan) => !isExhausted(scan) && scan.matches.length === 0 && scan.createdBy >= since,
-    )
+    const activeScans = unfinished.filter((scan) => scan.matches.length === 0 && scan.createdBy >= since)
     // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
     const { type, sources } = this.filter
     const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes('f') || this.scannedCount > 0)

@@ -54,11 +54,8 @@ export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): read
 export async function releaseJobs(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   const release = { kind: 'release', durationMs: 0, keepMs: null, started: false, isUnhandled: true } as const
   for (const chunk of chunksOf(jobs, BATCH.otherAcks)) {
-    await sendOtherAcks(
-      session,
-      queue,
-      chunk.map(({ id, token }) => ({ ...release, id, token })),
-    )
+    const acks = chunk.map(({ id, token }) => ({ ...release, id, token }))
+    await sendOtherAcks(session, queue, acks)
   }
 }
 

@@ -41,24 +41,12 @@ interface JobIdentity {
   readonly placement: string | null
 }
 
-/** The position in the reply of the job that this job follows up: the current holder of its deduplication key. */
-const FOLLOWED = 12
+/** The position of the attempt history in a row of the reply. */
+const HISTORY_COLUMN = 9
 
 function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
-  const [
-    definition,
-    runReply,
-    setLetter,
-    dueTime,
-    lease,
-    failure,
-    terms,
-    output,
-    progress,
-    history,
-    laterAttemptCount,
-    dependencies,
-  ] = reply
+  const [definition, runReply, setLetter, dueTime, lease, failure, terms, output, progress] = reply
+  const [history, laterAttemptCount, dependencies, followedReply] = reply.slice(HISTORY_COLUMN)
   const runText = optionalText(runReply)
   const run = runText === null ? null : parseRun(runText)
   const dueAt = optionalNumber(dueTime)
@@ -68,8 +56,8 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
   const stored = unpackDefinition(bufferOf(definition))
   const retryTerms = termsText === null ? null : parseTerms(termsText)
   const { options } = stored
-  const followedId = optionalText(reply[FOLLOWED])
-  // The due time of a follow-up is NEVER, and its definition has its run time.
+  const followedId = optionalText(followedReply)
+  // A follow-up waits for the job that holds its deduplication key. Its due time is NEVER, so use the definition's.
   const runAt = run?.runAt ?? (followedId === null ? dueAt : null) ?? stored.runAt
   const job: StoredJob = {
     id,

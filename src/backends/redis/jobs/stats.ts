@@ -38,12 +38,10 @@ async function countJobs(session: RedisSession, queues: readonly string[]): Prom
     ...chunksOf(ordinary, queuesPerCall).map(async (chunk) => {
       const keys = chunk.flatMap((queue) => KEY_ROLES.map((role) => session.keys(queue).key(role)))
       const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
-      chunk.forEach((queue, index) => {
-        statsByQueue.set(
-          queue,
-          decodeStats(queue, counts.slice(index * VALUES_PER_QUEUE, (index + 1) * VALUES_PER_QUEUE)),
-        )
-      })
+      for (const [index, queue] of chunk.entries()) {
+        const start = index * VALUES_PER_QUEUE
+        statsByQueue.set(queue, decodeStats(queue, counts.slice(start, start + VALUES_PER_QUEUE)))
+      }
     }),
     ...queues
       .filter((queue) => session.isTopic(queue))

@@ -29,12 +29,7 @@ export async function maintainTypes(
   const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs]
   const failures = typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))])
   const args = [...namedArgs, handledTypes.length, ...handledTypes, ...failures]
-  const [types, dead] = listOf(await session.runFinishing('queue_types', queue, () => args)).map(listOf)
-  return {
-    types: (types ?? [])
-      .map(textOf)
-      .sort()
-      .map((type) => ({ queue, type })),
-    dead: (dead ?? []).map((id) => `${queue}/${textOf(id)}`),
-  }
+  const [types = [], dead = []] = listOf(await session.runFinishing('queue_types', queue, args)).map(listOf)
+  const typeNames = types.map(textOf).sort()
+  return { types: typeNames.map((type) => ({ queue, type })), dead: dead.map((id) => `${queue}/${textOf(id)}`) }
 }

@@ -10,6 +10,7 @@ import type { TimerHandle } from '../../../core/clock.ts'
 import { nonce, type TimeAndRandom } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { HintListener, HintSubscription } from '../../backend.ts'
+import { backOffMs } from '../connection/wiring.ts'
 import { queueOfWakeKey, wakeKey, wakeSignalKey } from '../key.ts'
 import { numberOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
@@ -20,8 +21,6 @@ import type { RedisSession } from '../session.ts'
 const WAIT_MS = 25_000
 /** The pause between two pops, which lets the woken worker claim first. */
 const REARM_MS = 1
-const BACKOFF_CAP_MS = 1_000
-const BACKOFF_BASE_MS = 50
 /** The maximum number of tokens in a list. One is enough, because each worker wakes the next while there is work. */
 const TOKENS_MAX = 1
 /** The number of processes to wake for a job that only some workers can run: a new job type, or a job in a topic. */
@@ -222,7 +221,7 @@ export class Wake implements QueueListener {
     this.isWakeSignalled = false
     if (this.isClosed) return
     const { random, timers } = this.options
-    const waitMs = random.next() * Math.min(BACKOFF_CAP_MS, BACKOFF_BASE_MS * 2 ** Math.min(this.failures, 10))
+    const waitMs = backOffMs(this.failures, random)
     this.failures += 1
     this.timer = timers.set(() => this.waitAgain(), waitMs, true)
   }

@@ -203,7 +203,5 @@ function decodeChange(
   const state = meaningOf(STATES, stateAndAttempt[0])
   const at = Number.parseInt(entryId, 10)
   const [jobId, attempt] = [`${queue}/${id}`, Number(stateAndAttempt.slice(1))]
-  return code === ''
-    ? { id: jobId, queue, type, state, attempt, at }
-    : { id: jobId, queue, type, state, attempt, code, at }
+  return { id: jobId, queue, type, state, attempt, ...(code !== '' && { code }), at }
 }

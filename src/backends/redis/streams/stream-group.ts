@@ -154,13 +154,10 @@ export class GroupCall {
   }
 
   /** Applies the changes for one partition. Returns null if the group does not exist. */
-  private async applyChanges(
-    partition: number,
-    partitionChanges: readonly PendingChange[],
-  ): Promise<GroupPosition | null> {
+  private async applyChanges(partition: number, changes: readonly PendingChange[]): Promise<GroupPosition | null> {
     const { session, epochs, lastPositions } = this.context
     const name = this.groupPartitionKey(partition)
-    const sent = partitionChanges.filter(({ change, index }) => {
+    const sent = changes.filter(({ change, index }) => {
       const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(name, change.epoch)
       if (isStale && change.kind !== 'free') this.outcomes[index] = 'lost'
       return !isStale || change.kind === 'free'
@@ -174,7 +171,7 @@ export class GroupCall {
     for (let seenJoin = ''; ; ) {
       const { record, member } = this
       if (member === undefined) {
-        for (const { change, index } of partitionChanges) this.outcomes[index] = missingGroupOutcome(change)
+        for (const { change, index } of changes) this.outcomes[index] = missingGroupOutcome(change)
         return null
       }
       const from = this.isFresh ? member.from.charAt(0) : ''

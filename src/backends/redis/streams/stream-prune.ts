@@ -29,7 +29,7 @@ export async function prune(context: PruneContext, request: Request<'stream.prun
   return { removed, more, missed: [...missed].map(([group, events]) => ({ group, events })) }
 }
 
-interface PruneProgress {
+interface PruneState {
   readonly limit: number
   /** Accumulates the number of unacknowledged events removed for each group. */
   readonly missed: Map<string, number>
@@ -44,7 +44,7 @@ class PartitionPrune {
 
   async run(
     through: number,
-    { limit, missed }: PruneProgress,
+    { limit, missed }: PruneState,
   ): Promise<{ readonly removed: number; readonly more: boolean }> {
     let [removed, more] = [0, true]
     do {
@@ -56,7 +56,7 @@ class PartitionPrune {
     return { removed, more }
   }
 
-  private async step(through: number, { limit, missed }: PruneProgress) {
+  private async step(through: number, { limit, missed }: PruneState) {
     const { records } = this.context
     const { stream } = this.request
     let latestSeenJoin = 0
@@ -96,11 +96,8 @@ class PartitionPrune {
   async lastExpiredOffset(limit: number): Promise<number> {
     const { olderThanMs, stream } = this.request
     if (olderThanMs === null) return 0
-    const { first, end, nowMs } = await describePartition(
-      this.context.session,
-      partitionQueueName(stream, this.partition),
-      [],
-    )
+    const partitionQueue = partitionQueueName(stream, this.partition)
+    const { first, end, nowMs } = await describePartition(this.context.session, partitionQueue, [])
     const isExpired = async (offset: number): Promise<boolean> => {
       const read = { stream, partition: this.partition, after: offset - 1, limit: 1 }
       const [event] = await eventsAfter(this.context.session, read)

@@ -101,13 +101,11 @@ export class Streams {
     if (record === null || !events.every(isKnown)) return { offsets: null }
     const eventsByPartition = new Map<number, NewEvent[]>()
     for (const event of events) {
-      const partitionEvents = eventsByPartition.get(event.partition)
-      if (partitionEvents === undefined) eventsByPartition.set(event.partition, [event])
-      else partitionEvents.push(event)
+      const batch = eventsByPartition.get(event.partition)
+      if (batch === undefined) eventsByPartition.set(event.partition, [event])
+      else batch.push(event)
     }
-    const nextOffsets = new Map(
-      await awaitAll([...eventsByPartition].map((partitionEvents) => this.append(request, partitionEvents))),
-    )
+    const nextOffsets = new Map(await awaitAll([...eventsByPartition].map((batch) => this.append(request, batch))))
     const offsets = events.map(({ partition }) => {
       const offset = nextOffsets.get(partition) ?? 0
       nextOffsets.set(partition, offset + 1)

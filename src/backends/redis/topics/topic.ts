@@ -74,11 +74,8 @@ async function readBacklogs(
       depth: numberOf(reply[offset + 2]),
       id: `${topic}/${textOf(reply[offset + 3])}`,
     })
-  const heads = await readJobs(
-    session,
-    backlogs.map(({ id }) => id),
-    'plain',
-  )
+  const headIds = backlogs.map(({ id }) => id)
+  const heads = await readJobs(session, headIds, 'plain')
   return backlogs.flatMap(({ id, ...backlog }, index) => {
     const job = heads[index]?.job
     // The head finished between the two reads.
