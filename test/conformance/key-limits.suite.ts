@@ -185,6 +185,14 @@ function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): vo
     expect(await startAll(raw, { types: ['mail'] })).toEqual({})
     expect(await startAll(raw, { types: ['image'] })).toEqual({ a: 3 })
   })
+
+  it("takes no token of the queue's rate limit for a job that the worker does not handle", async () => {
+    const raw = await open()
+    await setPolicy(raw, { rate: perHour(3) })
+    await fill(raw, { a: 2 }, { type: 'image' })
+    await fill(raw, { b: 5 }, { type: 'mail' })
+    expect(await startAll(raw, { types: ['mail'] })).toEqual({ b: 3 })
+  })
 }
 
 function keyPauseTests({ harness }: SuiteContext, open: () => Promise<Backend>): void {

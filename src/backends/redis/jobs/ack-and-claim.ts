@@ -32,7 +32,7 @@ import {
 } from './ack.ts'
 import { type ClaimReply, ClaimState, type QueueResult, readClaimReply, readLeasedJob } from './claim.ts'
 import { probe } from './lease.ts'
-import { type MixedQueues, refundKeyTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
+import { type MixedQueues, refundTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
 import { nonEmptyQueues, WAITING } from './non-empty-queues.ts'
 
 /** A claim on one queue. `ordinal` numbers the token of its first job. */
@@ -181,7 +181,7 @@ export class AckAndClaimCall {
     if (flags.includes('a')) this.listener.onTypeParked(queue)
     if (flags.includes('o')) this.listener.onJobUnblocked(queue)
     const unhandled = claim === null ? [] : unhandledIn(jobs, claim)
-    if (unhandled.length > 0 && flags.includes('l')) await refundKeyTokens(this.session, queue, unhandled)
+    if (unhandled.length > 0 && flags.includes('l')) await refundTokens(this.session, queue, unhandled)
     if (unhandled.length > 0) await this.releaseUnhandled(queue, unhandled)
     return {
       more: flags.includes('m') || unhandled.length > 0,

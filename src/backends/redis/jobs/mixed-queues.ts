@@ -60,11 +60,7 @@ export async function releaseJobs(session: RedisSession, queue: string, jobs: re
 }
 
 /** The claim that discovers a mixed queue takes rate limit tokens for jobs that the worker then releases. */
-export async function refundKeyTokens(
-  session: RedisSession,
-  queue: string,
-  jobs: readonly ClaimedJob[],
-): Promise<void> {
+export async function refundTokens(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
   const locals = jobs.map(({ id }) => id.slice(queue.length + 1))
   await session.run('key_refund', queue, locals)
 }
