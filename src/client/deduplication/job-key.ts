@@ -1,7 +1,6 @@
 /** Adds the options `unique` and `debounce` to a job, and rejects the options that conflict with them. */
 import { invalidArgument } from '../../core/errors.ts'
 import type { Deduplication, JobDefinition } from '../../core/job.ts'
-import { extended } from '../../core/values/extended.ts'
 import { conflictsWithDebounce, type ParsedDeduplication } from '../../definitions/deduplication.ts'
 import type { EnqueueOptions } from '../../definitions/job-definition.ts'
 
@@ -29,5 +28,5 @@ export function withDeduplication(
   } else if (unique === undefined) return job
   else if (unique.for === undefined) deduplication = { kind: 'unique', key: unique.key }
   else deduplication = { kind: 'throttle', key: unique.key, forMs: unique.for }
-  return extended(job, { deduplication })
+  return Object.assign(job, { deduplication })
 }

@@ -20,7 +20,6 @@ import {
 import { refuseOrigin } from '../../core/origin.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
-import { extended } from '../../core/values/extended.ts'
 import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
 import { resolveDeduplication } from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
@@ -175,7 +174,7 @@ function toDefinition(
   }
   const withParents = withAfter(definition, options, context)
   if (keyHash !== undefined) context.requireTopics()
-  const job = keyHash === undefined ? withParents : extended(withParents, { keyHash })
+  const job = keyHash === undefined ? withParents : Object.assign(withParents, { keyHash })
   const deduplication = resolveDeduplication(target, input, options)
   return deduplication === null ? job : withDeduplication(job, deduplication, options, context.sender)
 }
@@ -187,7 +186,7 @@ function withAfter(job: JobDefinition, options: EnqueueOptions, context: Definit
   const after = parseAfter(options)
   if (after === null) return job
   context.requireContinuations()
-  return extended(job, { after })
+  return Object.assign(job, { after })
 }
 
 function parseJobRetry(value: unknown): RetryPolicy {

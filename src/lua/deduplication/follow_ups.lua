@@ -14,9 +14,9 @@ local function release_follow_up(id)
   local header = parse_header(redis.call('HGET', defs, id) or '')
   if not header or redis.call('ZREM', scheduled, delayed_member(id, header)) == 0 then return false end
   local job = first_run(header)
-  local at = tonumber(job.run_at)
+  local run_at = tonumber(job.run_at)
   redis.call('HSET', run, id, format_run(job))
-  if at > now then place_delayed(scheduled, id, header, at) else place_ready(id, header, at) end
+  if run_at > now then place_delayed(scheduled, id, header, run_at) else place_ready(id, header, run_at) end
   return true
 end
 

@@ -9,26 +9,26 @@ local dedupe_state = { exists = false, has_released = false }
 local function free_keys(ids)
   if not dedupe_state.exists then return end
 --@include deduplication/follow_ups
-  local holding, fields, gone = {}, {}, {}
+  local holder_ids, fields, deleted_fields = {}, {}, {}
   for index, field in ipairs(read('HMGET', dedupe, ids)) do
-    if field then holding[#holding + 1], fields[#fields + 1] = ids[index], field end
+    if field then holder_ids[#holder_ids + 1], fields[#fields + 1] = ids[index], field end
   end
-  local changed = {}
-  for index, text in ipairs(read('HMGET', dedupe, fields)) do
-    local id, field = holding[index], fields[index]
-    local holders = parse_holders(changed[field] and redis.call('HGET', dedupe, field) or text)
-    gone[#gone + 1] = id
+  local is_changed = {}
+  for index, record in ipairs(read('HMGET', dedupe, fields)) do
+    local id, field = holder_ids[index], fields[index]
+    local holders = parse_holders(is_changed[field] and redis.call('HGET', dedupe, field) or record)
+    deleted_fields[#deleted_fields + 1] = id
     -- @guard redis-frees-only-own-key
     if holders and (holders.owner == id or holders.follow_up == id) then
       if holders.follow_up == '' then
-        gone[#gone + 1] = field
+        deleted_fields[#deleted_fields + 1] = field
       else
         local _, is_released = leave_shared_key(field, holders, id)
-        changed[field], dedupe_state.has_released = true, dedupe_state.has_released or is_released
+        is_changed[field], dedupe_state.has_released = true, dedupe_state.has_released or is_released
       end
     end
   end
-  write('HDEL', dedupe, gone)
+  write('HDEL', dedupe, deleted_fields)
 end
 
 -- The mark that follows the letters of a reply if a follow-up was released.

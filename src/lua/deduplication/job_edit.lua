@@ -22,12 +22,12 @@ if not string.find(redis.call('HGET', meta, 'removed') or '0', '^%d%d?%d?%d?%d?%
 end
 check_permissions(meta, MOVE_COMMANDS)
 
-local def, text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
+local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
 if not def then return 'n' end
-local header, stored_run = parse_header(def), text and parse_run(text)
-local type_line, options, payload_at = string.match(def, '^[^\n]*\n([^\n]*\n)([^\n]*)\n()')
+local header, stored_run = parse_header(def), run_text and parse_run(run_text)
+local type_line, options, payload_start = string.match(def, '^[^\n]*\n([^\n]*\n)([^\n]*)\n()')
 if options and metadata ~= '' then options = replace_metadata(options, metadata) end
-if not header or not options or (text and not stored_run) then return 'x' end
+if not header or not options or (run_text and not stored_run) then return 'x' end
 
 -- A job that was claimed and released before its handler ran has a token, but no attempt and no checkpoint.
 local function has_started(job)
@@ -43,30 +43,30 @@ if has_started(job) then return 't' .. state_letters({ id })[1] end
 local is_timed = run_at .. delay_ms ~= ''
 local is_moved = is_timed or priority ~= '' and priority ~= header.priority
 if is_moved then
-  local before = waiting_state(id, header)
+  local previous_state = waiting_state(id, header)
   -- The entry of a child has the options that apply at its release. See dependencies/child_record.lua.
-  local front, timing, parents_ = string.match(redis.call('HGET', waits, id) or '', '^(%S+ %S+ %S+ )%S+ (%S+ %S+)(.*)$')
+  local wait_prefix, timing, inline_parents = string.match(redis.call('HGET', waits, id) or '', '^(%S+ %S+ %S+ )%S+ (%S+ %S+)(.*)$')
   unplace(id, header, stored_run)
 --@if not topic
   -- The job is no longer parked for its type, so it gets its own concurrency key back.
   if is_label(redis.call('HGET', concurrency, id)) then
-    local own = own_key(def)
-    if own then redis.call('HSET', concurrency, id, own) else redis.call('HDEL', concurrency, id) end
+    local concurrency_key = own_key(def)
+    if concurrency_key then redis.call('HSET', concurrency, id, concurrency_key) else redis.call('HDEL', concurrency, id) end
   end
 --@end
   if priority ~= '' then header.priority = priority end
-  if front then
+  if wait_prefix then
     if is_timed then timing = run_at ~= '' and '0 ' .. run_at or delay_ms .. ' -' end
-    redis.call('HSET', waits, id, front .. header.priority .. ' ' .. timing .. parents_)
+    redis.call('HSET', waits, id, wait_prefix .. header.priority .. ' ' .. timing .. inline_parents)
   elseif is_timed then
     job.run_at = run_at ~= '' and run_at or string.format('%.0f', now + delay_ms)
   end
   header.run_at = job.run_at
-  local state = (before == 'H' or not is_timed) and before or tonumber(job.run_at) > now and 'S' or 'Q'
-  place_in_state(id, header, state, before)
+  local state = (previous_state == 'H' or not is_timed) and previous_state or tonumber(job.run_at) > now and 'S' or 'Q'
+  place_in_state(id, header, state, previous_state)
 end
 job.updated = now_text
 redis.call('HSET', run, id, format_run(job))
-redis.call('HSET', defs, id, format_header(header) .. type_line .. options .. '\n' .. (payload ~= '' and payload or string.sub(def, payload_at)))
+redis.call('HSET', defs, id, format_header(header) .. type_line .. options .. '\n' .. (payload ~= '' and payload or string.sub(def, payload_start)))
 feed_writer.write()
 return (is_moved and 'm' or 'e') .. state_letters({ id })[1]

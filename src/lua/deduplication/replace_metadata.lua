@@ -1,15 +1,15 @@
--- Returns the position after the JSON object that starts at `from`, or nil if the object does not end.
-local function object_end(json, from)
-  local depth, is_text, at = 0, false, from
+-- Returns the position after the JSON object that starts at `start`, or nil if the object does not end.
+local function object_end(json, start)
+  local depth, is_in_string, position = 0, false, start
   while true do
-    at = string.find(json, is_text and '["\\]' or '["{}]', at)
-    if not at then return nil end
-    local char = string.sub(json, at, at)
-    if char == '\\' then at = at + 1
-    elseif char == '"' then is_text = not is_text
+    position = string.find(json, is_in_string and '["\\]' or '["{}]', position)
+    if not position then return nil end
+    local char = string.sub(json, position, position)
+    if char == '\\' then position = position + 1
+    elseif char == '"' then is_in_string = not is_in_string
     else depth = depth + (char == '{' and 1 or -1) end
-    at = at + 1
-    if depth == 0 then return at end
+    position = position + 1
+    if depth == 0 then return position end
   end
 end
 
@@ -18,6 +18,6 @@ end
 local function replace_metadata(options, json)
   local _, colon = string.find(options, '"metadata":', 1, true)
   if not colon then return (#options > 2 and string.sub(options, 1, -2) .. ',' or '{') .. '"metadata":' .. json .. '}' end
-  local after = string.match(options, '^null()', colon + 1) or object_end(options, colon + 1)
-  return after and string.sub(options, 1, colon) .. json .. string.sub(options, after)
+  local value_end = string.match(options, '^null()', colon + 1) or object_end(options, colon + 1)
+  return value_end and string.sub(options, 1, colon) .. json .. string.sub(options, value_end)
 end

@@ -13,51 +13,52 @@
 --@include lib/sequence_flags
 --@include lib/permissions
 --@include limits/pause_end
-local before = redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused', 'fair', 'key_rate', 'key_epoch')
-local is_valid = not before[3] or (#before[3] <= 16 and string.find(before[3], '^%-?%d+$'))
+local old_limits, old_enqueue_rate, sequence, stored_pause, was_fair, old_key_rate, key_epoch =
+  unpack(redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused', 'fair', 'key_rate', 'key_epoch'))
+local is_valid = not sequence or (#sequence <= 16 and string.find(sequence, '^%-?%d+$'))
 -- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty. The suffix is
 -- described in key_policy.lua.
-local old_in_flight, old_rate, old_per_key, mode = string.match(before[1] or '    ', '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
+local old_in_flight, old_rate, old_per_key, mode = string.match(old_limits or '    ', '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
 if (mode ~= '' and mode ~= ' k') or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
-local is_parked = redis.call('ZCARD', parked) > 0
+local has_parked = redis.call('ZCARD', parked) > 0
 check_permissions(meta, MOVE_COMMANDS)
-local old_pause, ends = is_pause_active(before[4]) and before[4], tonumber(pause_ms) and now + pause_ms
-local is_shorter = old_pause and (ends or math.huge) <= (pause_end_of(old_pause) or math.huge)
+local old_pause, pause_ends_at = is_pause_active(stored_pause) and stored_pause, tonumber(pause_ms) and now + pause_ms
+local is_shorter = old_pause and (pause_ends_at or math.huge) <= (pause_end_of(old_pause) or math.huge)
 if paused == '1' and not (only_if_longer == '1' and is_shorter) then
-  local details = ends and string.sub(note, 1, -2) .. string.format(',%.0f]', ends) or note
+  local details = pause_ends_at and string.sub(note, 1, -2) .. string.format(',%.0f]', pause_ends_at) or note
   redis.call('HSET', meta, 'paused', (string.match(old_pause or '', '^%d+ ') or now_text .. ' ') .. details)
 elseif paused == '0' then
   redis.call('HDEL', meta, 'paused')
 end
 if fair == '' then redis.call('HDEL', meta, 'fair') end
-if fair == '1' and not before[5] then redis.call('HSET', meta, 'fair', string.format('%.0f', (before[3] or 0) % RATE_LIMITER_FLAG)) end
-if key_rate ~= '-' and key_rate ~= (before[6] or '') then
+if fair == '1' and not was_fair then redis.call('HSET', meta, 'fair', string.format('%.0f', (sequence or 0) % RATE_LIMITER_FLAG)) end
+if key_rate ~= '-' and key_rate ~= (old_key_rate or '') then
   if key_rate == '' then redis.call('HDEL', meta, 'key_rate') else redis.call('HSET', meta, 'key_rate', key_rate) end
-  redis.call('HSET', meta, 'key_epoch', ((tonumber(before[7]) or 0) + 1) % 1000000000)
+  redis.call('HSET', meta, 'key_epoch', ((tonumber(key_epoch) or 0) + 1) % 1000000000)
 end
 -- Only a claim or key_maintain ends keyed mode, because it lasts while jobs are parked.
 if mode == '' and (fair == '1' or #key_rate > 1) then
   mode = ' k'
-  if is_parked then redis.call('HSET', meta, 'unindexed', '') end
+  if has_parked then redis.call('HSET', meta, 'unindexed', '') end
 end
 local new_rate = rate == '-' and old_rate or (rate == '' and '  ' or rate)
 local new_in_flight = in_flight == '-' and old_in_flight or in_flight
 local new_per_key = per_key == '-' and old_per_key or per_key
-local text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. mode
-local is_limited = text ~= '    '
+local limits_text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. mode
+local is_limited = limits_text ~= '    '
 if new_rate ~= old_rate then redis.call('HDEL', meta, 'starts') end
-if is_limited or (is_parked and before[1]) then
-  redis.call('HSET', meta, 'limits', text)
+if is_limited or (has_parked and old_limits) then
+  redis.call('HSET', meta, 'limits', limits_text)
 else
   redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
 end
 local new_enqueue_rate = enqueue_rate ~= '' and enqueue_rate
-if enqueue_rate == '-' then new_enqueue_rate = before[2] end
-if new_enqueue_rate ~= before[2] then redis.call('HDEL', meta, 'arrivals') end
+if enqueue_rate == '-' then new_enqueue_rate = old_enqueue_rate end
+if new_enqueue_rate ~= old_enqueue_rate then redis.call('HDEL', meta, 'arrivals') end
 if new_enqueue_rate then redis.call('HSET', meta, 'gate', new_enqueue_rate) else redis.call('HDEL', meta, 'gate') end
-if new_enqueue_rate and not before[2] then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
-if before[2] and not new_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
-if not (is_limited or new_enqueue_rate or (is_parked and before[1])) then
+if new_enqueue_rate and not old_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
+if old_enqueue_rate and not new_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
+if not (is_limited or new_enqueue_rate or (has_parked and old_limits)) then
   redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
 end
 return 1

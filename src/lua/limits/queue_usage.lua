@@ -7,7 +7,7 @@
 --@include lib/batch
 --@include limits/keys/key_state
 local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
-local limit_, per, burst = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) ')
+local rate_limit, period_ms, burst = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) ')
 -- `gate` is the enqueue rate limit, stored as `<limit> <period>`.
 local enqueue_limit, enqueue_per = string.match(state[3] or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
@@ -15,7 +15,7 @@ local function tokens(rate, text)
   local numbers = { limit = tonumber(rate.limit), per = tonumber(rate.per), burst = tonumber(rate.burst) }
   return string.format('%.0f', available_tokens(numbers, current_debt(numbers.limit, text)))
 end
-local policy, running, names, full = read_key_policy(), {}, {}, {}
+local policy, running, names, full_keys = read_key_policy(), {}, {}, {}
 if policy.per_key or policy.has_state then
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for _, key in ipairs(read('HMGET', concurrency, ids)) do
@@ -23,14 +23,14 @@ if policy.per_key or policy.has_state then
     if key then running[key] = (running[key] or 0) + 1 end
   end
 end
-local key_named = load_keys(policy, names)
+local tenant_of = load_keys(policy, names)
 for key, count in pairs(running) do
-  if count >= (key_named(key).max or math.huge) then full[#full + 1] = key end
+  if count >= (tenant_of(key).max or math.huge) then full_keys[#full_keys + 1] = key end
 end
-table.sort(full)
-while #full > tonumber(keys_max) do table.remove(full) end
+table.sort(full_keys)
+while #full_keys > tonumber(keys_max) do table.remove(full_keys) end
 return {
-  redis.call('ZCARD', leases), policy.is_fair and 0 or redis.call('ZCARD', parked), tokens({ limit = limit_, per = per, burst = burst }, state[2]),
-  tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, state[4]), full,
+  redis.call('ZCARD', leases), policy.is_fair and 0 or redis.call('ZCARD', parked), tokens({ limit = rate_limit, per = period_ms, burst = burst }, state[2]),
+  tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, state[4]), full_keys,
   state[5], state[6], state[7], state[8],
 }

@@ -5,6 +5,6 @@ end
 
 -- Counts jobs or claims that a limit throttled. `held_<letter>` in `meta` is `<count> <first time> <last time>`.
 local function count_throttled(letter, count)
-  local before, first = string.match(redis.call('HGET', meta, 'held_' .. letter) or '', '^(%d+) (%d+) %d+$')
-  redis.call('HSET', meta, 'held_' .. letter, string.format('%.0f', (before or 0) + count) .. ' ' .. (first or now_text) .. ' ' .. now_text)
+  local previous_count, first_time = string.match(redis.call('HGET', meta, 'held_' .. letter) or '', '^(%d+) (%d+) %d+$')
+  redis.call('HSET', meta, 'held_' .. letter, string.format('%.0f', (previous_count or 0) + count) .. ' ' .. (first_time or now_text) .. ' ' .. now_text)
 end

@@ -1,15 +1,15 @@
 -- Token buckets, with the same arithmetic as `backends/shared/limits.ts`. A bucket is stored as `<debt> <time>`. The
 -- debt is the used tokens multiplied by the period in milliseconds, which keeps all values integers.
 local function parse_bucket(text)
-  local debt, at = string.match(text or '0 0', '^(%d+) (%d+)$')
-  if not debt or #debt > 16 or #at > 16 then error({ err = 'HOLDFAST_DAMAGED a token bucket of the queue is malformed' }) end
-  return tonumber(debt), tonumber(at)
+  local debt, debt_time = string.match(text or '0 0', '^(%d+) (%d+)$')
+  if not debt or #debt > 16 or #debt_time > 16 then error({ err = 'HOLDFAST_DAMAGED a token bucket of the queue is malformed' }) end
+  return tonumber(debt), tonumber(debt_time)
 end
 
 -- Returns the debt as of now. A clock that went backwards refills nothing.
 local function current_debt(rate_limit, text)
-  local debt, at = parse_bucket(text)
-  return math.max(0, debt - math.max(0, now - at) * rate_limit)
+  local debt, debt_time = parse_bucket(text)
+  return math.max(0, debt - math.max(0, now - debt_time) * rate_limit)
 end
 
 local function available_tokens(rate, debt)

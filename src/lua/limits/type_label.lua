@@ -7,8 +7,8 @@
 -- The `limits` field of a queue that has parked jobs but no limits.
 local BLANK_LIMITS = '    '
 
-local function label_of(type_)
-  return '\1' .. type_
+local function label_of(job_type)
+  return '\1' .. job_type
 end
 
 local function is_label(key)
@@ -25,14 +25,14 @@ end
 local function own_key(def)
   local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
   options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
-  local _, before = string.find(options, '"concurrencyKey":"', 1, true)
-  local key, at = '', (before or 0) + 1
-  while before do
-    local stop = string.find(options, '["\\]', at)
+  local _, prefix_end = string.find(options, '"concurrencyKey":"', 1, true)
+  local key, position = '', (prefix_end or 0) + 1
+  while prefix_end do
+    local stop = string.find(options, '["\\]', position)
     if not stop then return nil end
-    key = key .. string.sub(options, at, stop - 1)
+    key = key .. string.sub(options, position, stop - 1)
     if string.byte(options, stop) == 34 then return key end
-    key, at = key .. string.sub(options, stop + 1, stop + 1), stop + 2
+    key, position = key .. string.sub(options, stop + 1, stop + 1), stop + 2
   end
 end
 
@@ -49,14 +49,14 @@ local function parked_under(member)
 end
 
 -- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks one job from each of
--- the first `most` groups.
-local function is_any_keyed(most)
-  local from = '-'
-  for _ = 1, redis.call('EXISTS', parked) == 1 and most or 0 do
-    local member = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
+-- the first `max_groups` groups.
+local function is_any_keyed(max_groups)
+  local range_start = '-'
+  for _ = 1, redis.call('EXISTS', parked) == 1 and max_groups or 0 do
+    local member = redis.call('ZRANGEBYLEX', parked, range_start, '+', 'LIMIT', 0, 1)[1]
     if not member then return false end
     if not is_label(parked_under(member)) then return true end
-    from = '(' .. string.sub(member, 1, 40) .. ':'
+    range_start = '(' .. string.sub(member, 1, 40) .. ':'
   end
   return false
 end

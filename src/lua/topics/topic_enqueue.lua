@@ -50,15 +50,19 @@ local generation, partitions = parse_generation(redis.call('HGET', meta, 'partit
 if not generation then return { string.rep('m', count), {}, '' } end
 local existing, specs, owners = read('HMGET', defs, ids), {}, {}
 for index = 1, count do
+--@if deduplication
+  specs[index] = parse_spec(Keys.split_rule(ARGV[index * 3 - 1], index))
+--@else
   specs[index] = parse_spec(ARGV[index * 3 - 1])
-  local name = specs[index].name
+--@end
+  local name = specs[index].idempotency_key
   if name ~= '' and owners[name] == nil then owners[name] = owner_of(name) end
 end
 for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
 for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('HLEN', hash) end
 check_permissions(meta, MOVE_COMMANDS)
 --@if deduplication
-Keys.load(specs, count)
+Keys.load(count)
 --@end
 --@include jobs/enqueue/allocate_sequences
 local letters, deduplicated = {}, {}
@@ -69,14 +73,14 @@ for index, id in ipairs(ids) do
   local spec, sequence_text = specs[index], string.format('%014.0f', sequence + index)
   if existing[index] or is_in_batch[id] then
     letters[index] = 'e'
-  elseif owners[spec.name] then
+  elseif owners[spec.idempotency_key] then
     letters[index] = 'd'
-    deduplicated[#deduplicated + 1] = owners[spec.name]
+    deduplicated[#deduplicated + 1] = owners[spec.idempotency_key]
 --@if deduplication
-  elseif spec.rule and Keys.newest(spec.rule) then
-    letters[index], deduplicated[#deduplicated + 1] = 'd', Keys.newest(spec.rule)
+  elseif Keys.newest[Keys.fields[index]] then
+    letters[index], deduplicated[#deduplicated + 1] = 'd', Keys.newest[Keys.fields[index]]
 --@end
-  elseif not is_admitted(gate) then
+  elseif not is_admitted(rate_limiter) then
     letters[index] = 'r'
   else
     local run_at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
@@ -96,14 +100,14 @@ for index, id in ipairs(ids) do
     add(set_members[aside], sequence_text, id)
     if run_at > now then add(set_members[scheduled], run_at_text, sequence_text .. '0:' .. id) end
     if spec.deadline ~= '' then add(set_members[deadlines], spec.deadline, id) end
-    if spec.name ~= '' then
-      owners[spec.name] = id
-      add(hash_fields[idempotency], spec.name, id)
-      add(hash_fields[keyed], id, spec.name)
+    if spec.idempotency_key ~= '' then
+      owners[spec.idempotency_key] = id
+      add(hash_fields[idempotency], spec.idempotency_key, id)
+      add(hash_fields[keyed], id, spec.idempotency_key)
     end
-    if spec.shared ~= '' then add(hash_fields[concurrency], id, spec.shared) end
+    if spec.concurrency_key ~= '' then add(hash_fields[concurrency], id, spec.concurrency_key) end
 --@if deduplication
-    if spec.rule then Keys.take(id, spec.rule) end
+    if Keys.fields[index] then Keys.take(id, Keys.fields[index], Keys.rules[index]) end
 --@end
   end
 end
@@ -115,4 +119,4 @@ Keys.save()
 local has_head = next(partitions_needing_head) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(letters) end
-return { table.concat(letters), deduplicated, has_head and 'w' or '', gate and close_rate_limiter(gate) }
+return { table.concat(letters), deduplicated, has_head and 'w' or '', rate_limiter and close_rate_limiter(rate_limiter) }

@@ -13,10 +13,11 @@ function settingsOf(rule: Deduplication, mayBeResent: boolean): string {
   return rule.kind === 'throttle' ? `t${rule.forMs}  ` : 'u0  '
 }
 
-/** Encodes the prefix of a job's spec that `rule_spec.lua` decodes. */
-export function packRule(type: string, rule: Deduplication, mayBeResent: boolean): string {
+/** Adds the deduplication rule to a job's spec, in the form that `unique_rules.lua` decodes. */
+export function packRule(type: string, rule: Deduplication, mayBeResent: boolean, spec = ''): string {
   const field = fieldOf(rule.kind, type, rule.key)
-  return `#${settingsOf(rule, mayBeResent)} ${Buffer.byteLength(field)} ${field} `
+  if (rule.kind === 'unique' && spec === '') return field
+  return `#${settingsOf(rule, mayBeResent)} ${Buffer.byteLength(field)} ${field} ${spec}`
 }
 
 export async function keyHolders(

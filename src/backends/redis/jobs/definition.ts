@@ -31,6 +31,9 @@ function packOptions(job: JobDefinition): string {
   }
   if (job.deduplication !== undefined) {
     const { kind, key } = job.deduplication
+    // Serializing only the key is three times as fast as serializing the two objects.
+    if (options === null && job.steps === undefined)
+      return `{"deduplication":{"kind":"${kind}","key":${JSON.stringify(key)}}}`
     options ??= {}
     options.deduplication = { kind, key }
   }
@@ -99,8 +102,8 @@ function payloadOf(bytes: Buffer, from: number): Payload {
 
 const optional = (text: string | undefined): number | null => (text === undefined || text === '' ? null : Number(text))
 
-/** Matches a job that has no options and was runnable immediately. */
-const PLAIN = /^(\d+) \d+ 0 {2}\n([^\n]*)\n\n/
+/** Matches a job without a deadline, and captures its creation time, run time, type and options. */
+const PLAIN = /^(\d+) \d+ -?\d+ {2}(\d*)\n([^\n]*)\n([^\n]*)\n/
 /** Above this size, decoding a definition that turns out not to match costs more than the fast path saves. */
 const PLAIN_BYTES_MAX = 512
 /** Reusing the same string for the type saves hashing it again to look up handlers and counters. */
@@ -112,14 +115,16 @@ function unpackPlain(bytes: Buffer): ClaimedDefinition | null {
   const text = bytes.toString()
   const head = PLAIN.exec(text)
   if (head === null || text[head[0].length] !== JSON_PAYLOAD) return null
-  if (head[2] !== lastType) lastType = head[2] ?? ''
+  const [, createdAt, runAt, type = '', optionsJson] = head
+  if (type !== lastType) lastType = type
+  const options = optionsJson ? readOptions(optionsJson) : NO_OPTIONS
   return {
-    runAt: Number(head[1]),
+    runAt: Number(runAt || createdAt),
     deadlineAt: null,
     type: lastType,
-    maxAttempts: JOB_FIELDS.maxAttempts.redis.default,
-    maxCrashes: JOB_FIELDS.maxCrashes.redis.default,
-    options: NO_OPTIONS,
+    maxAttempts: options.maxAttempts ?? JOB_FIELDS.maxAttempts.redis.default,
+    maxCrashes: options.maxCrashes ?? JOB_FIELDS.maxCrashes.redis.default,
+    options,
     payload: text.slice(head[0].length + 1),
   }
 }

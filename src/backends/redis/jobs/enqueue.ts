@@ -260,7 +260,7 @@ const packed = ({ item, local, index }: Items[number], mayBeResent: boolean): Pa
   spec:
     item.deduplication === undefined
       ? packSpec(item)
-      : packRule(item.type, item.deduplication, mayBeResent) + packSpec(item),
+      : packRule(item.type, item.deduplication, mayBeResent, packSpec(item)),
   body: packDefinition(item),
   dependencies: (item.after?.parents.length ?? 0) + (item.children?.length ?? 0),
   isDebounced: hasDebounce(item),

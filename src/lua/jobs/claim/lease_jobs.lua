@@ -79,7 +79,7 @@ local function lease_jobs(claimable, placeholder_count)
   -- An orphan is an entry whose definition was deleted by hand.
   if claimed_count > #ids then redis.call('HINCRBY', meta, 'orphans', claimed_count - #ids) end
   write('ZREM', aside, claimable.ready_ids)
-  if has_secondary_sets then write('ZREM', deadlines, ids) end
+  if has_secondary_sets and redis.call('EXISTS', deadlines) == 1 then write('ZREM', deadlines, ids) end
   write('ZADD', leases, lease_members)
   if move_feed then
     for _, id in ipairs(ids) do move_feed.add_move(id, 'R') end

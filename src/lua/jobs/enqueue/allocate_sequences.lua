@@ -1,10 +1,10 @@
 -- Allocates sequence numbers for the new jobs in `ids`, starting after `sequence`. Depending on the counter's flags
--- (lib/sequence_flags.lua), it also sets `gate` (the enqueue rate limiter) and `record_enqueued` (which writes feed
+-- (lib/sequence_flags.lua), it also sets `rate_limiter` (the enqueue rate limiter) and `record_enqueued` (which writes feed
 -- events).
-local sequence, gate, record_enqueued = redis.call('HINCRBY', meta, 'sequence', #ids) - #ids, nil, nil
+local sequence, rate_limiter, record_enqueued = redis.call('HINCRBY', meta, 'sequence', #ids) - #ids, nil, nil
 local has_feed_moves = sequence >= FEED_MOVES_FLAG
 if has_feed_moves then sequence = sequence - FEED_MOVES_FLAG end
-if sequence >= RATE_LIMITER_FLAG then sequence, gate = sequence - RATE_LIMITER_FLAG, open_rate_limiter(#ids) end
+if sequence >= RATE_LIMITER_FLAG then sequence, rate_limiter = sequence - RATE_LIMITER_FLAG, open_rate_limiter(#ids) end
 if sequence < 0 or sequence + #ids > SEQUENCE_MAX then
   redis.call('HINCRBY', meta, 'sequence', -#ids)
   return redis.error_reply('HOLDFAST_DAMAGED the sequence of the queue is out of range')

@@ -7,27 +7,17 @@ local SEQUENCE_MAX = 99999999999999
 local ENQUEUE_COMMANDS = { 'RPUSH', 'HSET', 'ZADD' }
 
 -- Returns the job that owns an idempotency key. A job that was deleted by hand no longer owns its key.
-local function owner_of(name)
-  local id = redis.call('HGET', idempotency, name)
+local function owner_of(idempotency_key)
+  local id = redis.call('HGET', idempotency, idempotency_key)
   return id and redis.call('HEXISTS', defs, id) == 1 and id
 end
 
---@if deduplication
---@include deduplication/rule_spec
---@end
 -- Raises an error for an invalid spec.
 local function parse_spec(spec)
-  local rule = nil
---@if deduplication
-  rule, spec = split_rule(spec)
-  if spec == '' then
-    return { priority = '0', run_at = '', delay = '', deadline = '', name = '', shared = '', rule = rule, is_default = true }
-  end
---@end
-  local shared, rest = '', spec
-  local bytes, from = string.match(spec, '^@(%d+) ()')
-  if bytes then shared, rest = string.sub(spec, from, from + bytes - 1), string.sub(spec, from + bytes + 1) end
-  local priority, run_at, delay, deadline, name = string.match(rest == '' and '0    ' or rest, SPEC)
+  local concurrency_key, placement = '', spec
+  local key_bytes, key_start = string.match(spec, '^@(%d+) ()')
+  if key_bytes then concurrency_key, placement = string.sub(spec, key_start, key_start + key_bytes - 1), string.sub(spec, key_start + key_bytes + 1) end
+  local priority, run_at, delay, deadline, idempotency_key = string.match(placement == '' and '0    ' or placement, SPEC)
   if not priority or deadline == '-' or run_at == '-' then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
-  return { priority = priority, run_at = run_at, delay = delay, deadline = deadline, name = name, shared = shared, rule = rule }
+  return { priority = priority, run_at = run_at, delay = delay, deadline = deadline, idempotency_key = idempotency_key, concurrency_key = concurrency_key }
 end

@@ -6,23 +6,23 @@
 --@include jobs/enqueue/wake_worker
 local time = redis.call('TIME')
 local now_text = string.format('%013.0f', math.floor(time[1] * 1000 + time[2] / 1000))
-local last = redis.call('LINDEX', fifo, -1)
-if last and now_text < string.sub(last, 1, 13) then return '' end
+local last_entry = redis.call('LINDEX', fifo, -1)
+if last_entry and now_text < string.sub(last_entry, 1, 13) then return '' end
 if redis.call('HEXISTS', defs, id) == 1 then return 'e' end
 local sequence = redis.call('HINCRBY', meta, 'sequence', 1)
-local number = string.format('%014.0f', sequence)
-if sequence < 1 or #number ~= 14 then
+local sequence_text = string.format('%014.0f', sequence)
+if sequence < 1 or #sequence_text ~= 14 then
   redis.call('HINCRBY', meta, 'sequence', -1)
   return ''
 end
-redis.call('HSET', defs, id, now_text .. ' ' .. number .. ' 0  \n' .. definition)
-local length = redis.pcall('RPUSH', fifo, now_text .. number .. id)
-if type(length) == 'table' then
+redis.call('HSET', defs, id, now_text .. ' ' .. sequence_text .. ' 0  \n' .. definition)
+local fifo_length = redis.pcall('RPUSH', fifo, now_text .. sequence_text .. id)
+if type(fifo_length) == 'table' then
   -- RPUSH was denied. Undo the write, because a definition without a queue entry would look like a stored job.
   redis.call('HDEL', defs, id)
-  return length
+  return fifo_length
 end
 local flags = sequence == 1 and 'qn' or 'q'
-if length > 1 or redis.call('EXISTS', ready) == 1 then return flags end
+if fifo_length > 1 or redis.call('EXISTS', ready) == 1 then return flags end
 if wake then wake_one(1) end
 return flags .. 'w'

@@ -11,22 +11,28 @@
 --@include limits/enqueue_rate_limiter
 --@include jobs/enqueue/wake_worker
 --@if deduplication
---@include deduplication/debounce_rules
---@include deduplication/holder_states
-Debounce.check()
+--@include lib/never
+--@include streams/feed_moves
+--@include limits/parked_member
+--@include deduplication/unique_rules
 --@end
 
--- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), and the current owners of
--- their idempotency keys, and whether any job has a concurrency key. An invalid spec or a key of the wrong type fails the
--- call before any write.
-local function read_specs(count, is_plain)
-  local specs, owners, has_concurrency_key = {}, {}, false
+-- Returns the parsed specs by position (nil for a plain job that is appended to `fifo`), the current owners of their
+-- idempotency keys, and whether any job has a concurrency key. An invalid spec or a key of the wrong type fails the call
+-- before any write.
+local function read_specs(count, can_append)
+  local specs, idempotency_owners, has_concurrency_key = {}, {}, false
   for index = 1, count do
     local spec = ARGV[index * 3 - 1]
-    if spec ~= '' or not is_plain then
-      local each = parse_spec(spec)
-      specs[index], has_concurrency_key = each, has_concurrency_key or each.shared ~= ''
-      if each.name ~= '' and owners[each.name] == nil then owners[each.name] = owner_of(each.name) end
+--@if deduplication
+    spec = Keys.split_rule(spec, index)
+    if spec ~= '' or not can_append or Keys.rules[index] then
+--@else
+    if spec ~= '' or not can_append then
+--@end
+      local parsed_spec = parse_spec(spec)
+      specs[index], has_concurrency_key = parsed_spec, has_concurrency_key or parsed_spec.concurrency_key ~= ''
+      if parsed_spec.idempotency_key ~= '' and idempotency_owners[parsed_spec.idempotency_key] == nil then idempotency_owners[parsed_spec.idempotency_key] = owner_of(parsed_spec.idempotency_key) end
     end
   end
   if next(specs) then
@@ -34,122 +40,134 @@ local function read_specs(count, is_plain)
     redis.call('HLEN', keyed)
     redis.call('HLEN', concurrency)
   end
-  check_permissions(meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
-  return specs, owners, has_concurrency_key
+  return specs, idempotency_owners, has_concurrency_key
 end
 
 -- Returns a 14-digit sequence number as its first 13 digits and its last digit. Lua formats numbers as floats, which is
 -- slow, so only one in ten consecutive numbers is formatted.
-local UNITS, written_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
-local function digits_of(number)
-  local unit = number % 10
-  if number - unit ~= written_tens then written_tens, tens_text = number - unit, string.format('%013.0f', (number - unit) / 10) end
+local UNITS, formatted_tens, tens_text = { '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' }, nil, nil
+local function digits_of(job_sequence)
+  local unit = job_sequence % 10
+  if job_sequence - unit ~= formatted_tens then formatted_tens, tens_text = job_sequence - unit, string.format('%013.0f', (job_sequence - unit) / 10) end
   return tens_text, UNITS[unit + 1]
 end
 
-local ARGV, last = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
-local is_plain, ids, seen = now_text >= last, {}, {}
+-- `fifo` is sorted by time, so jobs cannot be appended to it after the server's clock went backwards.
+local ARGV, fifo_last_time = ARGV, string.sub(redis.call('LINDEX', fifo, -1) or '', 1, 13)
+local can_append, ids, is_created = now_text >= fifo_last_time, {}, {}
 for index = 1, #ARGV / 3 do ids[index] = ARGV[index * 3 - 2] end
-local existing = read('HMGET', defs, ids)
-local specs, owners, has_concurrency_key = read_specs(#ids, is_plain)
+local existing_defs = read('HMGET', defs, ids)
+local specs, idempotency_owners, has_concurrency_key = read_specs(#ids, can_append)
 local is_fair = has_concurrency_key and redis.call('HEXISTS', meta, 'fair') == 1
 if is_fair then
   for _, set in ipairs({ parked, key_order }) do redis.call('ZCARD', set) end
 end
 --@if deduplication
-Keys.load(specs, #ids)
+Keys.load(#ids)
+-- If all jobs are plain or unique, and all owners are queued, the call skips the checks and closures of debounce_rules.
+local Debounce = nil
+if next(specs) or #Keys.with_follow_up > 0 or Keys.has_claimed_owner or redis.call('EXISTS', scheduled) == 1 then
+--@include deduplication/debounce_rules
+end
+check_permissions(meta, { 'HDEL', unpack(ENQUEUE_COMMANDS) })
+--@else
+check_permissions(meta, ENQUEUE_COMMANDS, next(specs) and 3 or 2)
 --@end
 --@include jobs/enqueue/allocate_sequences
 --@if deduplication
-Debounce.repair()
+if Debounce then Debounce.repair() end
 --@end
-local letters, deduplicated, first_at = {}, {}, nil
-local stored, fresh, prior, later, index_members, limits, keys, names, shares = {}, {}, {}, {}, {}, {}, {}, {}, {}
+local letters, owner_ids, earliest_run_at = {}, {}, nil
+-- The arguments of the writes at the end, named after their keys.
+local def_fields, idempotency_fields, keyed_fields, concurrency_fields = {}, {}, {}, {}
+local fifo_entries, ready_members, scheduled_members, aside_members, deadline_members = {}, {}, {}, {}, {}
 for index = 1, #ids do
-  local id, spec, body, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
+  local id, spec, definition, tens, unit = ids[index], specs[index], ARGV[index * 3], digits_of(sequence + index)
 --@if deduplication
-  local rule = not (existing[index] or seen[id]) and spec and spec.rule
-  local holder = rule and Debounce.absorb(id, spec, body)
+  local field, rule = Keys.fields[index], Keys.rules[index]
+  local holder, is_debounced = Keys.newest[field], rule and rule.is_debounce
+  if holder and is_debounced and not (existing_defs[index] or is_created[id]) then holder = Debounce.absorb(id, spec, definition, field, rule) end
 --@end
   -- @guard redis-enqueue-deduplicates-id
-  if existing[index] or seen[id] then
+  if existing_defs[index] or is_created[id] then
     letters[index] = 'e'
-  elseif spec and owners[spec.name] then
+  elseif spec and idempotency_owners[spec.idempotency_key] then
     letters[index] = 'd'
-    deduplicated[#deduplicated + 1] = owners[spec.name]
+    owner_ids[#owner_ids + 1] = idempotency_owners[spec.idempotency_key]
 --@if deduplication
   elseif holder then
-    letters[index], deduplicated[#deduplicated + 1] = 'd', holder
+    letters[index], owner_ids[#owner_ids + 1] = 'd', holder
 --@end
-  elseif gate and not is_admitted(gate) then
+  elseif rate_limiter and not is_admitted(rate_limiter) then
     letters[index] = 'r'
 --@if deduplication
-  elseif rule and rule.kind == 'd' then
-    letters[index], seen[id] = Debounce.create(id, spec, body, tens .. unit), true
-  elseif not spec or spec.is_default and is_plain then
-    if rule then Keys.take(id, rule) end
+  elseif is_debounced then
+    letters[index], is_created[id] = Debounce.create(id, spec, definition, field, rule, tens .. unit), true
+  elseif not spec then
+    if field then Keys.take(id, field, rule) end
 --@else
   elseif not spec then
 --@end
-    letters[index], seen[id] = 'q', true
-    add(stored, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. body)
-    fresh[#fresh + 1] = now_text .. tens .. unit .. id
+    letters[index], is_created[id] = 'q', true
+    add(def_fields, id, now_text .. ' ' .. tens .. unit .. ' 0  \n' .. definition)
+    fifo_entries[#fifo_entries + 1] = now_text .. tens .. unit .. id
   else
-    local priority, deadline, name, number = spec.priority, spec.deadline, spec.name, tens .. unit
-    local at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
-    letters[index], seen[id] = at > now and 's' or 'q', true
-    local at_text = string.format('%.0f', at)
-    add(stored, id, now_text .. ' ' .. number .. ' ' .. priority .. ' ' .. deadline .. ' ' .. at_text .. '\n' .. body)
-    if at > now then
-      add(later, at_text, number .. priority .. ':' .. id)
-      add(index_members, number, id)
-      first_at = math.min(first_at or at, at)
-    elseif priority == '0' and at == now and is_plain then
-      fresh[#fresh + 1] = now_text .. number .. id
+    local priority, deadline, idempotency_key, job_sequence = spec.priority, spec.deadline, spec.idempotency_key, tens .. unit
+    local run_at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
+    letters[index], is_created[id] = run_at > now and 's' or 'q', true
+    local run_at_text = string.format('%.0f', run_at)
+    add(def_fields, id, now_text .. ' ' .. job_sequence .. ' ' .. priority .. ' ' .. deadline .. ' ' .. run_at_text .. '\n' .. definition)
+    if run_at > now then
+      add(scheduled_members, run_at_text, job_sequence .. priority .. ':' .. id)
+      add(aside_members, job_sequence, id)
+      earliest_run_at = math.min(earliest_run_at or run_at, run_at)
+    elseif priority == '0' and run_at == now and can_append then
+      fifo_entries[#fifo_entries + 1] = now_text .. job_sequence .. id
     else
-      add(prior, -priority, string.format('%013.0f', at) .. number .. id)
-      add(index_members, number, id)
+      add(ready_members, -priority, string.format('%013.0f', run_at) .. job_sequence .. id)
+      add(aside_members, job_sequence, id)
     end
-    if deadline ~= '' then add(limits, deadline, id) end
-    if name ~= '' then
+    if deadline ~= '' then add(deadline_members, deadline, id) end
+    if idempotency_key ~= '' then
       -- @guard redis-batch-deduplicates-key
-      owners[name] = id
-      add(keys, name, id)
-      add(names, id, name)
+      idempotency_owners[idempotency_key] = id
+      add(idempotency_fields, idempotency_key, id)
+      add(keyed_fields, id, idempotency_key)
     end
-    if spec.shared ~= '' then add(shares, id, spec.shared) end
+    if spec.concurrency_key ~= '' then add(concurrency_fields, id, spec.concurrency_key) end
 --@if deduplication
-    if rule then Keys.take(id, rule) end
+    if field then Keys.take(id, field, rule) end
 --@end
   end
 end
 local is_sooner = false
-if first_at then
+if earliest_run_at then
   local first_due = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
-  is_sooner = not first_due or first_at < tonumber(first_due)
+  is_sooner = not first_due or earliest_run_at < tonumber(first_due)
 end
 if is_fair then
 --@include limits/keys/fair_enqueue
 end
 -- An existing `fifo` always has a runnable job, because it is deleted when only placeholders remain.
-if not is_sooner and #fresh + #prior > 0 and last == '' then is_sooner = redis.call('EXISTS', ready) == 0 end
-write('HSET', defs, stored)
-write('RPUSH', fifo, fresh)
-write('ZADD', ready, prior)
-write('ZADD', scheduled, later)
-write('ZADD', aside, index_members)
-write('ZADD', deadlines, limits)
-write('HSET', idempotency, keys)
-write('HSET', keyed, names)
-write('HSET', concurrency, shares)
+if not is_sooner and #fifo_entries + #ready_members > 0 and fifo_last_time == '' then is_sooner = redis.call('EXISTS', ready) == 0 end
+write('HSET', defs, def_fields)
+write('RPUSH', fifo, fifo_entries)
+write('ZADD', ready, ready_members)
+write('ZADD', scheduled, scheduled_members)
+write('ZADD', aside, aside_members)
+write('ZADD', deadlines, deadline_members)
+write('HSET', idempotency, idempotency_fields)
+write('HSET', keyed, keyed_fields)
+write('HSET', concurrency, concurrency_fields)
 --@if deduplication
 Keys.save()
-is_sooner = is_sooner or Debounce.is_sooner
+is_sooner = is_sooner or Debounce and Debounce.is_sooner
 --@end
 if is_sooner and wake then wake_one(1) end
 if record_enqueued then record_enqueued(letters) end
-local reply = { table.concat(letters), deduplicated, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), gate and close_rate_limiter(gate) }
+local reply = { table.concat(letters), owner_ids, (is_sooner and 'w' or '') .. (sequence == 0 and 'n' or ''), rate_limiter and close_rate_limiter(rate_limiter) }
 --@if deduplication
-reply[4], reply[5] = reply[4] or '', holder_states(deduplicated, not Keys.has_throttle)
+-- The states of the owners save the client a second call.
+reply[4], reply[5] = reply[4] or '', Debounce and table.concat(Debounce.state_letters(owner_ids)) or string.rep('q', #owner_ids)
 --@end
 return reply

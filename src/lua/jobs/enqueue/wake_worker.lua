@@ -1,7 +1,7 @@
 -- Pushes a wake-up token for one idle worker. At most `limit` tokens are stored, because each worker wakes the next one
 -- while work remains.
 local function wake_one(limit)
-  local waiting = redis.call('LLEN', wake)
-  if waiting >= limit then return waiting end
+  local token_count = redis.call('LLEN', wake)
+  if token_count >= limit then return token_count end
   return redis.call('RPUSH', wake, '1')
 end

@@ -1,32 +1,33 @@
 --@include limits/keys/key_order
 --@include limits/parked_member
 -- Parks the new runnable jobs that have a concurrency key, so that a claim finds each key without reading the backlog.
--- They are taken out of `fresh` and `prior`. Jobs without a key stay there, and claims index them.
-local key_of, digests, joining, members, other_fresh, other_prior = {}, {}, {}, {}, {}, {}
-for index = 1, #shares, 2 do key_of[shares[index]] = shares[index + 1] end
+-- They are taken out of `fifo_entries` and `ready_members`. Jobs without a key stay there, and claims index them.
+local key_by_id, digests, rotation_members, parked_members, keyless_fifo_entries, keyless_ready_members = {}, {}, {}, {}, {}, {}
+for index = 1, #concurrency_fields, 2 do key_by_id[concurrency_fields[index]] = concurrency_fields[index + 1] end
 
+-- An entry is `<run_at 13><sequence 14><id>`. Returns false if the job has no key.
 local function park(entry, rank)
-  local key = key_of[string.sub(entry, 28)]
+  local key = key_by_id[string.sub(entry, 28)]
   if not key then return false end
   if not digests[key] then
     digests[key] = redis.sha1hex(key)
-    joining[#joining + 1] = digests[key] .. key
+    rotation_members[#rotation_members + 1] = digests[key] .. key
   end
-  add(members, '0', digests[key] .. rank .. entry)
+  add(parked_members, '0', digests[key] .. rank .. entry)
   return true
 end
 
 local default_rank = rank_of(0)
-for _, entry in ipairs(fresh) do
-  if park(entry, default_rank) then add(index_members, string.sub(entry, 14, 27), string.sub(entry, 28))
-  else other_fresh[#other_fresh + 1] = entry end
+for _, entry in ipairs(fifo_entries) do
+  if park(entry, default_rank) then add(aside_members, string.sub(entry, 14, 27), string.sub(entry, 28))
+  else keyless_fifo_entries[#keyless_fifo_entries + 1] = entry end
 end
-for index = 1, #prior, 2 do
-  if not park(prior[index + 1], rank_of(prior[index])) then add(other_prior, prior[index], prior[index + 1]) end
+for index = 1, #ready_members, 2 do
+  if not park(ready_members[index + 1], rank_of(ready_members[index])) then add(keyless_ready_members, ready_members[index], ready_members[index + 1]) end
 end
-fresh, prior = other_fresh, other_prior
-if #members > 0 then
+fifo_entries, ready_members = keyless_fifo_entries, keyless_ready_members
+if #parked_members > 0 then
   local was_empty = redis.call('EXISTS', parked) == 0
-  write('ZADD', parked, members)
-  is_sooner = join_rotation(joining) > 0 or was_empty or is_sooner
+  write('ZADD', parked, parked_members)
+  is_sooner = join_rotation(rotation_members) > 0 or was_empty or is_sooner
 end

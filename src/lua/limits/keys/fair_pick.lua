@@ -6,53 +6,75 @@
 local UNHANDLED_PER_TURN = 20
 
 -- Serves one turn of a key. `rounds` estimates how many turns this claim will give it. Returns whether the turn ended.
-local function serve_turn(pick, each, rounds)
-  local weight, used, skipped = each.weight or 1, each.used or 0, 0
+local function serve_turn(pick, tenant, rounds)
+  local weight, start_count, unhandled_count = tenant.weight or 1, tenant.turn_starts or 0, 0
   repeat
-    local member = peek(each, math.min(weight * rounds, pick.allowed) + 1)
+    local member = peek(tenant, math.min(weight * rounds, pick.max_jobs) + 1)
     if not member then break end
-    if take_parked(pick, each, member) then used = used + 1 else skipped = skipped + 1 end
-    local is_over = used >= weight or skipped >= UNHANDLED_PER_TURN or not can_start(each)
-    if not is_over and (pick.count >= pick.allowed or pick.is_truncated) and peek(each, 2) then
-      each.used = used > 0 and used or nil
+    if take_parked(pick, tenant, member) then start_count = start_count + 1 else unhandled_count = unhandled_count + 1 end
+    local is_turn_over = start_count >= weight or unhandled_count >= UNHANDLED_PER_TURN or not can_start(tenant)
+    if not is_turn_over and (pick.count >= pick.max_jobs or pick.is_truncated) and peek(tenant, 2) then
+      tenant.turn_starts = start_count > 0 and start_count or nil
       return false
     end
-  until is_over
-  each.used = nil
+  until is_turn_over
+  tenant.turn_starts = nil
   return true
 end
 
--- Reads up to `size` keys. Returns a function that writes the new order of the keys.
-local function pick_fair(policy, pick, size)
-  local members, names = redis.call('ZRANGEBYSCORE', key_order, '0', BELOW_BLOCKED, 'LIMIT', 0, size), {}
+-- Serves the only turn of a key that has no limit, pause or weight. It does the same as `serve_turn` without building
+-- the key's state, which would double the cost of a claim that takes one job from each of many keys. Returns whether
+-- the key has more jobs.
+local function serve_plain_turn(pick, digest)
+  local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', '0', '2')
+  local member, count = members[1], pick.count + 1
+  if not member then return false end
+  pick.unparked_members[#pick.unparked_members + 1] = member
+  -- `lease_jobs` reads only the run time and sequence of an entry.
+  pick.count, pick.entries[count], pick.ids[count], pick.may_have_run[count] = count, string.sub(member, 51, 77), string.sub(member, 78), true
+  return members[2]
+end
+
+-- Reads up to `max_keys` keys. Returns a function that writes the new order of the keys.
+local function pick_fair(policy, pick, max_keys)
+  local members, names = redis.call('ZRANGEBYSCORE', key_order, '0', BELOW_BLOCKED, 'LIMIT', 0, max_keys), {}
   for index = 1, #members do names[index] = string.sub(members[index], 41) end
-  local key_named, visited, round, turns = load_keys(policy, names), {}, names, 0
-  local rounds = math.ceil(pick.allowed / math.max(1, #names))
-  while #round > 0 and pick.count < pick.allowed and not pick.is_truncated do
-    local again = {}
+  local tenant_of, records = load_keys(policy, names)
+  local visited, reordered_members, drained_members, round, turn = {}, {}, {}, names, last_turn()
+  local rounds = math.ceil(pick.max_jobs / math.max(1, #names))
+  -- Keys that were not read have their turn before any key has a second one.
+  local is_single_round = #members >= max_keys
+  local has_plain_turns = is_single_round and not (types or policy.per_key or policy.rate)
+  while #round > 0 and pick.count < pick.max_jobs and not pick.is_truncated do
+    local next_round = {}
     for index = 1, #round do
-      if pick.count >= pick.allowed or pick.is_truncated then break end
-      local each = key_named(round[index])
-      if round == names then visited[index], each.digest = each, string.sub(members[index], 1, 40) end
-      if can_start(each) and serve_turn(pick, each, rounds) then
-        turns = turns + 1
-        each.turn = turns
-        if peek(each, 2) then again[#again + 1] = each.key end
+      if pick.count >= pick.max_jobs or pick.is_truncated then break end
+      if not has_plain_turns or records[round[index]] then
+        local tenant = tenant_of(round[index])
+        if round == names then visited[#visited + 1], tenant.member, tenant.digest = tenant, members[index], string.sub(members[index], 1, 40) end
+        if can_start(tenant) and serve_turn(pick, tenant, rounds) then
+          turn = turn + 1
+          tenant.turn = turn
+          if peek(tenant, 2) then next_round[#next_round + 1] = tenant.key end
+        end
+      elseif serve_plain_turn(pick, string.sub(members[index], 1, 40)) then
+        turn = turn + 1
+        add(reordered_members, turn, members[index])
+      else
+        drained_members[#drained_members + 1] = members[index]
       end
     end
-    -- Keys that were not read have their turn before any key has a second one.
-    if #members >= size and pick.count < pick.allowed then pick.is_truncated = true end
-    round = again
+    if is_single_round and pick.count < pick.max_jobs then pick.is_truncated = true end
+    round = next_round
   end
   return function()
-    local scored, drained, turn = {}, {}, turns > 0 and last_turn()
-    for index, each in ipairs(visited) do
-      local at = (each.rate or each.paused_until) and blocked_until(each)
-      if each.is_drained and not each.members[each.at] then drained[#drained + 1] = members[index]
-      elseif at then add(scored, time_score(policy, at), members[index])
-      elseif each.turn then add(scored, turn + each.turn, members[index]) end
+    for _, tenant in ipairs(visited) do
+      local blocked_at = (tenant.rate or tenant.paused_until) and blocked_until(tenant)
+      if tenant.is_drained and not tenant.members[tenant.next_index] then drained_members[#drained_members + 1] = tenant.member
+      elseif blocked_at then add(reordered_members, time_score(policy, blocked_at), tenant.member)
+      elseif tenant.turn then add(reordered_members, tenant.turn, tenant.member) end
     end
-    write('ZADD', key_order, scored)
-    write('ZREM', key_order, drained)
+    write('ZADD', key_order, reordered_members)
+    write('ZREM', key_order, drained_members)
   end
 end

@@ -10,7 +10,7 @@
 --@include limits/keys/key_store
 --@include limits/keys/unlist_keys
 local policy, names = read_key_policy(), {}
-for at = 1, #ARGV, 8 do names[#names + 1] = ARGV[at] end
+for offset = 1, #ARGV, 8 do names[#names + 1] = ARGV[offset] end
 for _, set in ipairs({ key_order, key_expiry, key_settings }) do redis.call('ZCARD', set) end
 local has_parked = redis.call('ZCARD', parked) > 0
 check_permissions(meta, MOVE_COMMANDS)
@@ -19,43 +19,43 @@ local function rate_text(rate)
   return rate and string.format('%.0f %.0f %.0f', rate.limit, rate.per, rate.burst)
 end
 
-local function change_rate(each, text)
-  local before, limit_, per, burst = rate_text(each.rate), string.match(text, '^(%d+) (%d+) (%d+)$')
-  each.own_rate = limit_ and parse_rate(limit_, per, burst)
-  each.rate = each.own_rate or policy.rate or nil
-  if rate_text(each.rate) ~= before then each.debt = 0 end
+local function change_rate(tenant, text)
+  local previous_rate, rate_limit, period_ms, burst = rate_text(tenant.rate), string.match(text, '^(%d+) (%d+) (%d+)$')
+  tenant.rate_override = rate_limit and parse_rate(rate_limit, period_ms, burst)
+  tenant.rate = tenant.rate_override or policy.rate or nil
+  if rate_text(tenant.rate) ~= previous_rate then tenant.debt = 0 end
 end
 
-local function pause(each, note, for_ms, only_if_longer)
-  local ends = math.min(now + (tonumber(for_ms) or FOREVER), FOREVER)
+local function pause(tenant, note, for_ms, only_if_longer)
+  local ends_at = math.min(now + (tonumber(for_ms) or FOREVER), FOREVER)
   -- @guard redis-key-pause-is-not-shortened
-  if only_if_longer == '1' and ends <= (each.paused_until or 0) then return end
-  each.paused_since, each.paused_until, each.note = each.paused_until and each.paused_since or now_text, ends > now and ends or nil, note
+  if only_if_longer == '1' and ends_at <= (tenant.paused_until or 0) then return end
+  tenant.paused_since, tenant.paused_until, tenant.note = tenant.paused_until and tenant.paused_since or now_text, ends_at > now and ends_at or nil, note
 end
 
-local key_named, changed = load_keys(policy, names), {}
-for at = 1, #ARGV, 8 do
-  local key, max, rate, weight, is_paused, note, for_ms, only_if_longer = unpack(ARGV, at, at + 7)
-  local each = key_named(key)
-  if not each.digest then changed[#changed + 1], each.digest = each, redis.sha1hex(key) end
-  if max ~= '-' then each.own_max = tonumber(max) end
-  if rate ~= '-' then change_rate(each, rate) end
-  if weight ~= '-' and tonumber(weight) ~= each.weight then each.weight, each.used = tonumber(weight), nil end
-  if is_paused == '1' then pause(each, note, for_ms, only_if_longer) elseif is_paused == '0' then each.paused_until = nil end
+local tenant_of, changed = load_keys(policy, names), {}
+for offset = 1, #ARGV, 8 do
+  local key, max, rate, weight, is_paused, note, for_ms, only_if_longer = unpack(ARGV, offset, offset + 7)
+  local tenant = tenant_of(key)
+  if not tenant.digest then changed[#changed + 1], tenant.digest = tenant, redis.sha1hex(key) end
+  if max ~= '-' then tenant.max_override = tonumber(max) end
+  if rate ~= '-' then change_rate(tenant, rate) end
+  if weight ~= '-' and tonumber(weight) ~= tenant.weight then tenant.weight, tenant.turn_starts = tonumber(weight), nil end
+  if is_paused == '1' then pause(tenant, note, for_ms, only_if_longer) elseif is_paused == '0' then tenant.paused_until = nil end
 end
 
 -- A blocked key gets its member even if it has no jobs, so that an enqueue does not add it to the rotation.
-local listed, blocked, unblocked = {}, {}, {}
-for _, each in ipairs(changed) do
-  local member, at = each.digest .. each.key, blocked_until(each)
-  if has_override(each) or each.paused_until then add(listed, '0', member) end
-  if at then add(blocked, time_score(policy, at), member)
-  elseif tonumber(redis.call('ZSCORE', key_order, member) or 0) >= BLOCKED then unblocked[#unblocked + 1] = each end
+local settings_members, blocked_members, unblocked = {}, {}, {}
+for _, tenant in ipairs(changed) do
+  local member, blocked_at = tenant.digest .. tenant.key, blocked_until(tenant)
+  if has_override(tenant) or tenant.paused_until then add(settings_members, '0', member) end
+  if blocked_at then add(blocked_members, time_score(policy, blocked_at), member)
+  elseif tonumber(redis.call('ZSCORE', key_order, member) or 0) >= BLOCKED then unblocked[#unblocked + 1] = tenant end
 end
 save_keys(policy, changed)
-write('ZADD', key_settings, listed)
+write('ZADD', key_settings, settings_members)
 unlist_keys(changed)
-write('ZADD', key_order, blocked)
+write('ZADD', key_order, blocked_members)
 reorder_keys(policy, unblocked)
 if policy.has_state and not policy.is_keyed then
   redis.call('HSET', meta, 'limits', policy.limits_text .. ' k')

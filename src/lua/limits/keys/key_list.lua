@@ -9,18 +9,18 @@
 --@include limits/keys/key_state
 --@include limits/keys/key_labels
 --@include limits/parked_member
-local WINDOW, FEW, GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 1000, 16, 100, 200, 524288
-local policy, found, candidates = read_key_policy(), {}, {}
+local WINDOW, DIRECT_COUNT_MAX, GROUPS_MAX, DEFINITIONS_MAX, BYTES_MAX = 1000, 16, 100, 200, 524288
+local policy, usage_by_key, candidates = read_key_policy(), {}, {}
 local labels = parse_labels(policy.labels)
 limit = tonumber(limit)
 
 local function usage_of(key)
-  if not found[key] then
+  if not usage_by_key[key] then
     local digest = redis.sha1hex(key)
-    found[key] = { key = key, digest = digest, short = string.sub(digest, 1, 20), waiting = 0, running = 0 }
-    if key ~= '' and found[key].short > cursor then candidates[#candidates + 1] = found[key] end
+    usage_by_key[key] = { key = key, digest = digest, short = string.sub(digest, 1, 20), waiting = 0, running = 0 }
+    if key ~= '' and usage_by_key[key].short > cursor then candidates[#candidates + 1] = usage_by_key[key] end
   end
-  return found[key]
+  return usage_by_key[key]
 end
 
 local function add_waiting(usage, count, order)
@@ -30,39 +30,39 @@ end
 
 -- Counts the jobs at the front of `fifo` and `ready`. Returns whether jobs with a key may lie beyond.
 local function count_unparked()
-  local fresh, prior = redis.call('LRANGE', fifo, 0, WINDOW - 1), redis.call('ZRANGE', ready, 0, WINDOW - 1, 'WITHSCORES')
+  local fifo_entries, ready_members = redis.call('LRANGE', fifo, 0, WINDOW - 1), redis.call('ZRANGE', ready, 0, WINDOW - 1, 'WITHSCORES')
   local ids, orders, default_rank = {}, {}, rank_of(0)
-  for _, entry in ipairs(fresh) do
+  for _, entry in ipairs(fifo_entries) do
     if #entry > 27 then ids[#ids + 1], orders[#orders + 1] = string.sub(entry, 28), default_rank .. entry end
   end
-  for index = 1, #prior, 2 do
-    ids[#ids + 1], orders[#orders + 1] = string.sub(prior[index], 28), rank_of(tonumber(prior[index + 1])) .. prior[index]
+  for index = 1, #ready_members, 2 do
+    ids[#ids + 1], orders[#orders + 1] = string.sub(ready_members[index], 28), rank_of(tonumber(ready_members[index + 1])) .. ready_members[index]
   end
   for index, key in ipairs(read('HMGET', concurrency, ids)) do
     if key then add_waiting(usage_of(key), 1, orders[index]) end
   end
-  local beyond = redis.call('LINDEX', fifo, WINDOW)
-  return redis.call('ZCARD', ready) > WINDOW or (beyond and (not policy.is_fair or has_unindexed_backlog(policy, beyond)))
+  local entry_after_window = redis.call('LINDEX', fifo, WINDOW)
+  return redis.call('ZCARD', ready) > WINDOW or (entry_after_window and (not policy.is_fair or has_unindexed_backlog(policy, entry_after_window)))
 end
 
 -- Counts the first jobs that are parked under a type alone. Only their definitions have their keys, so this is bounded by
 -- count and size. Returns the set of labels whose jobs were all counted.
 local function count_deferred()
-  local counted, from, room, bytes = {}, '-', DEFINITIONS_MAX, 0
+  local counted, range_start, definitions_left, bytes = {}, '-', DEFINITIONS_MAX, 0
   for _ = 1, GROUPS_MAX do
-    local first = redis.call('ZRANGEBYLEX', parked, from, '+', 'LIMIT', 0, 1)[1]
+    local first = redis.call('ZRANGEBYLEX', parked, range_start, '+', 'LIMIT', 0, 1)[1]
     if not first then break end
-    local place, digest = parked_under(first), string.sub(first, 1, 40)
-    from = '(' .. digest .. 'g'
-    if is_label(place) and not string.find(place, '\2', 1, true) then
-      for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, from, 'LIMIT', 0, room + 1)) do
-        if room == 0 or bytes >= BYTES_MAX then return counted end
+    local group, digest = parked_under(first), string.sub(first, 1, 40)
+    range_start = '(' .. digest .. 'g'
+    if is_label(group) and not string.find(group, '\2', 1, true) then
+      for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, range_start, 'LIMIT', 0, definitions_left + 1)) do
+        if definitions_left == 0 or bytes >= BYTES_MAX then return counted end
         local def = redis.call('HGET', defs, string.sub(member, 78)) or ''
         local key = own_key(def)
-        room, bytes = room - 1, bytes + #def
+        definitions_left, bytes = definitions_left - 1, bytes + #def
         if key then add_waiting(usage_of(key), 1, string.sub(member, 41)) end
       end
-      counted[place] = true
+      counted[group] = true
     end
   end
   return counted
@@ -72,19 +72,19 @@ local counted_labels = count_deferred()
 -- Adds the next keys among the groups of `parked` whose digests start with `prefix`. Returns whether it met jobs that
 -- are parked under a type alone and were not counted.
 local function add_parked(prefix)
-  local from, count, has_unknown = cursor == '' and '[' .. prefix or '(' .. prefix .. cursor .. 'g', 0, false
+  local range_start, count, has_unknown = cursor == '' and '[' .. prefix or '(' .. prefix .. cursor .. 'g', 0, false
   while count <= limit do
-    local member = redis.call('ZRANGEBYLEX', parked, from, '(' .. prefix .. 'g', 'LIMIT', 0, 1)[1]
+    local member = redis.call('ZRANGEBYLEX', parked, range_start, '(' .. prefix .. 'g', 'LIMIT', 0, 1)[1]
     if not member then break end
-    local place = parked_under(member)
-    local key = is_label(place) and string.match(place, '\2(.*)$')
-    has_unknown = has_unknown or (is_label(place) and not key and not counted_labels[place])
-    if prefix == '' then key = not is_label(place) and place end
+    local group = parked_under(member)
+    local key = is_label(group) and string.match(group, '\2(.*)$')
+    has_unknown = has_unknown or (is_label(group) and not key and not counted_labels[group])
+    if prefix == '' then key = not is_label(group) and group end
     if key and key ~= '' then
       usage_of(key)
       count = count + 1
     end
-    from = '(' .. string.sub(member, 1, #prefix + 20) .. 'g'
+    range_start = '(' .. string.sub(member, 1, #prefix + 20) .. 'g'
   end
   return has_unknown
 end
@@ -101,21 +101,21 @@ local function count_before(bound)
 end
 
 local function count_parked(usage, digest)
-  local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, FEW)
+  local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, DIRECT_COUNT_MAX)
   if #members == 0 then return end
-  add_waiting(usage, #members < FEW and #members or count_before(digest .. 'g') - count_before(digest), string.sub(members[1], 41))
+  add_waiting(usage, #members < DIRECT_COUNT_MAX and #members or count_before(digest .. 'g') - count_before(digest), string.sub(members[1], 41))
 end
 
-local function report(usage, each)
+local function report(usage, tenant)
   count_parked(usage, usage.digest)
   for _, label in ipairs(labels) do count_parked(usage, label.prefix .. usage.short) end
-  local blocker, ends = '', nil
-  if each.paused_until then blocker, ends = 'p', each.paused_until
-  elseif each.max and usage.running >= each.max then blocker = 'm'
-  elseif blocked_until(each) then blocker, ends = 'r', blocked_until(each) end
+  local blocker, blocked_at = '', nil
+  if tenant.paused_until then blocker, blocked_at = 'p', tenant.paused_until
+  elseif tenant.max and usage.running >= tenant.max then blocker = 'm'
+  elseif blocked_until(tenant) then blocker, blocked_at = 'r', blocked_until(tenant) end
   return {
     usage.key, math.min(usage.waiting, tonumber(waiting_max)), usage.running, string.sub(usage.order or '', 11, 23), blocker,
-    ends and ends < FOREVER and ends or '', format_override(each), each.paused_until and each.paused_since or '', each.note or '',
+    blocked_at and blocked_at < FOREVER and blocked_at or '', format_override(tenant), tenant.paused_until and tenant.paused_since or '', tenant.note or '',
   }
 end
 
@@ -127,17 +127,17 @@ local names, rows = { unpack(ARGV, args_read + 1) }, {}
 if is_listing then
   is_partial = add_parked('') or is_partial
   for _, label in ipairs(labels) do add_parked(label.prefix) end
-  local from = cursor == '' and '-' or '(' .. cursor .. 'g'
-  for _, member in ipairs(redis.call('ZRANGEBYLEX', key_settings, from, '+', 'LIMIT', 0, limit + 1)) do usage_of(string.sub(member, 41)) end
+  local range_start = cursor == '' and '-' or '(' .. cursor .. 'g'
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', key_settings, range_start, '+', 'LIMIT', 0, limit + 1)) do usage_of(string.sub(member, 41)) end
   table.sort(candidates, function(a, b) return a.short < b.short end)
   for index = 1, math.min(#candidates, limit) do names[index] = candidates[index].key end
   if #candidates > limit then next_cursor = candidates[limit].short end
 end
-local key_named, reported = load_keys(policy, names), {}
+local tenant_of, reported = load_keys(policy, names), {}
 for _, key in ipairs(names) do
-  local usage, each = usage_of(key), key_named(key)
-  reported[key] = reported[key] or report(usage, each)
+  local usage, tenant = usage_of(key), tenant_of(key)
+  reported[key] = reported[key] or report(usage, tenant)
   -- A key whose pause has ended stays in `key_settings` until maintenance removes it.
-  if not is_listing or usage.waiting + usage.running > 0 or has_override(each) or each.paused_until then rows[#rows + 1] = reported[key] end
+  if not is_listing or usage.waiting + usage.running > 0 or has_override(tenant) or tenant.paused_until then rows[#rows + 1] = reported[key] end
 end
 return { next_cursor, is_partial and 1 or 0, now, rows }

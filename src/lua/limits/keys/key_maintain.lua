@@ -30,11 +30,11 @@ local function index_backlog()
 end
 
 local function expire_keys()
-  local names, list = due_members(policy, key_expiry, '-inf', BATCH), {}
-  local key_named = load_keys(policy, names)
-  for index, key in ipairs(names) do list[index] = key_named(key) end
-  save_keys(policy, list)
-  unlist_keys(list)
+  local names, tenants = due_members(policy, key_expiry, '-inf', BATCH), {}
+  local tenant_of = load_keys(policy, names)
+  for index, key in ipairs(names) do tenants[index] = tenant_of(key) end
+  save_keys(policy, tenants)
+  unlist_keys(tenants)
   return #names >= BATCH
 end
 

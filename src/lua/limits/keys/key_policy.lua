@@ -1,10 +1,10 @@
 -- A queue is in keyed mode while it is fair, has a rate limit per key or has key state, and afterwards until no job is
 -- parked. `limits` in `meta` then ends in ` k`. Releases without key limits reject that value, so they cannot start a
 -- job that a key's limit forbids.
-local function parse_rate(limit_, per, burst)
-  limit_, per, burst = tonumber(limit_), tonumber(per), tonumber(burst)
-  if not (limit_ and per and burst) or limit_ * per * burst == 0 or limit_ + per + burst > 1e16 then return nil end
-  return { limit = limit_, per = per, burst = burst }
+local function parse_rate(rate_limit, period_ms, burst)
+  rate_limit, period_ms, burst = tonumber(rate_limit), tonumber(period_ms), tonumber(burst)
+  if not (rate_limit and period_ms and burst) or rate_limit * period_ms * burst == 0 or rate_limit + period_ms + burst > 1e16 then return nil end
+  return { limit = rate_limit, per = period_ms, burst = burst }
 end
 
 -- Reads the settings that apply to all keys, and checks the type of `key_state`.
@@ -12,8 +12,8 @@ local function read_key_policy()
   local state = redis.call('HMGET', meta, 'limits', 'fair', 'key_rate', 'key_epoch', 'labels', 'unindexed')
   local limits_text = state[1] or '    '
   local per_key, mode = string.match(limits_text, '^%d* %d* %d* %d* (%d*)( ?k?)$')
-  local limit_, per, burst = string.match(state[3] or '', '^(%d+) (%d+) (%d+)$')
-  local rate = limit_ and parse_rate(limit_, per, burst)
+  local rate_limit, period_ms, burst = string.match(state[3] or '', '^(%d+) (%d+) (%d+)$')
+  local rate = rate_limit and parse_rate(rate_limit, period_ms, burst)
   if not per_key or (state[3] and not rate) then error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' }) end
   return {
     limits_text = limits_text, is_keyed = mode == ' k', per_key = tonumber(per_key), is_fair = state[2], rate = rate,

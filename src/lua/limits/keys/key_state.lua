@@ -10,49 +10,50 @@
 local KEY_RECORD = '^(%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (%d*) (.*)$'
 local FOREVER = 9999999999999
 
-local function parse_key(policy, key, text)
-  local each = { key = key, taken = 0, at = 1, debt = 0 }
-  if key == '' then return each end
-  each.max, each.rate = policy.per_key, policy.rate or nil
-  if not text then return each end
-  local max, limit_, per, burst, weight, used, debt, at, epoch, since, ends, note = string.match(text, KEY_RECORD)
-  if not max or #text - #note > 160 then return each end
-  each.own_max, each.own_rate, each.weight, each.used = tonumber(max), parse_rate(limit_, per, burst), tonumber(weight), tonumber(used)
-  each.max, each.rate = each.own_max or each.max, each.own_rate or each.rate
-  if each.rate and debt ~= '' and at ~= '' and (each.own_rate or epoch == policy.epoch) then
-    each.debt = math.max(0, debt - math.max(0, now - at) * each.rate.limit)
+-- Returns a tenant: the limits that apply to a key, its bucket and pause, and its progress in the current claim.
+local function parse_key(policy, key, record)
+  local tenant = { key = key, taken = 0, next_index = 1, debt = 0 }
+  if key == '' then return tenant end
+  tenant.max, tenant.rate = policy.per_key, policy.rate or nil
+  if not record then return tenant end
+  local max, rate_limit, period_ms, burst, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, note = string.match(record, KEY_RECORD)
+  if not max or #record - #note > 160 then return tenant end
+  tenant.max_override, tenant.rate_override, tenant.weight, tenant.turn_starts = tonumber(max), parse_rate(rate_limit, period_ms, burst), tonumber(weight), tonumber(turn_starts)
+  tenant.max, tenant.rate = tenant.max_override or tenant.max, tenant.rate_override or tenant.rate
+  if tenant.rate and debt ~= '' and debt_time ~= '' and (tenant.rate_override or epoch == policy.epoch) then
+    tenant.debt = math.max(0, debt - math.max(0, now - debt_time) * tenant.rate.limit)
   end
-  if (tonumber(ends) or 0) > now then each.paused_since, each.paused_until, each.note = since, math.min(tonumber(ends), FOREVER), note end
-  return each
+  if (tonumber(paused_until) or 0) > now then tenant.paused_since, tenant.paused_until, tenant.note = paused_since, math.min(tonumber(paused_until), FOREVER), note end
+  return tenant
 end
 
 -- Reads the records of many keys with one command. Returns a function that parses a key on first use, and afterwards
--- returns the same table.
+-- returns the same table. Also returns the stored records by key.
 local function load_keys(policy, names)
-  local texts, loaded = {}, {}
-  for index, text in ipairs(policy.has_state and read('HMGET', key_state, names) or {}) do texts[names[index]] = text end
+  local records, loaded = {}, {}
+  for index, record in ipairs(policy.has_state and read('HMGET', key_state, names) or {}) do records[names[index]] = record end
   return function(key)
-    local each = loaded[key] or parse_key(policy, key, texts[key])
-    loaded[key] = each
-    return each
-  end
+    local tenant = loaded[key] or parse_key(policy, key, records[key])
+    loaded[key] = tenant
+    return tenant
+  end, records
 end
 
 -- Returns when the key's pause and rate limit next allow a start, or nil if they allow one now.
-local function blocked_until(each)
-  local wait = each.rate and ms_until_token(each.rate, each.debt) or 0
-  if wait == 0 then return each.paused_until end
-  return math.min(FOREVER, math.max(now + wait, each.paused_until or 0))
+local function blocked_until(tenant)
+  local wait_ms = tenant.rate and ms_until_token(tenant.rate, tenant.debt) or 0
+  if wait_ms == 0 then return tenant.paused_until end
+  return math.min(FOREVER, math.max(now + wait_ms, tenant.paused_until or 0))
 end
 
-local function has_override(each)
-  return each.own_max or each.own_rate or each.weight
+local function has_override(tenant)
+  return tenant.max_override or tenant.rate_override or tenant.weight
 end
 
 -- Returns the record without its bucket, turn and pause.
-local function format_override(each)
-  local rate = each.own_rate
-  return (each.own_max and string.format('%.0f ', each.own_max) or ' ')
+local function format_override(tenant)
+  local rate = tenant.rate_override
+  return (tenant.max_override and string.format('%.0f ', tenant.max_override) or ' ')
     .. (rate and string.format('%.0f %.0f %.0f ', rate.limit, rate.per, rate.burst) or '   ')
-    .. (each.weight and string.format('%.0f', each.weight) or '')
+    .. (tenant.weight and string.format('%.0f', tenant.weight) or '')
 end

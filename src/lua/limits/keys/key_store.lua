@@ -6,32 +6,32 @@
 -- every earlier time is therefore outside the current band, and counts as due.
 local EPOCHS = 500
 
-local function time_score(policy, at)
-  return BLOCKED + (policy.epoch % EPOCHS) * (FOREVER + 1) + at
+local function time_score(policy, blocked_at)
+  return BLOCKED + (policy.epoch % EPOCHS) * (FOREVER + 1) + blocked_at
 end
 
--- Returns up to `most` members with a score from `lowest` on whose time has come.
-local function due_members(policy, set, lowest, most)
+-- Returns up to `max_count` members with a score from `lowest` on whose time has come.
+local function due_members(policy, set, lowest, max_count)
   local present, next_epoch = time_score(policy, now), time_score(policy, FOREVER + 1)
-  local due = redis.call('ZRANGEBYSCORE', set, lowest, present, 'LIMIT', 0, most)
+  local due = redis.call('ZRANGEBYSCORE', set, lowest, present, 'LIMIT', 0, max_count)
   if #due > 0 or policy.epoch == '0' then return due end
-  return redis.call('ZRANGEBYSCORE', set, next_epoch, '+inf', 'LIMIT', 0, most)
+  return redis.call('ZRANGEBYSCORE', set, next_epoch, '+inf', 'LIMIT', 0, max_count)
 end
 
 -- Stores the keys. State without an override expires when its pause has ended and its bucket is full.
-local function save_keys(policy, list)
+local function save_keys(policy, tenants)
   local records, expiries, idle, permanent = {}, {}, {}, {}
-  for _, each in ipairs(list) do
-    local refill = each.debt > 0 and each.rate and math.ceil(each.debt / each.rate.limit) or 0
-    local expires = has_override(each) and FOREVER or math.max(each.paused_until or 0, now + refill)
-    if expires <= now then
-      idle[#idle + 1] = each.key
+  for _, tenant in ipairs(tenants) do
+    local refill_ms = tenant.debt > 0 and tenant.rate and math.ceil(tenant.debt / tenant.rate.limit) or 0
+    local expires_at = has_override(tenant) and FOREVER or math.max(tenant.paused_until or 0, now + refill_ms)
+    if expires_at <= now then
+      idle[#idle + 1] = tenant.key
     else
-      add(records, each.key, format_override(each) .. ' ' .. (each.used or '') .. ' '
-        .. (refill > 0 and string.format('%.0f ', each.debt) .. now_text .. ' ' .. policy.epoch or '  ') .. ' '
-        .. (each.paused_until and each.paused_since .. string.format(' %.0f ', each.paused_until) .. each.note or '  '))
+      add(records, tenant.key, format_override(tenant) .. ' ' .. (tenant.turn_starts or '') .. ' '
+        .. (refill_ms > 0 and string.format('%.0f ', tenant.debt) .. now_text .. ' ' .. policy.epoch or '  ') .. ' '
+        .. (tenant.paused_until and tenant.paused_since .. string.format(' %.0f ', tenant.paused_until) .. tenant.note or '  '))
     end
-    if expires > now and expires < FOREVER then add(expiries, time_score(policy, expires), each.key) else permanent[#permanent + 1] = each.key end
+    if expires_at > now and expires_at < FOREVER then add(expiries, time_score(policy, expires_at), tenant.key) else permanent[#permanent + 1] = tenant.key end
   end
   write('HSET', key_state, records)
   write('HDEL', key_state, idle)
@@ -46,25 +46,25 @@ end
 
 -- Gives each key the member in `key_order` that its first parked job and its state call for. In a fair queue, a key
 -- that can start a job goes to the end of the rotation.
-local function reorder_keys(policy, list)
-  local gone, scored, joining = {}, {}, {}
-  for index, each in ipairs(list) do
-    local digest = each.digest or redis.sha1hex(each.key)
-    local first, at = first_parked(digest), blocked_until(each)
-    gone[index] = digest .. each.key
-    if first and at then add(scored, time_score(policy, at), gone[index])
-    elseif first and policy.is_fair then joining[#joining + 1] = gone[index]
-    elseif first then add(scored, HEAD, string.sub(first, 41, 77) .. each.key) end
+local function reorder_keys(policy, tenants)
+  local old_members, scored_members, rotation_members = {}, {}, {}
+  for index, tenant in ipairs(tenants) do
+    local digest = tenant.digest or redis.sha1hex(tenant.key)
+    local first_member, blocked_at = first_parked(digest), blocked_until(tenant)
+    old_members[index] = digest .. tenant.key
+    if first_member and blocked_at then add(scored_members, time_score(policy, blocked_at), old_members[index])
+    elseif first_member and policy.is_fair then rotation_members[#rotation_members + 1] = old_members[index]
+    elseif first_member then add(scored_members, HEAD, string.sub(first_member, 41, 77) .. tenant.key) end
   end
-  write('ZREM', key_order, gone)
-  write('ZADD', key_order, scored)
-  join_rotation(joining)
+  write('ZREM', key_order, old_members)
+  write('ZADD', key_order, scored_members)
+  join_rotation(rotation_members)
 end
 
 local function reorder_named(policy, names)
-  local key_named, list = load_keys(policy, names), {}
-  for index, key in ipairs(names) do list[index] = key_named(key) end
-  reorder_keys(policy, list)
+  local tenant_of, tenants = load_keys(policy, names), {}
+  for index, key in ipairs(names) do tenants[index] = tenant_of(key) end
+  reorder_keys(policy, tenants)
 end
 
 -- Ends keyed mode if nothing needs it any more. Returns true if outdated members must be removed first.

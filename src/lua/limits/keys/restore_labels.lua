@@ -6,61 +6,61 @@
 -- front of the rotation, because a worker with other handlers could otherwise take their turn every time. To leave
 -- room for the other keys, only every second claim restores jobs of a type.
 
--- Returns the digests of up to `most` groups of a label, starting after the one that was restored last.
-local function next_groups(label, most)
-  local digests, seen, after = {}, {}, label.after ~= '' and label.after or nil
-  while #digests < most do
-    local member = after and first_under(label, after) or first_under(label)
-    after = member and string.sub(member, 1, 40)
-    if not after or seen[after] then break end
-    digests[#digests + 1], seen[after] = after, true
+-- Returns the digests of up to `max_count` groups of a label, starting after the one that was restored last.
+local function next_groups(label, max_count)
+  local digests, seen, last_digest = {}, {}, label.last_digest ~= '' and label.last_digest or nil
+  while #digests < max_count do
+    local member = last_digest and first_under(label, last_digest) or first_under(label)
+    last_digest = member and string.sub(member, 1, 40)
+    if not last_digest or seen[last_digest] then break end
+    digests[#digests + 1], seen[last_digest] = last_digest, true
   end
   return digests
 end
 
--- Adds up to about `most` jobs of a label to `restored`.
-local function take_label(label, most, restored)
-  local digests = next_groups(label, most)
+-- Adds up to about `max_count` jobs of a label to `restored`.
+local function take_label(label, max_count, restored)
+  local digests = next_groups(label, max_count)
   for _, digest in ipairs(digests) do
-    for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, math.ceil(most / #digests))) do
+    for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, math.ceil(max_count / #digests))) do
       if restored.bytes >= BYTES_MAX then return end
       local def = redis.call('HGET', defs, string.sub(member, 78)) or ''
       restored[#restored + 1] = { member = member, key = own_key(def) }
-      restored.bytes, label.after = restored.bytes + #def, digest
+      restored.bytes, label.last_digest = restored.bytes + #def, digest
     end
   end
 end
 
--- Restores up to about `most` jobs of each type that the claim covers. Returns whether more such jobs remain, and
+-- Restores up to about `max_count` jobs of each type that the claim covers. Returns whether more such jobs remain, and
 -- whether any was restored. With `is_catching_up`, no type is skipped and no key is moved.
-local function restore_labels(policy, most, is_catching_up)
+local function restore_labels(policy, max_count, is_catching_up)
   local labels, restored = parse_labels(policy.labels), { bytes = 0 }
   for _, label in ipairs(labels) do
     label.is_covered = not types or types[label.type]
     if label.is_covered and #restored < 2 * SCAN_MAX then
-      if is_catching_up or not label.is_resting then take_label(label, most, restored) end
-      label.is_resting = policy.is_fair and not label.is_resting
+      if is_catching_up or not label.is_skipped_next then take_label(label, max_count, restored) end
+      label.is_skipped_next = policy.is_fair and not label.is_skipped_next
     end
   end
-  local gone, orders, names, named, unnamed = {}, {}, {}, {}, {}
-  for index, each in ipairs(restored) do
-    local id = string.sub(each.member, 78)
-    gone[index], orders[index], names[index] = each.member, string.sub(each.member, 41), each.key or false
-    if each.key then add(named, id, each.key) else unnamed[#unnamed + 1] = id end
+  local label_members, orders, names, concurrency_fields, keyless_ids = {}, {}, {}, {}, {}
+  for index, job in ipairs(restored) do
+    local id = string.sub(job.member, 78)
+    label_members[index], orders[index], names[index] = job.member, string.sub(job.member, 41), job.key or false
+    if job.key then add(concurrency_fields, id, job.key) else keyless_ids[#keyless_ids + 1] = id end
   end
-  write('ZREM', parked, gone)
-  write('HSET', concurrency, named)
-  write('HDEL', concurrency, unnamed)
+  write('ZREM', parked, label_members)
+  write('HSET', concurrency, concurrency_fields)
+  write('HDEL', concurrency, keyless_ids)
   local members, in_front = park_by_key(policy, orders, names), {}
   for _, member in ipairs(policy.is_fair and not is_catching_up and members or {}) do add(in_front, '0', member) end
   write('ZADD', key_order, in_front)
-  local text, has_more = '', false
+  local labels_text, has_more = '', false
   for _, label in ipairs(labels) do
     if first_under(label) then
-      text, has_more = text .. label.after .. (label.is_resting and '+ ' or ' ') .. label.type .. '\n', has_more or label.is_covered
+      labels_text, has_more = labels_text .. label.last_digest .. (label.is_skipped_next and '+ ' or ' ') .. label.type .. '\n', has_more or label.is_covered
     end
   end
-  if text == '' then redis.call('HDEL', meta, 'labels') elseif text ~= policy.labels then redis.call('HSET', meta, 'labels', text) end
-  policy.labels = text
+  if labels_text == '' then redis.call('HDEL', meta, 'labels') elseif labels_text ~= policy.labels then redis.call('HSET', meta, 'labels', labels_text) end
+  policy.labels = labels_text
   return has_more, #restored > 0
 end
