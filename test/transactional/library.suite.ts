@@ -110,6 +110,19 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     expect(await hf.get(again.id)).toMatchObject({ state: 'queued', idempotencyKey: 'order-1' })
   })
 
+  if (library.isAsync)
+    it('stores no job when one of several concurrent calls fails and the caller rolls back', async () => {
+      let calls: Promise<JobHandle>[] = []
+      const enqueue: Work['enqueue'] = async (tx) => {
+        const inputs = [1, () => {}, 3, 4]
+        calls = inputs.map((input, index) => hf.enqueueTx(tx, 'task', input, index < 3 ? {} : { unique: 'key' }))
+        await Promise.all(calls)
+      }
+      await expect(session.transaction({ order: 1, enqueue })).rejects.toThrow(/function/)
+      await Promise.allSettled(calls)
+      expect([await fixture.orders(), (await hf.stats()).total]).toEqual([[], 0])
+    })
+
   it('returns the existing job for a duplicate key, within and across transactions', async () => {
     const options = { idempotencyKey: 'same' }
     const first = await hf.enqueue(mail, { to: 'ada' }, options)

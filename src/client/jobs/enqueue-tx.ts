@@ -68,7 +68,27 @@ export function throughTransaction<T>(
   } catch (problem) {
     return rejectFirst(backend, problem)
   }
-  return caller.isSynchronous ? Promise.resolve(now(caller)) : later(caller)
+  return caller.isSynchronous ? Promise.resolve(now(caller)) : rejectLast(transaction as object, later(caller))
+}
+
+/** The unsettled calls in each transaction. */
+const pendingCalls = new WeakMap<object, Set<Promise<unknown>>>()
+
+/**
+ * Delays the rejection of a call until the other calls in its transaction have settled. The caller rolls back as soon
+ * as `Promise.all` rejects, and a statement that another call sent after the rollback would commit on its own.
+ */
+async function rejectLast<T>(transaction: object, call: Promise<T>): Promise<T> {
+  const calls = pendingCalls.get(transaction) ?? new Set()
+  pendingCalls.set(transaction, calls.add(call))
+  try {
+    return await call
+  } catch (error) {
+    await Promise.allSettled(calls)
+    throw error
+  } finally {
+    calls.delete(call)
+  }
 }
 
 /** If the store does not support transactions, that error takes precedence over an invalid transaction argument. */
