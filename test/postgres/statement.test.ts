@@ -118,7 +118,9 @@ describe('PostgreSQL statements', () => {
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
     expect(written('job_add').length).toBeGreaterThan(15)
     expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
-    expect([...written('job_write'), 'idempotency_key', 'parked'].toSorted()).toEqual(written('job_enqueue').toSorted())
+    expect([...written('job_enqueue_one'), 'idempotency_key', 'parked'].toSorted()).toEqual(
+      written('job_enqueue').toSorted(),
+    )
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
     expect(names('job_add').toSorted()).toEqual(
       names('job_enqueue')
@@ -134,7 +136,7 @@ describe('PostgreSQL statements', () => {
     const second = await claimOne(backend, { queues: ['mail'] })
     await settle(backend, release(second))
     const forget = async (row: Row): Promise<void> => {
-      const statement = statements.get('lease_forget')
+      const statement = statements.get('lease_clear_token')
       await client.query(statement.text, valuesFor(statement, ns, { rows: [row] }))
     }
     const tokenOf = async (): Promise<unknown> =>

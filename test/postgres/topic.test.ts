@@ -73,7 +73,7 @@ it('if two claims see different heads around a late commit, one retries', async 
   const second = await put(backend, TOPIC)
   const other = await server.connect()
   await other.query('BEGIN')
-  const statement = new Statements('holdfast').get('head_claim')
+  const statement = new Statements('holdfast').get('partition_head_claim')
   const asked = { queue: 'orders', partitions: [0], limit: 1, worker_id: 'w', nonce: 'n', lease_ms: 60_000, ordinal: 0 }
   const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [asked] }))
   expect(rows[0]).toMatchObject({ kind: 1, id: second.id })

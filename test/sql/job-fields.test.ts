@@ -9,10 +9,10 @@ const params = fields.map(({ param }) => param)
 const postgres = new Statements('holdfast')
 const namesOf = (columns: readonly { readonly name: string }[]): string[] => columns.map(({ name }) => name).sort()
 
-it.each(['job_enqueue', 'topic_enqueue', 'job_write'] as const)('%s takes every field on PostgreSQL', (name) => {
+it.each(['job_enqueue', 'topic_enqueue', 'job_enqueue_one'] as const)('%s takes every field on PostgreSQL', (name) => {
   const { args, rows } = postgres.get(name)
-  // `job_write` is used only for a job without an idempotency key.
-  const wanted = params.filter((param) => name !== 'job_write' || param !== 'key')
+  // `job_enqueue_one` is used only for a job without an idempotency key.
+  const wanted = params.filter((param) => name !== 'job_enqueue_one' || param !== 'key')
   expect(namesOf([...args, ...rows])).toEqual(expect.arrayContaining(wanted))
 })
 

@@ -25,7 +25,7 @@ function planOf({ connection }: SqliteStore, name: StatementName): readonly stri
 const LOOK_UPS: Partial<Record<StatementName, string>> = {
   ready_list: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (ns=? AND lane=?)',
   ready_first: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_ready (ns=? AND lane=?)',
-  holder_count: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (ns=?)',
+  running_count_by_key: 'SEARCH holdfast_job USING INDEX holdfast_job_lease (ns=?)',
   ready_keys: 'SEARCH holdfast_job USING INDEX holdfast_job_ready (ns=? AND lane=?)',
   parked_keys: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key>?)',
   parked_first: 'SEARCH holdfast_job USING INDEX holdfast_job_parked (ns=? AND lane=? AND concurrency_key=?)',
@@ -34,25 +34,26 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
     'SEARCH holdfast_key_state USING INDEX holdfast_key_state_next (ns=? AND lane=? AND type=? AND rank_priority=? AND rank_at=? AND rank_seq>? AND rank_seq<?)',
   key_find: 'SEARCH holdfast_key_state USING PRIMARY KEY (ns=? AND lane=? AND key=?)',
   job_index: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  head_list: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line=?)',
-  line_list: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
+  partition_head_list: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line=?)',
+  partition_queue_count: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
   topic_enqueue: 'SEARCH topic USING PRIMARY KEY (ns=? AND lane=?)',
   schedule_due: 'SEARCH holdfast_schedule USING INDEX holdfast_schedule_look (ns=? AND look_at<?)',
   schedule_list: 'SEARCH holdfast_schedule USING INDEX sqlite_autoindex_holdfast_schedule_1 (ns=? AND id>?)',
   series_list: 'SEARCH holdfast_series USING PRIMARY KEY (ns=? AND every_ms=? AND at>?) LEFT-JOIN',
   event_list: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
-  event_young: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
+  event_first_unexpired: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
   event_drop: 'SEARCH holdfast_event USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
-  event_take: 'SEARCH holdfast_part USING INDEX sqlite_autoindex_holdfast_part_1 (stream_id=? AND partition=?)',
-  group_keep: 'SEARCH group_row USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
-  sent_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
+  event_reserve_offsets:
+    'SEARCH holdfast_part USING INDEX sqlite_autoindex_holdfast_part_1 (stream_id=? AND partition=?)',
+  group_ack_and_renew: 'SEARCH group_row USING PRIMARY KEY (stream_id=? AND name=? AND partition=?)',
+  publish_receipt_add: 'SEARCH holdfast_sent USING COVERING INDEX holdfast_sent_at (at<?)',
   worker_heartbeat: 'SEARCH holdfast_schedule USING COVERING INDEX holdfast_schedule_look (ns=? AND look_at>?)',
   child_poll: 'SEARCH child USING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   child_find: 'SEARCH child USING PRIMARY KEY (ns=? AND id=?)',
   dependency_pending: 'SEARCH holdfast_link USING PRIMARY KEY (ns=? AND parent=?)',
   dependency_due: 'SEARCH holdfast_child USING COVERING INDEX holdfast_child_ask (ns=? AND ask_at<?)',
   parent_find: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  parent_leaving: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
+  parent_expiring: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
   archive_trim: 'SEARCH holdfast_parent USING INDEX holdfast_parent_record (ns=? AND lane=? AND state=? AND seq<?)',
   deduplication_find: 'SEARCH key USING PRIMARY KEY (ns=? AND name=?) LEFT-JOIN',
   due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=?)',
@@ -63,7 +64,7 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   lease_renew: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   job_delete: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
   job_finish: 'SEARCH holdfast_job USING INDEX holdfast_job_id (ns=? AND id=?)',
-  job_find_key: 'SEARCH holdfast_job USING INDEX holdfast_job_key (ns=? AND lane=? AND idempotency_key=?)',
+  idempotency_key_find: 'SEARCH holdfast_job USING INDEX holdfast_job_key (ns=? AND lane=? AND idempotency_key=?)',
   archive_prune: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_keep (ns=? AND keep_until<?)',
   output_drop: 'SEARCH holdfast_archive USING COVERING INDEX holdfast_archive_output (ns=? AND output_until<?)',
   archive_list: 'SEARCH holdfast_archive USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
@@ -72,13 +73,13 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   archive_list_state:
     'SEARCH holdfast_archive USING INDEX holdfast_archive_unsuccessful (ns=? AND state=? AND rowid>? AND rowid<?)',
   job_list: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)',
-  list_few: 'SEARCH job USING COVERING INDEX holdfast_job_timed (ns=? AND state=? AND lane>? AND lane<?)',
-  line_numbers: 'SEARCH job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
-  job_list_few: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
+  job_list_seqs: 'SEARCH job USING COVERING INDEX holdfast_job_timed (ns=? AND state=? AND lane>? AND lane<?)',
+  partition_queue_list: 'SEARCH job USING COVERING INDEX holdfast_job_line (ns=? AND lane=? AND line>?)',
+  job_list_by_seq: 'SEARCH holdfast_job USING INTEGER PRIMARY KEY (rowid=?)',
 }
 
 /** Counts may group their results, and there are few workers. No other statement may sort. */
-const MAY_SORT: readonly StatementName[] = ['stats_count', 'worker_list', 'holder_count', 'series_add']
+const MAY_SORT: readonly StatementName[] = ['stats_count', 'worker_list', 'running_count_by_key', 'series_add']
 
 function expectGoodPlans(store: SqliteStore): void {
   for (const name of STATEMENTS) {
@@ -125,7 +126,7 @@ test('checks the full lease token in every write after a claim', () => {
     'job_release',
     'job_requeue',
     'job_retry',
-    'lease_forget',
+    'lease_clear_token',
     'lease_renew',
     'log_add',
     'step_add_in_transaction',

@@ -58,7 +58,7 @@ function withPositionalParameters(text: string, args: readonly Column[], rows: r
 }
 
 const CLAIMING: ReadonlySet<StatementName> = new Set([
-  'head_claim',
+  'partition_head_claim',
   'job_claim',
   'job_claim_selected',
   'job_ack_and_claim',

@@ -115,8 +115,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
     if (isSingleJobWithoutKey(step)) {
-      const result = yield* this.step({ ...step, name: 'job_write' })
-      // `job_write` leaves the jobs of a fair queue to `job_enqueue`.
+      const result = yield* this.step({ ...step, name: 'job_enqueue_one' })
+      // `job_enqueue_one` leaves the jobs of a fair queue to `job_enqueue`.
       if ((result as Written).written[0] === true) return result
     }
     const { statements, mark } = this.options

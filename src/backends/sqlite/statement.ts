@@ -79,11 +79,11 @@ export class Statements {
   private step(step: Step | AtomicStep, scope: Scope): StepResult {
     if (step.kind === 'atomic') return { value: this.run(step.plan(), scope) }
     const { kind, name, rows } = step
-    if (name === 'stream_moves') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
+    if (name === 'feed_set_all_changes') this.database.exec(feedTriggers(scope.ns, rows[0]?.has_moves === 1))
     const writesFeed = FINISHING_STATEMENTS.has(name) && this.isFeedEnabled(scope)
     // Only `job_finish` writes feed events. Reporting nothing as written makes the caller fall back to it.
     if (writesFeed && name === 'job_delete') return { written: rows.map(() => false), now: 0 }
-    const parts = writesFeed ? [...this.prepare('job_feed'), ...this.prepare(name)] : this.prepare(name)
+    const parts = writesFeed ? [...this.prepare('feed_add_finished'), ...this.prepare(name)] : this.prepare(name)
     if (kind === 'read') {
       if (rows.length === 1) return select(parts, rows[0] ?? {}, scope)
       return rows.flatMap((row) => select(parts, row, scope))

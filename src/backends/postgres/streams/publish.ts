@@ -22,7 +22,7 @@ export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) 
     const published = request.resend ? yield* atomically(() => publishResend(request)) : yield* publishNow(request)
     if (clock.monotonic() < nextTrimAt) return published
     nextTrimAt = clock.monotonic() + TRIM_INTERVAL_MS
-    const trimmed = yield* change('sent_trim', [{ keep_ms: PUBLISH_DEDUP_MS, limit: TRIM_MAX }])
+    const trimmed = yield* change('publish_receipt_trim', [{ keep_ms: PUBLISH_DEDUP_MS, limit: TRIM_MAX }])
     if (trimmed === TRIM_MAX) nextTrimAt = Number.NEGATIVE_INFINITY
     return published
   }
@@ -31,9 +31,9 @@ export function publishing(clock: Pick<Clock, 'monotonic'>): (request: Publish) 
 function* publishResend(request: Publish): Plan<Published> {
   const { stream, nonce, events } = request
   const rows = [...new Set(events.map(({ partition }) => partition))].map((partition) => ({ partition }))
-  const [locked] = yield* read<{ stream_id: number }>('part_lock', rows, { stream })
+  const [locked] = yield* read<{ stream_id: number }>('partition_lock', rows, { stream })
   if (locked === undefined) return { offsets: null }
-  const [receipt] = yield* read<{ firsts: string }>('sent_find', [{ stream_id: locked.stream_id, nonce }])
+  const [receipt] = yield* read<{ firsts: string }>('publish_receipt_find', [{ stream_id: locked.stream_id, nonce }])
   return receipt === undefined
     ? yield* publishNow(request)
     : { offsets: offsetsFrom(parseFirstOffsets(receipt.firsts, stream), events) }

@@ -127,7 +127,7 @@ function* createJobs(
   const inserted = new Map(jobsToInsert.map(({ id }, index) => [id, outcomes[index]]))
   for (const [id, { key, holder }] of newHolders) if (inserted.get(id)?.outcome !== 'created') key.withdraw(holder)
   const followUps = keys.flatMap(({ followUp }) => (followUp?.isNew === true ? (followUp.job ?? []) : []))
-  yield* change('child_hold', followUps.map(followUpRow))
+  yield* change('child_block', followUps.map(followUpRow))
   const refusedJobs: JobDefinition[] = []
   const results = jobs.map((job): EnqueueResult => {
     const result = decidedResults.get(job.id) ?? inserted.get(job.id)

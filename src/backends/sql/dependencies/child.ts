@@ -26,7 +26,7 @@ export const pollBackoff = (earlierPolls: number): number =>
 
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
-/** Returns the parameters of `child_hold` for a job that was just inserted. */
+/** Returns the parameters of `child_block` for a job that was just inserted. */
 export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
   const waits: Waits = {
     parents: after?.parents ?? [],

@@ -21,7 +21,7 @@ interface ParentStatusRow {
 }
 
 const checkParents = (ids: readonly JobId[]): Plan<readonly ParentStatusRow[]> =>
-  read<ParentStatusRow>('parent_check', byId(ids))
+  read<ParentStatusRow>('parent_states', byId(ids))
 
 const isLive = ({ state, id }: ParentStatusRow): boolean => !isTerminal(readState(state, id))
 
@@ -112,7 +112,7 @@ function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[
 }
 
 function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
-  const parents = yield* read<ParentRow>('parent_notifying', [{ limit }])
+  const parents = yield* read<ParentRow>('parent_list_pending', [{ limit }])
   const pending = yield* withChildren(parents)
   const pendingIds = new Set(pending.map(({ parent }) => parent))
   yield* markNotified(parents.map(({ id }) => id).filter((id) => !pendingIds.has(id)))
@@ -144,7 +144,7 @@ interface ExpiringParentRow {
 }
 
 function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring']> {
-  const rows = yield* read<ExpiringParentRow>('parent_leaving', [{ limit }])
+  const rows = yield* read<ExpiringParentRow>('parent_expiring', [{ limit }])
   const pages = rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX }))
   const dependencies = yield* read<Dependency>('dependency_list', pages)
   const nextChecks = rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) }))

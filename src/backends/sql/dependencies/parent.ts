@@ -157,7 +157,7 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
   for (let depth = 0; depth < REPLAYS_MAX; depth += 1) {
     const source = current.replay_of
     if (source === null || queueOf(source) !== queueOf(current.id)) break
-    const [sourceRow] = yield* read<SourceRow>('parent_check', [{ id: source }])
+    const [sourceRow] = yield* read<SourceRow>('parent_states', [{ id: source }])
     if (sourceRow?.state !== 'dlq' && sourceRow?.state !== 'cancelled') break
     yield* change('parent_resolve', [{ id: source, by: replay.id }])
     resolved.push({ id: source, state: sourceRow.state, news: RESOLVED })

@@ -88,7 +88,7 @@ function* applyGroup(group: readonly Ack[], ifExpired: boolean): Plan<GroupResul
     case 'requeue':
       return yield* write('job_requeue', rowsFor(kind, requeueRow))
     case 'wait':
-      return yield* write('job_wait', rowsFor(kind, waitRow))
+      return yield* write('job_suspend', rowsFor(kind, waitRow))
     default:
       return kind satisfies never
   }

@@ -89,7 +89,7 @@ const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
 function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   const stored = yield* insertJobs(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
-  yield* change('child_hold', created.filter(isWaiting).map(holdRow))
+  yield* change('child_block', created.filter(isWaiting).map(holdRow))
   yield* continueSources(created)
   const parents = created.filter(({ children = [] }) => children.length > 0)
   const parentMarks = parents.map(({ id }) => markRow(id))
@@ -185,13 +185,13 @@ function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
   }
   const keyedJobs = jobs.filter((job) => !results.has(job))
   const requestedKeys = keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key }))
-  const keyRows = yield* read<KeyRow>('job_find_key', requestedKeys)
+  const keyRows = yield* read<KeyRow>('idempotency_key_find', requestedKeys)
   const takenKeys = keyRows.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
   const orphanedKeys = keyRows
     .filter(({ state }) => state === null)
     .map(({ lane, key, id }) => ({ queue: lane, key, id }))
-  yield* change('key_free', orphanedKeys)
+  yield* change('idempotency_key_free', orphanedKeys)
   const holders = new Map(takenKeys.map((row) => [scopedKey(row.lane, row.key), row]))
   for (const job of keyedJobs) {
     const holder = holders.get(scopedKey(job.queue, job.idempotencyKey))

@@ -31,8 +31,8 @@ export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
-  const clearedTokens = yield* write('lease_forget', tokens)
-  yield* change('archive_forget', missed(tokens, clearedTokens))
+  const clearedTokens = yield* write('lease_clear_token', tokens)
+  yield* change('archive_clear_token', missed(tokens, clearedTokens))
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit }])
   // The reaper has no token of its own to resend. A job that is no longer leased counts as lost, whatever its state.
   return {

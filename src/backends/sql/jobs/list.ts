@@ -50,7 +50,7 @@ function* buildFilter(query: ListQuery): Plan<Filter> {
   if (liveStates === null && queue === null) return { query, liveStates, finishedStates, candidateSeqs: null }
   const queues = queue === null ? ALL_QUEUES : { first: queue, last: queue }
   const row = { ...queues, states: JSON.stringify(liveStates ?? LIVE_STATES), limit: CANDIDATES_MAX }
-  const [candidates] = yield* read<{ seqs: string | null }>('list_few', [row])
+  const [candidates] = yield* read<{ seqs: string | null }>('job_list_seqs', [row])
   const candidateSeqs = JSON.parse(candidates?.seqs ?? 'null') as readonly number[] | null
   return { query, liveStates, finishedStates, candidateSeqs }
 }
@@ -112,7 +112,9 @@ function* countBetween(filter: Filter, before: number, floor: number): Plan<numb
   const scansWholeArchive = scansArchive(filter)
   const flags = { live: Number(candidateSeqs === null), every: Number(scansWholeArchive) }
   const states = JSON.stringify(scansWholeArchive ? [] : finishedStates)
-  const [probe] = yield* read<{ jobs: number }>('list_probe', [{ queue: query.queue, before, floor, states, ...flags }])
+  const [probe] = yield* read<{ jobs: number }>('job_list_scan_count', [
+    { queue: query.queue, before, floor, states, ...flags },
+  ])
   return (probe?.jobs ?? 0) + seqsBetween(candidateSeqs ?? [], { before, floor }).length
 }
 
@@ -142,7 +144,7 @@ function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const row = { ...bounds, queue: query.queue, type: query.type, states: liveStates && JSON.stringify(liveStates) }
   if (candidateSeqs === null) return yield* read<JobRow>('job_list', [row])
   const seqs = seqsBetween(candidateSeqs, bounds)
-  return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_few', [{ ...row, seqs: JSON.stringify(seqs) }])
+  return seqs.length === 0 ? [] : yield* read<JobRow>('job_list_by_seq', [{ ...row, seqs: JSON.stringify(seqs) }])
 }
 
 /** Picks the index that fits the query, because the archive may contain millions of jobs. */

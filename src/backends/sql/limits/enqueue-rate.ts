@@ -74,7 +74,7 @@ function* admitToQueue(
   if (rate === null) return results
   if (created.size > 0) {
     bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)
-    yield* change(isTopic ? 'topic_rate' : 'gate_set', [
+    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'gate_set', [
       { ...enqueueRate, queue: enqueueRate.lane, rate_debt: bucket.debt, rate_at: bucket.at },
     ])
   }

@@ -68,7 +68,7 @@ export const bucketOf = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>): Bu
 export const enqueueRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 
-/** Returns the parameters of `gate_set`, or of `topic_rate` for a topic. */
+/** Returns the parameters of `gate_set`, or of `topic_set_enqueue_rate` for a topic. */
 export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bucket): Row {
   const { limit, perMs } = rate ?? { limit: 0, perMs: 1 }
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }

@@ -118,7 +118,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   if (after.enqueueRate !== null || isTopic || isFair) {
     const rate = after.enqueueRate
     const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(rateRow))
-    yield* change(isTopic ? 'topic_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
+    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
     if (mustRescan) yield* change('gate_fair', [{ queue, fair: Number(isFair) }])
   } else if (rateRow !== undefined) yield* change('gate_drop', [{ queue }])
   if (!isLimited(after) && !hasParked && isLimited(before)) yield* change('throttle_drop', [{ queue }])
@@ -136,7 +136,7 @@ interface RunningRow {
 
 /** Counts the running jobs of a queue, in total and per concurrency key. */
 export function* runningCounts(queue: string): Plan<{ readonly inFlight: number; readonly keys: Map<string, number> }> {
-  const rows = yield* read<RunningRow>('holder_count', [{ queue }])
+  const rows = yield* read<RunningRow>('running_count_by_key', [{ queue }])
   const keys = new Map<string, number>()
   for (const { key, jobs } of rows) if (key !== null) keys.set(key, jobs)
   return { inFlight: rows.reduce((sum, { jobs }) => sum + jobs, 0), keys }

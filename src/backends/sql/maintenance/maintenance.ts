@@ -110,15 +110,15 @@ function* deadLetterUnknown(
   now: number,
 ): Plan<readonly JobId[]> {
   const handledTypes = report.known.map(({ queue, type }) => ({ queue, type }))
-  yield* change('type_drop', handledTypes)
+  yield* change('unknown_type_drop', handledTypes)
   if (report.unknown.length === 0) return []
-  const storedReports = yield* read<UnknownTypeRow>('type_list', [{}])
+  const storedReports = yield* read<UnknownTypeRow>('unknown_type_list', [{}])
   const rows = report.unknown.map(({ queue, type }) => {
     const lastReport = storedReports.find((row) => row.lane === queue && row.type === type)
     const since = lastReport === undefined || now - lastReport.said_at > report.gapMs ? now : lastReport.since
     return { queue, type, since, said_at: now }
   })
-  yield* change('type_set', rows)
+  yield* change('unknown_type_set', rows)
   const deadLetteredIds: JobId[] = []
   const cutoff = now - report.deadAfterMs
   for (const row of rows) {

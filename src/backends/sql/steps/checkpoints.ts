@@ -81,7 +81,7 @@ const REPLY_BYTES = 16 * PAGE_BYTES
  */
 export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
   // Read the signal count first. A signal that arrives after it causes at worst one extra wake-up.
-  const jobRows = yield* read<StepJobRow>('step_job', byId(queries.map(({ id }) => id)))
+  const jobRows = yield* read<StepJobRow>('step_find_job', byId(queries.map(({ id }) => id)))
   const jobsById = new Map(jobRows.map((job) => [job.id, job]))
   const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
   const pages = queries.flatMap(({ id, after }, query) => {

@@ -72,7 +72,7 @@ export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
  */
 function* tryFastPath(changes: readonly GroupChange[], group: Row): Plan<boolean> {
   const rows = fastPathRows(changes)?.map((row) => ({ ...group, ...row }))
-  return rows !== undefined && (yield* write('group_keep', rows)).written.every(Boolean)
+  return rows !== undefined && (yield* write('group_ack_and_renew', rows)).written.every(Boolean)
 }
 
 interface FastPathRow {
@@ -162,7 +162,7 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
   })
   yield* change('event_drop', expired)
   const newFirstOffsets = expired.map(({ part, until }) => ({ part, first: until }))
-  yield* change('part_first', newFirstOffsets)
+  yield* change('partition_set_first_offset', newFirstOffsets)
   return pruning.reply
 }
 
@@ -176,7 +176,7 @@ function* firstRecentOffsets(
 ): Plan<ReadonlyMap<number, number>> {
   if (olderThanMs === null) return new Map()
   const parameters = parts.map(({ part, first }) => ({ part, first, limit: limit + 1, older_ms: olderThanMs }))
-  const recentEvents = yield* read<{ part: number; place: number }>('event_young', parameters)
+  const recentEvents = yield* read<{ part: number; place: number }>('event_first_unexpired', parameters)
   const scanEnds = parts.map(({ part, first, last }) => [part, Math.min(last + 1, first + limit + 1)] as const)
   return new Map([...scanEnds, ...recentEvents.map(({ part, place }) => [part, place] as const)])
 }

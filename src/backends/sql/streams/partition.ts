@@ -24,7 +24,7 @@ export interface PartRow {
 /** Returns the partitions of these streams, in order. */
 export const listParts = (streamIds: readonly number[]): Plan<readonly PartRow[]> =>
   read<PartRow>(
-    'part_list',
+    'partition_list',
     streamIds.map((stream_id) => ({ stream_id })),
   )
 

@@ -40,7 +40,7 @@ function inRequestedOrder(streams: readonly Stream[], names: readonly string[]):
 function* createOrUpdate({ stream, partitions, keep }: StreamChange): Plan<void> {
   const retention = { keep_ms: keep?.ageMs ?? null, keep_events: keep?.events ?? null }
   const added = yield* change('stream_add', [{ stream, partitions: partitions ?? 1, ...retention }])
-  if (added === 0 && keep !== null) yield* change('stream_keep', [{ stream, ...retention }])
+  if (added === 0 && keep !== null) yield* change('stream_set_retention', [{ stream, ...retention }])
 }
 
 /**
@@ -53,13 +53,13 @@ function* configureFeed({ stream, isFed = false, hasMoves }: StreamChange, fence
   const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
   const hadMoves = stored?.has_moves === 1
   const wantsMoves = isFed && (hasMoves ?? hadMoves)
-  if (hadMoves && !wantsMoves) yield* change('stream_moves', [{ stream, has_moves: 0 }])
+  if (hadMoves && !wantsMoves) yield* change('feed_set_all_changes', [{ stream, has_moves: 0 }])
   if ((stored !== undefined) !== isFed)
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
-      return yield* change('stream_feed', [{ stream, is_fed: isFed ? 1 : 0 }])
+      return yield* change('feed_set_enabled', [{ stream, is_fed: isFed ? 1 : 0 }])
     })
-  if (wantsMoves && !hadMoves) yield* change('stream_moves', [{ stream, has_moves: 1 }])
+  if (wantsMoves && !hadMoves) yield* change('feed_set_all_changes', [{ stream, has_moves: 1 }])
 }
 
 /** The columns of `event_list`. The first row of each read has no event and carries the partition's bounds. */

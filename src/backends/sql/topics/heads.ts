@@ -41,7 +41,7 @@ export const partitionsOf = ({ partitions }: Claim, queue: string): readonly num
 
 export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly HeadRow[]> =>
   read<HeadRow>(
-    'head_list',
+    'partition_head_list',
     lines.map((line) => ({ queue, line })),
   )
 

@@ -50,9 +50,9 @@ interface LineRow {
   readonly depth: number
 }
 
-const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('line_list', [{ queue }])
+const countLines = (queue: string): Plan<readonly LineRow[]> => read<LineRow>('partition_queue_count', [{ queue }])
 /** Returns the partition queues that contain at least one job. */
-const nonEmptyLines = (queue: string) => read<Pick<LineRow, 'line'>>('line_numbers', [{ queue }])
+const nonEmptyLines = (queue: string) => read<Pick<LineRow, 'line'>>('partition_queue_list', [{ queue }])
 
 function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   const { queue, partitions, before } = topic
@@ -102,5 +102,5 @@ export function* readyHeads(queue: string): Plan<readonly HeadRow[]> {
 export function* moveLate(topic: TopicLines): Plan<void> {
   const late = (yield* nonEmptyLines(topic.queue)).filter(({ line }) => isLate(topic, line))
   const moves = late.map(({ line }) => ({ queue: topic.queue, line }))
-  yield* change('line_move', moves)
+  yield* change('partition_queue_move', moves)
 }

@@ -78,7 +78,7 @@ function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = partitionsOf(claim, queue)
   const args = { ...claimArgs(claim, requested, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
-  const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('head_claim', [args]))
+  const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
   if (batch.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
   for (const { payload } of batch.result.jobs) load.add(payload.length)
   return { jobs: batch.result.jobs, more: batch.result.more, throttle: null }

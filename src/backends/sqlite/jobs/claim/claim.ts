@@ -25,7 +25,7 @@ import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
 const FEW_QUEUES = 32
 const FIRST_QUEUES = 4
 
-/** The positions of the columns in a row of `ready_list` or `ready_one`. */
+/** The positions of the columns in a row of `ready_list` or `ready_get`. */
 const COLUMN = { seq: 0, id: 1, type: 2, payload: 4, attempts: 5, leaseEpoch: 16, token: 17 } as const
 
 /** `now` returns the store's time for the current message. */
@@ -150,7 +150,7 @@ function* leasePicked(picked: readonly Candidate[], { claim, ordinal }: QueueCla
   const seqs = (candidates: readonly Candidate[]): readonly Row[] => candidates.map(({ seq }) => ({ seq }))
   yield* change('job_unpark', seqs(picked.filter((job) => job.parked_under !== undefined)))
   const jobs: ClaimedJob[] = []
-  yield* lease(yield* read<ClaimRow>('ready_one', seqs(picked)), { claim, now, ordinal }, jobs)
+  yield* lease(yield* read<ClaimRow>('ready_get', seqs(picked)), { claim, now, ordinal }, jobs)
   return jobs
 }
 
