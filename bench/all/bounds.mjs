@@ -1,34 +1,60 @@
 // Explains the bottleneck of a plan row. A row below its target must have an entry.
 // `npm run bench -- --all --page` copies the entries to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
-  'redis/process/10': "Node's main thread is the bottleneck. It uses up to twice as much CPU as the Redis server. Holdfast's throughput is 8 to 12 times that of BullMQ, and the ratio is lowest in the shortest runs.",
-  'redis/processes': "One worker process and the Redis server already use both cores. Two worker processes reach 0.8 to 1.2 times the throughput of one, depending on the run.",
-  'redis/enqueue-one': "Node and the Redis server both sleep between calls, and waking them costs more than the enqueue itself. Calling an empty Lua script takes over 80 % as long as an enqueue.",
-  'redis/enqueue-concurrent': "Node's main thread uses 1.25 times as much CPU as the Redis server. The main thread spends 20 % of its time on validating and encoding jobs, and 20 % on building the arguments of the Lua script. Creating the benchmark's inputs takes another 10 %.",
-  'redis/enqueue-bulk': "Each job takes 5.3 µs in Node and 4.4 µs on the Redis server. Validation and encoding take a quarter of the time in Node. Node and the server rarely work at the same time, because Holdfast validates all jobs before it sends the first.",
+  'redis/process/10':
+    "Node's main thread is the bottleneck. It uses up to twice as much CPU as the Redis server. Holdfast's throughput is 8 to 12 times that of BullMQ, and the ratio is lowest in the shortest runs.",
+  'redis/processes':
+    'One worker process and the Redis server already use both cores. Two worker processes reach 0.8 to 1.2 times the throughput of one, depending on the run.',
+  'redis/enqueue-one':
+    'Node and the Redis server both sleep between calls, and waking them costs more than the enqueue itself. Calling an empty Lua script takes over 80 % as long as an enqueue.',
+  'redis/enqueue-concurrent':
+    "Node's main thread uses 1.25 times as much CPU as the Redis server. The main thread spends 20 % of its time on validating and encoding jobs, and 20 % on building the arguments of the Lua script. Creating the benchmark's inputs takes another 10 %.",
+  'redis/enqueue-bulk':
+    'Each job takes 5.3 µs in Node and 4.4 µs on the Redis server. Validation and encoding take a quarter of the time in Node. Node and the server rarely work at the same time, because Holdfast validates all jobs before it sends the first.',
   'redis/enqueue-bulk/bee-queue':
     'The bottleneck is the same as in redis/enqueue-bulk. Bee-Queue uses twice as much server CPU as Holdfast, but only 1.5 times as much Node CPU.',
-  'redis/latency': "Holdfast writes a lease before it starts a job. Bee-Queue only returns from a blocking pop and reads the job. Half of a job's CPU time is spent in the worker, a quarter in the producer and a quarter in the Redis server. No single function takes over 6 % of the worker's time.",
-  'redis/threads-noop': "All threads and the Redis server share two cores. The main thread uses 37 % of the CPU, and spends a sixth of that on sending jobs to the handler threads. The JIT compiler and the garbage collector use 27 %, the other threads 23 % and the server 11 %.",
-  'redis/ordered': "A job in a topic costs the Redis server 1.8 times as much as a plain job. Finding the partition's next job accounts for a ninth of that cost. Each claim returns only one job per partition, so Node and the server alternate instead of working in parallel. Node takes 40 % of the time, and the server 60 %.",
-  'redis/flow': "A job with dependencies costs the Redis server 2.3 times as much as a plain job. Nearly three quarters of that cost comes from processing the job, as opposed to enqueueing it. Lua code accounts for two thirds of the processing cost, and Redis commands for the rest.",
-  'redis/stream': "The Redis server is the bottleneck. In the same run, sending pipelined `XADD` commands without Holdfast is no faster.",
-  'redis/feed': "The job event feed doubles the Redis server's work for a job with an empty handler. Each event is first written next to its queue, then read back and appended to the `$jobs` stream. Lua code takes 80 % of the time in scripts, and Redis commands take the rest.",
-  'redis/steps': "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
-  'postgres/process/100': "The server's CPU is the bottleneck, because of the statement that acknowledges and claims jobs. For each job, that statement visits 25 pages and writes 860 bytes of WAL. Graphile Worker writes 590 bytes per job.",
-  'postgres/process/10': "As with 100 slots, the bottleneck is the statement that acknowledges and claims jobs. Half of its time goes to the `UPDATE` that leases jobs. That update writes a new row version and three index entries per job.",
-  'postgres/enqueue-concurrent': "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
-  'postgres/enqueue-bulk': "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
-  'postgres/ordered': "Each claim returns only one job per partition. A topic therefore reaches 50 to 60 % of the throughput of a plain queue.",
-  'postgres/steps': "Node uses 2.4 times as much CPU as the server. Node's main thread spends most of its time on `ctx.step` calls and their promises, and a ninth on sending data to the server.",
-  'postgres/steps-one': "In both Holdfast and DBOS, each step waits for its own commit. A Holdfast step uses half as much server CPU as a DBOS step, and slightly more Node CPU.",
+  'redis/latency':
+    "Holdfast writes a lease before it starts a job. Bee-Queue only returns from a blocking pop and reads the job. Half of a job's CPU time is spent in the worker, a quarter in the producer and a quarter in the Redis server. No single function takes over 6 % of the worker's time.",
+  'redis/threads-noop':
+    'All threads and the Redis server share two cores. The main thread uses 37 % of the CPU, and spends a sixth of that on sending jobs to the handler threads. The JIT compiler and the garbage collector use 27 %, the other threads 23 % and the server 11 %.',
+  'redis/ordered':
+    "A job in a topic costs the Redis server 1.8 times as much as a plain job. Finding the partition's next job accounts for a ninth of that cost. Each claim returns only one job per partition, so Node and the server alternate instead of working in parallel. Node takes 40 % of the time, and the server 60 %.",
+  'redis/flow':
+    'A job with dependencies costs the Redis server 2.3 times as much as a plain job. Nearly three quarters of that cost comes from processing the job, as opposed to enqueueing it. Lua code accounts for two thirds of the processing cost, and Redis commands for the rest.',
+  'redis/stream':
+    'The Redis server is the bottleneck. In the same run, sending pipelined `XADD` commands without Holdfast is no faster.',
+  'redis/feed':
+    "The job event feed doubles the Redis server's work for a job with an empty handler. Each event is first written next to its queue, then read back and appended to the `$jobs` stream. Lua code takes 80 % of the time in scripts, and Redis commands take the rest.",
+  'redis/steps':
+    "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
+  'postgres/process/100':
+    "The server's CPU is the bottleneck, because of the statement that acknowledges and claims jobs. For each job, that statement visits 25 pages and writes 860 bytes of WAL. Graphile Worker writes 590 bytes per job.",
+  'postgres/process/10':
+    'As with 100 slots, the bottleneck is the statement that acknowledges and claims jobs. Half of its time goes to the `UPDATE` that leases jobs. That update writes a new row version and three index entries per job.',
+  'postgres/enqueue-concurrent':
+    "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
+  'postgres/enqueue-bulk':
+    "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
+  'postgres/ordered':
+    'Each claim returns only one job per partition. A topic therefore reaches 50 to 60 % of the throughput of a plain queue.',
+  'postgres/steps':
+    "Node uses 2.4 times as much CPU as the server. Node's main thread spends most of its time on `ctx.step` calls and their promises, and a ninth on sending data to the server.",
+  'postgres/steps-one':
+    'In both Holdfast and DBOS, each step waits for its own commit. A Holdfast step uses half as much server CPU as a DBOS step, and slightly more Node CPU.',
   'postgres/signal':
     'A DBOS workflow waits in the memory of its process. A Holdfast job is suspended while it waits, so a worker must claim it again after the signal.',
-  'sqlite/process/plainjob': "The thread that runs SQLite is the bottleneck. It spends over half of its time on the two statements that each job needs, and an eighth on commits.",
-  'sqlite/enqueue-one': "Each enqueue waits until a commit has flushed three pages to disk. It also makes a round trip to the thread that runs SQLite. Holdfast uses that thread so that disk I/O does not block the event loop.",
-  'sqlite/ordered': "A job in a topic costs the SQLite thread 2.5 times as much CPU as a plain job. Reads take a quarter of that time, writes a quarter and commits a fifth. One commit covers 64 jobs, compared with up to 264 for a plain queue.",
-  'sqlite/dashboard': "The browser starts with an empty cache, and shares two cores with the dashboard's server. The server answers the first API request while the browser loads the script. The figure is the slowest of 13 page loads, and varies from 190 to 490 ms between runs.",
-  'sqlite/steps': "The main thread runs the `ctx.step` calls, and the SQLite thread stores their checkpoints. Each thread waits for the other at least a third of the time. When the SQLite thread stores checkpoints, less than half of its work is running SQL statements.",
-  'memory/process/100': "The main thread spends an eighth of its time on parsing inputs with `JSON.parse`, and an eighth on finding and removing jobs. The dispatcher, which assigns jobs to slots, takes a sixth. Garbage collection takes 6 %.",
-  'memory/threads-noop': "The main thread uses half of all CPU time. The thread pool library, Piscina, takes 60 % of that, including its messages and system calls. Holdfast's own code takes over 25 %, and a handler thread has to wait for that code between jobs.",
+  'sqlite/process/plainjob':
+    'The thread that runs SQLite is the bottleneck. It spends over half of its time on the two statements that each job needs, and an eighth on commits.',
+  'sqlite/enqueue-one':
+    'Each enqueue waits until a commit has flushed three pages to disk. It also makes a round trip to the thread that runs SQLite. Holdfast uses that thread so that disk I/O does not block the event loop.',
+  'sqlite/ordered':
+    'A job in a topic costs the SQLite thread 2.5 times as much CPU as a plain job. Reads take a quarter of that time, writes a quarter and commits a fifth. One commit covers 64 jobs, compared with up to 264 for a plain queue.',
+  'sqlite/dashboard':
+    "The browser starts with an empty cache, and shares two cores with the dashboard's server. The server answers the first API request while the browser loads the script. The figure is the slowest of 13 page loads, and varies from 190 to 490 ms between runs.",
+  'sqlite/steps':
+    'The main thread runs the `ctx.step` calls, and the SQLite thread stores their checkpoints. Each thread waits for the other at least a third of the time. When the SQLite thread stores checkpoints, less than half of its work is running SQL statements.',
+  'memory/process/100':
+    'The main thread spends an eighth of its time on parsing inputs with `JSON.parse`, and an eighth on finding and removing jobs. The dispatcher, which assigns jobs to slots, takes a sixth. Garbage collection takes 6 %.',
+  'memory/threads-noop':
+    "The main thread uses half of all CPU time. The thread pool library, Piscina, takes 60 % of that, including its messages and system calls. Holdfast's own code takes over 25 %, and a handler thread has to wait for that code between jobs.",
 }
