@@ -82,14 +82,11 @@ export interface UpdateOwner {
 }
 
 export class AttemptUpdates {
-  readonly lease: LeaseRef
   /** The monotonic times of the last write and of the first change after it. The writer maintains both. */
   writtenAt = Number.NEGATIVE_INFINITY
   changedAt = 0
   /** Null until the handler uses a step. */
   steps: RunningSteps | null = null
-  private readonly owner: UpdateOwner
-  private readonly onLost: (error: HoldfastError) => void
   private progress: Payload | null = null
   private lines: UpdateLine[] = []
   /** The number of the last log line. The store uses these numbers to ignore resent lines. */
@@ -101,11 +98,11 @@ export class AttemptUpdates {
   private leaseLostError: HoldfastError | null = null
   private hasEnded = false
 
-  constructor(lease: LeaseRef, owner: UpdateOwner, onLost: (error: HoldfastError) => void) {
-    this.lease = lease
-    this.owner = owner
-    this.onLost = onLost
-  }
+  constructor(
+    readonly lease: LeaseRef,
+    private readonly owner: UpdateOwner,
+    private readonly onLost: (error: HoldfastError) => void,
+  ) {}
 
   /**
    * Buffers a progress value and resolves when it, or a later value, is stored. If the attempt wrote less than one

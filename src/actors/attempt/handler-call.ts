@@ -42,15 +42,13 @@ export interface CallOwner extends AttemptOwner {
 export class HandlerCall {
   /** The run in the pool. Null for an inline handler, and until the input is validated. */
   thread: ThreadRun | null = null
-  readonly owner: CallOwner
-  private readonly handler: Handler<unknown>
   /** Settles when an asynchronous inline handler has finished. */
   private inlineResult: PromiseLike<unknown> | null = null
 
-  constructor(owner: CallOwner, handler: Handler<unknown>) {
-    this.owner = owner
-    this.handler = handler
-  }
+  constructor(
+    readonly owner: CallOwner,
+    private readonly handler: Handler<unknown>,
+  ) {}
 
   start(): void {
     const { owner } = this

@@ -29,15 +29,13 @@ export interface UpdateWriterOptions {
 
 export class UpdateWriter implements UpdateOwner {
   readonly keepLines: number
-  private readonly options: UpdateWriterOptions
   private readonly changedBuffers = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
   private isArmed = false
   private isWriteDeferred = false
   private isWriting = false
 
-  constructor(options: UpdateWriterOptions) {
-    this.options = options
+  constructor(private readonly options: UpdateWriterOptions) {
     this.keepLines = options.keepLines
   }
 

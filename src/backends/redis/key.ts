@@ -48,16 +48,14 @@ export const keyPatterns = (namespace: string): readonly string[] => [
  * tag, so a release without topic support sees an empty queue.
  */
 export class QueueKeys {
-  readonly isTopic: boolean
   private readonly prefix: string
   private readonly keysByScript = new Map<LuaScript, readonly string[]>()
 
   constructor(
     namespace: string,
     readonly queue: string,
-    isTopic = false,
+    readonly isTopic = false,
   ) {
-    this.isTopic = isTopic
     this.prefix = `${PREFIX}{${namespace}:${queue}}:${isTopic ? 'topic:' : ''}`
   }
 
