@@ -1,5 +1,6 @@
 /** Tests how the dashboard shows concurrency, unique and debounce keys, in the data API and in Chromium. */
 import { connect, type DashboardOptions, defineJob, type Holdfast, handle } from 'holdfast'
+import type { Locator } from 'playwright-core'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import type { QueueDetail, QueueKeys } from '#dist/src/dashboard/api.js'
 import type { Job, Jobs } from '#dist/src/dashboard/job-api.js'
@@ -126,9 +127,9 @@ test('finds jobs by their debounce key, and redacts that key', async () => {
   expect((await get<Jobs>('jobs?text=secret')).jobs).toEqual([])
 })
 
-test('the queue page pauses and resumes a key, and the job page links a follow-up to the previous job', async () => {
+test('the queue page edits limits and pauses a key, and the job page links a follow-up to the previous job', async () => {
   const key = '<b>acme</b>'
-  await hf.setPolicy('api', { fair: true, maxPerKey: 1, ratePerKey: { limit: 100, per: '1m' } })
+  await hf.setPolicy('api', { fair: true, maxPerKey: 1, ratePerKey: { limit: 100, per: '1m', burst: 20 } })
   await startJob(sync, 'globex')
   await hf.pause('api', { for: '2h' })
   await enqueueFor([key, key, key, 'globex', 'initech'])
@@ -150,6 +151,33 @@ test('the queue page pauses and resumes a key, and the job page links a follow-u
   await row.getByRole('button', { name: 'Resume' }).click()
   await row.getByRole('button', { name: 'Pause…' }).waitFor()
   expect((await hf.keys('api', { keys: [key] })).keys).toMatchObject([{ pause: null }])
+
+  const saveLimits = async (edit: (dialog: Locator) => Promise<unknown>, expectedText: RegExp) => {
+    await page.getByRole('button', { name: 'Edit… limits' }).click()
+    await edit(page.getByRole('dialog'))
+    await page.getByRole('button', { name: 'Save limits' }).click()
+    await page.locator('.facts').filter({ hasText: expectedText }).waitFor()
+    return hf.policy('api')
+  }
+  const setRatePerKey = (limit: string) => (dialog: Locator) =>
+    dialog.getByRole('spinbutton', { name: 'Rate limit per key' }).fill(limit)
+  // Editing another limit leaves the per-key settings unchanged.
+  expect(await saveLimits((dialog) => dialog.getByLabel('Concurrency per key').fill('7'), /per key7/)).toMatchObject({
+    maxPerKey: 7,
+    fair: true,
+    ratePerKey: { limit: 100, perMs: 60_000, burst: 20 },
+  })
+  expect((await saveLimits(setRatePerKey('50'), /50 every .*, burst 20/)).ratePerKey).toEqual({
+    limit: 50,
+    perMs: 60_000,
+    burst: 20,
+  })
+  const { ratePerKey = null, fair = false } = await saveLimits(async (dialog) => {
+    await setRatePerKey('')(dialog)
+    await dialog.getByLabel('Fair across keys').uncheck()
+  }, /keysoff/)
+  expect([ratePerKey, fair]).toEqual([null, false])
+  expect((await saveLimits((dialog) => dialog.getByLabel('Fair across keys').check(), /keyson/)).fair).toBe(true)
 
   await page.goto(`${base}/jobs/${followUp.id}`)
   await page.getByText('debounce key doc-7, follow-up of').waitFor()

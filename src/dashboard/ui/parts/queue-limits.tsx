@@ -1,6 +1,6 @@
 /** Shows a queue's limits, their current usage and how often they throttled jobs, with a dialog to edit them. */
 import { signal } from '@preact/signals'
-import type { RateLimit, ThrottleCount } from '../../../backends/protocol/index.ts'
+import type { QueuePolicy, RateLimit, ThrottleCount } from '../../../backends/protocol/index.ts'
 import type { QueueDetail } from '../../api.ts'
 import { isAllowed, mutate } from '../requests.ts'
 import { path } from '../routes.ts'
@@ -11,6 +11,7 @@ import { Text } from './text.tsx'
 import { Time } from './time.tsx'
 import { showToast } from './toast.tsx'
 
+const FULL_KEYS_SHOWN = 12
 const THROTTLE_REASONS: Readonly<Record<ThrottleCount['reason'], string>> = {
   IN_FLIGHT_EXCEEDED: 'by the concurrency limit',
   RATE_EXCEEDED: 'by the rate limit',
@@ -18,8 +19,11 @@ const THROTTLE_REASONS: Readonly<Record<ThrottleCount['reason'], string>> = {
   ENQUEUE_RATE_EXCEEDED: 'by the enqueue rate limit',
 }
 
-const rateText = (rate: RateLimit | null): string =>
-  rate === null ? 'no limit' : `${number(rate.limit)} every ${span(rate.perMs)}`
+function rateText(rate: RateLimit | null): string {
+  if (rate === null) return 'no limit'
+  const burst = rate.burst === rate.limit ? '' : `, burst ${number(rate.burst)}`
+  return `${number(rate.limit)} every ${span(rate.perMs)}${burst}`
+}
 
 export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail: QueueDetail }) {
   const { policy } = queue
@@ -30,40 +34,36 @@ export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail
         <p class="muted">This store does not support queue limits.</p>
       </section>
     )
-  const rows = [
+  const rows: { name: string; text: string; used?: number | null }[] = [
     {
       name: 'Concurrency',
       text: policy.maxInFlight === null ? 'no limit' : `${number(usage.inFlight)} of ${number(policy.maxInFlight)}`,
       used: policy.maxInFlight === null ? null : usage.inFlight / policy.maxInFlight,
     },
-    { name: 'Rate limit', text: rateText(policy.rate), used: null },
-    {
-      name: 'Concurrency per key',
-      text: policy.maxPerKey === null ? 'no limit' : number(policy.maxPerKey),
-      used: null,
-    },
+    { name: 'Rate limit', text: rateText(policy.rate) },
+    { name: 'Concurrency per key', text: policy.maxPerKey === null ? 'no limit' : number(policy.maxPerKey) },
     ...(supportsKeys
       ? [
-          { name: 'Rate limit per key', text: rateText(policy.ratePerKey ?? null), used: null },
-          { name: 'Fair across keys', text: policy.fair === true ? 'on' : 'off', used: null },
+          { name: 'Rate limit per key', text: rateText(policy.ratePerKey ?? null) },
+          { name: 'Fair across keys', text: policy.fair === true ? 'on' : 'off' },
         ]
       : []),
-    { name: 'Enqueue rate limit', text: rateText(policy.enqueueRate), used: null },
+    { name: 'Enqueue rate limit', text: rateText(policy.enqueueRate) },
   ]
   return (
     <section>
       <div class="section-head">
         <h2>Limits</h2>
         {isAllowed('limit') && (
-          <ActionButton label="Edit…" about="limits" run={() => editLimits(queue.queue, policy)} />
+          <ActionButton label="Edit…" about="limits" run={() => editLimits(policy, supportsKeys)} />
         )}
       </div>
       <dl class="facts">
-        {rows.map(({ name, text, used }) => (
+        {rows.map(({ name, text, used: usedFraction = null }) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd class={text === 'no limit' || text === 'off' ? 'muted' : undefined}>
-              {used !== null && <progress value={used} max={1} aria-label={name} />}
+              {usedFraction !== null && <progress value={usedFraction} max={1} aria-label={name} />}
               {text}
             </dd>
           </div>
@@ -72,12 +72,12 @@ export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail
       {usage.fullKeys.length > 0 && (
         <p>
           {plural(usage.fullKeys.length, 'key')} at the limit, and {plural(usage.parked, 'job')} blocked:{' '}
-          {usage.fullKeys.slice(0, 12).map((key, index) => (
+          {usage.fullKeys.slice(0, FULL_KEYS_SHOWN).map((key, index) => (
             <code key={index} class="chip">
               <Text>{key}</Text>
             </code>
           ))}
-          {usage.fullKeys.length > 12 && ' …'}
+          {usage.fullKeys.length > FULL_KEYS_SHOWN && ' …'}
         </p>
       )}
       {usage.throttles.map(({ reason, count, lastAt }) => (
@@ -96,27 +96,32 @@ type Period = keyof typeof PERIODS
 interface RateField {
   readonly limit: string
   readonly per: Period
-  /** The current limit, if its period is not one of the dropdown's options. */
+  /** The stored limit, if the form cannot show it exactly because it has a burst or an unlisted period. */
   readonly custom: RateLimit | null
 }
 
-const fields = signal({ maxInFlight: '', maxPerKey: '', rate: rateField(null), enqueueRate: rateField(null) })
-
-function rateField(rate: RateLimit | null): RateField {
-  const per = (Object.keys(PERIODS) as Period[]).find((each) => PERIOD_MS[each] === rate?.perMs)
-  return { limit: rate === null ? '' : String(rate.limit), per: per ?? '1s', custom: per === undefined ? rate : null }
+function toRateField(rate: RateLimit | null): RateField {
+  const per = (Object.keys(PERIODS) as Period[]).find((period) => PERIOD_MS[period] === rate?.perMs)
+  const isExact = per !== undefined && rate?.burst === rate?.limit
+  return { limit: String(rate?.limit ?? ''), per: per ?? '1s', custom: isExact ? null : rate }
 }
 
-type Policy = QueueDetail['queue']['policy']
+const toFields = (policy: Partial<QueuePolicy>) => ({
+  maxInFlight: String(policy.maxInFlight ?? ''),
+  maxPerKey: String(policy.maxPerKey ?? ''),
+  rate: toRateField(policy.rate ?? null),
+  ratePerKey: toRateField(policy.ratePerKey ?? null),
+  enqueueRate: toRateField(policy.enqueueRate ?? null),
+  fair: policy.fair === true,
+})
 
-function editLimits(queue: string, policy: Policy): void {
-  fields.value = {
-    maxInFlight: policy.maxInFlight === null ? '' : String(policy.maxInFlight),
-    maxPerKey: policy.maxPerKey === null ? '' : String(policy.maxPerKey),
-    rate: rateField(policy.rate),
-    enqueueRate: rateField(policy.enqueueRate),
-  }
-  const before = fields.value
+/** The current values of the dialog's form. */
+const fields = signal(toFields({}))
+
+function editLimits(policy: QueuePolicy, supportsKeys: boolean): void {
+  const { queue } = policy
+  const before = toFields(policy)
+  fields.value = before
   openDialog({
     title: `Limits for ${queue}`,
     body: (
@@ -125,12 +130,14 @@ function editLimits(queue: string, policy: Policy): void {
         <CountField name="maxInFlight" label="Concurrency" />
         <CountField name="maxPerKey" label="Concurrency per key" />
         <RateFields name="rate" label="Rate limit (job starts)" />
+        {supportsKeys && <RateFields name="ratePerKey" label="Rate limit per key" />}
         <RateFields name="enqueueRate" label="Enqueue rate limit (excess jobs are rejected)" />
+        {supportsKeys && <FairField />}
       </>
     ),
     label: 'Save limits',
     run: async () => {
-      const limits = changed(before, fields.value)
+      const limits = editedLimits(before, fields.value)
       if (Object.keys(limits).length === 0) return
       await mutate(path('queues', queue).slice(1), { limits })
       showToast(`Saved the limits for ${queue}.`)
@@ -140,19 +147,36 @@ function editLimits(queue: string, policy: Policy): void {
 
 type Fields = typeof fields.value
 
-const countOf = (text: string): number | null => (text.trim() === '' ? null : Number(text))
+const parseCount = (text: string): number | null => (text.trim() === '' ? null : Number(text))
 
 /** Returns only the edited limits, so that a concurrent change to another limit is not overwritten. */
-function changed(before: Fields, after: Fields): Record<string, unknown> {
+function editedLimits(before: Fields, after: Fields): Record<string, unknown> {
   const limits: Record<string, unknown> = {}
   for (const name of ['maxInFlight', 'maxPerKey'] as const)
-    if (before[name] !== after[name]) limits[name] = countOf(after[name])
-  for (const name of ['rate', 'enqueueRate'] as const) {
-    const { limit, per } = after[name]
-    if (before[name] !== after[name]) limits[name] = limit.trim() === '' ? null : { limit: Number(limit), per }
-  }
+    if (before[name] !== after[name]) limits[name] = parseCount(after[name])
+  for (const name of ['rate', 'ratePerKey', 'enqueueRate'] as const)
+    if (before[name] !== after[name]) limits[name] = parseRate(after[name])
+  if (before.fair !== after.fair) limits.fair = after.fair
   return limits
 }
+
+/** The form has no field for the burst, so an explicit burst is carried over. */
+function parseRate({ limit, per, custom }: RateField): object | null {
+  if (limit.trim() === '') return null
+  const hasBurst = custom !== null && custom.burst !== custom.limit
+  return { limit: Number(limit), per, ...(hasBurst && { burst: custom.burst }) }
+}
+
+const FairField = () => (
+  <label class="checkbox">
+    <input
+      type="checkbox"
+      checked={fields.value.fair}
+      onChange={(event) => (fields.value = { ...fields.value, fair: event.currentTarget.checked })}
+    />
+    Fair across keys (serve the concurrency keys in turn)
+  </label>
+)
 
 const CountField = ({ name, label }: { name: 'maxInFlight' | 'maxPerKey'; label: string }) => (
   <label class="field">
@@ -162,17 +186,15 @@ const CountField = ({ name, label }: { name: 'maxInFlight' | 'maxPerKey'; label:
       min={1}
       placeholder="no limit"
       value={fields.value[name]}
-      onInput={(event) => {
-        fields.value = { ...fields.value, [name]: event.currentTarget.value }
-      }}
+      onInput={(event) => (fields.value = { ...fields.value, [name]: event.currentTarget.value })}
     />
   </label>
 )
 
-function RateFields({ name, label }: { name: 'rate' | 'enqueueRate'; label: string }) {
+function RateFields({ name, label }: { name: 'rate' | 'ratePerKey' | 'enqueueRate'; label: string }) {
   const { limit, per, custom } = fields.value[name]
   const set = (change: Partial<RateField>): void => {
-    fields.value = { ...fields.value, [name]: { ...fields.value[name], ...change, custom: null } }
+    fields.value = { ...fields.value, [name]: { ...fields.value[name], ...change } }
   }
   return (
     <fieldset class="field">
