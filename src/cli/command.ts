@@ -1,7 +1,7 @@
 /** The interface that every command implements, and helpers that open the store named on the command line. */
 import { resolve } from 'node:path'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
-import { type ArgumentRule, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
+import { type ArgumentRule, defined, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
 import { findJob } from './input/find-job.ts'
 import type { Output } from './output/output.ts'
 import type { ProgressBar } from './output/progress-bar.ts'
@@ -42,12 +42,12 @@ export function storeUrl({ flags, env }: CommandContext, fallback?: string): str
   if (url === undefined)
     throw new UsageError('no store specified: pass --url URL or set HOLDFAST_URL, for example sqlite:./jobs.db')
   // A value from an `.env` file can have quotes and a Windows carriage return around it.
-  const bare = url.trim().replace(/^(["'])(.*)\1$/, '$2')
-  return bare.replace(/^[a-z+]+:/i, (scheme) => scheme.toLowerCase())
+  const unquoted = url.trim().replace(/^(["'])(.*)\1$/, '$2')
+  return unquoted.replace(/^[a-z+]+:/i, (scheme) => scheme.toLowerCase())
 }
 
 /** Makes a SQLite URL require an existing file, so that a mistyped path does not create a new store. */
-export function existingOnly(url: string): string {
+export function requireExistingFile(url: string): string {
   const isFile = /^sqlite:(?!:memory:)/.test(url)
   if (!isFile || /[?&]mode=/.test(url)) return url
   return `${url}${url.includes('?') ? '&' : '?'}mode=rw`
@@ -56,18 +56,15 @@ export function existingOnly(url: string): string {
 export async function openStore(context: CommandContext, url: string, options: ConnectOptions = {}): Promise<Holdfast> {
   const namespace = nameFlag(context.flags, 'namespace')
   const { logger } = context
-  const chosen = { ...(namespace === undefined ? {} : { namespace }), ...(logger ? { logger } : {}) }
-  return opening(context, () => connect(url, { ...options, ...chosen }))
+  const flagOptions = defined({ namespace, logger: logger ?? undefined })
+  return wrapOpenErrors(context, () => connect(url, { ...options, ...flagOptions }))
 }
 
 /** Runs `work`, which opens the store, and wraps its errors in an OpenError. */
-export async function opening<T>(context: CommandContext, work: () => Promise<T>): Promise<T> {
-  let opened: T
-  try {
-    opened = await work()
-  } catch (cause) {
+export async function wrapOpenErrors<T>(context: CommandContext, work: () => Promise<T>): Promise<T> {
+  const opened = await work().catch((cause: unknown) => {
     throw new OpenError('the store could not be opened', { cause })
-  }
+  })
   if (hasPassword(textFlag(context.flags, 'url') ?? '')) {
     context.warn('a password in --url is visible to other users of this machine; prefer HOLDFAST_URL')
   }
@@ -94,7 +91,8 @@ export async function withStore<T>(
   }
 }
 
-const openExisting = (context: CommandContext, url: string): Promise<Holdfast> => openStore(context, existingOnly(url))
+const openExisting = (context: CommandContext, url: string): Promise<Holdfast> =>
+  openStore(context, requireExistingFile(url))
 
 const isMissingFile = (error: unknown): boolean =>
   error instanceof OpenError &&

@@ -34,7 +34,7 @@ import { workCommand } from './command/work.ts'
 import { workersCommand } from './command/workers.ts'
 import type { Command, CommandContext, ExitCode } from './command.ts'
 import { describeError } from './failure.ts'
-import { adviceOnDurations, findCommand, parseArguments, UsageError } from './input/arguments.ts'
+import { findCommand, parseArguments, UsageError, unitlessDurationWarning } from './input/arguments.ts'
 import { lineLogger } from './output/line-logger.ts'
 import { mayColour, Output } from './output/output.ts'
 import { ProgressBar, type Terminal } from './output/progress-bar.ts'
@@ -95,43 +95,37 @@ export async function dispatch(argv: readonly string[], io: ProcessIo): Promise<
   try {
     return await run(argv, io, warn)
   } catch (error) {
-    const failed = describeError(error)
-    warn(failed.line)
-    return failed.code
+    const failure = describeError(error)
+    warn(failure.line)
+    return failure.code
   }
 }
 
-function createOutput(isJson: boolean, { stdout, env }: ProcessIo): Output {
-  return new Output({
-    isJson,
-    isTerminal: stdout.isTTY === true,
-    hasColour: mayColour(stdout, env),
-    write: (text) => stdout.write(text),
-  })
-}
+const createOutput = (isJson: boolean, { stdout, env }: ProcessIo): Output =>
+  new Output({ isJson, hasColour: mayColour(stdout, env), write: (text) => stdout.write(text) })
 
 async function run(argv: readonly string[], io: ProcessIo, warn: (line: string) => void): Promise<ExitCode> {
   const { env, stderr } = io
-  const { name, rest, wantsHelp, wantsVersion } = findCommand(argv)
+  const { name, rest: commandArgs, wantsHelp, wantsVersion } = findCommand(argv)
   const output = createOutput(argv.includes('--json'), io)
   if (name === 'version' || (name === null && wantsVersion)) {
-    showVersion(output)
+    output.result({ version: VERSION }, () => output.line(VERSION))
     return 0
   }
   if (name === 'help' || (name === null && wantsHelp)) {
-    help(output, rest)
+    help(output, commandArgs)
     return 0
   }
   if (name === null) throw new UsageError(`no command; ${SEE_HELP}`)
-  const command = lookUp(name)
-  const parsed = parseArguments(rest, command)
+  const command = commandNamed(name)
+  const parsed = parseArguments(commandArgs, command)
   if (parsed.flags.help === true) {
     showCommandHelp(output, command)
     return 0
   }
   checkEnvironment(env)
-  const advice = adviceOnDurations(parsed.flags)
-  if (advice !== null) warn(advice)
+  const warning = unitlessDurationWarning(parsed.flags)
+  if (warning !== null) warn(warning)
   const bar = new ProgressBar(stderr, env)
   const isInteractive = stderr.isTTY === true && !env.HOLDFAST_LOG && command.runsHandlers !== true
   const logger = isInteractive ? lineLogger(warn) : null
@@ -155,24 +149,22 @@ const SUGGESTED_COMMANDS = new Map([
   ['worker', 'work'],
 ])
 
-function lookUp(typed: string): Command {
-  const name = currentName(typed.toLowerCase())
+function commandNamed(input: string): Command {
+  const name = currentName(input.toLowerCase())
   const command = COMMANDS.find((each) => each.name === name)
   if (command !== undefined) return command
   const names = COMMANDS.map((each) => each.name)
-  const near = SUGGESTED_COMMANDS.get(name) ?? nearest(name, names)
-  throw new UsageError(`unknown command '${typed}'${near === null ? '' : `; did you mean '${near}'?`}; ${SEE_HELP}`)
+  const suggestion = SUGGESTED_COMMANDS.get(name) ?? nearest(name, names)
+  throw new UsageError(
+    `unknown command '${input}'${suggestion === null ? '' : `; did you mean '${suggestion}'?`}; ${SEE_HELP}`,
+  )
 }
 
-function help(output: Output, rest: readonly string[]): void {
-  const { words } = parseArguments(rest, { usage: 'help [COMMAND]', words: [0, 1] })
+function help(output: Output, commandArgs: readonly string[]): void {
+  const { words } = parseArguments(commandArgs, { usage: 'help [COMMAND]', words: [0, 1] })
   const [topic] = words
   if (topic === undefined) showHelp(output, COMMANDS)
-  else showCommandHelp(output, lookUp(topic))
-}
-
-function showVersion(output: Output): void {
-  output.result({ version: VERSION }, () => output.line(VERSION))
+  else showCommandHelp(output, commandNamed(topic))
 }
 
 function checkEnvironment({ HOLDFAST_LOG: level }: NodeJS.ProcessEnv): void {

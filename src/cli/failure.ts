@@ -11,18 +11,18 @@ const LINE_CHARS_MAX = 500
 /** Transient errors. When one occurs while the store opens, the URL is not at fault. */
 const TRANSIENT_CODES = new Set(['STORE_BUSY', 'STORE_TIMEOUT', 'STORE_FULL', 'INTERNAL', 'OVERLOADED'])
 
-export interface Failed {
+export interface ErrorDescription {
   readonly line: string
   readonly code: ExitCode
 }
 
-export function describeError(error: unknown): Failed {
+export function describeError(error: unknown): ErrorDescription {
   if (error instanceof OpenError) {
     const { cause } = error
-    return { line: lineOf(cause), code: isHoldfastError(cause) && isBadUrl(cause) ? 2 : 1 }
+    return { line: formatError(cause), code: isHoldfastError(cause) && isBadUrl(cause) ? 2 : 1 }
   }
-  if (error instanceof UsageError) return { line: lineOf(error), code: 2 }
-  return { line: lineOf(error), code: isHoldfastError(error) && isCallerError(error) ? 2 : 1 }
+  if (error instanceof UsageError) return { line: formatError(error), code: 2 }
+  return { line: formatError(error), code: isHoldfastError(error) && isCallerError(error) ? 2 : 1 }
 }
 
 /** An unreachable server may come back, but a path to a missing file is the caller's mistake. */
@@ -33,7 +33,7 @@ const isBadUrl = ({ code, details }: HoldfastError): boolean =>
 const isCallerError = ({ category, code, details }: HoldfastError): boolean =>
   category === 'caller' || code === 'STORE_READONLY' || (code === 'INVALID_STATE' && 'field' in details)
 
-function lineOf(error: unknown): string {
+function formatError(error: unknown): string {
   const message = error instanceof Error && error.message !== '' ? error.message : String(error)
   const text = isHoldfastError(error) ? `${message} (${error.code})` : message
   return shorten(maskStoreUrl(plain(text)), LINE_CHARS_MAX)

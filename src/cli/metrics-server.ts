@@ -59,9 +59,9 @@ export async function withMetrics<T>({ context, store, address }: MetricsOptions
 
 const listen = (server: Server, { host, port }: MetricsAddress): Promise<void> =>
   new Promise((resolve, reject) => {
-    const refused = (error: Error): void => reject(new UsageError(`--metrics-port or --metrics-host: ${error.message}`))
-    server.once('error', refused).listen(port, host, () => {
-      server.off('error', refused)
+    const onError = (error: Error): void => reject(new UsageError(`--metrics-port or --metrics-host: ${error.message}`))
+    server.once('error', onError).listen(port, host, () => {
+      server.off('error', onError)
       resolve()
     })
   })

@@ -14,9 +14,9 @@ const EXIT_TIMEOUT_MS = 1_000
  * indefinitely for a thread that is inside a native call.
  */
 export function ensureExit(): void {
-  const watch = `const parent = process.ppid
+  const watchdogScript = `const parent = process.ppid
     setTimeout(() => { if (process.ppid === parent) process.kill(parent, 'SIGKILL') }, ${EXIT_TIMEOUT_MS})`
-  spawn(process.execPath, ['-e', watch], { detached: true, stdio: 'ignore', env: {} })
+  spawn(process.execPath, ['-e', watchdogScript], { detached: true, stdio: 'ignore', env: {} })
     .on('error', () => {})
     .unref()
 }

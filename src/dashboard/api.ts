@@ -79,6 +79,7 @@ export interface Finding {
   readonly subject: string
   /** A one-line description that does not repeat the subject. */
   readonly text: string
+  /** The suggested actions. */
   readonly acts: readonly FindingAction[]
 }
 
@@ -100,6 +101,7 @@ export interface Chart {
 export interface Overview extends ApiResponse {
   /** When the store was last queried. If this is more than a few seconds old, the store is not responding. */
   readonly lookedAt: number
+  /** The findings, most severe first. */
   readonly verdicts: readonly Finding[]
   readonly counts: Counts
   readonly ready: number

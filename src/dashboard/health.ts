@@ -7,7 +7,10 @@ export type PartitionHealth = 'empty' | 'healthy' | 'lagging' | 'retrying' | 'un
 /** Shorter delays are normal and are not reported. */
 const GRACE_MS = 60_000
 
-/** `head.ageMs` counts from the enqueue, so an old head that is not retrying indicates a backlog and not a stuck job. */
+/**
+ * Classifies a topic partition by its head, the oldest unfinished job, which all other jobs wait for. `head.ageMs`
+ * counts from the enqueue, so an old head that is not retrying indicates a backlog and not a stuck job.
+ */
 export function partitionHealth({ depth, head, owner }: Partition): PartitionHealth {
   if (head === null || depth === 0) return 'empty'
   const isOld = head.ageMs >= GRACE_MS

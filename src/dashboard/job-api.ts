@@ -76,13 +76,13 @@ export interface Job extends ApiResponse {
   readonly parents: readonly JobRelative[]
   readonly children: { readonly count: number; readonly first: readonly JobRelative[] }
   /** The `jobMachine` transitions that the job has taken, in order. */
-  readonly way: readonly Move[]
+  readonly way: readonly Transition[]
   readonly cause: string | null
   readonly hasOutput: boolean
 }
 
 /** A state transition and how often it was taken. `from` is null for the enqueue. */
-export interface Move {
+export interface Transition {
   readonly from: JobState | null
   readonly to: JobState
   readonly times: number
@@ -179,8 +179,9 @@ export interface CauseInfo extends Cause {
 export interface Causes extends ApiResponse {
   /** The largest group comes first. */
   readonly causes: readonly CauseInfo[]
-  /** The number of dead letters scanned so far. While `isOver` is false, later responses include more. */
+  /** The number of dead letters scanned so far. */
   readonly looked: number
+  /** True once the scan has read all dead letters. Until then, later responses include more. */
   readonly isOver: boolean
 }
 
@@ -194,6 +195,7 @@ export interface OperationRequest {
   readonly filter: JobFilter
   readonly ids?: readonly JobId[]
   readonly asOf: number
+  /** The number of matching jobs that the user saw, or null to skip the check. */
   readonly expect: number | null
   /** Spreads the start of replays over this duration. 0 starts them all immediately. */
   readonly overMs: number

@@ -59,7 +59,7 @@ describe('the demo result', () => {
     const lastLine = (url: string): string => {
       const written: string[] = []
       const write = (text: string) => written.push(text)
-      const output = new Output({ isJson: false, isTerminal: false, hasColour: false, write })
+      const output = new Output({ isJson: false, hasColour: false, write })
       const result = toResult({ session: { ...session, url }, report, stats: statsOf(10, 2) })
       showResult(output, result, { explanations: [], storeFlags: " --url 'sqlite:./my jobs.db'" })
       return written.at(-1) ?? ''

@@ -1,6 +1,6 @@
 /** Parsing of JSON input, and the round trip of values that the CLI prints. */
 import { describe, expect, it } from 'vitest'
-import { datePaths, parseJson, putDates, revive, reviveWithSource } from '#dist/src/cli/input/json.js'
+import { datePaths, parseJson, restoreDates, revive, reviveWithSource } from '#dist/src/cli/input/json.js'
 import { decodeText } from '#dist/src/cli/input/read-text.js'
 import { maskUrls } from '#dist/src/cli/output/text.js'
 import { toJson } from '#dist/src/core/values/json-value.js'
@@ -53,7 +53,7 @@ describe('values that JSON cannot represent', () => {
       ['input', 'list', 1],
     ])
     const printed: unknown = JSON.parse(toJson(record))
-    putDates(printed, [...paths, ['input', 'no', 'such'], ['n'], 1])
+    restoreDates(printed, [...paths, ['input', 'no', 'such'], ['n'], 1])
     expect(revive(printed)).toEqual(record)
   })
 

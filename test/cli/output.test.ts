@@ -10,7 +10,7 @@ function capture(options: { readonly hasColour?: boolean; readonly isJson?: bool
     text += more
   }
   const { hasColour = false, isJson = false } = options
-  return { output: new Output({ isJson, isTerminal: hasColour, hasColour, write }), read: () => text }
+  return { output: new Output({ isJson, hasColour, write }), read: () => text }
 }
 
 const ID = 'mail/01JDY5ABCDEFGHJKMNPQRSTVWX'

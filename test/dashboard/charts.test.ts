@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
-import { byQueue, chartsOf, finishedPerInterval, stepsUntil } from '#dist/src/dashboard/server/overview/series-sum.js'
+import { buildCharts, byQueue, finishedSeries, intervalsTo } from '#dist/src/dashboard/server/overview/series-sum.js'
 
 const MINUTE = 60_000
 const point = (queue: string, outcomes: readonly SeriesOutcome[], waitMs = 10) => {
@@ -20,11 +20,11 @@ const buckets: readonly SeriesBucket[] = [
   { at: 4 * MINUTE, points: [point('mail', many('completed', 20), 4_000)] },
 ]
 const now = 4 * MINUTE + 10_000
-const steps = stepsUntil(now, MINUTE, 5 * MINUTE)
+const steps = intervalsTo(now, MINUTE, 5 * MINUTE)
 
 test('uses null for missing data and 0 for no activity, and scales the last interval by its elapsed time', () => {
   expect(steps).toEqual({ from: 0, everyMs: MINUTE, count: 5 })
-  const { ended, wait } = chartsOf({ buckets, steps, knownFrom: 2 * MINUTE }, now)
+  const { ended, wait } = buildCharts({ buckets, steps, knownFrom: 2 * MINUTE }, now)
   expect(ended.lines).toEqual([
     { name: 'completed', values: [null, null, 1, 0, 2] },
     { name: 'failed', values: [null, null, 0.6, 0, 0] },
@@ -40,11 +40,5 @@ test('uses null for missing data and 0 for no activity, and scales the last inte
 test('splits the series by queue and keeps the same range of known data', () => {
   const own = byQueue(buckets)
   expect([...own.keys()]).toEqual(['mail', 'crm'])
-  expect(finishedPerInterval({ buckets: own.get('crm') ?? [], steps, knownFrom: 2 * MINUTE })).toEqual([
-    null,
-    null,
-    6,
-    0,
-    0,
-  ])
+  expect(finishedSeries({ buckets: own.get('crm') ?? [], steps, knownFrom: 2 * MINUTE })).toEqual([null, null, 6, 0, 0])
 })

@@ -7,7 +7,7 @@ import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Finding } from '#dist/src/dashboard/api.js'
 import { partitionHealth } from '#dist/src/dashboard/health.js'
-import { type Facts, findingsOf } from '#dist/src/dashboard/server/overview/findings.js'
+import { deriveFindings, type FindingInputs } from '#dist/src/dashboard/server/overview/findings.js'
 import { queueRows, type Snapshot } from '#dist/src/dashboard/server/queues/queue-rows.js'
 import { queueState, queuesHeadline } from '../../src/dashboard/ui/queue-state.ts'
 import { topicSummary, topicsHeadline } from '../../src/dashboard/ui/topic-state.ts'
@@ -30,7 +30,7 @@ const ended = (type: string, outcomes: Partial<Record<SeriesOutcome, number>>): 
   return { at: NOW - MINUTE, points: [{ queue: 'mail', type, numbers }] }
 }
 
-interface Given extends Partial<Pick<Facts, 'topics' | 'schedules' | 'workers' | 'minutes'>> {
+interface Given extends Partial<Pick<FindingInputs, 'topics' | 'schedules' | 'workers' | 'minutes'>> {
   readonly queued?: number
   readonly retrying?: number
   readonly dead?: number
@@ -60,7 +60,7 @@ function findingsFor(given: Given): readonly Finding[] {
     oldestReadyMs: queued > 0 ? oldestMs : null,
   }
   const queues = queueRows({ nowMs: NOW, queues: [stats], policies, workers, minutes, growth: () => growth })
-  return findingsOf({
+  return deriveFindings({
     nowMs: NOW,
     queues,
     workers,
@@ -71,7 +71,7 @@ function findingsFor(given: Given): readonly Finding[] {
   })
 }
 
-const schedule = (given: object): Facts['schedules'][number] => ({
+const schedule = (given: object): FindingInputs['schedules'][number] => ({
   ...{
     id: 'nightly',
     type: 'report',
@@ -91,7 +91,7 @@ const schedule = (given: object): Facts['schedules'][number] => ({
   ...given,
 })
 
-const head = (given: object): Facts['topics'] => [
+const head = (given: object): FindingInputs['topics'] => [
   {
     topic: 'orders',
     draining: [],
@@ -244,7 +244,7 @@ test.each([
   const known = { nowMs: NOW, workers: [], minutes: [{ at: NOW - 2 * MINUTE, points }] }
   const stats = points.map(({ queue }) => ({ queue, paused: false, counts: NONE, oldestReadyMs: null }))
   const queues = queueRows({ ...known, queues: stats, policies: [], growth: () => null })
-  const findings = findingsOf({ ...known, queues, leasedBy: () => 0, topics: [], schedules: [] })
+  const findings = deriveFindings({ ...known, queues, leasedBy: () => 0, topics: [], schedules: [] })
   expect(findings.map(({ subject, text }) => `${subject} ${text.split(' in the last')[0]}`)).toEqual(expected)
 })
 

@@ -2,11 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
-import { apiParamsOf, filterIn, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
-import { dependencyGraphOf, layOutGraph } from '../../src/dashboard/ui/job/dependencies-graph.ts'
-import { piecesOf } from '../../src/dashboard/ui/job/invisible-characters.ts'
-import { linesFor, type Place } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
-import { waterfallOf } from '../../src/dashboard/ui/job/waterfall.ts'
+import { toApiParams, toJobFilter, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
+import { buildDependencyGraph, layOutGraph } from '../../src/dashboard/ui/job/dependencies-graph.ts'
+import { splitInvisible } from '../../src/dashboard/ui/job/invisible-characters.ts'
+import { type DiagramState, transitionLines } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
+import { layOutAttempts } from '../../src/dashboard/ui/job/waterfall.ts'
 
 const HOUR = 3_600_000
 
@@ -23,13 +23,17 @@ const attempt = (number: number, startedAt: number, durationMs: number | null) =
 
 test('the lifecycle diagram has exactly one line for each transition of the state machine', () => {
   const moves = Object.entries(TRANSITIONS).flatMap(([from, events]) =>
-    Object.values(events).map((to) => ({ from: from === 'new' ? null : (from as Place & string), to, times: 1 })),
+    Object.values(events).map((to) => ({
+      from: from === 'new' ? null : (from as DiagramState & string),
+      to,
+      times: 1,
+    })),
   )
-  const way = moves as Parameters<typeof linesFor>[0]
+  const way = moves as Parameters<typeof transitionLines>[0]
   const named = new Set(way.map(({ from, to }) => `${from ?? 'new'} ${to}`))
-  const lit = linesFor(way).filter(({ times }) => times > 0)
+  const lit = transitionLines(way).filter(({ times }) => times > 0)
   expect(new Set(lit.map(({ from, to }) => `${from} ${to}`))).toEqual(named)
-  expect(linesFor(way)).toHaveLength(named.size)
+  expect(transitionLines(way)).toHaveLength(named.size)
 })
 
 describe('the attempt timeline', () => {
@@ -37,20 +41,20 @@ describe('the attempt timeline', () => {
   const job = { attempts, createdAt: 0, finishedAt: HOUR + 2_000, nowMs: 2 * HOUR }
 
   test('shortens a one-hour wait and keeps its real duration', () => {
-    const { rows } = waterfallOf({ ...job, isToScale: false })
+    const { rows } = layOutAttempts({ ...job, isToScale: false })
     expect(rows[1]?.wait).toMatchObject({ isShortened: true, ms: HOUR - 2_010 })
     expect(rows[1]?.wait.width).toBeLessThanOrEqual(rows[1]?.run?.width ?? 0)
     expect(rows[1]?.run?.width).toBeGreaterThan(0.3)
   })
 
   test('can draw waits to scale', () => {
-    const { rows } = waterfallOf({ ...job, isToScale: true })
+    const { rows } = layOutAttempts({ ...job, isToScale: true })
     expect(rows[1]?.wait.isShortened).toBe(false)
     expect(rows[1]?.run?.width).toBeLessThan(0.01)
   })
 
   test('ends with the current wait if another attempt is pending', () => {
-    const { rows, waitedMs } = waterfallOf({ ...job, finishedAt: null, nowMs: HOUR + 5_000, isToScale: false })
+    const { rows, waitedMs } = layOutAttempts({ ...job, finishedAt: null, nowMs: HOUR + 5_000, isToScale: false })
     expect(rows.at(-1)).toMatchObject({ attempt: null, run: null, wait: { ms: 3_000 } })
     expect(waitedMs).toBe(10 + HOUR - 2_010 + 3_000)
   })
@@ -58,7 +62,7 @@ describe('the attempt timeline', () => {
 
 test('the dependency graph contains each job once, with edges from parents to children', async () => {
   const none = { count: 0, first: [] }
-  const graph = dependencyGraphOf([
+  const graph = buildDependencyGraph([
     { id: 'a/1', state: 'completed', parents: [], children: { count: 30, first: [{ id: 'a/2', state: 'queued' }] } },
     { id: 'a/2', state: 'running', parents: [{ id: 'a/1', state: 'running' }], children: none },
   ])
@@ -75,10 +79,10 @@ test('the dependency graph contains each job once, with edges from parents to ch
 
 describe('invisible characters', () => {
   test('are replaced with placeholders, and other text is unchanged', () => {
-    const pieces = piecesOf('a\u202egnp.exe\u001b[31m\u0000\r')
+    const pieces = splitInvisible('a\u202egnp.exe\u001b[31m\u0000\r')
     expect(pieces.map(({ text }) => text).join('')).toBe('a‹RLO›gnp.exe‹ESC›[31m‹NUL›‹CR›')
     const plain = 'Grüße, שלום 👩‍👧\n\tتشكر'
-    expect(piecesOf(plain)).toEqual([{ text: plain, odd: null }])
+    expect(splitInvisible(plain)).toEqual([{ text: plain, description: null }])
   })
 })
 
@@ -86,11 +90,11 @@ describe('the query string of the job list', () => {
   const query = new URLSearchParams('state=dlq,running,nonsense&type=mail.send&meta.tenant=42&since=2h&view=x')
 
   test('passes only known parameters to the API', () => {
-    expect(apiParamsOf(query).toString()).toBe('state=running%2Cdlq&type=mail.send&meta.tenant=42&since=2h')
+    expect(toApiParams(query).toString()).toBe('state=running%2Cdlq&type=mail.send&meta.tenant=42&since=2h')
   })
 
   test('converts to an operation filter with absolute times', () => {
-    expect(filterIn(query, 3 * HOUR)).toEqual({
+    expect(toJobFilter(query, 3 * HOUR)).toEqual({
       states: ['running', 'dlq'],
       type: 'mail.send',
       meta: { tenant: '42' },

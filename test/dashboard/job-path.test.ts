@@ -9,7 +9,7 @@ import type { LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobState } from '#dist/src/core/job.js'
 import { nextState, TRANSITIONS } from '#dist/src/core/job-machine.js'
 import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js'
-import type { Move } from '#dist/src/dashboard/job-api.js'
+import type { Transition } from '#dist/src/dashboard/job-api.js'
 import { transitionsOf } from '#dist/src/dashboard/server/jobs/job-path.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { putAfter, tell } from '../support/dependencies.ts'
@@ -29,7 +29,7 @@ function trailsFrom(state: MachineState, prefix: Trail): readonly Trail[] {
     .flatMap((event) => trailsFrom(nextState(state, event) as JobState, [...prefix, event]))
 }
 
-function movesOf(trail: Trail): readonly Move[] {
+function movesOf(trail: Trail): readonly Transition[] {
   const moves: { from: JobState | null; to: JobState; times: number }[] = []
   let from: JobState | null = null
   for (const event of trail) {
@@ -54,7 +54,7 @@ const ATTEMPT_ENDS = {
 const isEnd = (event: JobEventType): event is keyof typeof ATTEMPT_ENDS => event in ATTEMPT_ENDS
 
 /** Runs a job through `trail` on a new store, one event per second, and returns its reconstructed transitions. */
-async function reconstruct(trail: Trail): Promise<readonly Move[]> {
+async function reconstruct(trail: Trail): Promise<readonly Transition[]> {
   let now = Date.parse('2030-01-01T00:00:00Z')
   const clock = { now: () => now, monotonic: () => now }
   const given = { clock, random: new SeededRandom(1), namespace: 'way', openDeadlineMs: 1_000, warn: () => {} }

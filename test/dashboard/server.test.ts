@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { routesOf } from '#dist/src/dashboard/server/server.js'
+import { createRoutes } from '#dist/src/dashboard/server/server.js'
 import { createFixture } from '../support/dashboard.ts'
 
 let hf: Holdfast
@@ -140,7 +140,7 @@ describe('the data API', () => {
   test('has every route documented', () => {
     const page = readFileSync(new URL('../../docs/reference/dashboard-api.md', import.meta.url), 'utf8')
     const named = [...page.matchAll(/`((?:GET|POST|DELETE) [a-z][\w/:-]*)`/g)].map(([, route]) => route)
-    expect(named.sort()).toEqual(Object.keys(routesOf(createFixture().source)).sort())
+    expect(named.sort()).toEqual(Object.keys(createRoutes(createFixture().source)).sort())
   })
 
   test('finds a job even if a proxy has decoded the slash in its ID', async () => {

@@ -7,7 +7,7 @@ import type { DataSource } from '#dist/src/dashboard/server/data-source.js'
 import { listJobs } from '#dist/src/dashboard/server/jobs/job-list.js'
 import { ReadyHistory } from '#dist/src/dashboard/server/overview/ready-history.js'
 import { queueRows } from '#dist/src/dashboard/server/queues/queue-rows.js'
-import { routesOf } from '#dist/src/dashboard/server/server.js'
+import { createRoutes } from '#dist/src/dashboard/server/server.js'
 import { clearSharedPages } from '#dist/src/dashboard/server/shared-pages.js'
 import { FULL_ACCESS } from '../support/dashboard.ts'
 
@@ -61,7 +61,7 @@ test('the overview makes less than one store call per second, however often it i
       }
     },
   })
-  const overview = routesOf(source)['GET overview']
+  const overview = createRoutes(source)['GET overview']
   const ctx = { source, access: FULL_ACCESS, params: {}, query: new URLSearchParams(), body: null, traceUrl: null }
   for (; now < 300_000; now += 200) await overview?.({ ...ctx, redact: (value) => value, audit: () => {} })
   expect(calls).toBeGreaterThan(200)
@@ -136,7 +136,7 @@ test('caps the first queries of a large store, and does not immediately retry a 
       return Array.from({ length: 20 }, (_, index) => ({ ...statsOf(atMost + 1), queue: `queue-${index}` }))
     },
   } as unknown as DataSource
-  const routes = routesOf(source)
+  const routes = createRoutes(source)
   const ctx = { source, access: FULL_ACCESS, params: {}, query: new URLSearchParams(), body: null, traceUrl: null }
   const get = (route: string) => routes[`GET ${route}`]?.({ ...ctx, redact: (value) => value, audit: () => {} })
   const [overview] = await Promise.all(['overview', 'jobs', 'causes'].map(get))

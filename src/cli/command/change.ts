@@ -54,14 +54,14 @@ export const replayCommand: Command = {
   wordFlag: 'id',
   async run(context) {
     const { flags, output } = context
-    const typed = textFlag(flags, 'input')
+    const inputJson = textFlag(flags, 'input')
     const children = flags.children === true
     const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true]
     if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
-    const input = typed === undefined ? undefined : { given: await readJson(context, typed, '--input') }
+    const input = inputJson === undefined ? undefined : { value: await readJson(context, inputJson, '--input') }
     const options = defined({ queue: nameFlag(flags, 'queue'), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
     const result = await withJob(context, async (store, replayOf) => {
-      const replaced = input && { input: await replacementInput(store, replayOf, input.given) }
+      const inputOverride = input && { input: await replacementInput(store, replayOf, input.value) }
       await warnOfCaseTypo(context, store, options.queue)
       const { state, replayedAs } = (await store.explain(replayOf)) ?? {}
       if (replayedAs !== undefined) context.warn(`the job was already replayed as ${replayedAs.id}; replaying it again`)
@@ -70,7 +70,7 @@ export const replayCommand: Command = {
       const allowMissingParents = flags['allow-missing-parents'] === true
       const { id, deduplicated } = await store.replay(replayOf, {
         ...options,
-        ...replaced,
+        ...inputOverride,
         children,
         once,
         allowMissingParents,
@@ -90,10 +90,10 @@ export const retryCommand: Command = {
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
-    const { id, wait } = await withJob(context, async (store, found) => {
-      const before = await store.explain(found)
-      await store.retryNow(found)
-      return { id: found, wait: before?.state === 'scheduled' ? before.steps?.waits[0] : undefined }
+    const { id, wait } = await withJob(context, async (store, jobId) => {
+      const explanation = await store.explain(jobId)
+      await store.retryNow(jobId)
+      return { id: jobId, wait: explanation?.state === 'scheduled' ? explanation.steps?.waits[0] : undefined }
     })
     const outcomeText = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
     const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${outcomeText}`
@@ -121,9 +121,9 @@ export const signalCommand: Command = {
     const result = await withJob(context, async (store, id) => {
       const outcome = await store.signal(id, name, value, defined({ key: textFlag(flags, 'key') }))
       // The signal is already stored, so a failure to build the hint must not fail the command and invite a resend.
-      const next = outcome === 'stored' ? (await store.explain(id).catch(() => null))?.nextAction : undefined
-      if (next?.kind === 'wait_for_signal' && !next.signals.includes(name))
-        warn(`the job is waiting for '${next.signals.join("' or '")}', not for '${name}'`)
+      const nextAction = outcome === 'stored' ? (await store.explain(id).catch(() => null))?.nextAction : undefined
+      if (nextAction?.kind === 'wait_for_signal' && !nextAction.signals.includes(name))
+        warn(`the job is waiting for '${nextAction.signals.join("' or '")}', not for '${name}'`)
       return { id, name, outcome }
     })
     output.result(result, () => output.line(SIGNAL_LINES[result.outcome]))
@@ -138,9 +138,9 @@ export const removeCommand: Command = {
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
-    const id = await withJob(context, async (store, found) => {
-      await store.remove(found)
-      return found
+    const id = await withJob(context, async (store, jobId) => {
+      await store.remove(jobId)
+      return jobId
     })
     context.output.result({ id, removed: true }, () => context.output.line('removed'))
     return 0

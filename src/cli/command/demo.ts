@@ -55,17 +55,19 @@ export const demoCommand: Command = {
   },
 }
 
-function toScanInput(word: string | undefined, url: string): ScanInput {
+function toScanInput(folderArgument: string | undefined, url: string): ScanInput {
   const skip = storeFiles(url)
-  if (word === undefined) return { folder: realpathSync(PACKAGE_ROOT), mode: 'tracked', skip }
+  if (folderArgument === undefined) return { folder: realpathSync(PACKAGE_ROOT), mode: 'tracked', skip }
   try {
-    const folder = realpathSync(resolve(word))
+    const folder = realpathSync(resolve(folderArgument))
     if (statSync(folder).isDirectory()) return { folder, mode: 'walk', skip }
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException
-    throw new UsageError(`${word}: ${code === 'ENOENT' ? 'no such folder' : `the folder cannot be read (${code})`}`)
+    throw new UsageError(
+      `${folderArgument}: ${code === 'ENOENT' ? 'no such folder' : `the folder cannot be read (${code})`}`,
+    )
   }
-  throw new UsageError(`${word}: expected a folder`)
+  throw new UsageError(`${folderArgument}: expected a folder`)
 }
 
 /** The store's own files. The scan skips them because they change during the run. */
@@ -73,13 +75,13 @@ function storeFiles(url: string): readonly string[] {
   const path = /^sqlite:(?:\/\/)?([^?]*)/i.exec(url)?.[1] ?? ''
   if (path === '' || path === ':memory:') return []
   const file = resolve(path)
-  let real = file
+  let realFile = file
   try {
-    real = resolve(realpathSync(dirname(file)), file.slice(dirname(file).length + 1))
+    realFile = resolve(realpathSync(dirname(file)), file.slice(dirname(file).length + 1))
   } catch {
     // The folder does not exist. Opening the store reports that.
   }
-  return ['', '-wal', '-shm', '-journal'].map((suffix) => real + suffix)
+  return ['', '-wal', '-shm', '-journal'].map((suffix) => realFile + suffix)
 }
 
 interface Demo {
@@ -94,7 +96,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
   const { context, store, input, url } = demo
   const startedAt = performance.now()
   const run = await findOrStartRun(store, input)
-  const before = await store.stats(run.queue)
+  const initialStats = await store.stats(run.queue)
   const worker = await store.worker<DemoContext>({
     handlers: demoHandlers,
     queues: [run.queue],
@@ -104,13 +106,13 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     reap: REAP,
     poll: POLL,
   })
-  const last = await untilDone(demo, run)
-  if (last === null) {
+  const finalStats = await waitForRun(demo, run)
+  if (finalStats === null) {
     context.bar.clear()
     await worker.stop({ deadline: STOP_DEADLINE })
     return showResumeHint(demo, await store.stats(run.queue))
   }
-  const report = await reportOf(store, run)
+  const report = await awaitReport(store, run)
   await worker.stop({ deadline: STOP_DEADLINE })
   context.bar.clear()
   const session = {
@@ -118,7 +120,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     url,
     folder: input.folder,
     elapsedMs: performance.now() - startedAt,
-    doneBefore: finishedCount(before),
+    doneBefore: finishedCount(initialStats),
   }
   const result = toResult({ session, report, stats: await store.stats(run.queue) })
   const explanations = await Promise.all(
@@ -135,7 +137,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
 const finishedCount = ({ counts }: Stats): number => counts.completed + counts.cancelled + counts.dlq
 
 /** Waits until every job of the run has finished. Returns null if a signal arrives first. */
-async function untilDone({ context, store, signals }: Demo, run: Run): Promise<Stats | null> {
+async function waitForRun({ context, store, signals }: Demo, run: Run): Promise<Stats | null> {
   for (;;) {
     const stats = await store.stats(run.queue)
     const finished = finishedCount(stats)
@@ -149,7 +151,7 @@ async function untilDone({ context, store, signals }: Demo, run: Run): Promise<S
 }
 
 /** The report is a job too. Any process can run it, and its completion ends the run for all of them. */
-async function reportOf(store: Holdfast, run: Run) {
+async function awaitReport(store: Holdfast, run: Run) {
   const scan = await store.get(run.scanId)
   if (scan !== null && scan.state !== 'completed') {
     throw new Error(`the folder could not be scanned: ${scan.lastFailure?.message ?? scan.state}`)
@@ -177,11 +179,11 @@ function storeFlags({ context: { flags, env }, url }: Demo): string {
 function showResumeHint(demo: Demo, stats: Stats): ExitCode {
   const { context } = demo
   const [folder] = context.words
-  const again = `npx holdfast demo${folder === undefined ? '' : ` ${shellWord(folder)}`}${storeFlags(demo)}`
+  const resumeCommand = `npx holdfast demo${folder === undefined ? '' : ` ${shellWord(folder)}`}${storeFlags(demo)}`
   const state = { stopped: true, ended: finishedCount(stats), jobs: stats.total }
   context.output.result(state, () => {
     context.output.line(`Stopped: ${state.ended} of ${state.jobs} jobs have finished. No jobs are lost.`)
-    context.output.line(`To resume: ${again}`)
+    context.output.line(`To resume: ${resumeCommand}`)
   })
   return 1
 }

@@ -58,9 +58,9 @@ export const doctorCommand: Command = {
 
 function checkNode(): Check {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-  const fits = major > NODE_MIN[0] || (major === NODE_MIN[0] && minor >= NODE_MIN[1])
+  const isSupported = major > NODE_MIN[0] || (major === NODE_MIN[0] && minor >= NODE_MIN[1])
   const found = `${process.version} on ${process.platform} ${process.arch}`
-  return fits ? ok('node', found) : wrong('node', found, `install Node ${NODE_MIN.join('.')} or later`)
+  return isSupported ? ok('node', found) : wrong('node', found, `install Node ${NODE_MIN.join('.')} or later`)
 }
 
 /** Opens an in-memory database, because the driver loads its native module only on first use. */

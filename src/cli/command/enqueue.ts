@@ -1,6 +1,5 @@
 /** `holdfast enqueue TYPE JSON` enqueues one job. `-` reads the input from standard input. */
 
-import { nearest } from '../../core/options/nearest.ts'
 import type { EnqueueOptions, Holdfast } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import {
@@ -9,7 +8,7 @@ import {
   type FlagValues,
   instantFlag,
   listFlag,
-  missing,
+  missingArgument,
   nameFlag,
   numberFlag,
   requireFlag,
@@ -20,6 +19,7 @@ import { findJob } from '../input/find-job.ts'
 import { warnOfCaseTypo } from '../input/find-queue.ts'
 import { inputFor, readJson } from '../input/job-input.ts'
 import { parseJson } from '../input/json.ts'
+import { didYouMean } from '../input/suggestions.ts'
 
 export const enqueueCommand: Command = {
   name: 'enqueue',
@@ -67,26 +67,26 @@ export const enqueueCommand: Command = {
   words: [1, 2],
   async run(context) {
     const { words, flags, output } = context
-    const [type = '', word] = words
-    const flag = textFlag(flags, 'input')
-    const json = word ?? flag
-    if (json === undefined) throw missing(enqueueCommand)
-    if (word !== undefined && flag !== undefined)
+    const [type = '', inputArgument] = words
+    const inputFlag = textFlag(flags, 'input')
+    const json = inputArgument ?? inputFlag
+    if (json === undefined) throw missingArgument(enqueueCommand)
+    if (inputArgument !== undefined && inputFlag !== undefined)
       throw new UsageError('pass the input either as an argument or with --input, not both')
     const rawValue = await readJson(context, json, 'JSON')
     const options = toOptions(flags)
-    const add = async (store: Holdfast) => {
+    const enqueueJob = async (store: Holdfast) => {
       await warnOfCaseTypo(context, store, options.queue)
       const after = await Promise.all((listFlag(flags, 'after') ?? []).map((id) => findJob(store, id)))
       const withParents = after.length === 0 ? options : { ...options, after }
       const job = await store.enqueue(type, await inputFor(context, store, type, rawValue), withParents)
-      const advice = job.deduplicated
+      const warning = job.deduplicated
         ? null
         : await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')
-      if (advice !== null) context.warn(advice)
+      if (warning !== null) context.warn(warning)
       return job
     }
-    const { id, deduplicated, state } = await withStore(context, add, { mayCreate: options.topic === undefined })
+    const { id, deduplicated, state } = await withStore(context, enqueueJob, { mayCreate: options.topic === undefined })
     output.result({ id, deduplicated, state }, () => {
       output.line({ text: id, style: 'id' }, deduplicated ? `  ${duplicateText(options)}` : '')
     })
@@ -107,23 +107,23 @@ async function noWorkerWarning(store: Holdfast, type: string, queue: string): Pr
   const workers = await store.workers().catch(() => [])
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
   // A worker whose type list is truncated may have the handler.
-  const capable = live.filter(({ types, moreTypes }) => types.includes(type) || moreTypes > 0)
-  if (live.length === 0 || capable.some(({ queues, moreQueues }) => queues.includes(queue) || moreQueues > 0))
+  const workersWithHandler = live.filter(({ types, moreTypes }) => types.includes(type) || moreTypes > 0)
+  if (
+    live.length === 0 ||
+    workersWithHandler.some(({ queues, moreQueues }) => queues.includes(queue) || moreQueues > 0)
+  )
     return null
-  if (capable.length > 0) {
-    const queues = [...new Set(capable.flatMap((worker) => worker.queues))].join(', ')
+  if (workersWithHandler.length > 0) {
+    const queues = [...new Set(workersWithHandler.flatMap((worker) => worker.queues))].join(', ')
     return `no live worker handles ${type} in queue ${queue}, only in ${queues}; cancel the job and enqueue it with --queue`
   }
-  const near = nearest(
-    type,
-    live.flatMap(({ types }) => types),
-  )
-  return `the job will wait: no live worker has a handler for ${type}${near === null ? '' : `; did you mean ${near}?`}`
+  const handledTypes = live.flatMap(({ types }) => types)
+  return `the job will wait: no live worker has a handler for ${type}${didYouMean(type, handledTypes)}`
 }
 
 function toOptions(flags: FlagValues): EnqueueOptions {
   return defined({
-    ...keysOf(flags),
+    ...keyOptions(flags),
     unique: toUnique(flags),
     debounce: toDebounce(flags),
     queue: nameFlag(flags, 'queue'),
@@ -142,12 +142,10 @@ function toOptions(flags: FlagValues): EnqueueOptions {
 }
 
 /** With a topic, `--key` is the ordering key. Without one, it is the idempotency key. */
-function keysOf(flags: FlagValues) {
-  const [topic, key, idempotencyKey] = [
-    nameFlag(flags, 'topic'),
-    textFlag(flags, 'key'),
-    textFlag(flags, 'idempotency-key'),
-  ]
+function keyOptions(flags: FlagValues) {
+  const topic = nameFlag(flags, 'topic')
+  const key = textFlag(flags, 'key')
+  const idempotencyKey = textFlag(flags, 'idempotency-key')
   const isOrdered = topic !== undefined || idempotencyKey !== undefined
   return isOrdered ? { topic, key, idempotencyKey } : { idempotencyKey: key }
 }

@@ -11,7 +11,7 @@ const GLOBAL_FLAGS = [
 ] as const
 
 export function showHelp(output: Output, commands: readonly Command[]): void {
-  const names = commands.flatMap(({ name, summary }) => withAlias(name).map((each) => ({ name: each, summary })))
+  const names = commands.flatMap(({ name, summary }) => withAlias(name).map((alias) => ({ name: alias, summary })))
   output.result({ commands: names }, () => {
     output.line('holdfast: jobs that survive crashes')
     output.line('')

@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
+import type { Operation } from '../../dashboard/job-api.ts'
 import {
   type Holdfast,
   HoldfastError,
@@ -17,7 +18,7 @@ import {
   type FlagValues,
   nameFlag,
   numberFlag,
-  pastFlag,
+  pastInstantFlag,
   statesFlag,
   textFlag,
   UsageError,
@@ -31,7 +32,7 @@ import { userName } from '../user-name.ts'
 const ORIGIN = 'http://localhost'
 const POLL_MS = 100
 
-const FLAGS = {
+const FILTER_FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },
   type: { type: 'string', meaning: 'only jobs of this type' },
   key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
@@ -42,18 +43,18 @@ const FLAGS = {
   limit: { type: 'string', meaning: 'maximum number of jobs; default 100' },
   cursor: { type: 'string', meaning: 'cursor from the previous page' },
 } as const
-const USAGE =
+const FILTER_USAGE =
   '[--queue NAME] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
 /** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
-const WITHIN = '10s' as const
+const PAGE_TIMEOUT = '10s' as const
 
 export const jobsCommand: Command = {
   name: 'jobs',
-  usage: `jobs [--state STATE[,STATE]] ${USAGE}`,
+  usage: `jobs [--state STATE[,STATE]] ${FILTER_USAGE}`,
   summary: 'list jobs, newest first',
   options: {
     state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
-    ...FLAGS,
+    ...FILTER_FLAGS,
   },
   async run(context) {
     showPage(context, await readPage(context, statesFlag(context.flags, 'state')))
@@ -63,10 +64,10 @@ export const jobsCommand: Command = {
 
 export const dlqCommand: Command = {
   name: 'dlq',
-  usage: `dlq ${USAGE} [--replay [--over 10m] [--children]]`,
+  usage: `dlq ${FILTER_USAGE} [--replay [--over 10m] [--children]]`,
   summary: 'list dead letters, newest first; --replay replays them',
   options: {
-    ...FLAGS,
+    ...FILTER_FLAGS,
     replay: { type: 'boolean', meaning: 'replay all matching dead letters, except those that were already replayed' },
     over: { type: 'string', meaning: 'with --replay: spread the start times over this duration' },
     children: {
@@ -75,7 +76,7 @@ export const dlqCommand: Command = {
     },
   },
   async run(context) {
-    if (context.flags.replay === true) return replay(context)
+    if (context.flags.replay === true) return replayDeadLetters(context)
     if (context.flags.over !== undefined) throw new UsageError('--over requires --replay')
     if (context.flags.children === true) throw new UsageError('--children requires --replay')
     showPage(context, await readPage(context, ['dlq']))
@@ -83,11 +84,11 @@ export const dlqCommand: Command = {
   },
 }
 
-async function replay(context: CommandContext): Promise<ExitCode> {
+async function replayDeadLetters(context: CommandContext): Promise<ExitCode> {
   const { flags, output } = context
   if (flags.limit !== undefined || flags.cursor !== undefined)
     throw new UsageError('--replay applies to all matching jobs: remove --limit and --cursor')
-  const filter = filterOf(flags)
+  const filter = parseFilter(flags)
   const result = await withStore(context, async (store) => {
     const { jobs } = await store.list({ ...filter, state: 'dlq', limit: 1 })
     if (jobs.length === 0 && filter.queue !== undefined) await findQueue(context, store, filter.queue)
@@ -108,12 +109,12 @@ async function replay(context: CommandContext): Promise<ExitCode> {
 
 async function readPage(context: CommandContext, state: readonly JobState[] | undefined): Promise<JobPage> {
   const { flags } = context
-  const filter = filterOf(flags)
+  const filter = parseFilter(flags)
   const { queue } = filter
   const options: ListOptions = defined({
     ...filter,
     state,
-    within: WITHIN,
+    within: PAGE_TIMEOUT,
     limit: numberFlag(flags, 'limit'),
     cursor: textFlag(flags, 'cursor'),
   })
@@ -124,15 +125,15 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
   })
 }
 
-const filterOf = (flags: FlagValues): ListOptions =>
+const parseFilter = (flags: FlagValues): ListOptions =>
   defined({
     queue: nameFlag(flags, 'queue'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),
     worker: textFlag(flags, 'worker'),
     metadata: metadataFlag(textFlag(flags, 'meta')),
-    since: pastFlag(flags, 'since'),
-    until: pastFlag(flags, 'until'),
+    since: pastInstantFlag(flags, 'since'),
+    until: pastInstantFlag(flags, 'until'),
   })
 
 /** Parses `tenant=42,plan=pro`. A comma is part of the value unless another `name=` follows it. */
@@ -172,23 +173,12 @@ function toRow(job: JobRecord): readonly Cell[] {
   ]
 }
 
-interface Replayed {
+interface ReplaySummary {
   readonly operation: string
   readonly replayed: number
   /** Jobs that were already replayed, or that changed in the meantime. */
   readonly skipped: number
   readonly failed: number
-}
-
-/** The progress of a bulk operation, as returned by the dashboard API. */
-interface OperationStatus {
-  readonly id: string
-  readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
-  readonly done: number
-  readonly skipped: number
-  readonly failed: number
-  readonly total: number | null
-  readonly message: string | null
 }
 
 /**
@@ -200,12 +190,12 @@ async function replayAll(
   store: Holdfast,
   { metadata: meta, since, until, ...filter }: ListOptions,
   options: { readonly overMs: number; readonly children: boolean },
-): Promise<Replayed> {
+): Promise<ReplaySummary> {
   const callApi = apiClient(store)
   const { nowMs } = await callApi<{ nowMs: number }>('session')
   const times = {
-    ...(since !== undefined && { since: epochOf(since) }),
-    ...(until !== undefined && { until: epochOf(until) }),
+    ...(since !== undefined && { since: toEpochMs(since) }),
+    ...(until !== undefined && { until: toEpochMs(until) }),
   }
   const operation = {
     action: 'replay',
@@ -213,11 +203,11 @@ async function replayAll(
     ...options,
   }
   // Add 1 ms to include jobs that were dead-lettered in the current millisecond.
-  let status = await callApi<OperationStatus>('operations', { ...operation, asOf: nowMs + 1, requestId: randomUUID() })
+  let status = await callApi<Operation>('operations', { ...operation, asOf: nowMs + 1, requestId: randomUUID() })
   while (status.state === 'waiting' || status.state === 'running') {
     bar.update({ done: status.done + status.skipped + status.failed, total: status.total, note: 'dead letters' })
     await pause(POLL_MS)
-    status = await callApi<OperationStatus>(`operations/${encodeURIComponent(status.id)}`)
+    status = await callApi<Operation>(`operations/${encodeURIComponent(status.id)}`)
   }
   bar.clear()
   if (status.state !== 'done')
@@ -228,7 +218,7 @@ async function replayAll(
   return { operation: status.id, replayed: status.done, skipped: status.skipped, failed: status.failed }
 }
 
-const epochOf = (instant: NonNullable<ListOptions['since']>): number =>
+const toEpochMs = (instant: NonNullable<ListOptions['since']>): number =>
   typeof instant === 'string' ? Date.parse(instant) : Number(instant)
 
 function apiClient(store: Holdfast) {

@@ -31,7 +31,7 @@ export const keysCommand: Command = {
   },
 }
 
-const rowOf = (info: KeyInfo): readonly Cell[] => [
+const toRow = (info: KeyInfo): readonly Cell[] => [
   info.key,
   showWaiting(info),
   showNumber(info.running),
@@ -42,7 +42,7 @@ const rowOf = (info: KeyInfo): readonly Cell[] => [
 
 function showKeys(output: Output, { keys, cursor, isPartial }: KeyPage): void {
   if (keys.length > 0)
-    output.table(['KEY', 'WAITING', 'RUNNING', 'OLDEST READY', 'STATUS', 'OVERRIDE'], keys.map(rowOf))
+    output.table(['KEY', 'WAITING', 'RUNNING', 'OLDEST READY', 'STATUS', 'OVERRIDE'], keys.map(toRow))
   else output.line(cursor === null ? 'No keys.' : 'No keys on this page.')
   if (isPartial)
     output.line('Only the front of the backlog was examined. Keys may be missing, and counts may be too low.')

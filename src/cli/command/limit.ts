@@ -59,10 +59,10 @@ const QUEUE_ONLY_FLAGS = ['per-key', 'rate-per-key', 'fair', 'enqueue-rate']
 
 async function limitKey(context: CommandContext, key: string): Promise<0> {
   const { flags, output } = context
-  const misplaced = QUEUE_ONLY_FLAGS.find((name) => flags[name] !== undefined)
-  if (misplaced !== undefined)
+  const queueOnlyFlag = QUEUE_ONLY_FLAGS.find((name) => flags[name] !== undefined)
+  if (queueOnlyFlag !== undefined)
     throw new UsageError(
-      `--${misplaced} applies to the whole queue; with --key, use --max-in-flight, --rate or --weight`,
+      `--${queueOnlyFlag} applies to the whole queue; with --key, use --max-in-flight, --rate or --weight`,
     )
   const override = defined({
     maxInFlight: countFlag(flags, 'max-in-flight'),
@@ -96,7 +96,8 @@ function fairFlag(flags: FlagValues): boolean | undefined {
 
 function countFlag(flags: FlagValues, name: string): number | null | undefined {
   const text = nameFlag(flags, name)?.toLowerCase()
-  if (text === undefined || text === NONE) return text === undefined ? undefined : null
+  if (text === undefined) return undefined
+  if (text === NONE) return null
   if (!/^\d+$/.test(text))
     throw new UsageError(`--${name}: expected a whole number or 'none'; got ${JSON.stringify(text)}`)
   return Number(text)
@@ -104,13 +105,14 @@ function countFlag(flags: FlagValues, name: string): number | null | undefined {
 
 function rateFlag(flags: FlagValues, name: 'rate' | 'rate-per-key' | 'enqueue-rate'): StartRate | null | undefined {
   const text = nameFlag(flags, name)?.toLowerCase()
-  if (text === undefined || text === NONE) return text === undefined ? undefined : null
+  if (text === undefined) return undefined
+  if (text === NONE) return null
   const [, limit, per, burst] = /^(\d+) *\/ *([^/]+?)(?: *\/ *(\d+))?$/.exec(text) ?? []
   if (limit === undefined || per === undefined || (burst !== undefined && name === 'enqueue-rate')) {
-    const shape = name === 'enqueue-rate' ? '100/1m' : '100/1m, 100/1m/20'
-    throw new UsageError(`--${name}: expected ${shape} or 'none'; got ${JSON.stringify(text)}`)
+    const example = name === 'enqueue-rate' ? '100/1m' : '100/1m, 100/1m/20'
+    throw new UsageError(`--${name}: expected ${example} or 'none'; got ${JSON.stringify(text)}`)
   }
   // A unit without a number means one of that unit, as in `100/s` or `100/minute`.
-  const span = readDuration(/^[a-z]/i.test(per) ? `1${per}` : per, `--${name}`)
-  return { limit: Number(limit), per: span, ...(burst === undefined ? {} : { burst: Number(burst) }) }
+  const periodMs = readDuration(/^[a-z]/i.test(per) ? `1${per}` : per, `--${name}`)
+  return { limit: Number(limit), per: periodMs, ...(burst === undefined ? {} : { burst: Number(burst) }) }
 }

@@ -1,7 +1,7 @@
 /** Commands for the whole store: `maintain` and `migrate`. `bench` only points to the repository. */
 import { migrate } from '../../index.ts'
-import { type Command, opening, storeUrl, withStore } from '../command.ts'
-import { nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { type Command, storeUrl, withStore, wrapOpenErrors } from '../command.ts'
+import { defined, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { maskStoreUrl } from '../output/text.ts'
 
 const MAINTENANCE_LABELS: Readonly<Record<string, string>> = {
@@ -19,10 +19,10 @@ export const maintainCommand: Command = {
   usage: 'maintain',
   summary: 'run maintenance once: recover expired leases, fire due schedules, apply retention',
   async run(context) {
-    const done = await withStore(context, (store) => store.maintain())
-    context.output.result(done, () => {
+    const counts = await withStore(context, (store) => store.maintain())
+    context.output.result(counts, () => {
       context.output.fields(
-        Object.entries(done).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),
+        Object.entries(counts).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),
       )
     })
     return 0
@@ -39,15 +39,11 @@ export const migrateCommand: Command = {
   },
   async run(context) {
     const { flags, output } = context
-    const address = storeUrl(context)
+    const rawUrl = storeUrl(context)
     const [role, namespace, dryRun] = [textFlag(flags, 'role'), nameFlag(flags, 'namespace'), flags['dry-run'] === true]
-    const options = {
-      dryRun,
-      ...(role === undefined ? {} : { role }),
-      ...(namespace === undefined ? {} : { namespace }),
-    }
-    const { store, schemaVersion, migrations, sql } = await opening(context, () => migrate(address, options))
-    const url = maskStoreUrl(address)
+    const options = defined({ dryRun, role, namespace })
+    const { store, schemaVersion, migrations, sql } = await wrapOpenErrors(context, () => migrate(rawUrl, options))
+    const url = maskStoreUrl(rawUrl)
     output.result({ url, store, schemaVersion, migrations, ...(dryRun ? { sql } : {}) }, () => {
       if (sql === null) {
         const version = schemaVersion === null ? 'has no schema' : `is at schema version ${schemaVersion}`

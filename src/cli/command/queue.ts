@@ -26,8 +26,8 @@ export const queuesCommand: Command = {
 const isListed = ({ queue, counts }: QueueStats): boolean =>
   !queue.startsWith('holdfast.') || JOB_STATES.some((state) => counts[state] > 0)
 
-function showQueues(output: Output, all: readonly QueueStats[], policies: readonly QueuePolicy[]): void {
-  const queues = all.filter(isListed)
+function showQueues(output: Output, allQueues: readonly QueueStats[], policies: readonly QueuePolicy[]): void {
+  const queues = allQueues.filter(isListed)
   if (queues.length === 0) {
     output.line('No queues.')
     return
@@ -36,15 +36,15 @@ function showQueues(output: Output, all: readonly QueueStats[], policies: readon
   const limits = new Map(policies.map((policy) => [policy.queue, limitsLine(policy)]))
   const pauses = new Map(policies.map((policy) => [policy.queue, pauseText(policy)]))
   const isAnyLimited = [...limits.values()].some((line) => line !== '')
-  const row = ({ queue, paused, counts, oldestReadyMs }: QueueStats): readonly Cell[] => [
+  const toRow = ({ queue, paused, counts, oldestReadyMs }: QueueStats): readonly Cell[] => [
     queue,
     paused ? { text: shorten(pauses.get(queue) || 'paused', PAUSE_CHARS), style: 'yellow' } : 'active',
     ...states.map((state) => showNumber(counts[state])),
     oldestReadyMs === null ? '-' : showSpan(oldestReadyMs),
     ...(isAnyLimited ? [limits.get(queue) || '-'] : []),
   ]
-  const head = ['QUEUE', 'STATUS', ...states.map((state) => state.toUpperCase()), 'OLDEST READY']
-  output.table(isAnyLimited ? [...head, 'LIMITS'] : head, queues.map(row))
+  const headers = ['QUEUE', 'STATUS', ...states.map((state) => state.toUpperCase()), 'OLDEST READY']
+  output.table(isAnyLimited ? [...headers, 'LIMITS'] : headers, queues.map(toRow))
 }
 
 export const statsCommand: Command = {
@@ -55,9 +55,9 @@ export const statsCommand: Command = {
   wordFlag: 'queue',
   async run(context) {
     const { output } = context
-    const [typed] = context.words
+    const [queueArgument] = context.words
     const [stats, policy] = await withStore(context, async (store) => {
-      const queue = typed === undefined ? undefined : await findQueue(context, store, typed)
+      const queue = queueArgument === undefined ? undefined : await findQueue(context, store, queueArgument)
       return Promise.all([store.stats(queue), queue === undefined ? null : store.policy(queue)])
     })
     output.result(policy === null ? stats : { ...stats, policy }, () => {
@@ -78,15 +78,15 @@ async function setPaused(context: CommandContext, paused: boolean): Promise<Exit
   const { flags } = context
   const [key, forMs] = [textFlag(flags, 'key'), durationFlag(flags, 'for')]
   const queue = await withStore(context, async (store) => {
-    const found = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
+    const queueName = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
     const pauseInfo = defined({
       key,
       for: forMs,
       reason: nameFlag(flags, 'reason'),
       by: nameFlag(flags, 'by') ?? userName(),
     })
-    await (paused ? store.pause(found, pauseInfo) : store.resume(found, defined({ key })))
-    return found
+    await (paused ? store.pause(queueName, pauseInfo) : store.resume(queueName, defined({ key })))
+    return queueName
   })
   const subject = key === undefined ? `queue ${queue}` : `key ${key} of queue ${queue}`
   // A resumed key can still be blocked by a pause of its queue, so it is not called active.

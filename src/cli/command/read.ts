@@ -5,9 +5,9 @@ import { type Command, type CommandContext, withJob } from '../command.ts'
 import { defined, numberFlag, textFlag } from '../input/arguments.ts'
 import { datePaths } from '../input/json.ts'
 import { showExplanation, stateCell } from '../output/explanation.ts'
-import { showTree, treeOf } from '../output/job-tree.ts'
+import { loadTree, showTree } from '../output/job-tree.ts'
 import type { Cell } from '../output/output.ts'
-import { showSteps, stepsOf } from '../output/step-table.ts'
+import { loadSteps, showSteps } from '../output/step-table.ts'
 import { shorten } from '../output/text.ts'
 
 const VALUE_CHARS = 2_000
@@ -20,10 +20,10 @@ function notFound({ namespace }: Holdfast, id: string): HoldfastError {
   return new HoldfastError('JOB_NOT_FOUND', problem, { details: { jobId: id } })
 }
 
-async function existing(store: Holdfast, id: string): Promise<JobDetail> {
-  const found = await store.get(id)
-  if (found === null) throw notFound(store, id)
-  return found
+async function requireJob(store: Holdfast, id: string): Promise<JobDetail> {
+  const job = await store.get(id)
+  if (job === null) throw notFound(store, id)
+  return job
 }
 
 export const jobCommand: Command = {
@@ -36,8 +36,8 @@ export const jobCommand: Command = {
   async run(context) {
     if (context.flags.graph === true) return showGraph(context)
     const { job, history, steps } = await withJob(context, async (store, id) => {
-      const found = await existing(store, id)
-      const steps = store.capabilities.steps ? await stepsOf(store, found) : null
+      const found = await requireJob(store, id)
+      const steps = store.capabilities.steps ? await loadSteps(store, found) : null
       return { job: found, history: await store.attempts(id), steps }
     })
     const dates = datePaths(jsonable(job))
@@ -53,7 +53,7 @@ export const jobCommand: Command = {
 }
 
 async function showGraph(context: CommandContext): Promise<0> {
-  const tree = await withJob(context, async (store, id) => treeOf(store, await existing(store, id)))
+  const tree = await withJob(context, async (store, id) => loadTree(store, await requireJob(store, id)))
   context.output.result(tree, () => showTree(context.output, tree))
   return 0
 }
@@ -104,8 +104,8 @@ export const stepsCommand: Command = {
   async run(context) {
     const { output } = context
     const { job, steps } = await withJob(context, async (store, id) => {
-      const found = await existing(store, id)
-      return { job: found, steps: await stepsOf(store, found) }
+      const found = await requireJob(store, id)
+      return { job: found, steps: await loadSteps(store, found) }
     })
     if (steps === null)
       output.result({ steps: [], waits: [], running: [], unawaited: [] }, () => output.line('No steps.'))
@@ -128,9 +128,9 @@ export const logsCommand: Command = {
     const { flags, output } = context
     const options = defined({ after: textFlag(flags, 'after'), limit: numberFlag(flags, 'limit') })
     const lines = await withJob(context, async (store, id) => {
-      const found = await store.logs(id, options)
-      if (found.length === 0 && (await store.get(id)) === null) throw notFound(store, id)
-      return found
+      const logLines = await store.logs(id, options)
+      if (logLines.length === 0 && (await store.get(id)) === null) throw notFound(store, id)
+      return logLines
     })
     output.result({ lines }, () => {
       if (lines.length === 0) output.line('No logs.')
@@ -142,10 +142,10 @@ export const logsCommand: Command = {
 
 function showLine({ output }: CommandContext, { at, level, attempt, msg, fields, truncated }: LogLine): void {
   const hasFields = Object.keys(fields).length > 0
-  const rest = [msg, hasFields ? toJson(fields) : '', truncated ? '(truncated)' : '']
-    .filter((text) => text !== '')
+  const text = [msg, hasFields ? toJson(fields) : '', truncated ? '(truncated)' : '']
+    .filter((part) => part !== '')
     .join(' ')
-  output.line({ text: `${new Date(at).toISOString()} `, style: 'dim' }, `${level} `, `#${attempt} `, rest)
+  output.line({ text: `${new Date(at).toISOString()} `, style: 'dim' }, `${level} `, `#${attempt} `, text)
 }
 
 export const explainCommand: Command = {

@@ -2,18 +2,18 @@
  * Commands for schedules. `schedules` lists them with their next runs. `schedule` runs, pauses, resumes or removes one.
  */
 
-import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobDetail, JobRecord, ScheduleInfo } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
-import { missing, UsageError } from '../input/arguments.ts'
+import { missingArgument, UsageError } from '../input/arguments.ts'
+import { didYouMean, unknownAction } from '../input/suggestions.ts'
 import { stateCell } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
 
-const NEXT = 5
+const UPCOMING_RUNS = 5
 const ERROR_CHARS = 200
 /** The last run is looked up for at most this many schedules. */
-const LAST_MAX = 500
+const LAST_RUN_LOOKUPS_MAX = 500
 
 interface LastRun extends Pick<JobRecord, 'id' | 'state' | 'createdAt' | 'finishedAt'> {
   readonly error: string | null
@@ -27,31 +27,31 @@ function lastRun(job: JobDetail | null | undefined): LastRun | null {
   return { id, state, createdAt, finishedAt, error }
 }
 
-type Shown = ScheduleInfo & { readonly last: LastRun | null }
+type ScheduleRow = ScheduleInfo & { readonly last: LastRun | null }
 
 export const schedulesCommand: Command = {
   name: 'schedules',
   usage: 'schedules',
-  summary: `list schedules with their next ${NEXT} runs, in their time zone and in yours`,
+  summary: `list schedules with their next ${UPCOMING_RUNS} runs, in their time zone and in yours`,
   async run(context) {
     const schedules = await withStore(context, async (store) => {
-      const all = await store.schedules({ next: NEXT })
-      const ids = all.slice(0, LAST_MAX).map(({ lastJobId }) => lastJobId)
+      const allSchedules = await store.schedules({ next: UPCOMING_RUNS })
+      const ids = allSchedules.slice(0, LAST_RUN_LOOKUPS_MAX).map(({ lastJobId }) => lastJobId)
       const last = await Promise.all(ids.map((id) => (id === null ? null : store.get(id))))
-      return all.map((schedule, index) => ({ ...schedule, last: lastRun(last[index]) }))
+      return allSchedules.map((schedule, index) => ({ ...schedule, last: lastRun(last[index]) }))
     })
     context.output.result({ schedules }, () => showSchedules(context.output, schedules))
     return 0
   },
 }
 
-function showSchedules(output: Output, schedules: readonly Shown[]): void {
+function showSchedules(output: Output, schedules: readonly ScheduleRow[]): void {
   if (schedules.length === 0) {
     output.line('No schedules. Create one with hf.schedule().')
     return
   }
   const titles = ['ID', 'JOB', 'WHEN', 'LAST RUN', 'NEXT', 'IN YOUR TIME ZONE', 'SKIPPED', 'MISSED']
-  output.table(titles, schedules.flatMap(rowsOf))
+  output.table(titles, schedules.flatMap(toRows))
   for (const { id, last } of schedules)
     if (last !== null && last.error !== null)
       output.line(
@@ -67,23 +67,32 @@ const lastCell = (last: LastRun | null): Cell =>
     ? '-'
     : stateCell(last.state, ` ${showSpan(Math.max(0, Date.now() - (last.finishedAt ?? last.createdAt)))} ago`)
 
-function rowsOf(schedule: Shown): readonly (readonly Cell[])[] {
+function toRows(schedule: ScheduleRow): readonly (readonly Cell[])[] {
   const { id, type, cron, timeZone, everyMs, isPaused, last, next, skipped, missed } = schedule
   const when = cron === null ? `every ${showExactSpan(everyMs ?? 0)}` : `${cron} ${timeZone}`
-  const none: Cell = isPaused ? { text: 'paused', style: 'yellow' } : 'no more runs'
+  const noNextRun: Cell = isPaused ? { text: 'paused', style: 'yellow' } : 'no more runs'
   const times = next.map((at) => [showInstant(at, timeZone ?? 'UTC'), showInstant(at)] as const)
-  const [[first, own] = [none, ''], ...others] = times
+  const [[firstInZone, firstLocal] = [noNextRun, ''], ...others] = times
   return [
-    [{ text: id, style: 'bold' }, type, when, lastCell(last), first, own, showNumber(skipped), showNumber(missed)],
-    ...others.map(([there, here]) => ['', '', '', '', there, here]),
+    [
+      { text: id, style: 'bold' },
+      type,
+      when,
+      lastCell(last),
+      firstInZone,
+      firstLocal,
+      showNumber(skipped),
+      showNumber(missed),
+    ],
+    ...others.map(([inZone, local]) => ['', '', '', '', inZone, local]),
   ]
 }
 
 /** Formats a time as `2030-01-31 09:00:00 CET`. The default time zone is that of this process. */
 function showInstant(at: number, timeZone?: string): string {
-  const [numeric, twoDigits] = ['numeric', '2-digit'] as const
-  const date = { year: numeric, month: twoDigits, day: twoDigits } as const
-  const time = { hour: twoDigits, minute: twoDigits, second: twoDigits, timeZoneName: 'short' } as const
+  const date = { year: 'numeric', month: '2-digit', day: '2-digit' } as const
+  const time = { hour: '2-digit', minute: '2-digit', second: '2-digit', timeZoneName: 'short' } as const
+  // The Swedish locale writes dates in ISO order.
   return new Intl.DateTimeFormat('sv-SE', { ...date, ...time, ...(timeZone !== undefined && { timeZone }) }).format(at)
 }
 
@@ -132,25 +141,22 @@ export const scheduleCommand: Command = {
   summary: 'run a schedule now, or pause, resume or remove it',
   words: [1, 2],
   async run(context) {
-    const [name = '', typed] = context.words
-    const act = ACTIONS.get(name)
-    if (act === undefined) {
-      const near = nearest(name, [...ACTIONS.keys()])
-      const hint = near === null ? '' : `; did you mean '${near}'?`
-      throw new UsageError(`unknown action '${name}'${hint}; usage: holdfast ${scheduleCommand.usage}`)
-    }
-    if (typed === undefined) throw missing(scheduleCommand)
-    const { result, line } = await withStore(context, async (store) => act(store, await findSchedule(store, typed)))
+    const [name = '', scheduleId] = context.words
+    const action = ACTIONS.get(name)
+    if (action === undefined) throw unknownAction(name, ACTIONS.keys(), scheduleCommand)
+    if (scheduleId === undefined) throw missingArgument(scheduleCommand)
+    const { result, line } = await withStore(context, async (store) =>
+      action(store, await findSchedule(store, scheduleId)),
+    )
     context.output.result(result, () => context.output.line(...line))
     return 0
   },
 }
 
-async function findSchedule(store: Holdfast, typed: string): Promise<string> {
+async function findSchedule(store: Holdfast, scheduleId: string): Promise<string> {
   const ids = (await store.schedules({ next: 0 })).map(({ id }) => id)
-  if (ids.includes(typed)) return typed
-  const near = nearest(typed, ids)
+  if (ids.includes(scheduleId)) return scheduleId
   throw new UsageError(
-    `there is no schedule ${typed}${near === null ? '; holdfast schedules lists them' : `; did you mean ${near}?`}`,
+    `there is no schedule ${scheduleId}${didYouMean(scheduleId, ids, '; holdfast schedules lists them')}`,
   )
 }

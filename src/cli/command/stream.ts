@@ -3,7 +3,6 @@
  * group's offset or prunes old events.
  */
 
-import { nearest } from '../../core/options/nearest.ts'
 import { toJson } from '../../core/values/json-value.ts'
 import type { EventStream, GroupInfo, Holdfast, StreamEvent, StreamInfo } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
@@ -11,11 +10,12 @@ import {
   defined,
   durationFlag,
   type FlagValues,
-  missing,
+  missingArgument,
   numberFlag,
   textFlag,
   UsageError,
 } from '../input/arguments.ts'
+import { didYouMean, unknownAction } from '../input/suggestions.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { shorten, showExactSpan, showNumber } from '../output/text.ts'
 
@@ -39,14 +39,14 @@ function showStreams(output: Output, streams: readonly StreamInfo[]): void {
   }
   const rows = streams.flatMap(({ stream, partitions, keep, groups }) => {
     const events = partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
-    const own = [
+    const streamCells = [
       { text: stream, style: 'bold' },
       showNumber(partitions.length),
       showNumber(events),
       retentionText(keep),
     ]
     const [first = ['-', '-', '-'], ...others] = groups.map(groupCells)
-    return [[...own, ...first], ...others.map((cells) => ['', '', '', '', ...cells])] as (readonly Cell[])[]
+    return [[...streamCells, ...first], ...others.map((cells) => ['', '', '', '', ...cells])] as (readonly Cell[])[]
   })
   output.table(['STREAM', 'PARTITIONS', 'EVENTS', 'RETENTION', 'GROUP', 'LAG', 'CONSUMERS'], rows)
 }
@@ -71,12 +71,12 @@ function groupCells({ group, lag, partitions }: GroupInfo): readonly Cell[] {
 
 /** Prints one event on one line. */
 export function showEvent(output: Output, { partition, offset, at, type, key, value }: StreamEvent): void {
-  const place = { text: `${new Date(at).toISOString()} ${partition}/${offset} `, style: 'dim' } as const
-  const of = key === null ? '' : ` ${key}`
+  const position = { text: `${new Date(at).toISOString()} ${partition}/${offset} `, style: 'dim' } as const
+  const keyText = key === null ? '' : ` ${key}`
   output.line(
-    place,
+    position,
     { text: type, style: 'bold' },
-    { text: of, style: 'cyan' },
+    { text: keyText, style: 'cyan' },
     ` ${shorten(toJson(value), VALUE_CHARS)}`,
   )
 }
@@ -117,20 +117,16 @@ export const streamCommand: Command = {
   },
   words: [1, 3],
   async run(context) {
-    const [name = '', typed, ...words] = context.words
+    const [name = '', streamName, ...words] = context.words
     const action = ACTIONS.get(name)
-    if (action === undefined) {
-      const near = nearest(name, [...ACTIONS.keys()])
-      const hint = near === null ? '' : `; did you mean '${near}'?`
-      throw new UsageError(`unknown action '${name}'${hint}; usage: holdfast ${streamCommand.usage}`)
-    }
-    if (typed === undefined) throw missing(streamCommand)
+    if (action === undefined) throw unknownAction(name, ACTIONS.keys(), streamCommand)
+    if (streamName === undefined) throw missingArgument(streamCommand)
     const unexpectedOption = Object.keys(streamCommand.options ?? {}).find(
       (flag) => context.flags[flag] !== undefined && !action.flags.includes(flag),
     )
     if (unexpectedOption !== undefined) throw new UsageError(`stream ${name} does not accept --${unexpectedOption}`)
     await withStore(context, async (store) => {
-      const info = await findStream(store, typed)
+      const info = await findStream(store, streamName)
       await action.run({ context, info, stream: store.stream(info.stream), words })
     })
     return 0
@@ -138,24 +134,20 @@ export const streamCommand: Command = {
 }
 
 /** Finds an existing stream, so that a mistyped name does not create one. */
-export async function findStream(store: Holdfast, typed: string): Promise<StreamInfo> {
+export async function findStream(store: Holdfast, name: string): Promise<StreamInfo> {
   const streams = await store.streams()
-  const found = streams.find(({ stream }) => stream === typed.trim())
+  const found = streams.find(({ stream }) => stream === name.trim())
   if (found !== undefined) return found
-  if (typed.trim() === '$jobs')
+  if (name.trim() === '$jobs')
     throw new UsageError(
       'there is no stream $jobs because the job event feed is disabled; pass { feed: true } to connect()',
     )
-  const near = nearest(
-    typed,
-    streams.map(({ stream }) => stream),
-  )
-  const hint = near === null ? '; holdfast streams lists them' : `; did you mean ${near}?`
-  throw new UsageError(`there is no stream ${typed}${hint}`)
+  const names = streams.map(({ stream }) => stream)
+  throw new UsageError(`there is no stream ${name}${didYouMean(name, names, '; holdfast streams lists them')}`)
 }
 
 /** Returns the partition from `--partition`, which is optional if the stream has only one. */
-function partitionOf(flags: FlagValues, { stream, partitions }: StreamInfo): number {
+function partitionFlag(flags: FlagValues, { stream, partitions }: StreamInfo): number {
   const partition = numberFlag(flags, 'partition') ?? (partitions.length === 1 ? 0 : undefined)
   if (partition === undefined)
     throw new UsageError(`${stream} has ${partitions.length} partitions: choose one with --partition`)
@@ -165,25 +157,22 @@ function partitionOf(flags: FlagValues, { stream, partitions }: StreamInfo): num
 
 async function read({ context: { flags, output }, info, stream }: ActionInput): Promise<void> {
   const options = { after: numberFlag(flags, 'after'), limit: numberFlag(flags, 'limit') }
-  const events = await stream.read({ partition: partitionOf(flags, info), ...defined(options) })
+  const events = await stream.read({ partition: partitionFlag(flags, info), ...defined(options) })
   output.result({ events }, () => {
     if (events.length === 0) output.line('No events.')
     for (const event of events) showEvent(output, event)
   })
 }
 
-function findGroup({ stream, groups }: StreamInfo, typed: string): GroupInfo {
-  const found = groups.find(({ group }) => group === typed.trim())
+function findGroup({ stream, groups }: StreamInfo, name: string): GroupInfo {
+  const found = groups.find(({ group }) => group === name.trim())
   if (found !== undefined) return found
-  const near = nearest(
-    typed,
-    groups.map(({ group }) => group),
-  )
-  throw new UsageError(`${stream} has no group ${typed}${near === null ? '' : `; did you mean ${near}?`}`)
+  const names = groups.map(({ group }) => group)
+  throw new UsageError(`${stream} has no group ${name}${didYouMean(name, names)}`)
 }
 
-async function lag({ context: { output }, info, words: [typed] }: ActionInput): Promise<void> {
-  const groups = typed === undefined ? info.groups : [findGroup(info, typed)]
+async function lag({ context: { output }, info, words: [groupName] }: ActionInput): Promise<void> {
+  const groups = groupName === undefined ? info.groups : [findGroup(info, groupName)]
   output.result({ stream: info.stream, groups }, () => {
     if (groups.length === 0) output.line(`${info.stream} has no consumer groups.`)
     else output.table(['GROUP', 'PARTITION', 'OFFSET', 'LAG', 'MISSED', 'CONSUMER'], groups.flatMap(lagRows))
@@ -191,23 +180,23 @@ async function lag({ context: { output }, info, words: [typed] }: ActionInput): 
 }
 
 const lagRows = ({ group, partitions }: GroupInfo): readonly (readonly Cell[])[] =>
-  partitions.map(({ partition, offset, lag: behind, missed, consumer, isStopped }) => [
-    ...[group, String(partition), showNumber(offset), showNumber(behind), showNumber(missed)],
+  partitions.map(({ partition, offset, lag, missed, consumer, isStopped }) => [
+    ...[group, String(partition), showNumber(offset), showNumber(lag), showNumber(missed)],
     isStopped ? { text: `${consumer} (stopped)`, style: 'red' } : (consumer ?? '-'),
   ])
 
-async function reset({ context: { flags, output }, info, stream, words: [typed] }: ActionInput): Promise<void> {
+async function reset({ context: { flags, output }, info, stream, words: [groupName] }: ActionInput): Promise<void> {
   const to = textFlag(flags, 'to')
-  if (typed === undefined || to === undefined) throw missing(streamCommand)
-  const { group } = findGroup(info, typed)
+  if (groupName === undefined || to === undefined) throw missingArgument(streamCommand)
+  const { group } = findGroup(info, groupName)
   const isEndpoint = to === 'start' || to === 'end'
   if (isEndpoint && flags.partition !== undefined)
     throw new UsageError('--partition requires an offset; start and end apply to all partitions')
   if (!isEndpoint && !/^\d+$/.test(to)) throw new UsageError(`--to: expected start, end or an offset; got '${to}'`)
-  await stream.seek(group, isEndpoint ? to : { partition: partitionOf(flags, info), offset: Number(to) })
-  const behind = await stream.lag(group)
-  output.result({ stream: info.stream, group, lag: behind }, () =>
-    output.line(`the lag of ${group} on ${info.stream} is now ${showNumber(behind)} events`),
+  await stream.seek(group, isEndpoint ? to : { partition: partitionFlag(flags, info), offset: Number(to) })
+  const newLag = await stream.lag(group)
+  output.result({ stream: info.stream, group, lag: newLag }, () =>
+    output.line(`the lag of ${group} on ${info.stream} is now ${showNumber(newLag)} events`),
   )
 }
 
@@ -215,8 +204,8 @@ async function prune({ context: { flags, output }, info, stream }: ActionInput):
   const through = numberFlag(flags, 'through')
   const olderThan = durationFlag(flags, 'older-than')
   if (through === undefined && flags.partition !== undefined) throw new UsageError('--partition requires --through')
-  const place = through === undefined ? undefined : { partition: partitionOf(flags, info), offset: through }
-  const options = defined({ through: place, olderThan, force: flags.force === true })
+  const position = through === undefined ? undefined : { partition: partitionFlag(flags, info), offset: through }
+  const options = defined({ through: position, olderThan, force: flags.force === true })
   const result = await stream.prune(options)
   output.result({ stream: info.stream, ...result }, () => {
     output.line(`removed ${showNumber(result.removed)} events from ${info.stream}`)

@@ -6,16 +6,18 @@ import { numberFlag } from '../input/arguments.ts'
 import { catchSignals } from '../signals.ts'
 import { findStream, showEvent } from './stream.ts'
 
-const LAST = 10
+const DEFAULT_LAST = 10
 /** The poll interval. It grows with the number of partitions, because each one is read separately. */
-const PAUSE_MS = 200
-const PAUSE_MS_PER_PARTITION = 5
+const POLL_MS = 200
+const POLL_MS_PER_PARTITION = 5
 
 export const tailCommand: Command = {
   name: 'tail',
   usage: 'tail STREAM [--last N]',
   summary: 'print the last events of a stream and follow new ones',
-  options: { last: { type: 'string', meaning: `number of past events to show per partition; default ${LAST}` } },
+  options: {
+    last: { type: 'string', meaning: `number of past events to show per partition; default ${DEFAULT_LAST}` },
+  },
   words: [1, 1],
   async run(context) {
     await withStore(context, async (store) => {
@@ -28,22 +30,22 @@ export const tailCommand: Command = {
 
 /** Polls all partitions. The events of each poll are printed in order of publication time. */
 async function follow(context: CommandContext, stream: EventStream, { partitions }: StreamInfo): Promise<void> {
-  const last = numberFlag(context.flags, 'last') ?? LAST
-  const seen = partitions.map(({ partition, end }) => ({ partition, after: Math.max(0, end - last) }))
+  const last = numberFlag(context.flags, 'last') ?? DEFAULT_LAST
+  const positions = partitions.map(({ partition, end }) => ({ partition, after: Math.max(0, end - last) }))
   const signals = catchSignals()
   const stopped = new AbortController()
   void signals.first.then(() => stopped.abort())
   try {
     while (!signals.isStopping) {
-      const events = (await Promise.all(seen.map((from) => stream.read({ ...from, limit: 1_000 })))).flat()
+      const events = (await Promise.all(positions.map((position) => stream.read({ ...position, limit: 1_000 })))).flat()
       for (const { partition, offset } of events) {
-        const from = seen[partition]
-        if (from !== undefined) from.after = offset
+        const position = positions[partition]
+        if (position !== undefined) position.after = offset
       }
       for (const event of events.sort(byTime)) context.output.result(event, () => showEvent(context.output, event))
       if (events.length > 0) continue
       const { signal } = stopped
-      await pause(PAUSE_MS + PAUSE_MS_PER_PARTITION * seen.length, undefined, { signal }).catch(() => undefined)
+      await pause(POLL_MS + POLL_MS_PER_PARTITION * positions.length, undefined, { signal }).catch(() => undefined)
     }
   } finally {
     signals.release()

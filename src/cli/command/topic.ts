@@ -2,11 +2,11 @@
  * Commands for topics. `topics` lists their partitions. `topic` unblocks a partition or changes the partition count.
  */
 
-import { nearest } from '../../core/options/nearest.ts'
 import type { Holdfast, JobId, PartitionInfo, TopicInfo } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
-import { defined, missing, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { defined, missingArgument, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { findJob } from '../input/find-job.ts'
+import { didYouMean, unknownAction } from '../input/suggestions.ts'
 import { stateCell } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { showNumber, showSpan } from '../output/text.ts'
@@ -28,13 +28,13 @@ function showTopics(output: Output, topics: readonly TopicInfo[]): void {
     return
   }
   const rows = topics.flatMap(({ topic, partitions, draining }) => [
-    ...draining.map((info) => rowOf(topic, `${info.partition} (draining)`, info)),
-    ...partitions.map((info) => rowOf(topic, String(info.partition), info)),
+    ...draining.map((info) => toRow(topic, `${info.partition} (draining)`, info)),
+    ...partitions.map((info) => toRow(topic, String(info.partition), info)),
   ])
   output.table(['TOPIC', 'PARTITION', 'DEPTH', 'HEAD', 'STATE', 'AGE', 'OWNER'], rows)
 }
 
-const rowOf = (topic: string, partition: string, { depth, head, owner }: PartitionInfo): readonly Cell[] => [
+const toRow = (topic: string, partition: string, { depth, head, owner }: PartitionInfo): readonly Cell[] => [
   topic,
   partition,
   showNumber(depth),
@@ -57,20 +57,16 @@ export const topicCommand: Command = {
   },
   words: [1, 3],
   async run(context) {
-    const [action = '', typed, number] = context.words
-    const run = action === FAIL_HEAD ? failHead : action === REPARTITION ? repartition : null
-    if (run === null) {
-      const near = nearest(action, [FAIL_HEAD, REPARTITION])
-      throw new UsageError(
-        `unknown action '${action}'${near === null ? '' : `; did you mean '${near}'?`}; usage: holdfast ${topicCommand.usage}`,
-      )
-    }
-    if (typed === undefined || number === undefined) throw missing(topicCommand)
+    const [action = '', topicName, number] = context.words
+    if (action !== FAIL_HEAD && action !== REPARTITION)
+      throw unknownAction(action, [FAIL_HEAD, REPARTITION], topicCommand)
+    const run = action === FAIL_HEAD ? failHead : repartition
+    if (topicName === undefined || number === undefined) throw missingArgument(topicCommand)
     if (!/^\d+$/.test(number)) {
-      const what = action === FAIL_HEAD ? 'a partition number (see holdfast topics)' : 'a number of partitions'
-      throw new UsageError(`expected ${what} after the topic; got '${number}'`)
+      const expected = action === FAIL_HEAD ? 'a partition number (see holdfast topics)' : 'a number of partitions'
+      throw new UsageError(`expected ${expected} after the topic; got '${number}'`)
     }
-    await withStore(context, async (store) => run(context, store, await findTopic(store, typed), Number(number)))
+    await withStore(context, async (store) => run(context, store, await findTopic(store, topicName), Number(number)))
     return 0
   },
 }
@@ -78,11 +74,11 @@ export const topicCommand: Command = {
 type Action = (context: CommandContext, store: Holdfast, topic: string, number: number) => Promise<void>
 
 const failHead: Action = async ({ flags, output }, store, topic, partition) => {
-  const typed = nameFlag(flags, 'id')
-  const id: JobId | undefined = typed === undefined ? undefined : await findJob(store, typed)
-  const failed = await store.failHead(topic, partition, defined({ id, reason: textFlag(flags, 'reason') }))
-  output.result({ topic, partition, id: failed }, () =>
-    output.line({ text: failed, style: 'id' }, ' was dead-lettered; the next job in the partition can start'),
+  const idFlag = nameFlag(flags, 'id')
+  const id: JobId | undefined = idFlag === undefined ? undefined : await findJob(store, idFlag)
+  const failedId = await store.failHead(topic, partition, defined({ id, reason: textFlag(flags, 'reason') }))
+  output.result({ topic, partition, id: failedId }, () =>
+    output.line({ text: failedId, style: 'id' }, ' was dead-lettered; the next job in the partition can start'),
   )
 }
 
@@ -94,10 +90,9 @@ const repartition: Action = async ({ flags, output, warn }, store, topic, partit
   warn(`now update connect() in every process: topics: { '${topic}': { partitions: ${partitions} } }`)
 }
 
-async function findTopic(store: Holdfast, typed: string): Promise<string> {
-  const topic = typed.trim()
-  const names = (await store.topics()).map((each) => each.topic)
+async function findTopic(store: Holdfast, input: string): Promise<string> {
+  const topic = input.trim()
+  const names = (await store.topics()).map((info) => info.topic)
   if (names.includes(topic)) return topic
-  const near = nearest(topic, names)
-  throw new UsageError(`there is no topic ${topic}${near === null ? '' : `; did you mean ${near}?`}`)
+  throw new UsageError(`there is no topic ${topic}${didYouMean(topic, names)}`)
 }

@@ -81,7 +81,7 @@ export const workCommand: Command = {
   },
 }
 
-interface Work {
+interface WorkInput {
   readonly context: CommandContext
   readonly store: Holdfast
   readonly options: ModuleOptions
@@ -97,18 +97,19 @@ interface WorkResult {
 /** This deadline, the grace period after it and the final acks together fit into the 30 s that orchestrators allow. */
 const STOP_DEADLINE: Duration = '20s'
 
-async function workUntilEmpty({ context, store, options, deadline }: Work): Promise<WorkResult> {
+async function workUntilEmpty({ context, store, options, deadline }: WorkInput): Promise<WorkResult> {
   const signals = catchSignals()
   try {
     const running = store.runUntilEmpty(options)
     // `runUntilEmpty` rejects if the store is closed while it runs. After a signal, that is not a failure.
     running.catch(() => undefined)
-    const taken = await Promise.race([running, signals.first.then(() => null)])
-    if (taken === null) await store.close({ deadline })
-    if (taken === 0) for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
-    context.output.result({ taken, stopped: taken === null }, () => {
+    const runCount = await Promise.race([running, signals.first.then(() => null)])
+    if (runCount === null) await store.close({ deadline })
+    if (runCount === 0)
+      for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
+    context.output.result({ taken: runCount, stopped: runCount === null }, () => {
       context.output.line(
-        taken === null ? 'stopped' : `${taken} ${taken === 1 ? 'run' : 'runs'}; no more jobs are ready`,
+        runCount === null ? 'stopped' : `${runCount} ${runCount === 1 ? 'run' : 'runs'}; no more jobs are ready`,
       )
     })
     return { code: 0, mayBlockExit: options.handlers.some(isThread) }
@@ -125,14 +126,14 @@ const isThread = (handler: Partial<Handler<never>> | null): boolean =>
 function whenStuck(worker: Worker, store: Holdfast): Promise<string> {
   return new Promise((resolve) => {
     const check = async (): Promise<void> => {
-      const { claiming, store: contact, problems } = await store.health()
-      if (!claiming.ok && contact.ok) resolve(problems.join('; '))
+      const { claiming, store: connection, problems } = await store.health()
+      if (!claiming.ok && connection.ok) resolve(problems.join('; '))
     }
     worker.on('slotLost', () => void check())
   })
 }
 
-async function workUntilStopped({ context, store, options, deadline }: Work): Promise<WorkResult> {
+async function workUntilStopped({ context, store, options, deadline }: WorkInput): Promise<WorkResult> {
   const signals = catchSignals()
   try {
     const worker = await store.worker(options)
@@ -167,34 +168,37 @@ async function workUntilStopped({ context, store, options, deadline }: Work): Pr
 /** The context belongs to the user. The CLI passes it through unchanged. */
 type ModuleOptions = WorkerOptions<unknown>
 
-const invalid = (path: string, problem: string, cause?: unknown): HoldfastError =>
+const invalidModule = (path: string, problem: string, cause?: unknown): HoldfastError =>
   new HoldfastError('HANDLER_MODULE_INVALID', `${path}: ${problem}`, { details: { path }, cause })
 
 /** Loads the handlers from a module's default export, in any of the forms that compilers produce. */
 async function loadHandlers(path: string): Promise<ModuleOptions> {
-  const files = EXTENSIONS.map((extension) => sourceOf(resolve(`${path}${extension}`))).filter((each) =>
-    existsSync(each),
-  )
-  const file = files.find((each) => statSync(each).isFile())
-  if (file === undefined) throw invalid(path, files.length === 0 ? 'the module does not exist' : 'expected a file')
+  const files = EXTENSIONS.map((extension) => sourceOf(resolve(`${path}${extension}`))).filter(existsSync)
+  const file = files.find((candidate) => statSync(candidate).isFile())
+  if (file === undefined)
+    throw invalidModule(path, files.length === 0 ? 'the module does not exist' : 'expected a file')
   let loaded: object
   try {
     loaded = await importModule(pathToFileURL(file).href)
   } catch (cause) {
-    throw invalid(path, `the module failed to load: ${cause instanceof Error ? cause.message : String(cause)}`, cause)
+    throw invalidModule(
+      path,
+      `the module failed to load: ${cause instanceof Error ? cause.message : String(cause)}`,
+      cause,
+    )
   }
-  const options = optionsOf(defaultOf(loaded))
+  const options = toWorkerOptions(defaultExport(loaded))
   if (options !== null) return options
-  throw invalid(path, 'expected `export default` of an array of handlers, or of { handlers, ...worker options }')
+  throw invalidModule(path, 'expected `export default` of an array of handlers, or of { handlers, ...worker options }')
 }
 
 /** A CommonJS module is imported as `default`. If it was compiled from ES syntax, it has its own `default` inside. */
-function defaultOf(module: object): unknown {
+function defaultExport(module: object): unknown {
   const exported: unknown = Reflect.get(module, 'default')
   return isObject(exported) && 'default' in exported ? exported.default : exported
 }
 
-function optionsOf(exported: unknown): ModuleOptions | null {
+function toWorkerOptions(exported: unknown): ModuleOptions | null {
   if (Array.isArray(exported)) return { handlers: exported as ModuleOptions['handlers'] }
   if (!isObject(exported)) return null
   if ('handlers' in exported) return exported as ModuleOptions

@@ -22,37 +22,37 @@ function showWorkers(output: Output, workers: readonly WorkerInfo[]): void {
     output.line('No workers. Start one with: holdfast work MODULE')
     return
   }
-  const head = ['WORKER', 'STATUS', 'RUNNING', 'HEARTBEAT', 'UPTIME', 'QUEUES', 'TYPES', 'VERSION', 'NODE']
-  if (workers.every(({ release }) => release === undefined)) output.table(head, workers.map(rowOf))
+  const headers = ['WORKER', 'STATUS', 'RUNNING', 'HEARTBEAT', 'UPTIME', 'QUEUES', 'TYPES', 'VERSION', 'NODE']
+  if (workers.every(({ release }) => release === undefined)) output.table(headers, workers.map(toRow))
   else
     output.table(
-      [...head, 'RELEASE'],
-      workers.map((worker) => [...rowOf(worker), worker.release ?? '-']),
+      [...headers, 'RELEASE'],
+      workers.map((worker) => [...toRow(worker), worker.release ?? '-']),
     )
 }
 
-function rowOf(worker: WorkerInfo): readonly Cell[] {
+function toRow(worker: WorkerInfo): readonly Cell[] {
   const { id, concurrency, running, lastBeatMs, startedAt, queues, types, version, nodeVersion } = worker
   return [
     id,
-    presenceOf(worker),
+    statusCell(worker),
     `${showNumber(running)}/${showNumber(concurrency)}`,
     `${showSpan(lastBeatMs)} ago`,
     showSpan(Math.max(0, Date.now() - startedAt)),
     // A stream consumer has a group instead of a queue.
-    namesOf([...queues, ...(worker.groups ?? [])], worker.moreQueues),
-    namesOf(types, worker.moreTypes),
+    nameList([...queues, ...(worker.groups ?? [])], worker.moreQueues),
+    nameList(types, worker.moreTypes),
     version,
     nodeVersion,
   ]
 }
 
-function presenceOf({ isAlive, isStopping }: WorkerInfo): Cell {
+function statusCell({ isAlive, isStopping }: WorkerInfo): Cell {
   if (!isAlive) return { text: 'silent', style: 'red' }
   return isStopping ? { text: 'stopping', style: 'yellow' } : { text: 'live', style: 'green' }
 }
 
-function namesOf(names: readonly string[], more: number): string {
+function nameList(names: readonly string[], unlistedCount: number): string {
   const listed = shorten(names.join(', '), NAMES_CHARS)
-  return more === 0 ? listed : `${listed} and ${showNumber(more)} more`
+  return unlistedCount === 0 ? listed : `${listed} and ${showNumber(unlistedCount)} more`
 }

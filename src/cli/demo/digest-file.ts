@@ -47,8 +47,8 @@ function digestWhole(path: string | Buffer): FileDigest {
 async function digestStream(path: string | Buffer, signal: AbortSignal): Promise<FileDigest> {
   const hash = createHash('sha256')
   const counter = new TextCounter()
-  const gzip = new Compressed(createGzip())
-  const brotli = new Compressed(createBrotliCompress(BROTLI))
+  const gzip = new CompressedSizeCounter(createGzip())
+  const brotli = new CompressedSizeCounter(createBrotliCompress(BROTLI))
   let bytes = 0
   for await (const chunk of createReadStream(path, { signal, highWaterMark: 256 * 1024 })) {
     const part = chunk as Buffer
@@ -62,7 +62,7 @@ async function digestStream(path: string | Buffer, signal: AbortSignal): Promise
 }
 
 /** Counts the output bytes of a compressor and applies backpressure. */
-class Compressed {
+class CompressedSizeCounter {
   readonly #stream: ReturnType<typeof createGzip> | ReturnType<typeof createBrotliCompress>
   #bytes = 0
 
@@ -87,7 +87,8 @@ class Compressed {
 }
 
 const NEWLINE = 10
-const isBlank = (byte: number): boolean => byte === 32 || (byte >= 9 && byte <= 13)
+/** A space, or an ASCII control character from tab to carriage return. */
+const isWhitespace = (byte: number): boolean => byte === 32 || (byte >= 9 && byte <= 13)
 
 /** Counts like `wc` in the C locale: lines are newlines, and words are runs of non-whitespace bytes. */
 class TextCounter {
@@ -98,12 +99,9 @@ class TextCounter {
   add(chunk: Buffer): void {
     for (const byte of chunk) {
       if (byte === NEWLINE) this.lines += 1
-      const isBlankNow = isBlank(byte)
-      if (this.#isInWord && isBlankNow) this.#isInWord = false
-      else if (!this.#isInWord && !isBlankNow) {
-        this.#isInWord = true
-        this.words += 1
-      }
+      const isWordByte = !isWhitespace(byte)
+      if (isWordByte && !this.#isInWord) this.words += 1
+      this.#isInWord = isWordByte
     }
   }
 }

@@ -24,7 +24,7 @@ import { makeReport } from './report.ts'
 
 const GIT_OUTPUT_BYTES_MAX = 64 * 1024 * 1024
 const EXCLUDED = ['.git', 'node_modules']
-const ZERO = 0
+const NUL = 0
 
 const BATCH_JOBS = 500
 
@@ -55,7 +55,7 @@ async function scan(input: ScanInput, { context, queue, signal }: JobContext<Dem
     signal.throwIfAborted()
     return new Set((await store.enqueueMany(requests)).map(({ id }) => id)).size
   }
-  let accepted = await enqueueAll(extras(queue))
+  let accepted = await enqueueAll(extraJobs(queue))
   let files = 0
   let batch: EnqueueRequest[] = []
   for await (const bytes of listFiles(input)) {
@@ -76,13 +76,17 @@ function toRequest(folder: string, bytes: Buffer, queue: string): EnqueueRequest
   return { job: fileJob as EnqueueRequest['job'], input, options: { queue, idempotencyKey: key } }
 }
 
-function extras(queue: string): readonly EnqueueRequest[] {
-  const at = (key: string) => ({ queue, idempotencyKey: key, priority: 1 })
+function extraJobs(queue: string): readonly EnqueueRequest[] {
+  const withKey = (key: string) => ({ queue, idempotencyKey: key, priority: 1 })
   return [
-    { job: flakyJob as EnqueueRequest['job'], input: { failures: 2 }, options: at('flaky') },
-    { job: poisonJob as EnqueueRequest['job'], input: null, options: at('poison') },
-    { job: lateJob as EnqueueRequest['job'], input: null, options: { ...at('late'), deadline: Date.now() - 1 } },
-    { job: delayedJob as EnqueueRequest['job'], input: null, options: { ...at('delayed'), delay: DELAY_MS } },
+    { job: flakyJob as EnqueueRequest['job'], input: { failures: 2 }, options: withKey('flaky') },
+    { job: poisonJob as EnqueueRequest['job'], input: null, options: withKey('poison') },
+    {
+      job: lateJob as EnqueueRequest['job'],
+      input: null,
+      options: { ...withKey('late'), deadline: Date.now() - 1 },
+    },
+    { job: delayedJob as EnqueueRequest['job'], input: null, options: { ...withKey('delayed'), delay: DELAY_MS } },
   ]
 }
 
@@ -92,9 +96,9 @@ function extras(queue: string): readonly EnqueueRequest[] {
  */
 async function* listFiles({ folder, mode, skip }: ScanInput): AsyncGenerator<Buffer> {
   const tracked = mode === 'tracked' ? await listTracked(folder) : []
-  const found = tracked.length > 0 ? tracked : walk(folder, mode === 'tracked' ? [...EXCLUDED, 'dist'] : EXCLUDED)
+  const paths = tracked.length > 0 ? tracked : walk(folder, mode === 'tracked' ? [...EXCLUDED, 'dist'] : EXCLUDED)
   const skipped = new Set(skip)
-  for await (const relative of found) {
+  for await (const relative of paths) {
     if (!skipped.has(String(absolutePath(folder, relative.toString()))) && (await isFile(folder, relative)))
       yield relative
   }
@@ -104,32 +108,36 @@ async function* listFiles({ folder, mode, skip }: ScanInput): AsyncGenerator<Buf
 function listTracked(folder: string): Promise<readonly Buffer[]> {
   const options = { cwd: folder, encoding: 'buffer', maxBuffer: GIT_OUTPUT_BYTES_MAX } as const
   return new Promise((resolve) => {
-    execFile('git', ['ls-files', '-z'], options, (error, stdout) => resolve(error === null ? splitAtZeros(stdout) : []))
+    execFile('git', ['ls-files', '-z'], options, (error, stdout) => resolve(error === null ? splitAtNul(stdout) : []))
   })
 }
 
-function splitAtZeros(bytes: Buffer): readonly Buffer[] {
+function splitAtNul(bytes: Buffer): readonly Buffer[] {
   const parts: Buffer[] = []
   let from = 0
-  for (let at = bytes.indexOf(ZERO); at !== -1; at = bytes.indexOf(ZERO, from)) {
-    parts.push(bytes.subarray(from, at))
-    from = at + 1
+  for (let end = bytes.indexOf(NUL); end !== -1; end = bytes.indexOf(NUL, from)) {
+    parts.push(bytes.subarray(from, end))
+    from = end + 1
   }
   return parts
 }
 
-async function* walk(root: string, excluded: readonly string[], inside: Buffer | null = null): AsyncGenerator<Buffer> {
-  const directory = inside === null ? root : absolutePath(root, inside)
+async function* walk(
+  root: string,
+  excluded: readonly string[],
+  subfolder: Buffer | null = null,
+): AsyncGenerator<Buffer> {
+  const directory = subfolder === null ? root : absolutePath(root, subfolder)
   const folder = await opendir(directory, { encoding: 'buffer' as BufferEncoding }).catch(
     (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ENOENT' && inside !== null) return null
+      if (error.code === 'ENOENT' && subfolder !== null) return null
       throw error
     },
   )
   if (folder === null) return
   for await (const entry of folder) {
     const name = Buffer.from(entry.name)
-    const relative = inside === null ? name : Buffer.concat([inside, Buffer.from('/'), name])
+    const relative = subfolder === null ? name : Buffer.concat([subfolder, Buffer.from('/'), name])
     if (entry.isDirectory()) {
       if (!excluded.includes(name.toString())) yield* walk(root, excluded, relative)
     } else yield relative

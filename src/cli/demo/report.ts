@@ -19,14 +19,14 @@ import {
 
 const PAGE_JOBS = 500
 /** How many outputs are read concurrently. */
-const READS = 64
+const CONCURRENT_READS = 64
 const LARGEST_FILES = 5
 const EXTENSIONS_SHOWN = 12
 const EXTENSION_CHARS_MAX = 12
 
 const ZERO_SUMS: Sums = { files: 0, bytes: 0, lines: 0, words: 0, gzipBytes: 0, brotliBytes: 0 }
 
-const add = (sums: Sums, more: Sums): Sums => ({
+const addSums = (sums: Sums, more: Sums): Sums => ({
   files: sums.files + more.files,
   bytes: sums.bytes + more.bytes,
   lines: sums.lines + more.lines,
@@ -60,7 +60,8 @@ class Tally {
     if (job.type === fileJob.type) {
       if (job.startedAt !== null) this.startedAt = Math.min(this.startedAt, job.startedAt)
       this.finishedAt = Math.max(this.finishedAt, job.finishedAt ?? 0)
-    } else if ((EXTRA_TYPES as readonly string[]).includes(job.type)) this.extras[nameOf(job.type)] = toExtra(job)
+    } else if ((EXTRA_TYPES as readonly string[]).includes(job.type))
+      this.extras[shortTypeName(job.type)] = toExtra(job)
   }
 
   file({ path }: FileInput, digest: FileDigest): void {
@@ -68,8 +69,8 @@ class Tally {
     const sums: Sums = { files: 1, ...counts }
     const extension = extensionOf(path)
     this.completed += 1
-    this.totals = add(this.totals, sums)
-    this.extensions.set(extension, add(this.extensions.get(extension) ?? ZERO_SUMS, sums))
+    this.totals = addSums(this.totals, sums)
+    this.extensions.set(extension, addSums(this.extensions.get(extension) ?? ZERO_SUMS, sums))
     this.largest = [...this.largest, { path, bytes: digest.bytes, sha256 }]
       .sort((a, b) => b.bytes - a.bytes)
       .slice(0, LARGEST_FILES)
@@ -95,7 +96,7 @@ class Tally {
   }
 }
 
-const nameOf = (type: string): string => type.slice(type.indexOf('.') + 1)
+const shortTypeName = (type: string): string => type.slice(type.indexOf('.') + 1)
 
 const toExtra = ({ id, state, attempts, dlqCode, startedAt, createdAt }: JobRecord): ExtraJob => ({
   id,
@@ -107,16 +108,18 @@ const toExtra = ({ id, state, attempts, dlqCode, startedAt, createdAt }: JobReco
 
 function extensionOf(path: string): string {
   const name = path.slice(path.lastIndexOf('/') + 1)
-  const at = name.lastIndexOf('.')
-  const extension = at > 0 ? name.slice(at).toLowerCase() : ''
+  const dotIndex = name.lastIndexOf('.')
+  const extension = dotIndex > 0 ? name.slice(dotIndex).toLowerCase() : ''
   return extension === '' || extension.length > EXTENSION_CHARS_MAX ? '(none)' : extension
 }
 
-function topExtensions(all: ReadonlyMap<string, Sums>): RunReport['extensions'] {
-  const sorted = [...all].map(([extension, sums]) => ({ extension, ...sums })).sort((a, b) => b.bytes - a.bytes)
+function topExtensions(sumsByExtension: ReadonlyMap<string, Sums>): RunReport['extensions'] {
+  const sorted = [...sumsByExtension]
+    .map(([extension, sums]) => ({ extension, ...sums }))
+    .sort((a, b) => b.bytes - a.bytes)
   if (sorted.length <= EXTENSIONS_SHOWN) return sorted
-  const rest = sorted.slice(EXTENSIONS_SHOWN).reduce<Sums>(add, ZERO_SUMS)
-  return [...sorted.slice(0, EXTENSIONS_SHOWN), { ...rest, extension: 'other' }]
+  const otherSums = sorted.slice(EXTENSIONS_SHOWN).reduce<Sums>(addSums, ZERO_SUMS)
+  return [...sorted.slice(0, EXTENSIONS_SHOWN), { ...otherSums, extension: 'other' }]
 }
 
 /** Reads the whole queue once. `signal` stops it between pages. */
@@ -127,8 +130,8 @@ export async function makeReport(store: Holdfast, queue: string, signal: AbortSi
     signal.throwIfAborted()
     const page: Awaited<ReturnType<Holdfast['list']>> = await store.list({ queue, limit: PAGE_JOBS, cursor })
     for (const job of page.jobs) tally.record(job)
-    for (let from = 0; from < page.jobs.length; from += READS) {
-      await Promise.all(page.jobs.slice(from, from + READS).map((job) => readJob(store, job, tally)))
+    for (let from = 0; from < page.jobs.length; from += CONCURRENT_READS) {
+      await Promise.all(page.jobs.slice(from, from + CONCURRENT_READS).map((job) => readJob(store, job, tally)))
     }
     cursor = page.cursor
   } while (cursor !== null)

@@ -1,6 +1,5 @@
 /** Builds and prints the final result of the demo, as JSON or as text. */
-import type { Explanation, Stats } from '../../index.ts'
-import { JOB_STATES } from '../../index.ts'
+import { type Explanation, JOB_STATES, type Stats } from '../../index.ts'
 import { showExplanation } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../output/text.ts'
@@ -46,9 +45,9 @@ interface ResultParts {
 
 export function toResult({ session, report, stats }: ResultParts): DemoResult {
   const { run, url, folder, elapsedMs, doneBefore } = session
-  const { accepted, found, spanMs, files, completed, ...rest } = report
+  const { accepted, found, spanMs, files, completed, ...details } = report
   // Jobs are counted twice, by listing them and from the store's counters. The lower count is used.
-  const counted = JOB_STATES.reduce((sum, state) => sum + stats.counts[state], 0) - CONTROL_JOBS
+  const countedJobs = JOB_STATES.reduce((sum, state) => sum + stats.counts[state], 0) - CONTROL_JOBS
   return {
     url: maskStoreUrl(url),
     folder,
@@ -59,19 +58,12 @@ export function toResult({ session, report, stats }: ResultParts): DemoResult {
     files,
     completed,
     failed: Math.max(0, files - completed),
-    retried: rest.retried,
-    dlq: rest.dlq,
-    crashes: rest.crashes,
-    workers: rest.workers,
+    ...details,
     accepted,
-    lost: Math.max(0, accepted - Math.min(found, counted)),
+    lost: Math.max(0, accepted - Math.min(found, countedJobs)),
     jobsPerSecond: Math.round((completed / Math.max(1, spanMs)) * 10_000) / 10,
     durationMs: spanMs,
     elapsedMs: Math.round(elapsedMs),
-    totals: rest.totals,
-    extensions: rest.extensions,
-    largest: rest.largest,
-    extras: rest.extras,
   }
 }
 
@@ -83,8 +75,8 @@ interface ResultDetails {
 
 export function showResult(output: Output, result: DemoResult, { explanations, storeFlags }: ResultDetails): void {
   const { run, resumed, doneBefore, folder } = result
-  const began = resumed ? `, resumed after ${showNumber(doneBefore)} finished jobs` : ''
-  output.line({ text: `Run ${run} of ${folder}`, style: 'bold' }, began)
+  const resumeNote = resumed ? `, resumed after ${showNumber(doneBefore)} finished jobs` : ''
+  output.line({ text: `Run ${run} of ${folder}`, style: 'bold' }, resumeNote)
   output.line('')
   showSums(output, result)
   output.line('')
@@ -102,7 +94,7 @@ export function showResult(output: Output, result: DemoResult, { explanations, s
     showExplanation(output, explanation)
     output.line('')
   }
-  showEnd(output, result)
+  showSummary(output, result)
   // An in-memory store ends with this process, so there is nothing to open in the dashboard.
   if (result.url.includes('memory:')) return
   output.line({ text: `See it in a browser: npx holdfast dashboard${storeFlags}`, style: 'bold' })
@@ -124,7 +116,7 @@ function showSums(output: Output, { extensions, totals }: DemoResult): void {
   )
 }
 
-function showEnd(output: Output, result: DemoResult): void {
+function showSummary(output: Output, result: DemoResult): void {
   const { completed, files, failed, retried, dlq, crashes, lost } = result
   const unread = failed === 0 ? '' : ` (${showNumber(failed)} could not be read)`
   output.line(

@@ -21,26 +21,24 @@ export interface Run {
 
 export async function findOrStartRun(store: Holdfast, input: ScanInput): Promise<Run> {
   const latest = await findLatest(store, input)
-  if (latest !== null && !(await isOver(store, latest.scan))) {
+  if (latest !== null && !(await isFinished(store, latest.scan))) {
     return { number: latest.number, queue: latest.scan.queue, scanId: latest.scan.id, isResumed: true }
   }
   const number = (latest?.number ?? 0) + 1
-  const queue = queueOf(input, number)
+  const queue = queueName(input, number)
   const handle = await store.enqueue(scanJob, input, {
     queue,
     idempotencyKey: 'scan',
-    metadata: { ...placeOf(input), run: number },
+    metadata: { folder: input.folder, mode: input.mode, run: number },
     // The scan runs first, because it enqueues all other jobs.
     priority: 10,
   })
   return { number, queue, scanId: handle.id, isResumed: handle.deduplicated }
 }
 
-const placeOf = ({ folder, mode }: ScanInput) => ({ folder, mode })
-
-function queueOf({ folder, mode }: ScanInput, number: number): string {
-  const place = createHash('sha256').update(`${mode}:${folder}`).digest('hex').slice(0, 10)
-  return `demo-${place}-${number}`
+function queueName({ folder, mode }: ScanInput, number: number): string {
+  const folderHash = createHash('sha256').update(`${mode}:${folder}`).digest('hex').slice(0, 10)
+  return `demo-${folderHash}-${number}`
 }
 
 async function findLatest(
@@ -63,7 +61,7 @@ async function findLatest(
 }
 
 /** A run is over when its report job has finished, its scan has failed permanently, or it is too old to resume. */
-async function isOver(store: Holdfast, scan: JobRecord): Promise<boolean> {
+async function isFinished(store: Holdfast, scan: JobRecord): Promise<boolean> {
   if (scan.state === 'dlq' || scan.state === 'cancelled' || Date.now() - scan.createdAt > RESUME_MS_MAX) return true
   const { jobs } = await store.list({
     queue: scan.queue,

@@ -14,4 +14,4 @@ export const note = (name: string, found: string, advice: string): Check => ({ n
 export const wrong = (name: string, found: string, advice: string): Check => ({ name, status: 'wrong', found, advice })
 
 /** Runs a check and reports it as `wrong` if it throws. */
-export type Attempt = (name: string, check: () => Promise<Check>) => Promise<Check>
+export type CheckRunner = (name: string, check: () => Promise<Check>) => Promise<Check>

@@ -3,22 +3,22 @@
  * again.
  */
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
-import { type CommandContext, existingOnly, OpenError, openStore } from '../command.ts'
+import { type CommandContext, OpenError, openStore, requireExistingFile } from '../command.ts'
 import { describeError } from '../failure.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
-import { type Attempt, type Check, note, ok, wrong } from './check.ts'
+import { type Check, type CheckRunner, note, ok, wrong } from './check.ts'
 import { checkWork, PROBE_QUEUE } from './work.ts'
 
 /**
  * Clock skew thresholds. Leases and delays use the store's clock, but absolute times come from the producer's clock.
  */
 const CLOCK_SKEW_NOTICE_MS = 1_000
-const CLOCK_WRONG_MS = 60_000
+const CLOCK_SKEW_ERROR_MS = 60_000
 
 export async function checkStore(context: CommandContext, url: string): Promise<readonly Check[]> {
   let store: Holdfast
   try {
-    store = await openStore(context, existingOnly(url), { keepCancelled: 0 })
+    store = await openStore(context, requireExistingFile(url), { keepCancelled: 0 })
   } catch (error) {
     const cause = error instanceof OpenError ? error.cause : error
     if (isHoldfastError(cause) && (cause.code === 'INVALID_URL' || cause.code === 'INVALID_NAME')) throw error
@@ -27,17 +27,17 @@ export async function checkStore(context: CommandContext, url: string): Promise<
   try {
     const health = await store.health({ rights: true })
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
-    const answers = await Promise.all([
-      attempt('writable', () => checkWritable(store)),
-      ...checkWork(store, now, attempt),
+    const workloadChecks = await Promise.all([
+      runCheck('writable', () => checkWritable(store)),
+      ...checkWork(store, now, runCheck),
     ])
     return [
       checkHealth(health),
-      ...checkOffset(health),
+      ...checkClockSkew(health),
       checkDurability(store, url),
       ...checkRights(health, url),
       ...checkDetails(health.store.details),
-      ...answers,
+      ...workloadChecks,
     ]
   } finally {
     await store.close()
@@ -56,7 +56,7 @@ function openAdvice(url: string, cause: unknown): string {
   return 'start the server, or check the host, port and TLS settings in the URL'
 }
 
-const attempt: Attempt = async (name, check) => {
+const runCheck: CheckRunner = async (name, check) => {
   try {
     return await check()
   } catch (error) {
@@ -69,16 +69,16 @@ function checkHealth({ store }: Health): Check {
   return wrong('store opens', store.error ?? 'no response', 'fix the connection error shown above')
 }
 
-function checkOffset({ store: { clockAheadMs, latencyMs } }: Health): readonly Check[] {
+function checkClockSkew({ store: { clockAheadMs, latencyMs } }: Health): readonly Check[] {
   if (clockAheadMs === null) return []
-  const offMs = Math.abs(clockAheadMs)
+  const skewMs = Math.abs(clockAheadMs)
   const found =
-    offMs <= Math.max(50, latencyMs ?? 0)
+    skewMs <= Math.max(50, latencyMs ?? 0)
       ? 'in sync with this machine'
-      : `${showSpan(offMs)} ${clockAheadMs > 0 ? 'ahead of' : 'behind'} this machine`
+      : `${showSpan(skewMs)} ${clockAheadMs > 0 ? 'ahead of' : 'behind'} this machine`
   const advice = 'synchronize both clocks with NTP: producers compute run times and deadlines from their own clocks'
-  if (offMs >= CLOCK_WRONG_MS) return [wrong('clock of the store', found, advice)]
-  return [offMs >= CLOCK_SKEW_NOTICE_MS ? note('clock of the store', found, advice) : ok('clock of the store', found)]
+  if (skewMs >= CLOCK_SKEW_ERROR_MS) return [wrong('clock of the store', found, advice)]
+  return [skewMs >= CLOCK_SKEW_NOTICE_MS ? note('clock of the store', found, advice) : ok('clock of the store', found)]
 }
 
 /** Advice for a server without persistence. */
@@ -111,12 +111,12 @@ function checkRights({ store: { details } }: Health, url: string): readonly Chec
   const advice = url.startsWith('redis')
     ? 'grant these with ACL SETUSER NAME, along with the key patterns in docs/reference/redis-keys.md'
     : 'GRANT these to the role, or run holdfast migrate --role NAME as the owner'
-  const found =
+  const required =
     missingRights === ''
       ? ok('rights', 'all required permissions granted')
       : wrong('rights', `missing: ${missingRights}`, advice)
-  if (missingStreamRights === '') return [found]
-  return [found, note('rights for streams', `missing: ${missingStreamRights}`, `only needed for streams: ${advice}`)]
+  if (missingStreamRights === '') return [required]
+  return [required, note('rights for streams', `missing: ${missingStreamRights}`, `only needed for streams: ${advice}`)]
 }
 
 /** Lists the details that the store reports about itself, and flags values that are known to be unsafe. */
@@ -127,12 +127,12 @@ function checkDetails({
 }: Health['store']['details']): readonly Check[] {
   return Object.entries(details).map(([name, value]) => {
     const text = /bytes$/i.test(name) && typeof value === 'number' ? showBytes(value) : maskStoreUrl(String(value))
-    const low = text.toLowerCase()
-    if (name === 'journalMode' && low !== 'wal' && low !== 'memory')
+    const lowerCase = text.toLowerCase()
+    if (name === 'journalMode' && lowerCase !== 'wal' && lowerCase !== 'memory')
       return wrong(name, text, 'the journal mode must be WAL; open the file once from a process with write access')
-    if (name === 'synchronous' && !['full', 'extra', '2', '3'].includes(low))
+    if (name === 'synchronous' && !['full', 'extra', '2', '3'].includes(lowerCase))
       return wrong(name, text, 'commits would not survive a power cut; synchronous must be FULL')
-    if (/integrity|quickCheck/i.test(name) && low !== 'ok' && low !== 'true')
+    if (/integrity|quickCheck/i.test(name) && lowerCase !== 'ok' && lowerCase !== 'true')
       return wrong(name, text, 'the file is damaged: stop all writers, then restore a backup')
     return ok(name, text)
   })

@@ -3,7 +3,7 @@
  */
 import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
 import { showNumber, showSpan } from '../output/text.ts'
-import { type Attempt, type Check, note, ok, wrong } from './check.ts'
+import { type Check, type CheckRunner, note, ok, wrong } from './check.ts'
 
 const EXPIRED_LONG_MS = 60_000
 const WAITED_LONG_MS = 60_000
@@ -16,71 +16,72 @@ const NAMES_MAX = 5
 export const PROBE_QUEUE = 'holdfast.doctor'
 
 /** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
-export function checkWork(store: Holdfast, now: number, attempt: Attempt): readonly Promise<Check>[] {
+export function checkWork(store: Holdfast, now: number, runCheck: CheckRunner): readonly Promise<Check>[] {
   const workers = store.workers()
   return [
-    attempt('workers', async () => checkWorkers(await workers)),
-    attempt('versions', async () => checkVersions(await workers)),
-    attempt('lanes', async () => checkQueues(await store.queues(), await workers)),
+    runCheck('workers', async () => checkWorkers(await workers)),
+    runCheck('versions', async () => checkVersions(await workers)),
+    runCheck('lanes', async () => checkQueues(await store.queues(), await workers)),
     ...(store.capabilities.schedules
-      ? [attempt('schedules', async () => checkSchedules(await store.schedules(), await workers, now))]
+      ? [runCheck('schedules', async () => checkSchedules(await store.schedules(), await workers, now))]
       : []),
-    attempt('leases', () => checkLeases(store, now)),
-    attempt('newest job', () => checkNewest(store, now)),
-    attempt('dead letters', () => checkDeadLetters(store)),
+    runCheck('leases', () => checkLeases(store, now)),
+    runCheck('newest job', () => checkNewest(store, now)),
+    runCheck('dead letters', () => checkDeadLetters(store)),
   ]
 }
 
 function checkWorkers(workers: readonly WorkerInfo[]): Check {
-  const silent = workers.filter(({ isAlive }) => !isAlive)
-  const found = `${showNumber(workers.length - silent.length)} live`
-  if (silent.length === 0) return ok('workers', found)
-  const text = `${found}, ${showNumber(silent.length)} without a recent heartbeat: ${names(silent.map(({ id }) => id))}`
+  const unresponsive = workers.filter(({ isAlive }) => !isAlive)
+  const found = `${showNumber(workers.length - unresponsive.length)} live`
+  if (unresponsive.length === 0) return ok('workers', found)
+  const text = `${found}, ${showNumber(unresponsive.length)} without a recent heartbeat: ${nameList(unresponsive.map(({ id }) => id))}`
   return note('workers', text, 'these workers crashed, hang or cannot reach the store: check their processes and hosts')
 }
 
 function checkVersions(workers: readonly WorkerInfo[]): Check {
-  const others = new Set(
-    workers.filter(({ isAlive, version }) => isAlive && version !== VERSION).map((each) => each.version),
+  const otherVersions = new Set(
+    workers.filter(({ isAlive, version }) => isAlive && version !== VERSION).map((worker) => worker.version),
   )
-  if (others.size === 0) return ok('versions', `holdfast ${VERSION}`)
-  const text = `this is holdfast ${VERSION}, but live workers run ${names([...others].sort())}`
+  if (otherVersions.size === 0) return ok('versions', `holdfast ${VERSION}`)
+  const text = `this is holdfast ${VERSION}, but live workers run ${nameList([...otherVersions].sort())}`
   return note('versions', text, 'expected during a rolling upgrade; otherwise run the same version in all processes')
 }
 
 /** A paused queue is waiting on purpose, so it only gets a note. */
-function checkQueues(all: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
-  const queues = all
+function checkQueues(allQueues: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
+  const queues = allQueues
     .filter(({ queue }) => queue !== PROBE_QUEUE)
     .map((stats) => ({
       ...stats,
       ready: stats.counts.queued + (stats.due?.scheduled ?? 0) + (stats.due?.retry_wait ?? 0),
     }))
   const live = workers.filter(({ isAlive, isStopping }) => isAlive && !isStopping)
-  const isServed = (queue: string): boolean => live.some((each) => each.queues.includes(queue) || each.moreQueues > 0)
+  const isServed = (queue: string): boolean =>
+    live.some((worker) => worker.queues.includes(queue) || worker.moreQueues > 0)
   const waiting = queues.filter(({ paused, ready }) => !paused && ready > 0)
   const unserved = waiting.filter(({ queue }) => !isServed(queue))
   const paused = queues.filter((queue) => queue.paused && queue.ready > 0)
   if (unserved.length > 0) {
-    const text = `no live worker for ${names(unserved.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
+    const text = `no live worker for ${nameList(unserved.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
     const oldestMs = Math.max(...unserved.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
-    const make = oldestMs > WAITED_LONG_MS ? wrong : note
-    return make('lanes', `${text}; the oldest job has waited ${showSpan(oldestMs)}`, 'start workers for these queues')
+    const report = oldestMs > WAITED_LONG_MS ? wrong : note
+    return report('lanes', `${text}; the oldest job has waited ${showSpan(oldestMs)}`, 'start workers for these queues')
   }
   if (paused.length === 0) return ok('lanes', `${showNumber(queues.length)}, none waiting for a worker`)
-  const text = `paused with ready jobs: ${names(paused.map(({ queue, ready }) => `${queue} (${showNumber(ready)})`))}`
+  const text = `paused with ready jobs: ${nameList(paused.map(({ queue, ready }) => `${queue} (${showNumber(ready)})`))}`
   return note('lanes', text, 'run holdfast resume QUEUE when the pause is no longer needed')
 }
 
 /** Any live worker fires schedules. If there is one, an overdue tick may just be waiting for the previous run. */
-function checkSchedules(all: readonly ScheduleInfo[], workers: readonly WorkerInfo[], now: number): Check {
-  const late = all.filter(({ nextAt }) => nextAt !== null && nextAt < now)
-  if (late.length === 0 || workers.some(({ isAlive }) => isAlive))
-    return ok('schedules', `${showNumber(all.length)}, none waiting for a worker`)
-  const longestMs = Math.max(...late.map(({ nextAt }) => now - (nextAt ?? now)))
-  const make = longestMs > WAITED_LONG_MS ? wrong : note
-  const text = `no worker is running, so these schedules are overdue by up to ${showSpan(longestMs)}: ${names(late.map(({ id }) => id))}`
-  return make('schedules', text, 'start a worker for any queue')
+function checkSchedules(schedules: readonly ScheduleInfo[], workers: readonly WorkerInfo[], now: number): Check {
+  const overdue = schedules.filter(({ nextAt }) => nextAt !== null && nextAt < now)
+  if (overdue.length === 0 || workers.some(({ isAlive }) => isAlive))
+    return ok('schedules', `${showNumber(schedules.length)}, none waiting for a worker`)
+  const longestMs = Math.max(...overdue.map(({ nextAt }) => now - (nextAt ?? now)))
+  const report = longestMs > WAITED_LONG_MS ? wrong : note
+  const text = `no worker is running, so these schedules are overdue by up to ${showSpan(longestMs)}: ${nameList(overdue.map(({ id }) => id))}`
+  return report('schedules', text, 'start a worker for any queue')
 }
 
 async function checkLeases(store: Holdfast, now: number): Promise<Check> {
@@ -89,16 +90,16 @@ async function checkLeases(store: Holdfast, now: number): Promise<Check> {
   let longestMs = 0
   let cursor: string | null = null
   for (let page = 0; page < PAGES_MAX; page += 1) {
-    const found: Awaited<ReturnType<Holdfast['list']>> = await store.list({ state: 'running', limit: 500, cursor })
-    running += found.jobs.length
-    for (const { leaseExpiresAt } of found.jobs) {
-      const overMs = now - (leaseExpiresAt ?? Number.POSITIVE_INFINITY)
-      if (overMs <= 0) continue
+    const { jobs, cursor: nextCursor } = await store.list({ state: 'running', limit: 500, cursor })
+    running += jobs.length
+    for (const { leaseExpiresAt } of jobs) {
+      const expiredForMs = now - (leaseExpiresAt ?? Number.POSITIVE_INFINITY)
+      if (expiredForMs <= 0) continue
       expired += 1
-      longestMs = Math.max(longestMs, overMs)
+      longestMs = Math.max(longestMs, expiredForMs)
     }
-    cursor = found.cursor
-    if (cursor === null) break
+    if (nextCursor === null) break
+    cursor = nextCursor
   }
   const found = `${showNumber(running)} running, ${showNumber(expired)} with an expired lease`
   if (expired === 0) return ok('leases', found)
@@ -125,7 +126,7 @@ async function checkDeadLetters(store: Holdfast): Promise<Check> {
   return note('dead letters', showNumber(counts.dlq), advice)
 }
 
-function names(all: readonly string[]): string {
+function nameList(all: readonly string[]): string {
   const listed = all.slice(0, NAMES_MAX).join(', ')
   return all.length > NAMES_MAX ? `${listed} and ${all.length - NAMES_MAX} more` : listed
 }

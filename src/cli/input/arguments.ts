@@ -30,7 +30,7 @@ const GLOBAL_OPTIONS = {
   help: { type: 'boolean', short: 'h' },
 } as const satisfies OptionTable
 
-const FRONT_OPTIONS: OptionTable = { ...GLOBAL_OPTIONS, version: { type: 'boolean', short: 'v' } }
+const PRE_COMMAND_OPTIONS: OptionTable = { ...GLOBAL_OPTIONS, version: { type: 'boolean', short: 'v' } }
 
 export interface FoundCommand {
   /** Null if no command was given. */
@@ -44,7 +44,7 @@ export interface FoundCommand {
 export function findCommand(argv: readonly string[]): FoundCommand {
   const { tokens, values } = parseArgs({
     args: [...argv],
-    options: FRONT_OPTIONS,
+    options: PRE_COMMAND_OPTIONS,
     strict: false,
     allowPositionals: true,
     tokens: true,
@@ -68,48 +68,62 @@ export interface ArgumentRule {
 
 export interface ParsedArguments {
   readonly flags: FlagValues
+  /** The positional arguments. */
   readonly words: readonly string[]
 }
 
 export function parseArguments(args: readonly string[], rule: ArgumentRule): ParsedArguments {
   const { wordFlag } = rule
-  const word: OptionTable = wordFlag === undefined ? {} : { [wordFlag]: { type: 'string' } }
-  const { values, positionals } = parseStrictly(args, { ...GLOBAL_OPTIONS, ...rule.options, ...word }, rule.usage)
+  const positionalOption: OptionTable = wordFlag === undefined ? {} : { [wordFlag]: { type: 'string' } }
+  const { values, positionals } = parseStrictly(
+    args,
+    { ...GLOBAL_OPTIONS, ...rule.options, ...positionalOption },
+    rule.usage,
+  )
   // A list flag can be repeated. Its values are joined with commas.
   const flags = Object.fromEntries(
     Object.entries(values).map(([name, value]) => [name, Array.isArray(value) ? value.join(',') : value]),
   )
-  const flagged = wordFlag === undefined ? undefined : flags[wordFlag]
-  if (typeof flagged === 'string') positionals.push(flagged)
+  const positionalFromFlag = wordFlag === undefined ? undefined : flags[wordFlag]
+  if (typeof positionalFromFlag === 'string') positionals.push(positionalFromFlag)
   if (flags.help === true) return { flags, words: positionals }
   const [min, max] = rule.words ?? [0, 0]
-  if (positionals.length < min) throw missing(rule)
+  if (positionals.length < min) throw missingArgument(rule)
   if (positionals.length > max) {
-    const advice = positionals.some((word) => /^[{[]/.test(word)) ? "; put JSON in quotes: '{…}'" : ''
+    const advice = positionals.some((positionalOption) => /^[{[]/.test(positionalOption))
+      ? "; put JSON in quotes: '{…}'"
+      : ''
     throw new UsageError(`unexpected argument '${positionals[max] ?? ''}'${advice}; usage: holdfast ${rule.usage}`)
   }
   return { flags, words: positionals }
 }
 
-export const missing = ({ usage }: Pick<ArgumentRule, 'usage'>): UsageError =>
+export const missingArgument = ({ usage }: Pick<ArgumentRule, 'usage'>): UsageError =>
   new UsageError(`missing argument; usage: holdfast ${usage}`)
 
 function parseStrictly(args: readonly string[], options: OptionTable, usage: string) {
-  const end = args.indexOf('--')
-  const known = args.map((arg, index) => (end >= 0 && index > end ? arg : toKnownName(arg, options)))
+  const terminatorIndex = args.indexOf('--')
+  const normalizedArgs = args.map((arg, index) =>
+    terminatorIndex >= 0 && index > terminatorIndex ? arg : resolveFlagAlias(arg, options),
+  )
   try {
-    return parseArgs({ args: joinNegative(known, options), options, strict: true, allowPositionals: true })
+    return parseArgs({
+      args: joinNegativeNumbers(normalizedArgs, options),
+      options,
+      strict: true,
+      allowPositionals: true,
+    })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    const first = message.split(/\n|\. /, 1)[0] ?? ''
-    const near = nearest(/^Unknown option '--([^']+)'/.exec(first)?.[1] ?? '', Object.keys(options))
-    const advice = near === null ? '' : `; did you mean --${near}?`
-    throw new UsageError(`${first.replace(/\.$/, '')}${advice}; usage: holdfast ${usage}`)
+    const firstSentence = message.split(/\n|\. /, 1)[0] ?? ''
+    const suggestion = nearest(/^Unknown option '--([^']+)'/.exec(firstSentence)?.[1] ?? '', Object.keys(options))
+    const advice = suggestion === null ? '' : `; did you mean --${suggestion}?`
+    throw new UsageError(`${firstSentence.replace(/\.$/, '')}${advice}; usage: holdfast ${usage}`)
   }
 }
 
 /** Groups of interchangeable flag names: the names used by other commands and the library, and deprecated names. */
-const SAME_FLAGS = [
+const FLAG_ALIASES = [
   ['queue', 'lane', 'lanes', 'queues'],
   ['key', 'idempotency-key'],
   ['state', 'states'],
@@ -117,22 +131,22 @@ const SAME_FLAGS = [
 ] as const
 
 /** Maps an alias to the command's own flag, such as `--queues` to `--queue` or `--runAt` to `--run-at`. */
-function toKnownName(arg: string, options: OptionTable): string {
-  const [, typed = '', value = ''] = /^--([A-Za-z-]+)(=.*)?$/s.exec(arg) ?? []
-  if (typed === '' || Object.hasOwn(options, typed)) return arg
-  const name = typed.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-  const names = [name, ...(SAME_FLAGS.find((group) => group.some((each) => each === name)) ?? [])]
+function resolveFlagAlias(arg: string, options: OptionTable): string {
+  const [, rawText = '', value = ''] = /^--([A-Za-z-]+)(=.*)?$/s.exec(arg) ?? []
+  if (rawText === '' || Object.hasOwn(options, rawText)) return arg
+  const name = rawText.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+  const names = [name, ...(FLAG_ALIASES.find((group) => group.some((each) => each === name)) ?? [])]
   const known = names.find((each) => Object.hasOwn(options, each))
   return known === undefined ? arg : `--${known}${value}`
 }
 
 /** The parser reads `--priority -5` as two flags, so a negative number is joined to the flag before it. */
-function joinNegative(args: readonly string[], options: OptionTable): string[] {
+function joinNegativeNumbers(args: readonly string[], options: OptionTable): string[] {
   const joined: string[] = []
   for (const arg of args) {
-    const before = joined.at(-1)
-    const takesText = before?.startsWith('--') === true && options[before.slice(2)]?.type === 'string'
-    if (takesText && /^-\d/.test(arg)) joined[joined.length - 1] = `${before}=${arg}`
+    const previous = joined.at(-1)
+    const takesText = previous?.startsWith('--') === true && options[previous.slice(2)]?.type === 'string'
+    if (takesText && /^-\d/.test(arg)) joined[joined.length - 1] = `${previous}=${arg}`
     else joined.push(arg)
   }
   return joined
@@ -154,9 +168,10 @@ export function numberFlag(flags: FlagValues, name: string): number | undefined 
 }
 
 /** Throws if one of the flags `names` is given without the flag `needed`. */
-export function requireFlag(flags: FlagValues, needed: string, names: readonly string[]): void {
-  const given = names.find((name) => flags[name] !== undefined)
-  if (given !== undefined && flags[needed] === undefined) throw new UsageError(`--${given} requires --${needed}`)
+export function requireFlag(flags: FlagValues, requiredFlag: string, names: readonly string[]): void {
+  const dependentFlag = names.find((name) => flags[name] !== undefined)
+  if (dependentFlag !== undefined && flags[requiredFlag] === undefined)
+    throw new UsageError(`--${dependentFlag} requires --${requiredFlag}`)
 }
 
 const BARE_NUMBER = /^\d+(\.\d+)?$/
@@ -170,32 +185,32 @@ export function durationFlag(flags: FlagValues, name: string): number | undefine
 export const readDuration = (text: string, field: string): number =>
   parseDuration(BARE_NUMBER.test(text) ? Number(text) : text, field)
 
-/** Flags that contain a duration, each with a pattern that extracts it. */
-const DURATIONS = {
-  delay: /^(.*)$/,
-  over: /^(.*)$/,
-  'older-than': /^(.*)$/,
-  timeout: /^(.*)$/,
-  lease: /^(.*)$/,
-  for: /^(.*)$/,
-  'unique-for': /^(.*)$/,
-  'debounce-wait': /^(.*)$/,
-  'debounce-max-wait': /^(.*)$/,
-  'stop-deadline': /^(.*)$/,
-  rate: /^\d+\/([^/]*)/,
-  'rate-per-key': /^\d+\/([^/]*)/,
-  'enqueue-rate': /^\d+\/([^/]*)/,
-}
+const DURATION_FLAGS = [
+  'delay',
+  'over',
+  'older-than',
+  'timeout',
+  'lease',
+  'for',
+  'unique-for',
+  'debounce-wait',
+  'debounce-max-wait',
+  'stop-deadline',
+]
+const RATE_FLAGS = ['rate', 'rate-per-key', 'enqueue-rate']
+/** Captures the period of a rate, such as `1m` in `100/1m/20`. */
+const RATE_PERIOD = /^\d+\/([^/]*)/
 
 /** Returns a warning if a duration has no unit, because people usually mean seconds. Otherwise returns null. */
-export function adviceOnDurations(flags: FlagValues): string | null {
-  const bare = Object.entries(DURATIONS).flatMap(([name, place]) => {
-    const text = place.exec(textFlag(flags, name) ?? '')?.[1] ?? ''
+export function unitlessDurationWarning(flags: FlagValues): string | null {
+  const unitless = [...DURATION_FLAGS, ...RATE_FLAGS].flatMap((name) => {
+    const value = textFlag(flags, name) ?? ''
+    const text = RATE_FLAGS.includes(name) ? (RATE_PERIOD.exec(value)?.[1] ?? '') : value
     return BARE_NUMBER.test(text) && Number(text) > 0 ? [{ name, text }] : []
   })
-  const [first] = bare
+  const [first] = unitless
   if (first === undefined) return null
-  const names = bare.map(({ name }) => `--${name}`).join(', ')
+  const names = unitless.map(({ name }) => `--${name}`).join(', ')
   return `${names}: a number without a unit means milliseconds; for seconds, write ${first.text}s`
 }
 
@@ -206,11 +221,11 @@ export const instantFlag = (flags: FlagValues, name: string): string | number | 
   readInstant(textFlag(flags, name), (text) => Date.now() + parseDuration(text.replace(/^(?:in |\+)/, '')))
 
 /** Like `instantFlag`, but a duration counts back from now. */
-export const pastFlag = (flags: FlagValues, name: string): string | number | undefined =>
+export const pastInstantFlag = (flags: FlagValues, name: string): string | number | undefined =>
   readInstant(textFlag(flags, name), (text) => Date.now() - parseDuration(text.replace(/^-| ago$/g, '')))
 
-function readInstant(typed: string | undefined, fromDuration: (text: string) => number): string | number | undefined {
-  const text = typed?.trim()
+function readInstant(rawText: string | undefined, fromDuration: (text: string) => number): string | number | undefined {
+  const text = rawText?.trim()
   if (text === undefined) return undefined
   if (/^-?\d+$/.test(text)) return Number(text)
   try {
@@ -233,7 +248,6 @@ export const statesFlag = (flags: FlagValues, name: string): readonly JobState[]
 
 /** Drops undefined properties, as `exactOptionalPropertyTypes` requires. */
 export function defined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
-  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as {
-    [K in keyof T]?: Exclude<T[K], undefined>
-  }
+  const entries = Object.entries(values).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(entries) as ReturnType<typeof defined<T>>
 }

@@ -6,7 +6,7 @@ import type { CommandContext } from '../command.ts'
 import { UsageError } from './arguments.ts'
 
 /** Returns the names of all known queues, or null if `queue` is one of them. */
-async function othersThan(store: Holdfast, queue: string): Promise<readonly string[] | null> {
+async function knownQueuesIfNew(store: Holdfast, queue: string): Promise<readonly string[] | null> {
   // Listing one job is faster than counting all queues, and it also validates the name.
   const { jobs } = await store.list({ queue, limit: 1 })
   if (jobs.length > 0) return null
@@ -19,7 +19,8 @@ const caseVariantOf = (queue: string, names: readonly string[]): string | undefi
   names.find((name) => name.toLowerCase() === queue.toLowerCase())
 
 /** A name that differs only in its digits, such as `mail-2` next to `mail-1`, is not a typo. */
-const isOfSeries = (queue: string, name: string): boolean => queue.replace(/\d+/g, '0') === name.replace(/\d+/g, '0')
+const differsOnlyInDigits = (queue: string, name: string): boolean =>
+  queue.replace(/\d+/g, '0') === name.replace(/\d+/g, '0')
 
 /**
  * Returns the queue name. The queue need not exist, because limits and pauses can be set before its first job. A name
@@ -29,19 +30,19 @@ const isOfSeries = (queue: string, name: string): boolean => queue.replace(/\d+/
 export async function findQueue(
   { flags, warn }: CommandContext,
   store: Holdfast,
-  typed: string,
+  input: string,
   { hasCreate = false } = {},
 ): Promise<string> {
-  const queue = typed.trim()
-  const others = flags.create === true ? null : await othersThan(store, queue)
-  if (others === null) return queue
-  const variant = caseVariantOf(queue, others)
-  const near = variant ?? nearest(queue, others)
-  if (variant !== undefined || (hasCreate && near !== null && !isOfSeries(queue, near))) {
+  const queue = input.trim()
+  const knownQueues = flags.create === true ? null : await knownQueuesIfNew(store, queue)
+  if (knownQueues === null) return queue
+  const variant = caseVariantOf(queue, knownQueues)
+  const suggestion = variant ?? nearest(queue, knownQueues)
+  if (variant !== undefined || (hasCreate && suggestion !== null && !differsOnlyInDigits(queue, suggestion))) {
     const advice = hasCreate ? ' Pass --create to use the name anyway' : ''
-    throw new UsageError(`there is no queue ${queue}; did you mean ${near}?${advice}`)
+    throw new UsageError(`there is no queue ${queue}; did you mean ${suggestion}?${advice}`)
   }
-  const hint = near === null ? await scheduleHint(store, queue) : `; did you mean ${near}?`
+  const hint = suggestion === null ? await scheduleHint(store, queue) : `; did you mean ${suggestion}?`
   warn(`queue ${queue} has no jobs, limits or workers yet${hint}`)
   return queue
 }
@@ -61,7 +62,7 @@ export async function warnOfCaseTypo(
   store: Holdfast,
   queue: string | undefined,
 ): Promise<void> {
-  const others = queue === undefined ? null : await othersThan(store, queue).catch(() => null)
-  const variant = caseVariantOf(queue ?? '', others ?? [])
+  const knownQueues = queue === undefined ? null : await knownQueuesIfNew(store, queue).catch(() => null)
+  const variant = caseVariantOf(queue ?? '', knownQueues ?? [])
   if (variant !== undefined) warn(`queue ${queue} is new; did you mean ${variant}?`)
 }

@@ -6,21 +6,22 @@ import { existsSync } from 'node:fs'
 import type { Holdfast, JobDetail } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { UsageError } from './arguments.ts'
-import { parseJson, putDates, revive, reviveWithSource } from './json.ts'
+import { parseJson, restoreDates, revive, reviveWithSource } from './json.ts'
 import { readStandardInput, readTextFile } from './read-text.ts'
 
 /** `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. */
-export async function readJson({ warn }: CommandContext, typed: string, subject: string): Promise<unknown> {
-  const onLong = (digits: string): void =>
+export async function readJson({ warn }: CommandContext, argument: string, subject: string): Promise<unknown> {
+  const onBigInteger = (digits: string): void =>
     warn(`${digits} is stored as a bigint, because a number would lose precision`)
-  if (typed === '-') return parseJson(await readStandardInput(), 'standard input', onLong)
-  const path = typed.replace(/^@/, '')
-  if (path !== typed) return parseJson(await readTextFile(path), path, onLong)
-  if (typed.includes('\ufffd')) warn(`${subject}: the argument contains invalid characters; set the terminal to UTF-8`)
+  if (argument === '-') return parseJson(await readStandardInput(), 'standard input', onBigInteger)
+  const path = argument.replace(/^@/, '')
+  if (path !== argument) return parseJson(await readTextFile(path), path, onBigInteger)
+  if (argument.includes('\ufffd'))
+    warn(`${subject}: the argument contains invalid characters; set the terminal to UTF-8`)
   try {
-    return parseJson(typed, subject, onLong)
+    return parseJson(argument, subject, onBigInteger)
   } catch (error) {
-    throw existsSync(typed) ? new UsageError(`${subject}: not valid JSON; use @${typed} to read the file`) : error
+    throw existsSync(argument) ? new UsageError(`${subject}: not valid JSON; use @${argument} to read the file`) : error
   }
 }
 
@@ -45,13 +46,13 @@ export async function inputFor(
   type: string,
   rawValue: unknown,
 ): Promise<unknown> {
-  if (isPrintedJob(rawValue, type)) return inputFromSource(await read(store, rawValue.id), rawValue)
-  return revive(rawValue, (place) => warn(`${place} contains ***, which is stored literally`))
+  if (isPrintedJob(rawValue, type)) return inputFromSource(await tryGetJob(store, rawValue.id), rawValue)
+  return revive(rawValue, (path) => warn(`${path} contains ***, which is stored literally`))
 }
 
 /** Input for a replay of the job with this ID. */
 export async function replacementInput(store: Holdfast, id: string, rawValue: unknown): Promise<unknown> {
-  const source = await read(store, id)
+  const source = await tryGetJob(store, id)
   return inputFromSource(
     source,
     source !== null && isPrintedJob(rawValue, source.type) ? rawValue : { input: rawValue },
@@ -59,10 +60,10 @@ export async function replacementInput(store: Holdfast, id: string, rawValue: un
 }
 
 /** Returns null if the job cannot be read, because a corrupt input must still be replaceable. */
-const read = (store: Holdfast, id: string): Promise<JobDetail | null> => store.get(id).catch(() => null)
+const tryGetJob = (store: Holdfast, id: string): Promise<JobDetail | null> => store.get(id).catch(() => null)
 
 function inputFromSource(source: JobDetail | null, printed: Omit<PrintedJob, 'id'>): unknown {
   if (source !== null) return reviveWithSource(printed.input, source.input)
-  putDates(printed, printed.dates)
+  restoreDates(printed, printed.dates)
   return revive(printed.input)
 }

@@ -13,21 +13,21 @@ const TOKEN = /"(?:[^"\\]+|\\.)*"|-?\d[\d.eE+-]*/g
 const MAY_NOT_FIT = /\d{16}|[eE]\+?\d{3}/
 
 /**
- * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onLong`
+ * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onBigInteger`
  * with the first such integer.
  */
-export function parseJson(text: string, subject: string, onLong: (digits: string) => void): unknown {
+export function parseJson(text: string, subject: string, onBigInteger: (digits: string) => void): unknown {
   // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
   const value = parseText(json, subject)
   if (!MAY_NOT_FIT.test(json)) return value
-  const long: string[] = []
+  const bigIntegers: string[] = []
   const exact = json.replace(TOKEN, (token) => {
-    if (fits(token, subject)) return token
-    long.push(token)
+    if (fitsInNumber(token, subject)) return token
+    bigIntegers.push(token)
     return `{"$bigint":"${token}"}`
   })
-  if (long[0] !== undefined) onLong(long[0])
+  if (bigIntegers[0] !== undefined) onBigInteger(bigIntegers[0])
   return JSON.parse(exact)
 }
 
@@ -35,11 +35,13 @@ function parseText(json: string, subject: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
-    throw new UsageError(`${subject}: not valid JSON: ${error instanceof Error ? error.message : ''}${adviceOn(json)}`)
+    throw new UsageError(
+      `${subject}: not valid JSON: ${error instanceof Error ? error.message : ''}${syntaxHint(json)}`,
+    )
   }
 }
 
-function fits(token: string, subject: string): boolean {
+function fitsInNumber(token: string, subject: string): boolean {
   if (token.startsWith('"')) return true
   const value = Number(token)
   if (!Number.isFinite(value)) throw new UsageError(`${subject}: ${token} is out of range for a number`)
@@ -47,7 +49,7 @@ function fits(token: string, subject: string): boolean {
   return /[.eE]/.test(token) || token === '-0' || String(value) === token
 }
 
-function adviceOn(json: string): string {
+function syntaxHint(json: string): string {
   if (json.trim() === '') return '; the input is empty'
   if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json)) return `; a string needs its own quotes: '${JSON.stringify(json)}'`
   if (/^[{[]\s*'/.test(json)) return '; JSON needs double quotes'
@@ -65,7 +67,7 @@ const pathText = (path: Path): string =>
 const DEPTH_MAX = 100
 
 /** Called for each string that `maskUrls` has redacted. */
-type OnMasked = (place: string) => void
+type OnMasked = (location: string) => void
 
 /**
  * Restores the values that `toJson` writes as `$bigint`, `$bytes` and so on. Other objects with such a key are
@@ -87,8 +89,8 @@ function checkMasked(text: string, onMasked: OnMasked, path: Path): string {
   return text
 }
 
-function refuseMasked(place: string): never {
-  throw new UsageError(`${place}: contains *** in place of a redacted user or password; pass the full value`)
+function refuseMasked(location: string): never {
+  throw new UsageError(`${location}: contains *** in place of a redacted user or password; pass the full value`)
 }
 
 /** Returns the paths of all dates in a value. `toJson` writes dates as ordinary strings. */
@@ -100,13 +102,13 @@ export function datePaths(value: unknown, path: Path = []): readonly Path[] {
 }
 
 /** Converts the strings at these paths back to dates. */
-export function putDates(value: unknown, paths: unknown): void {
+export function restoreDates(value: unknown, paths: unknown): void {
   for (const path of Array.isArray(paths) ? paths : []) {
     if (!Array.isArray(path)) continue
-    const last = path.at(-1) as PropertyKey
-    const holder = path.slice(0, -1).reduce((inside, key) => Object(inside)[key], value)
-    if (typeof holder === 'object' && holder !== null && Object.hasOwn(holder, last))
-      Reflect.set(holder, last, toDate(Reflect.get(holder, last)))
+    const lastKey = path.at(-1) as PropertyKey
+    const parent = path.slice(0, -1).reduce((object, key) => Object(object)[key], value)
+    if (typeof parent === 'object' && parent !== null && Object.hasOwn(parent, lastKey))
+      Reflect.set(parent, lastKey, toDate(Reflect.get(parent, lastKey)))
   }
 }
 

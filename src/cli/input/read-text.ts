@@ -19,9 +19,9 @@ export async function readTextFile(path: string): Promise<string> {
 export function decodeText(bytes: Buffer, subject: string): string {
   const [first, second] = bytes
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return decodeAs('utf-16le', bytes, subject)
-  const isSwapped = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && second !== undefined)
+  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && second !== undefined)
   // Node builds with small ICU data do not support utf-16be.
-  if (isSwapped && bytes.length % 2 === 0) return decodeAs('utf-16le', Buffer.from(bytes).swap16(), subject)
+  if (isBigEndian && bytes.length % 2 === 0) return decodeAs('utf-16le', Buffer.from(bytes).swap16(), subject)
   return decodeAs('utf-8', bytes, subject)
 }
 

@@ -20,9 +20,9 @@ const STATE_STYLE: Readonly<Record<string, Style>> = {
 }
 
 /** A cell with the state in its colour. `more` is appended in the same colour. */
-export const stateCell = (state: string, more = ''): Cell => {
+export const stateCell = (state: string, suffix = ''): Cell => {
   const style = STATE_STYLE[state]
-  return style === undefined ? state + more : { text: state + more, style }
+  return style === undefined ? state + suffix : { text: state + suffix, style }
 }
 
 export function showExplanation(output: Output, explanation: Explanation): void {
@@ -34,15 +34,15 @@ export function showExplanation(output: Output, explanation: Explanation): void 
     else output.line({ text: `  ${sinceStart(event.at - startedAt)}  `, style: 'dim' }, ...eventCells(event))
   }
   const { totalMs, processingMs } = explanation.durations
-  const isOver = explanation.nextAction.kind === 'none' || explanation.nextAction.kind === 'replayable'
-  output.line(`  ${isOver ? 'Total time' : 'Age'}: ${showSpan(totalMs)} (${showSpan(processingMs)} in the handler)`)
+  const isFinished = explanation.nextAction.kind === 'none' || explanation.nextAction.kind === 'replayable'
+  output.line(`  ${isFinished ? 'Total time' : 'Age'}: ${showSpan(totalMs)} (${showSpan(processingMs)} in the handler)`)
   if (explanation.replayOf !== null) output.line('  Replay of ', { text: explanation.replayOf, style: 'id' })
   if (explanation.schedule !== null)
     output.line(
       `  Created by schedule ${explanation.schedule.id} for ${new Date(explanation.schedule.at).toISOString()}`,
     )
   for (const { kind, text } of explanation.blockers) output.line('  ', { text: `${kind}: `, style: 'yellow' }, text)
-  if (explanation.replayedAs === undefined) output.line(`  Next: ${nextOf(explanation, startedAt + totalMs)}`)
+  if (explanation.replayedAs === undefined) output.line(`  Next: ${nextActionText(explanation, startedAt + totalMs)}`)
   if (explanation.suggestedAction !== null) output.line(`  Advice: ${explanation.suggestedAction}`)
 }
 
@@ -90,7 +90,7 @@ function eventCells(event: ExplainEvent): readonly Cell[] {
 }
 
 /** `now` is the store's time. */
-function nextOf({ nextAction: action, blockers }: Explanation, now: number): string {
+function nextActionText({ nextAction: action, blockers }: Explanation, now: number): string {
   switch (action.kind) {
     case 'wait_for_worker':
       return blockers.length === 0
@@ -119,7 +119,7 @@ function nextOf({ nextAction: action, blockers }: Explanation, now: number): str
   }
 }
 
-const OWNER = {
+const WORKER_STATUS = {
   alive: 'worker is live',
   silent: 'worker has stopped sending heartbeats',
   unknown: 'worker is unknown to the store',
@@ -132,5 +132,5 @@ function runningText(
   const since = startedAt === null ? '' : ` since ${new Date(startedAt).toISOString()}`
   const end = leaseExpiresAt === null ? '' : new Date(leaseExpiresAt).toISOString()
   const lease = leaseExpiresAt === null ? '' : `; the lease ${leaseExpiresAt < now ? 'expired' : 'expires'} at ${end}`
-  return `the job has been running on ${workerId}${since} (${OWNER[owner]})${lease}.`
+  return `the job has been running on ${workerId}${since} (${WORKER_STATUS[owner]})${lease}.`
 }

@@ -20,46 +20,42 @@ export interface JobTree extends JobNode {
 /** The maximum number of jobs in a tree. Each costs a store call, and a larger tree would be unreadable. */
 const NODES_MAX = 200
 
-export async function treeOf(store: Holdfast, job: JobDetail): Promise<JobTree> {
-  const seen = new Set<JobId>()
-  const nodeOf = async ({ id, type, state, children }: JobDetail): Promise<JobNode> => {
-    seen.add(id)
+export async function loadTree(store: Holdfast, job: JobDetail): Promise<JobTree> {
+  const visitedIds = new Set<JobId>()
+  const loadNode = async ({ id, type, state, children }: JobDetail): Promise<JobNode> => {
+    visitedIds.add(id)
     const nodes: JobNode[] = []
     for (const { id: child, state: childState } of children?.first ?? []) {
-      if (seen.size >= NODES_MAX) break
+      if (visitedIds.size >= NODES_MAX) break
       // A job with several parents is expanded only where it first appears.
-      const found = seen.has(child) ? null : await store.get(child)
-      nodes.push(
-        found === null ? { id: child, type: null, state: childState, children: [], more: 0 } : await nodeOf(found),
-      )
+      const childJob = visitedIds.has(child) ? null : await store.get(child)
+      const leaf = { id: child, type: null, state: childState, children: [], more: 0 }
+      nodes.push(childJob === null ? leaf : await loadNode(childJob))
     }
     return { id, type, state, children: nodes, more: (children?.count ?? 0) - nodes.length }
   }
   const parents = job.parents ?? []
-  const found = await Promise.all(parents.slice(0, NODES_MAX).map(({ id }) => store.get(id)))
+  const parentJobs = await Promise.all(parents.slice(0, NODES_MAX).map(({ id }) => store.get(id)))
   return {
-    ...(await nodeOf(job)),
-    parents: parents.map((parent, index) => ({ ...parent, type: found[index]?.type ?? null })),
+    ...(await loadNode(job)),
+    parents: parents.map((parent, index) => ({ ...parent, type: parentJobs[index]?.type ?? null })),
   }
 }
 
 export function showTree(output: Output, tree: JobTree): void {
   for (const { id, type, state } of tree.parents)
-    output.line('after ', { text: id, style: 'id' }, `  ${type ?? '…'}  `, stateOf(state))
-  showNode(output, tree, { line: '', below: '' })
+    output.line('after ', { text: id, style: 'id' }, `  ${type ?? '…'}  `, stateOrMissing(state))
+  showNode(output, tree)
 }
 
-const stateOf = (state: JobState | null) => (state === null ? 'no longer exists' : stateCell(state))
+const stateOrMissing = (state: JobState | null) => (state === null ? 'no longer exists' : stateCell(state))
 
-function showNode(
-  output: Output,
-  node: JobNode,
-  { line, below }: { readonly line: string; readonly below: string },
-): void {
-  output.line(line, { text: node.id, style: 'id' }, `  ${node.type ?? '…'}  `, stateOf(node.state))
+/** `prefix` starts the node's own line, and `indent` starts the lines of its descendants. */
+function showNode(output: Output, node: JobNode, prefix = '', indent = ''): void {
+  output.line(prefix, { text: node.id, style: 'id' }, `  ${node.type ?? '…'}  `, stateOrMissing(node.state))
   node.children.forEach((child, index) => {
     const isLast = index === node.children.length - 1 && node.more === 0
-    showNode(output, child, { line: `${below}${isLast ? '└─ ' : '├─ '}`, below: `${below}${isLast ? '   ' : '│  '}` })
+    showNode(output, child, `${indent}${isLast ? '└─ ' : '├─ '}`, `${indent}${isLast ? '   ' : '│  '}`)
   })
-  if (node.more > 0) output.line({ text: `${below}└─ and ${node.more} more`, style: 'dim' })
+  if (node.more > 0) output.line({ text: `${indent}└─ and ${node.more} more`, style: 'dim' })
 }

@@ -6,6 +6,7 @@ import { withLaneKeys } from '../../core/lane-aliases.ts'
 import { toJson } from '../../core/values/json-value.ts'
 import { maskUrls, plain } from './text.ts'
 
+/** The ANSI codes that turn each style on and off. */
 const STYLES = {
   bold: [1, 22],
   dim: [2, 22],
@@ -19,27 +20,24 @@ export type Style = keyof typeof STYLES
 /** Text with an optional style. The `id` style highlights the last six characters, which distinguish job IDs. */
 export type Cell = string | { readonly text: string; readonly style: Style | 'id' }
 
-const ID_TAIL = 6
+const ID_SUFFIX_CHARS = 6
 /** Cells that are right-aligned: a number, a fraction such as 3/7, a size or a duration. */
 const NUMERIC = /^(-|[\d.,/]+( ?[A-Za-z%]{1,3})?)$/
-const widthOf = (text: string): number => [...text].length
+const displayWidth = (text: string): number => [...text].length
 
 export interface OutputOptions {
   readonly isJson: boolean
-  readonly isTerminal: boolean
   readonly hasColour: boolean
   readonly write: (text: string) => void
 }
 
 export class Output {
   readonly isJson: boolean
-  readonly isTerminal: boolean
   readonly #hasColour: boolean
   readonly #write: (text: string) => void
 
   constructor(options: OutputOptions) {
     this.isJson = options.isJson
-    this.isTerminal = options.isTerminal
     this.#hasColour = options.hasColour
     this.#write = options.write
   }
@@ -52,15 +50,15 @@ export class Output {
 
   /** Prints one line. Control characters in the cells are removed. */
   line(...cells: readonly Cell[]): void {
-    this.#write(`${cells.map((cell) => this.#paint(cell, textOf(cell))).join('')}\n`)
+    this.#write(`${cells.map((cell) => this.#paint(cell, safeText(cell))).join('')}\n`)
   }
 
   /** Prints a table. Each column is as wide as its widest cell, and numeric columns are right-aligned. */
-  table(head: readonly string[], rows: readonly (readonly Cell[])[]): void {
-    const columns = head.map((title, index) => {
-      const texts = rows.map((row) => textOf(row[index] ?? ''))
+  table(headers: readonly string[], rows: readonly (readonly Cell[])[]): void {
+    const columns = headers.map((title, index) => {
+      const texts = rows.map((row) => safeText(row[index] ?? ''))
       return {
-        width: Math.max(title.length, ...texts.map(widthOf)),
+        width: Math.max(title.length, ...texts.map(displayWidth)),
         isNumeric: texts.every((text) => NUMERIC.test(text)),
       }
     })
@@ -68,13 +66,13 @@ export class Output {
       columns
         .map(({ width, isNumeric }, index) => {
           const cell = row[index] ?? ''
-          const text = textOf(cell)
-          const gap = ' '.repeat(Math.max(0, width - widthOf(text)))
+          const text = safeText(cell)
+          const gap = ' '.repeat(Math.max(0, width - displayWidth(text)))
           return isNumeric ? gap + this.#paint(cell, text) : this.#paint(cell, text) + gap
         })
         .join('  ')
         .trimEnd()
-    this.#write(`${layout(head.map((text) => ({ text, style: 'dim' })))}\n`)
+    this.#write(`${layout(headers.map((text) => ({ text, style: 'dim' })))}\n`)
     for (const row of rows) this.#write(`${layout(row)}\n`)
   }
 
@@ -87,13 +85,13 @@ export class Output {
   #paint(cell: Cell, text: string): string {
     if (typeof cell === 'string' || !this.#hasColour) return text
     if (cell.style !== 'id') return colour(text, cell.style)
-    return text.slice(0, -ID_TAIL) + colour(text.slice(-ID_TAIL), 'cyan')
+    return text.slice(0, -ID_SUFFIX_CHARS) + colour(text.slice(-ID_SUFFIX_CHARS), 'cyan')
   }
 }
 
 const colour = (text: string, style: Style): string => `\u001b[${STYLES[style][0]}m${text}\u001b[${STYLES[style][1]}m`
 
-const textOf = (cell: Cell): string => maskUrls(plain(typeof cell === 'string' ? cell : cell.text))
+const safeText = (cell: Cell): string => maskUrls(plain(typeof cell === 'string' ? cell : cell.text))
 
 /** Whether a stream may be coloured. */
 export function mayColour(stream: { readonly isTTY?: boolean }, env: NodeJS.ProcessEnv): boolean {

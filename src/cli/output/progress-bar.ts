@@ -5,6 +5,7 @@
 import { mayColour } from './output.ts'
 import { plain, shorten, showNumber } from './text.ts'
 
+const CLEAR_LINE = '\r\u001b[2K'
 const REDRAW_MS = 80
 const BAR_CELLS = 28
 
@@ -41,20 +42,20 @@ export class ProgressBar {
     this.#isDrawn = true
     const width = Math.max(20, (this.#stream.columns || 80) - 1)
     const counts = `${showNumber(progress.done)}${progress.total === null ? '' : ` of ${showNumber(progress.total)}`}`
-    const rest = shorten(plain(` ${counts}  ${progress.note}`), Math.max(8, width - BAR_CELLS - 1))
-    this.#stream.write(`\r\u001b[2K${this.#bar(progress)}${rest}`)
+    const caption = shorten(plain(` ${counts}  ${progress.note}`), Math.max(8, width - BAR_CELLS - 1))
+    this.#stream.write(`${CLEAR_LINE}${this.#bar(progress)}${caption}`)
   }
 
   clear(): void {
-    if (this.#isDrawn) this.#stream.write('\r\u001b[2K')
+    if (this.#isDrawn) this.#stream.write(CLEAR_LINE)
     this.#isDrawn = false
     this.#drawnAt = Number.NEGATIVE_INFINITY
   }
 
   #bar({ done, total }: Progress): string {
     if (total === null || total === 0) return ''
-    const full = Math.min(BAR_CELLS, Math.floor((done / total) * BAR_CELLS))
-    const bar = `${'█'.repeat(full)}${'░'.repeat(BAR_CELLS - full)}`
+    const filledCells = Math.min(BAR_CELLS, Math.floor((done / total) * BAR_CELLS))
+    const bar = `${'█'.repeat(filledCells)}${'░'.repeat(BAR_CELLS - filledCells)}`
     return this.#hasColour ? `\u001b[36m${bar}\u001b[39m` : bar
   }
 }

@@ -23,7 +23,7 @@ export interface JobSteps extends Pick<StepStanding, 'waits' | 'running' | 'unaw
 }
 
 /** Returns null if the job has no steps, waits or signals. */
-export async function stepsOf(store: Holdfast, { id, createdAt }: JobDetail): Promise<JobSteps | null> {
+export async function loadSteps(store: Holdfast, { id, createdAt }: JobDetail): Promise<JobSteps | null> {
   const [steps, explanation] = await Promise.all([store.steps(id), store.explain(id)])
   if (steps.length === 0 && explanation?.steps === undefined) return null
   const { waits = [], running = [], unawaited = [] } = explanation?.steps ?? {}
@@ -31,11 +31,14 @@ export async function stepsOf(store: Holdfast, { id, createdAt }: JobDetail): Pr
 }
 
 /** Shows only the `last` most recent steps. */
-export function showSteps(output: Output, job: JobDetail, found: JobSteps, last = found.steps.length): void {
-  const { steps, waits, running, unawaited, asOf } = found
-  if (steps.length > last)
-    output.line({ text: `${showNumber(steps.length - last)} earlier steps: holdfast steps ${job.id}`, style: 'dim' })
-  const rows = stepWaterfall(withRuns(steps).slice(-last), asOf).map((bar): readonly Cell[] => {
+export function showSteps(output: Output, job: JobDetail, jobSteps: JobSteps, maxSteps = jobSteps.steps.length): void {
+  const { steps, waits, running, unawaited, asOf } = jobSteps
+  if (steps.length > maxSteps)
+    output.line({
+      text: `${showNumber(steps.length - maxSteps)} earlier steps: holdfast steps ${job.id}`,
+      style: 'dim',
+    })
+  const rows = stepWaterfall(withRuns(steps).slice(-maxSteps), asOf).map((bar): readonly Cell[] => {
     const { step, ms } = bar
     const style = STYLES[step.outcome]
     return [
@@ -43,16 +46,16 @@ export function showSteps(output: Output, job: JobDetail, found: JobSteps, last 
       shorten(step.name, NAME_CHARS),
       { text: stepStatusLabel(step, job.finishedAt !== null), style },
       bar.place === null && isWait(step.kind) ? '-' : showSpan(ms),
-      { text: drawn(bar), style },
-      shorten(resultOf(step), VALUE_CHARS),
+      { text: drawBar(bar), style },
+      shorten(resultText(step), VALUE_CHARS),
     ]
   })
   if (rows.length > 0) output.table(['RUN', 'STEP', 'OUTCOME', 'DURATION', 'TIMELINE', 'RESULT'], rows)
   const since = (at: number): string => `since ${new Date(at).toISOString()} (${showSpan(Math.max(0, asOf - at))})`
   for (const step of running) output.line(`Running '${step.name}' ${since(step.since)}.`)
-  for (const wait of waits.slice(0, last)) {
-    const what = wait.signal === null ? `Sleeping in '${wait.name}'` : `Waiting for the signal '${wait.signal}'`
-    output.line(`${what} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
+  for (const wait of waits.slice(0, maxSteps)) {
+    const activity = wait.signal === null ? `Sleeping in '${wait.name}'` : `Waiting for the signal '${wait.signal}'`
+    output.line(`${activity} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
   }
   for (const { name, count } of unawaited)
     output.line(
@@ -60,12 +63,12 @@ export function showSteps(output: Output, job: JobDetail, found: JobSteps, last 
     )
 }
 
-function resultOf({ failure, value }: StepRecord): string {
+function resultText({ failure, value }: StepRecord): string {
   if (failure !== null) return `${failure.code}: ${failure.message}`
   return value === undefined ? '' : toJson(value)
 }
 
-function drawn({ step, place }: StepBar<StepRecord>): string {
+function drawBar({ step, place }: StepBar<StepRecord>): string {
   if (place === null) return 'from original job'
   const from = Math.min(BAR_CHARS - 1, Math.round(place.from * BAR_CHARS))
   const width = Math.max(1, Math.round((place.from + place.width) * BAR_CHARS) - from)

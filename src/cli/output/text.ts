@@ -59,6 +59,7 @@ export function showBytes(bytes: number): string {
 
 /** Formats a duration in the most readable unit: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
 export function showSpan(ms: number): string {
+  // The limits are where rounding would print 1000 ms, 100 s and 100 min. Days start at 48 h.
   if (ms < 999.5) return `${Math.round(ms)} ms`
   if (ms < 99_950) return `${(ms / 1000).toFixed(1)} s`
   if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`
@@ -75,10 +76,10 @@ const EXACT_UNITS = [
 
 /** Formats a configured duration exactly: `10 s`, `2 h 30 min`. */
 export function showExactSpan(ms: number): string {
-  let rest = ms
+  let remainingMs = ms
   const parts = EXACT_UNITS.flatMap(([unit, size]) => {
-    const count = Math.floor(rest / size)
-    rest -= count * size
+    const count = Math.floor(remainingMs / size)
+    remainingMs -= count * size
     return count === 0 ? [] : [`${count} ${unit}`]
   })
   return parts.join(' ') || '0 ms'

@@ -12,7 +12,7 @@ import type { DashboardPerson, DashboardSettings } from './options.ts'
  * Returns the permissions for a request, or null if access is denied. Rejects if `authorize` throws or returns an
  * invalid value.
  */
-export async function accessOf(
+export async function resolveAccess(
   request: Request,
   { authorize, showInputs }: DashboardSettings,
   address: string | null,
@@ -24,7 +24,7 @@ export async function accessOf(
 }
 
 function toAccess(result: unknown, showInputs: boolean | null): Access {
-  const user = userOf(result)
+  const user = parseAuthorizeResult(result)
   const { name = null, can = [], queues = null, inputs = can === 'all' || showInputs === true } = user
   return {
     name,
@@ -34,18 +34,18 @@ function toAccess(result: unknown, showInputs: boolean | null): Access {
   }
 }
 
-const EXPECTED = "expected 'read', 'act', null or { name, can, queues, inputs }"
+const EXPECTED_RESULT = "expected 'read', 'act', null or { name, can, queues, inputs }"
 
-function userOf(result: unknown): DashboardPerson {
+function parseAuthorizeResult(result: unknown): DashboardPerson {
   if (result === 'read') return {}
   if (result === 'act') return { can: 'all' }
-  if (typeof result !== 'object' || result === null) throw invalidArgument('authorize', EXPECTED)
+  if (typeof result !== 'object' || result === null) throw invalidArgument('authorize', EXPECTED_RESULT)
   // Read by name: the object may be a class instance with getters, and a lost restriction would grant access.
   const {
     name,
     can,
-    queues: named,
-    lanes: queues = named,
+    queues: currentQueues,
+    lanes: queues = currentQueues,
     inputs,
   } = result as Readonly<Record<keyof DashboardPerson, unknown>>
   const isValid =
@@ -54,7 +54,7 @@ function userOf(result: unknown): DashboardPerson {
     isOptional(queues, (value) => Array.isArray(value) && value.every((queue) => typeof queue === 'string')) &&
     isOptional(inputs, (value) => typeof value === 'boolean')
   if (!isValid)
-    throw invalidArgument('authorize', `${EXPECTED}; can must be 'all' or an array of ${ABILITIES.join(', ')}`)
+    throw invalidArgument('authorize', `${EXPECTED_RESULT}; can must be 'all' or an array of ${ABILITIES.join(', ')}`)
   return { name, can, queues, inputs } as DashboardPerson
 }
 
@@ -68,8 +68,8 @@ const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host'
 
 function isLocalRequest({ url, headers }: Request, address: string | null): boolean {
   const host = headers.get('host')
-  const names = [new URL(url).hostname, ...(host === null ? [] : [hostnameOf(host)])]
-  if (!names.every((name) => LOOPBACK_NAME.test(name))) return false
+  const hostnames = [new URL(url).hostname, ...(host === null ? [] : [hostnameOf(host)])]
+  if (!hostnames.every((name) => LOOPBACK_NAME.test(name))) return false
   if (PROXY_HEADERS.some((name) => headers.has(name))) return false
   // Any client can send `Host: localhost`. If the client's address is unknown, trust the host name only outside
   // production.
@@ -89,8 +89,9 @@ export function requireSameOrigin({ url, headers }: Request, ownOrigin: string |
   const origin = headers.get('origin')
   const host = headers.get('host') ?? new URL(url).host
   if (site === null && origin === null && /^bearer /i.test(headers.get('authorization') ?? '')) return
-  const isOwn = origin !== null && URL.canParse(origin) && (origin === ownOrigin || new URL(origin).host === host)
-  if (site !== null || !isOwn)
+  const isSameOrigin =
+    origin !== null && URL.canParse(origin) && (origin === ownOrigin || new URL(origin).host === host)
+  if (site !== null || !isSameOrigin)
     throw crossSiteError(
       "an Origin header that matches this server; if a proxy rewrites the Host header, set the 'origin' option",
     )

@@ -3,16 +3,16 @@
  * there are no viewers.
  */
 import type { QueuePolicy, QueueStats, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
-import { JOB_STATES, type JobRecord, type JobState } from '../../core/job.ts'
+import { JOB_STATES, type JobRecord } from '../../core/job.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
 import type { DataSource } from './data-source.ts'
 import { OPERATIONS_QUEUE } from './jobs/job-access.ts'
 import { COUNT_MAX, ReadyHistory } from './overview/ready-history.ts'
-import type { chartsOf } from './overview/series-sum.ts'
+import type { buildCharts } from './overview/series-sum.ts'
 import type { CountedQueue } from './queues/queue-rows.ts'
 import { SharedQuery } from './shared-query.ts'
 
-const EVERY_MS = {
+const REFRESH_MS = {
   queues: 2_000,
   workers: 5_000,
   running: 5_000,
@@ -21,9 +21,9 @@ const EVERY_MS = {
   fullCount: 20_000,
 } as const
 /** Refresh intervals for topics and schedules. The longer one applies if the store has none, which is common. */
-const SLOW_MS = { some: 60_000, none: 300_000 } as const
-/** The first count stops at `atMost`. It is repeated with the normal cap only if at most `deep` counts were capped. */
-const FIRST_COUNT = { atMost: 1_000, deep: 4 } as const
+const SLOW_REFRESH_MS = { inUse: 60_000, unused: 300_000 } as const
+/** The first count stops at `atMost`. It is repeated with the normal cap, unless too many counts reached `atMost`. */
+const FIRST_COUNT = { atMost: 1_000, maxCappedCounts: 4 } as const
 const HOUR_MS = 3_600_000
 export const RUNNING_MAX = 200
 const RELEASES_MAX = 20
@@ -31,7 +31,7 @@ const RELEASES_MAX = 20
 /** Buckets of one resolution that cover a chart's time range. */
 type Series = readonly SeriesBucket[]
 
-type Charts = ReturnType<typeof chartsOf>
+type Charts = ReturnType<typeof buildCharts>
 
 export type Topics = Awaited<ReturnType<DataSource['topics']>>
 export type Schedules = Awaited<ReturnType<DataSource['schedules']>>
@@ -57,35 +57,36 @@ export class DashboardCache {
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
   readonly #fullCount: SharedQuery<readonly QueueStats[]>
-  readonly #minutes: SharedQuery<Series>
-  readonly #day: SharedQuery<Series>
-  readonly #week: SharedQuery<Series>
+  readonly #minuteBuckets: SharedQuery<Series>
+  readonly #dayBuckets: SharedQuery<Series>
+  readonly #weekBuckets: SharedQuery<Series>
   readonly #memoizedCharts = new WeakMap<Series, Map<string, Charts>>()
   /** The store's clock minus the local clock. */
   #clockOffsetMs = 0
 
   constructor(source: DataSource) {
     this.#source = source
-    const query = <T>(load: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number)) =>
+    const query = <T>(load: (previous: T | null) => Promise<T>, everyMs: number | ((value: T) => number)) =>
       new SharedQuery(load, everyMs, () => source.now())
-    const slowInterval = ({ length }: readonly unknown[]): number => (length > 0 ? SLOW_MS.some : SLOW_MS.none)
+    const slowInterval = ({ length }: readonly unknown[]): number =>
+      length > 0 ? SLOW_REFRESH_MS.inUse : SLOW_REFRESH_MS.unused
     const { schedules: hasSchedules, partitions: hasTopics } = source.capabilities
     this.queues = query<readonly CountedQueue[]>(
-      (before) => (before === null ? this.#countFirst() : this.#loadQueues()),
-      EVERY_MS.queues,
+      (previous) => (previous === null ? this.#loadInitialCounts() : this.#loadQueues()),
+      REFRESH_MS.queues,
     )
-    this.#fullCount = query(() => this.#countAll(), EVERY_MS.fullCount)
-    this.policies = query(() => source.policies(), EVERY_MS.policies)
-    this.workers = query(() => this.#loadWorkers(), EVERY_MS.workers)
+    this.#fullCount = query(() => this.#loadUncappedCounts(), REFRESH_MS.fullCount)
+    this.policies = query(() => source.policies(), REFRESH_MS.policies)
+    this.workers = query(() => this.#loadWorkers(), REFRESH_MS.workers)
     this.running = query(
       async () => (await source.list({ state: 'running', limit: RUNNING_MAX })).jobs,
-      EVERY_MS.running,
+      REFRESH_MS.running,
     )
     this.topics = query(async () => (hasTopics ? source.topics() : []), slowInterval)
     this.schedules = query(async () => (hasSchedules ? source.schedules({ next: 5 }) : []), slowInterval)
-    this.#minutes = query((before) => this.#series(before, 60_000, 2 * HOUR_MS), EVERY_MS.series)
-    this.#day = query((before) => this.#series(before, 600_000, 24 * HOUR_MS), SLOW_MS.some)
-    this.#week = query((before) => this.#series(before, 600_000, 168 * HOUR_MS), SLOW_MS.some)
+    this.#minuteBuckets = query((previous) => this.#loadSeries(previous, 60_000, 2 * HOUR_MS), REFRESH_MS.series)
+    this.#dayBuckets = query((previous) => this.#loadSeries(previous, 600_000, 24 * HOUR_MS), SLOW_REFRESH_MS.inUse)
+    this.#weekBuckets = query((previous) => this.#loadSeries(previous, 600_000, 168 * HOUR_MS), SLOW_REFRESH_MS.inUse)
   }
 
   /** The current time on the store's clock. */
@@ -117,7 +118,8 @@ export class DashboardCache {
 
   /** Returns buckets that cover at least `spanMs`. */
   async series(spanMs: number): Promise<Series> {
-    const query = spanMs <= HOUR_MS ? this.#minutes : spanMs <= 24 * HOUR_MS ? this.#day : this.#week
+    const longRangeQuery = spanMs <= 24 * HOUR_MS ? this.#dayBuckets : this.#weekBuckets
+    const query = spanMs <= HOUR_MS ? this.#minuteBuckets : longRangeQuery
     // A failure here must not fail the whole response: the database user may lack permission to read the series.
     return query.latest().then(
       ({ value }) => value,
@@ -126,10 +128,10 @@ export class DashboardCache {
   }
 
   /** Memoizes charts until the series changes, because summing a week of buckets is expensive. */
-  memoizedCharts(series: Series, key: string, draw: () => Charts): Charts {
+  memoizedCharts(series: Series, key: string, buildCharts: () => Charts): Charts {
     const memo = this.#memoizedCharts.get(series) ?? new Map<string, Charts>()
     this.#memoizedCharts.set(series, memo)
-    const charts = memo.get(key) ?? draw()
+    const charts = memo.get(key) ?? buildCharts()
     memo.set(key, charts)
     return charts
   }
@@ -138,12 +140,14 @@ export class DashboardCache {
    * The first paint waits for this count. It does not start a full count, because on SQLite that would block the page's
    * other queries.
    */
-  async #countFirst(): Promise<readonly CountedQueue[]> {
+  async #loadInitialCounts(): Promise<readonly CountedQueue[]> {
     const { atMost } = FIRST_COUNT
-    const first = await this.#source.stats({ atMost })
-    const deep = first.flatMap(({ counts }) => Object.values(counts)).filter((count) => count === atMost + 1).length
-    if (deep > FIRST_COUNT.deep) return first.map((stats) => ({ ...stats, atMost }))
-    const queues = deep === 0 ? first : await this.#source.stats({ atMost: COUNT_MAX })
+    const initialStats = await this.#source.stats({ atMost })
+    const cappedCounts = initialStats
+      .flatMap(({ counts }) => Object.values(counts))
+      .filter((count) => count === atMost + 1).length
+    if (cappedCounts > FIRST_COUNT.maxCappedCounts) return initialStats.map((stats) => ({ ...stats, atMost }))
+    const queues = cappedCounts === 0 ? initialStats : await this.#source.stats({ atMost: COUNT_MAX })
     this.#recordReady(queues)
     return queues
   }
@@ -160,7 +164,7 @@ export class DashboardCache {
    * Counts without a cap, in the background, because some stores must scan every job. A timeout returns an empty
    * result, so that the normal refresh interval applies instead of a quick retry.
    */
-  async #countAll(): Promise<readonly QueueStats[]> {
+  async #loadUncappedCounts(): Promise<readonly QueueStats[]> {
     const queues = await this.#source.stats({ atMost: Number.MAX_SAFE_INTEGER - 1 }).catch(() => null)
     if (queues !== null) this.#recordReady(queues)
     return queues ?? []
@@ -174,9 +178,9 @@ export class DashboardCache {
   }
 
   async #loadWorkers(): Promise<readonly WorkerInfo[]> {
-    const all = await this.#source.workers()
+    const allWorkers = await this.#source.workers()
     // Hide the workers that only run the dashboard's bulk operations.
-    const workers = all.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))
+    const workers = allWorkers.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))
     for (const { release, startedAt } of workers)
       if (release !== undefined)
         this.#releases.set(release, Math.min(startedAt, this.#releases.get(release) ?? startedAt))
@@ -185,31 +189,23 @@ export class DashboardCache {
   }
 
   /** Fetches only the newest buckets, because older cached buckets cannot change. */
-  async #series(before: Series | null, everyMs: SeriesEveryMs, spanMs: number): Promise<Series> {
+  async #loadSeries(previous: Series | null, everyMs: SeriesEveryMs, spanMs: number): Promise<Series> {
     const from = this.now() - spanMs
-    const newest = before?.at(-1)?.at ?? from
-    const since = Math.max(from, newest - everyMs)
+    const newestBucketAt = previous?.at(-1)?.at ?? from
+    const since = Math.max(from, newestBucketAt - everyMs)
     const { buckets, nowMs } = await this.#source.series({ everyMs, since })
     this.#clockOffsetMs = nowMs - this.#source.now()
-    return [...(before ?? []).filter(({ at }) => at >= from && at < since), ...buckets]
+    return [...(previous ?? []).filter(({ at }) => at >= from && at < since), ...buckets]
   }
 }
 
 /** True if the store stopped counting at the cap. */
 const isCapped = (count: number): boolean => count === COUNT_MAX + 1
 
-const withFullCount = (stats: QueueStats, fullCount: QueueStats['counts'] | undefined): QueueStats =>
-  fullCount === undefined
-    ? stats
-    : {
-        ...stats,
-        counts: mapCounts(stats.counts, (count, state) =>
-          isCapped(count) ? Math.max(count, fullCount[state]) : count,
-        ),
-      }
-
-const mapCounts = (
-  counts: QueueStats['counts'],
-  to: (count: number, state: JobState) => number,
-): QueueStats['counts'] =>
-  Object.fromEntries(JOB_STATES.map((state) => [state, to(counts[state], state)])) as QueueStats['counts']
+/** Replaces the capped counts of a queue with those from the latest uncapped count. */
+function withFullCount(stats: QueueStats, fullCount: QueueStats['counts'] | undefined): QueueStats {
+  if (fullCount === undefined) return stats
+  const counts = { ...stats.counts }
+  for (const state of JOB_STATES) if (isCapped(counts[state])) counts[state] = Math.max(counts[state], fullCount[state])
+  return { ...stats, counts }
+}

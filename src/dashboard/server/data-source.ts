@@ -91,7 +91,7 @@ export interface DataSource extends ClientMethods {
   usage(queue: string): Promise<QueueUsage | null>
   /** Returns the publish time of the first event after each position, or null if there is no such event. */
   publishedAfter(
-    places: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],
+    positions: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],
   ): Promise<readonly (number | null)[]>
   series(request: { readonly everyMs: SeriesEveryMs; readonly since: number }): Promise<{
     readonly buckets: readonly SeriesBucket[]

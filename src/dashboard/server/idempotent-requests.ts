@@ -9,7 +9,7 @@ const REQUEST_ID_CHARS = 128
 /** The number of recent requests that this process remembers. */
 const RESULTS_MAX = 1_000
 
-export const requestIdOf = ({ body }: Pick<RouteContext, 'body'>): string =>
+export const parseRequestId = ({ body }: Pick<RouteContext, 'body'>): string =>
   parseText(body?.requestId, 'requestId', REQUEST_ID_CHARS)
 
 export class RequestDeduplicator {
@@ -17,7 +17,7 @@ export class RequestDeduplicator {
 
   /** Runs `action` once per request ID and scope. The same ID in another `scope` is a different request. */
   once<T>(ctx: Pick<RouteContext, 'body'>, scope: readonly string[], action: () => Promise<T>): Promise<T> {
-    const key = JSON.stringify([requestIdOf(ctx), ...scope])
+    const key = JSON.stringify([parseRequestId(ctx), ...scope])
     const previous = this.#results.get(key) as Promise<T> | undefined
     if (previous !== undefined) return previous
     const result = action()

@@ -5,7 +5,7 @@
 import { gunzipSync } from 'node:zlib'
 import type { Session } from '../api.ts'
 import { ASSETS } from './assets.js'
-import { HEADERS } from './reply.ts'
+import { COMMON_HEADERS } from './reply.ts'
 
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
@@ -25,20 +25,20 @@ const entryFiles = (extension: string): string[] =>
   Object.keys(ASSETS).filter((name) => /^(main|icon)-/.test(name) && name.endsWith(extension))
 
 /** The chunks that the entry script imports. Preloading them saves a round trip. */
-const SHARED = Object.keys(ASSETS).filter((name) => name.startsWith('chunk-'))
+const SHARED_CHUNKS = Object.keys(ASSETS).filter((name) => name.startsWith('chunk-'))
 
 const escapeHtml = (text: string): string => text.replace(/[&"<>]/g, (char) => `&#${char.charCodeAt(0)};`)
 
 /** Renders the HTML document. `basePath` must be safe in HTML without escaping. `data` is the API path to preload. */
-export function pageAt(basePath: string, session: Session, data: string | null): Response {
+export function renderPage(basePath: string, session: Session, data: string | null): Response {
   const links = [
     ...entryFiles('.svg').map((name) => `<link rel="icon" type="image/svg+xml" href="assets/${name}">`),
     ...entryFiles('.css').map((name) => `<link rel="stylesheet" href="assets/${name}">`),
-    ...SHARED.map((name) => `<link rel="modulepreload" href="assets/${name}">`),
+    ...SHARED_CHUNKS.map((name) => `<link rel="modulepreload" href="assets/${name}">`),
     ...entryFiles('.js').map((name) => `<script type="module" src="assets/${name}"></script>`),
     ...(data === null ? [] : [`<link rel="preload" as="fetch" crossorigin href="api/${escapeHtml(data)}">`]),
   ]
-  const text = `<!doctype html>
+  const html = `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -53,28 +53,28 @@ ${links.join('\n')}
 </html>
 `
   const headers = {
-    ...HEADERS,
+    ...COMMON_HEADERS,
     'content-type': 'text/html; charset=utf-8',
     'content-security-policy': CONTENT_SECURITY_POLICY,
   }
-  return new Response(text, { headers })
+  return new Response(html, { headers })
 }
 
 /**
  * Returns an asset, or null if it does not exist. File names contain a content hash, so browsers may cache them for a
  * year.
  */
-export function fileOf(name: string, { gzip }: { readonly gzip: boolean }): Response | null {
+export function assetResponse(name: string, { gzip }: { readonly gzip: boolean }): Response | null {
   const file = Object.hasOwn(ASSETS, name) ? ASSETS[name] : undefined
   if (file === undefined) return null
-  const packed = Buffer.from(file.gzip, 'base64')
+  const gzipped = Buffer.from(file.gzip, 'base64')
   const headers = {
-    ...HEADERS,
+    ...COMMON_HEADERS,
     'cache-control': 'private, max-age=31536000, immutable',
     'content-type': `${file.type}; charset=utf-8`,
     vary: 'accept-encoding',
   }
   return gzip
-    ? new Response(packed, { headers: { ...headers, 'content-encoding': 'gzip' } })
-    : new Response(gunzipSync(packed), { headers })
+    ? new Response(gzipped, { headers: { ...headers, 'content-encoding': 'gzip' } })
+    : new Response(gunzipSync(gzipped), { headers })
 }

@@ -2,35 +2,36 @@
  * The first API request of each screen. The HTML document preloads it, so that it runs while the script loads. The
  * browser reuses a preloaded response only for an identical URL, so the server and the UI share these functions.
  */
-import { apiParamsOf } from './jobs/job-query.ts'
+import { toApiParams } from './jobs/job-query.ts'
 
-export const PAGE = 50
-export const HOURS = [1, 6, 24, 168]
+export const JOB_PAGE_SIZE = 50
+export const CHART_HOURS = [1, 6, 24, 168]
 
-export function jobsData(query: URLSearchParams): string {
-  const params = apiParamsOf(query)
-  params.set('limit', String(PAGE))
+export function jobsApiPath(query: URLSearchParams): string {
+  const params = toApiParams(query)
+  params.set('limit', String(JOB_PAGE_SIZE))
   return `jobs?${params}&watched`
 }
 
-export const causeFilterIn = (query: URLSearchParams): URLSearchParams =>
+export const causeFilter = (query: URLSearchParams): URLSearchParams =>
   new URLSearchParams([...query].filter(([name]) => name === 'queue' || name === 'type'))
 
-export function causesData(query: URLSearchParams): string {
-  const params = String(causeFilterIn(query))
+export function causesApiPath(query: URLSearchParams): string {
+  const params = String(causeFilter(query))
   return params === '' ? 'causes' : `causes?${params}`
 }
 
 /** Returns the API path to preload for the decoded path segments `parts`, or null if no screen matches. */
-export function firstData(parts: readonly string[], query: URLSearchParams): string | null {
+export function preloadPath(parts: readonly string[], query: URLSearchParams): string | null {
   const [screen, ...names] = parts
+  // The route pattern has one `/:` per parameter, so `/jobs/mail/01J…` becomes `jobs/:/:`.
   switch (`${encodeURIComponent(screen ?? '')}${'/:'.repeat(names.length)}`) {
     case '':
-      return `overview?hours=${HOURS.find((hours) => String(hours) === query.get('hours')) ?? 1}`
+      return `overview?hours=${CHART_HOURS.find((hours) => String(hours) === query.get('hours')) ?? 1}`
     case 'jobs':
-      return jobsData(query)
+      return jobsApiPath(query)
     case 'dead':
-      return causesData(query)
+      return causesApiPath(query)
     case 'dead/:':
       return 'causes'
     case 'operations/:/:':

@@ -9,7 +9,7 @@ export const isPlainPath = (text: string): boolean => PLAIN_PATH.test(text)
 
 export const isUnder = (path: string, base: string): boolean => path === base || path.startsWith(`${base}/`)
 
-export function publicPathOf(request: Request, basePath: string): string {
+export function resolvePublicPath(request: Request, basePath: string): string {
   const prefix = forwardedPrefix(request.headers)
   // In both cases `basePath` is the public path already: it includes the prefix, or the proxy has stripped all of it.
   if (isUnder(basePath, prefix) || !isUnder(new URL(request.url).pathname, basePath)) return basePath

@@ -7,7 +7,7 @@ import { withLaneKeys } from '../../core/lane-aliases.ts'
 import { toJson } from '../../core/values/json-value.ts'
 import type { Problem } from '../api.ts'
 
-export const HEADERS = {
+export const COMMON_HEADERS = {
   'cache-control': 'no-store',
   'cross-origin-resource-policy': 'same-origin',
   'referrer-policy': 'no-referrer',
@@ -17,13 +17,13 @@ export const HEADERS = {
 
 const JSON_TYPE = 'application/json; charset=utf-8'
 
-export const reply = (value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response =>
+export const jsonResponse = (value: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): Response =>
   new Response(toJson(withLaneKeys(value)), {
     status,
-    headers: { ...HEADERS, 'content-type': JSON_TYPE, ...headers },
+    headers: { ...COMMON_HEADERS, 'content-type': JSON_TYPE, ...headers },
   })
 
-const STATUS_OF: Readonly<Partial<Record<ErrorCode, number>>> = {
+const STATUS_BY_CODE: Readonly<Partial<Record<ErrorCode, number>>> = {
   FORBIDDEN: 403,
   JOB_NOT_FOUND: 404,
   SCHEDULE_NOT_FOUND: 404,
@@ -32,7 +32,7 @@ const STATUS_OF: Readonly<Partial<Record<ErrorCode, number>>> = {
   CAPABILITY_MISSING: 501,
   CLOSED: 503,
 }
-const STATUS_OF_CATEGORY: Readonly<Record<ErrorCategory, number>> = {
+const STATUS_BY_CATEGORY: Readonly<Record<ErrorCategory, number>> = {
   caller: 400,
   conflict: 409,
   lost: 409,
@@ -46,13 +46,13 @@ const STATUS_OF_CATEGORY: Readonly<Record<ErrorCategory, number>> = {
  * and their message is not sent.
  */
 export function errorResponse(error: unknown, status?: number): Response {
-  const known = isHoldfastError(error)
+  const publicError = isHoldfastError(error)
     ? error
     : new HoldfastError('INTERNAL', 'internal dashboard error; see the server log for details')
-  const { code, message, retryable, category, details } = known
+  const { code, message, retryable, category, details } = publicError
   const problem: Problem = { error: { code, message, retryable, details } }
-  const chosen = status ?? STATUS_OF[code] ?? STATUS_OF_CATEGORY[category]
-  return reply(problem, chosen, chosen === 503 ? { 'retry-after': '2' } : {})
+  const httpStatus = status ?? STATUS_BY_CODE[code] ?? STATUS_BY_CATEGORY[category]
+  return jsonResponse(problem, httpStatus, httpStatus === 503 ? { 'retry-after': '2' } : {})
 }
 
 /** Like `errorResponse`, but sends plain text to a browser that asked for HTML. */
@@ -61,5 +61,5 @@ export function errorResponseFor({ headers }: Request, error: HoldfastError): Re
   if (!/\btext\/html\b/.test(headers.get('accept') ?? '')) return problem
   const text = error.message.charAt(0).toUpperCase() + error.message.slice(1)
   const type = { 'content-type': 'text/plain; charset=utf-8' }
-  return new Response(`${text}.\n`, { status: problem.status, headers: { ...HEADERS, ...type } })
+  return new Response(`${text}.\n`, { status: problem.status, headers: { ...COMMON_HEADERS, ...type } })
 }

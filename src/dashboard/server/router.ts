@@ -27,19 +27,19 @@ export class Router {
    * supports, which is empty for an unknown path.
    */
   find(method: string, parts: readonly string[]): FoundRoute | readonly string[] {
-    const exact = this.#entries.filter((entry) => matches(entry.parts, parts)).sort(literalsFirst)
+    const exactMatches = this.#entries.filter((entry) => matches(entry.parts, parts)).sort(literalsFirst)
     // A proxy may have decoded the slash in a job ID. The ID is always the last parameter of such a route.
     const candidates =
-      exact.length > 0
-        ? exact
+      exactMatches.length > 0
+        ? exactMatches
         : this.#entries.filter((entry) => matches(entry.parts, joinTail(parts, entry.parts.length)))
-    const entry = candidates.find((each) => each.method === method)
-    if (entry === undefined) return candidates.map((each) => each.method)
+    const entry = candidates.find((candidate) => candidate.method === method)
+    if (entry === undefined) return candidates.map((candidate) => candidate.method)
     const values = joinTail(parts, entry.parts.length)
-    const named = entry.parts.flatMap((part, index) =>
+    const params = entry.parts.flatMap((part, index) =>
       part.startsWith(':') ? [[part.slice(1), values[index] ?? '']] : [],
     )
-    return { route: entry.route, params: Object.fromEntries(named) }
+    return { route: entry.route, params: Object.fromEntries(params) }
   }
 }
 
@@ -53,5 +53,6 @@ const matches = (pattern: readonly string[], parts: readonly string[]): boolean 
 /** Sorts literal segments before parameters in the same position. */
 function literalsFirst(a: Entry, b: Entry): number {
   const position = a.parts.findIndex((part, index) => part.startsWith(':') !== b.parts[index]?.startsWith(':'))
-  return position === -1 ? 0 : a.parts[position]?.startsWith(':') ? 1 : -1
+  if (position === -1) return 0
+  return a.parts[position]?.startsWith(':') ? 1 : -1
 }

@@ -7,7 +7,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
 import type { Logger } from '../../core/telemetry.ts'
-import { accessOf, requireSameOrigin } from './access.ts'
+import { requireSameOrigin, resolveAccess } from './access.ts'
 import { cacheOf } from './cache.ts'
 import type { Access, RouteContext, Routes } from './context.ts'
 import type { DataSource } from './data-source.ts'
@@ -15,19 +15,19 @@ import { RequestDeduplicator } from './idempotent-requests.ts'
 import { JOB_ROUTES } from './jobs/job-routes.ts'
 import type { DashboardSettings } from './options.ts'
 import { overviewRoutes } from './overview/overview.ts'
-import { fileOf, pageAt } from './page-files.ts'
-import { firstData } from './preload.ts'
-import { isUnder, publicPathOf } from './public-path.ts'
+import { assetResponse, renderPage } from './page-files.ts'
+import { preloadPath } from './preload.ts'
+import { isUnder, resolvePublicPath } from './public-path.ts'
 import { keyRoutes } from './queues/key-routes.ts'
 import { queueRoutes } from './queues/queue-routes.ts'
-import { errorResponse, errorResponseFor, reply } from './reply.ts'
+import { errorResponse, errorResponseFor, jsonResponse } from './reply.ts'
 import { Router } from './router.ts'
 import { scheduleRoutes } from './schedules/schedule-routes.ts'
-import { SESSION_ROUTES, sessionOf } from './session-routes.ts'
+import { buildSession, SESSION_ROUTES } from './session-routes.ts'
 import { clearSharedPages } from './shared-pages.ts'
 import { streamRoutes } from './streams/stream-routes.ts'
 
-export interface Mounted {
+export interface RequestOptions {
   readonly settings: DashboardSettings
   /** The client's IP address, or null if it is unknown. */
   readonly address: string | null
@@ -51,12 +51,12 @@ export class DashboardServer {
     this.#source = source
     this.#logger = logger
     this.#lastHealthCheck = { at: Number.NEGATIVE_INFINITY, health: Promise.resolve({ ok: false }) }
-    this.#router = new Router(routesOf(source))
+    this.#router = new Router(createRoutes(source))
   }
 
-  async handle(request: Request, mounted: Mounted): Promise<Response> {
+  async handle(request: Request, options: RequestOptions): Promise<Response> {
     try {
-      const response = await this.#route(request, mounted)
+      const response = await this.#route(request, options)
       return request.method === 'HEAD' ? new Response(null, response) : response
     } catch (error) {
       if (!(error instanceof HoldfastError) || error.category === 'internal')
@@ -65,26 +65,27 @@ export class DashboardServer {
     }
   }
 
-  async #route(request: Request, { settings, address, compress }: Mounted): Promise<Response> {
-    const parts = withCurrentRoute(partsOf(request.url, settings.basePath))
-    const [first, ...rest] = parts
+  async #route(request: Request, { settings, address, compress }: RequestOptions): Promise<Response> {
+    const parts = withCurrentRoute(pathSegments(request.url, settings.basePath))
+    const [section, ...subpath] = parts
     const isRead = request.method === 'GET' || request.method === 'HEAD'
-    if (first === 'health' && rest.length === 0 && isRead) return this.#health()
-    const access = await accessOf(request, settings, address).catch((error: unknown) => {
+    if (section === 'health' && subpath.length === 0 && isRead) return this.#health()
+    const access = await resolveAccess(request, settings, address).catch((error: unknown) => {
       this.#logger.error({ err: toFailure(error) }, 'the authorize function of the dashboard failed; access was denied')
       return undefined
     })
     if (access === undefined) return errorResponseFor(request, AUTHORIZE_FAILED)
     if (access === null) return errorResponseFor(request, settings.authorize === null ? NOT_LOCAL : DENIED)
-    if (first === 'api') return this.#call(request, { settings, access, parts: rest })
+    if (section === 'api') return this.#handleApiRequest(request, { settings, access, parts: subpath })
     if (!isRead) return errorResponse(invalidArgument('method', `expected GET; got ${request.method}`), 405)
-    if (first === 'assets') {
+    if (section === 'assets') {
       const gzip = compress && /\bgzip\b/.test(request.headers.get('accept-encoding') ?? '')
-      return fileOf(rest.join('/'), { gzip }) ?? errorResponse(invalidArgument('path', 'asset not found'), 404)
+      const asset = assetResponse(subpath.join('/'), { gzip })
+      return asset ?? errorResponse(invalidArgument('path', 'asset not found'), 404)
     }
-    const session = sessionOf({ source: this.#source, access, traceUrl: settings.traceUrl })
-    const publicPath = settings.publicPath ?? publicPathOf(request, settings.basePath)
-    return pageAt(publicPath, session, firstData(parts, withCurrentParams(new URL(request.url).searchParams)))
+    const session = buildSession({ source: this.#source, access, traceUrl: settings.traceUrl })
+    const publicPath = settings.publicPath ?? resolvePublicPath(request, settings.basePath)
+    return renderPage(publicPath, session, preloadPath(parts, withCurrentParams(new URL(request.url).searchParams)))
   }
 
   /** This endpoint needs no authorization, so the result is cached to protect the store. */
@@ -93,33 +94,33 @@ export class DashboardServer {
     if (now - this.#lastHealthCheck.at >= HEALTH_EVERY_MS || now < this.#lastHealthCheck.at)
       this.#lastHealthCheck = { at: now, health: this.#source.health() }
     const { ok } = await this.#lastHealthCheck.health
-    return reply({ ok }, ok ? 200 : 503)
+    return jsonResponse({ ok }, ok ? 200 : 503)
   }
 
-  async #call(request: Request, { settings, access, parts }: Call): Promise<Response> {
+  async #handleApiRequest(request: Request, { settings, access, parts }: ApiRequest): Promise<Response> {
     const method = request.method === 'HEAD' ? 'GET' : request.method
-    const found = this.#router.find(method, parts)
-    if (!('route' in found)) {
+    const match = this.#router.find(method, parts)
+    if (!('route' in match)) {
       const problem = invalidArgument('path', `the data API has no route ${method} ${parts.join('/')}`)
-      return errorResponse(problem, found.length === 0 ? 404 : 405)
+      return errorResponse(problem, match.length === 0 ? 404 : 405)
     }
     if (method !== 'GET') requireSameOrigin(request, settings.origin)
     const ctx = {
       source: this.#source,
       access,
-      params: found.params,
+      params: match.params,
       query: withCurrentParams(new URL(request.url).searchParams),
-      body: method === 'GET' ? null : await bodyOf(request),
-      redact: this.#redact(settings),
-      audit: this.#audit(settings, access),
+      body: method === 'GET' ? null : await readJsonBody(request),
+      redact: this.#createRedactor(settings),
+      audit: this.#createAuditor(settings, access),
       traceUrl: settings.traceUrl,
     }
-    const value = await found.route(ctx)
+    const value = await match.route(ctx)
     if (method !== 'GET') clearSharedPages(this.#source)
-    return value instanceof Response ? value : reply(value)
+    return value instanceof Response ? value : jsonResponse(value)
   }
 
-  #redact({ redact }: DashboardSettings): RouteContext['redact'] {
+  #createRedactor({ redact }: DashboardSettings): RouteContext['redact'] {
     if (redact === null) return (value) => value
     return (value, about) => {
       try {
@@ -131,7 +132,7 @@ export class DashboardServer {
     }
   }
 
-  #audit({ onAction }: DashboardSettings, { name }: Access): RouteContext['audit'] {
+  #createAuditor({ onAction }: DashboardSettings, { name }: Access): RouteContext['audit'] {
     return (action) => {
       this.#logger.info({ ...action, by: name }, 'dashboard action performed')
       try {
@@ -144,7 +145,7 @@ export class DashboardServer {
 }
 
 /** Returns all routes of the data API. */
-export function routesOf(source: DataSource): Routes {
+export function createRoutes(source: DataSource): Routes {
   const cache = cacheOf(source)
   const requests = new RequestDeduplicator()
   return {
@@ -158,7 +159,7 @@ export function routesOf(source: DataSource): Routes {
   }
 }
 
-interface Call {
+interface ApiRequest {
   readonly settings: DashboardSettings
   readonly access: Access
   /** The path segments after `api/`. */
@@ -178,12 +179,12 @@ const AUTHORIZE_FAILED = new HoldfastError('INTERNAL', 'the authorize function f
 
 /** Replaces the deprecated route `lanes`, of the page or the data API. A queue that is named `lanes` keeps its name. */
 function withCurrentRoute(parts: readonly string[]): readonly string[] {
-  const at = parts[0] === 'api' ? 1 : 0
-  return parts.map((part, index) => (index === at ? currentName(part) : part))
+  const routeIndex = parts[0] === 'api' ? 1 : 0
+  return parts.map((part, index) => (index === routeIndex ? currentName(part) : part))
 }
 
 /** Returns the decoded path segments after `basePath`. A proxy may already have stripped `basePath`. */
-function partsOf(url: string, basePath: string): readonly string[] {
+function pathSegments(url: string, basePath: string): readonly string[] {
   const { pathname } = new URL(url)
   const path = isUnder(pathname, basePath) ? pathname.slice(basePath.length) : pathname
   try {
@@ -196,8 +197,8 @@ function partsOf(url: string, basePath: string): readonly string[] {
   }
 }
 
-async function bodyOf(request: Request): Promise<Readonly<Record<string, unknown>>> {
-  const text = await textOf(request)
+async function readJsonBody(request: Request): Promise<Readonly<Record<string, unknown>>> {
+  const text = await readBodyText(request)
   if (text === '') return {}
   if (!/^application\/json\b/i.test(request.headers.get('content-type') ?? ''))
     throw invalidArgument('content-type', 'expected application/json')
@@ -231,7 +232,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-async function textOf({ body }: Request): Promise<string> {
+async function readBodyText({ body }: Request): Promise<string> {
   if (body === null) return ''
   const decoder = new TextDecoder()
   let bytes = 0

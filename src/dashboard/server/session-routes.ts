@@ -2,7 +2,8 @@
 import type { Session } from '../api.ts'
 import type { RouteContext, Routes } from './context.ts'
 
-export function sessionOf({ source, access, traceUrl }: Pick<RouteContext, 'source' | 'access' | 'traceUrl'>): Session {
+export function buildSession(ctx: Pick<RouteContext, 'source' | 'access' | 'traceUrl'>): Session {
+  const { source, access, traceUrl } = ctx
   const { capabilities, namespace, store, version } = source
   const { name, can, inputs, queues } = access
   return {
@@ -25,4 +26,4 @@ export function sessionOf({ source, access, traceUrl }: Pick<RouteContext, 'sour
   }
 }
 
-export const SESSION_ROUTES: Routes = { 'GET session': async (ctx) => sessionOf(ctx) }
+export const SESSION_ROUTES: Routes = { 'GET session': async (ctx) => buildSession(ctx) }

@@ -13,19 +13,19 @@ interface Entry {
   readonly page: Promise<unknown>
 }
 
-const shared = new WeakMap<DataSource, Map<string, Entry>>()
+const pagesBySource = new WeakMap<DataSource, Map<string, Entry>>()
 
 export function sharedPage<T>(source: DataSource, key: string, load: () => Promise<T>): Promise<T> {
-  const pages = shared.get(source) ?? new Map<string, Entry>()
-  shared.set(source, pages)
-  const [at, cached] = [source.now(), pages.get(key)]
-  if (cached !== undefined && Math.abs(at - cached.at) < TTL_MS) return cached.page as Promise<T>
+  const pages = pagesBySource.get(source) ?? new Map<string, Entry>()
+  pagesBySource.set(source, pages)
+  const [now, cached] = [source.now(), pages.get(key)]
+  if (cached !== undefined && Math.abs(now - cached.at) < TTL_MS) return cached.page as Promise<T>
   const page = load()
   pages.delete(key)
-  pages.set(key, { at, page })
+  pages.set(key, { at: now, page })
   page.catch(() => pages.delete(key))
   for (const oldest of pages.keys()) if (pages.size > PAGES_MAX) pages.delete(oldest)
   return page
 }
 
-export const clearSharedPages = (source: DataSource): boolean => shared.delete(source)
+export const clearSharedPages = (source: DataSource): boolean => pagesBySource.delete(source)

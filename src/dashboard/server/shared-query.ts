@@ -15,17 +15,17 @@ export interface Cached<T> {
 }
 
 export class SharedQuery<T> {
-  readonly #load: (before: T | null) => Promise<T>
+  readonly #load: (previous: T | null) => Promise<T>
   readonly #everyMs: (value: T) => number
   readonly #now: () => number
   #cached: Cached<T> | null = null
   #error: unknown = null
-  #running: Promise<void> | null = null
-  #nextAt = Number.NEGATIVE_INFINITY
+  #refresh: Promise<void> | null = null
+  #nextRefreshAt = Number.NEGATIVE_INFINITY
   #startedAt = Number.NEGATIVE_INFINITY
   #isStale = false
 
-  constructor(load: (before: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
+  constructor(load: (previous: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
     this.#load = load
     this.#everyMs = typeof everyMs === 'number' ? () => everyMs : everyMs
     this.#now = now
@@ -34,17 +34,17 @@ export class SharedQuery<T> {
   /** Returns the value, and refreshes it if it is due. Rejects only if the query has never succeeded. */
   async latest(): Promise<Cached<T>> {
     this.peek()
-    if (this.#cached === null) await this.#running
-    else if (this.#running !== null) await waitBriefly(this.#running)
+    if (this.#cached === null) await this.#refresh
+    else if (this.#refresh !== null) await waitBriefly(this.#refresh)
     // The refresh that just finished started before the invalidation, so its result may be stale.
-    if (this.#isStale && this.#running === null) await waitBriefly(this.#start())
+    if (this.#isStale && this.#refresh === null) await waitBriefly(this.#startRefresh())
     if (this.#cached === null) throw this.#error
     return this.#cached
   }
 
   /** Returns the cached value without waiting, or null if there is none. Starts a background refresh if one is due. */
   peek(): Cached<T> | null {
-    if (this.#running === null && this.#isDue()) void this.#start()
+    if (this.#refresh === null && this.#isDue()) void this.#startRefresh()
     return this.#cached
   }
 
@@ -61,30 +61,30 @@ export class SharedQuery<T> {
   /** A refresh is also due if the clock went backwards. */
   #isDue(): boolean {
     const now = this.#now()
-    return this.#isStale || now >= this.#nextAt || now < this.#startedAt
+    return this.#isStale || now >= this.#nextRefreshAt || now < this.#startedAt
   }
 
-  #start(): Promise<void> {
-    const at = this.#now()
-    this.#startedAt = at
+  #startRefresh(): Promise<void> {
+    const startedAt = this.#now()
+    this.#startedAt = startedAt
     this.#isStale = false
     const finish = (everyMs: number): void => {
-      this.#nextAt = at + Math.max(everyMs, INTERVAL_FACTOR * (this.#now() - at))
-      this.#running = null
+      this.#nextRefreshAt = startedAt + Math.max(everyMs, INTERVAL_FACTOR * (this.#now() - startedAt))
+      this.#refresh = null
     }
-    this.#running = this.#load(this.#cached?.value ?? null).then(
+    this.#refresh = this.#load(this.#cached?.value ?? null).then(
       (value) => {
-        this.#cached = { value, at }
+        this.#cached = { value, at: startedAt }
         finish(this.#everyMs(value))
       },
       (error: unknown) => {
         this.#error = error
         // The time was spent waiting for an unavailable store, so retry soon instead of scaling the interval.
-        this.#nextAt = this.#now() + RETRY_MS
-        this.#running = null
+        this.#nextRefreshAt = this.#now() + RETRY_MS
+        this.#refresh = null
       },
     )
-    return this.#running
+    return this.#refresh
   }
 }
 

@@ -11,19 +11,19 @@ import { Header } from './frame/header.tsx'
 import { useGlobalShortcuts } from './frame/help.tsx'
 import { BottomBar, Sidebar } from './frame/navigation.tsx'
 import { Dialog } from './parts/dialog.tsx'
-import { Empty, ErrorNotice, Loading } from './parts/notice.tsx'
+import { Empty, Loaded } from './parts/notice.tsx'
 import { showError, Toasts } from './parts/toast.tsx'
 import { BASE, session, useResource } from './requests.ts'
-import { go, setNavigator } from './routes.ts'
+import { navigate, setNavigator } from './routes.ts'
 import { SCREENS } from './screens.ts'
 
 const SESSION_EVERY_MS = 60_000
 /** The router handles links under the base path. The browser handles all other links. */
-const SCOPE = new RegExp(`^${BASE.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(/|$)`)
+const ROUTER_SCOPE = new RegExp(`^${BASE.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(/|$)`)
 
 export function App() {
   return (
-    <LocationProvider scope={SCOPE}>
+    <LocationProvider scope={ROUTER_SCOPE}>
       <Frame />
       <Dialog />
       <Toasts />
@@ -46,13 +46,7 @@ function Frame() {
       <Sidebar />
       <main tabIndex={-1}>
         <Freshness />
-        {resource.data !== null ? (
-          <Screens />
-        ) : resource.error === null ? (
-          <Loading />
-        ) : (
-          <ErrorNotice resource={resource} />
-        )}
+        <Loaded resource={resource}>{() => <Screens />}</Loaded>
       </main>
       <BottomBar />
     </div>
@@ -64,7 +58,7 @@ const focusMain = (): void => document.querySelector('main')?.focus({ preventScr
 
 const NotFound = () => (
   <Empty title="Page not found">
-    <button type="button" class="button is-plain" onClick={() => go('/')}>
+    <button type="button" class="button is-plain" onClick={() => navigate('/')}>
       Go to the overview
     </button>
   </Empty>
@@ -73,8 +67,8 @@ const NotFound = () => (
 function Screens() {
   const { path } = useLocation()
   useEffect(() => {
-    const names = path.slice(BASE.length).split('/').filter(Boolean).map(decodeURIComponent)
-    document.title = [...names.reverse(), 'Holdfast'].join(' · ')
+    const segments = path.slice(BASE.length).split('/').filter(Boolean).map(decodeURIComponent)
+    document.title = [...segments.reverse(), 'Holdfast'].join(' · ')
   }, [path])
   return (
     <ErrorBoundary onError={showError}>

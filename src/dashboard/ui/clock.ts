@@ -4,6 +4,9 @@
  */
 import { signal } from '@preact/signals'
 
+const CLOCK_RESET_MS = 5_000
+
+/** The store's clock minus the browser's clock, or null before the first response. */
 let offsetMs: number | null = null
 
 /**
@@ -24,7 +27,7 @@ export function syncClock(nowMs: number): void {
   const measuredMs = nowMs - Date.now()
   // Accept a smaller offset only if it differs by more than 5 s. That indicates a clock that was set back, not a slow
   // response.
-  if (offsetMs === null || measuredMs > offsetMs || measuredMs < offsetMs - 5_000) offsetMs = measuredMs
+  if (offsetMs === null || measuredMs > offsetMs || measuredMs < offsetMs - CLOCK_RESET_MS) offsetMs = measuredMs
   if (isFirst) storeTime.value = storeNow()
 }
 

@@ -1,7 +1,7 @@
 /** Describes common cron expressions in words, such as `every day at 03:00`. Returns null for complex expressions. */
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'] as const
-const DAY_NAMES: Readonly<Record<string, number>> = { SUN: 0, MON: 1, TUE: 2, WED: 3, THU: 4, FRI: 5, SAT: 6 }
+const DAY_NUMBERS: Readonly<Record<string, number>> = { SUN: 0, MON: 1, TUE: 2, WED: 3, THU: 4, FRI: 5, SAT: 6 }
 
 const isNumber = (field: string): boolean => /^\d+$/.test(field)
 const twoDigits = (field: string): string => field.padStart(2, '0')
@@ -12,26 +12,26 @@ export function describeCron(cron: string): string | null {
   const [minute, hour, day, month, weekday] = fields.length === 6 && fields[0] === '0' ? fields.slice(1) : fields
   if (weekday === undefined || minute === undefined || hour === undefined || day === undefined || month !== '*')
     return null
-  const steps = /^\*\/(\d+)$/.exec(minute)?.[1]
+  const minuteStep = /^\*\/(\d+)$/.exec(minute)?.[1]
   const isDaily = day === '*' && weekday === '*'
   if (isDaily && hour === '*') {
     if (minute === '*') return 'every minute'
-    if (steps !== undefined) return `every ${steps} minutes`
+    if (minuteStep !== undefined) return `every ${minuteStep} minutes`
     return isNumber(minute) ? `every hour at :${twoDigits(minute)}` : null
   }
   if (!isNumber(minute) || !isNumber(hour)) return null
   const time = `at ${twoDigits(hour)}:${twoDigits(minute)}`
   if (isDaily) return `every day ${time}`
   if (weekday === '*') return isNumber(day) ? `on day ${day} of each month ${time}` : null
-  const named = day === '*' ? weekdays(weekday) : null
-  return named === null ? null : `${named} ${time}`
+  const dayText = day === '*' ? describeWeekdays(weekday) : null
+  return dayText === null ? null : `${dayText} ${time}`
 }
 
-function weekdays(field: string): string | null {
+function describeWeekdays(field: string): string | null {
   const upper = field.toUpperCase()
   if (upper === '1-5' || upper === 'MON-FRI') return 'on weekdays'
   const names = upper
     .split(',')
-    .map((each) => DAYS[(DAY_NAMES[each] ?? (isNumber(each) ? Number(each) : Number.NaN)) % 7])
+    .map((day) => DAYS[(DAY_NUMBERS[day] ?? (isNumber(day) ? Number(day) : Number.NaN)) % 7])
   return names.includes(undefined) ? null : `every ${names.join(', ')}`
 }

@@ -5,16 +5,16 @@ import { signal } from '@preact/signals'
  * Stops deferring after this time. The first paint may never come if the store is slow, the tab is hidden or the URL
  * has no screen.
  */
-const AT_MOST_MS = 1_000
+const MAX_DEFER_MS = 1_000
 
-export const isOpening = signal(true)
+export const isBeforeFirstPaint = signal(true)
 
-const end = (): void => {
-  isOpening.value = false
+const stopDeferring = (): void => {
+  isBeforeFirstPaint.value = false
 }
 
-setTimeout(end, AT_MOST_MS)
+setTimeout(stopDeferring, MAX_DEFER_MS)
 
 export function onFirstResponse(): void {
-  if (isOpening.peek()) requestAnimationFrame(() => setTimeout(end))
+  if (isBeforeFirstPaint.peek()) requestAnimationFrame(() => setTimeout(stopDeferring))
 }

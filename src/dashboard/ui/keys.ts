@@ -17,7 +17,7 @@ const SEQUENCE_TIMEOUT_MS = 1_500
 
 /** Later registrations override earlier ones. */
 const registered: Shortcuts[] = []
-let first = { key: '', at: 0 }
+let sequenceStart = { key: '', at: 0 }
 
 /** Returns all active shortcuts. */
 export const activeShortcuts = (): Shortcuts => Object.assign({}, ...registered)
@@ -32,29 +32,30 @@ export function useShortcuts(keys: Shortcuts): void {
   })
 }
 
-const isField = (target: EventTarget | null): boolean =>
+const isTextField = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
   target.matches('input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable]')
 
 addEventListener('keydown', (event) => {
   const { key, ctrlKey, metaKey, altKey, target } = event
-  if (ctrlKey || metaKey || altKey || event.defaultPrevented || isField(target)) return
+  if (ctrlKey || metaKey || altKey || event.defaultPrevented || isTextField(target)) return
   if (document.querySelector('dialog[open], :popover-open') !== null) return
   if (key.length === 1 && key !== '/' && shortcuts.value === 'off') return
-  const known = activeShortcuts()
-  const isSecond = first.key !== '' && event.timeStamp - first.at < SEQUENCE_TIMEOUT_MS
-  const found = (isSecond ? known[`${first.key} ${key}`] : undefined) ?? known[key]
-  first = { key: key === 'g' ? key : '', at: event.timeStamp }
-  if (found === undefined) return
+  const active = activeShortcuts()
+  const isSecondKey = sequenceStart.key !== '' && event.timeStamp - sequenceStart.at < SEQUENCE_TIMEOUT_MS
+  const shortcut = (isSecondKey ? active[`${sequenceStart.key} ${key}`] : undefined) ?? active[key]
+  sequenceStart = { key: key === 'g' ? key : '', at: event.timeStamp }
+  if (shortcut === undefined) return
   event.preventDefault()
-  found.run()
+  shortcut.run()
 })
 
 /** Moves the focus to the link of the next or previous row. */
-export function stepRow(by: 1 | -1): void {
+export function focusAdjacentRow(direction: 1 | -1): void {
   const rows = [...document.querySelectorAll<HTMLElement>('main .row-link')]
-  const at = rows.findIndex((row) => row.closest('tr')?.contains(document.activeElement))
-  const next = rows[at === -1 ? (by === 1 ? 0 : rows.length - 1) : at + by]
+  const currentIndex = rows.findIndex((row) => row.closest('tr')?.contains(document.activeElement))
+  const startIndex = direction === 1 ? 0 : rows.length - 1
+  const next = rows[currentIndex === -1 ? startIndex : currentIndex + direction]
   next?.focus()
   next?.scrollIntoView({ block: 'nearest' })
 }

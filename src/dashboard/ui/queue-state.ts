@@ -3,7 +3,7 @@
  * the same problems as the overview.
  */
 import type { Finding, QueueRow } from '../api.ts'
-import { age, count, listed, plural, rate, span } from './parts/format.ts'
+import { count, formatAge, formatDuration, joinNames, plural, rate } from './parts/format.ts'
 
 export interface QueueState {
   readonly level: Finding['level'] | 'good' | 'quiet'
@@ -28,20 +28,21 @@ const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextSte
 
 /** `findings` must be sorted with the most severe first, as the API returns them. */
 export function queueState(queue: QueueRow, findings: readonly Finding[], nowMs: number): QueueState {
-  const own = findings.filter(({ subject }) => subject === queue.queue)
-  const [worst] = own
-  if (worst === undefined) return normalState(queue, nowMs)
-  const sentences = own.map(
-    ({ kind, text }) => `${text.charAt(0).toUpperCase()}${text.slice(1)}. ${PROBLEMS[kind]?.[1] ?? ''}`,
-  )
-  const labels = new Set(own.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind))
+  const queueFindings = findings.filter(({ subject }) => subject === queue.queue)
+  const [mostSevere] = queueFindings
+  if (mostSevere === undefined) return normalState(queue, nowMs)
+  const sentences = queueFindings.map(({ kind, text }) => {
+    const [, nextStep = ''] = PROBLEMS[kind] ?? []
+    return `${text.charAt(0).toUpperCase()}${text.slice(1)}. ${nextStep}`
+  })
+  const labels = new Set(queueFindings.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind))
   if (queue.policy.paused) labels.add('paused')
-  return { level: worst.level, text: [...labels].join(', '), description: sentences.join(' ') }
+  return { level: mostSevere.level, text: [...labels].join(', '), description: sentences.join(' ') }
 }
 
 function normalState(queue: QueueRow, nowMs: number): QueueState {
   const { policy, counts, ready, oldestReadyMs, workers, perSecond } = queue
-  const oldest = oldestReadyMs === null ? '' : `, oldest ${span(oldestReadyMs)}`
+  const oldest = oldestReadyMs === null ? '' : `, oldest ${formatDuration(oldestReadyMs)}`
   const backlog = ready.count === 0 ? 'No jobs are ready.' : `Ready jobs: ${count(ready)}${oldest}.`
   const state = (level: QueueState['level'], text: string, sentence: string): QueueState => ({
     level,
@@ -50,9 +51,9 @@ function normalState(queue: QueueRow, nowMs: number): QueueState {
   })
   if (policy.paused) {
     const { pause } = policy
-    const since = pause === undefined ? '' : ` for ${age(nowMs - pause.since)}`
+    const since = pause === undefined ? '' : ` for ${formatAge(nowMs - pause.since)}`
     const by = pause?.by ? ` by ${pause.by}` : ''
-    const end = pause?.until === undefined ? '' : ` Resumes in ${span(Math.max(0, pause.until - nowMs))}.`
+    const end = pause?.until === undefined ? '' : ` Resumes in ${formatDuration(Math.max(0, pause.until - nowMs))}.`
     return state('quiet', 'paused', `Paused${since}${by}${pause?.reason ? `: “${pause.reason}”` : ''}.${end}`)
   }
   if (ready.count > 0 && workers === 0) return state('quiet', 'no live worker', 'No live worker serves this queue.')
@@ -71,7 +72,7 @@ function normalState(queue: QueueRow, nowMs: number): QueueState {
 export function timeToDrain({ ready, policy, workers, doneInMs, growth }: QueueRow): string {
   if (ready.count === 0) return '–'
   if (policy.paused || workers === 0) return 'stalled'
-  if (doneInMs !== null) return doneInMs < 1_000 ? '< 1 s' : span(doneInMs)
+  if (doneInMs !== null) return doneInMs < 1_000 ? '< 1 s' : formatDuration(doneInMs)
   return growth !== null && growth > GROWTH_MIN ? 'growing' : 'unknown'
 }
 
@@ -81,5 +82,5 @@ export function queuesHeadline(queues: readonly QueueRow[], findings: readonly F
   // The only finding that names no single queue is the one about failures across many queues.
   if (names.length === 0) return findings.length === 0 ? 'No problems detected' : 'Jobs are failing across queues'
   const others = names.length > 3 ? [plural(names.length - 3, 'more queue')] : []
-  return `${listed([...names.slice(0, 3), ...others])} ${names.length === 1 ? 'needs' : 'need'} attention`
+  return `${joinNames([...names.slice(0, 3), ...others])} ${names.length === 1 ? 'needs' : 'need'} attention`
 }

@@ -23,24 +23,18 @@ const CACHE_SIZE = 40
 export class ApiError extends Error {
   readonly code: string
   readonly isRetryable: boolean
-  readonly details: Readonly<Record<string, unknown>>
-
-  constructor(
-    { error }: Problem,
-    /** The HTTP status, or 0 if there was no response. */
-    readonly status: number,
-  ) {
-    super(error.message)
-    this.code = error.code
-    this.isRetryable = error.retryable
-    this.details = error.details ?? {}
+  constructor({ code, message, retryable }: Problem['error']) {
+    super(message)
+    this.code = code
+    this.isRetryable = retryable
   }
 }
 
-const unreachable = new ApiError(
-  { error: { code: 'UNREACHABLE', message: 'Could not reach the dashboard server.', retryable: true } },
-  0,
-)
+const UNREACHABLE = new ApiError({
+  code: 'UNREACHABLE',
+  message: 'Could not reach the dashboard server.',
+  retryable: true,
+})
 
 const isProblem = (value: unknown): value is Problem =>
   typeof value === 'object' && value !== null && typeof (value as Partial<Problem>).error?.message === 'string'
@@ -48,13 +42,13 @@ const isProblem = (value: unknown): value is Problem =>
 async function request<T extends ApiResponse>(path: string, init: RequestInit = {}): Promise<T> {
   const options = { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) }
   const response = await fetch(`${BASE}/api/${path}`, options).catch(() => {
-    throw unreachable
+    throw UNREACHABLE
   })
   const body: unknown = await response.json().catch(() => null)
-  if (isProblem(body)) throw new ApiError(body, response.status)
+  if (isProblem(body)) throw new ApiError(body.error)
   if (!response.ok || body === null) {
     const message = `The dashboard server responded with HTTP status ${response.status}.`
-    throw new ApiError({ error: { code: 'NO_ANSWER', message, retryable: response.status >= 500 } }, response.status)
+    throw new ApiError({ code: 'NO_ANSWER', message, retryable: response.status >= 500 })
   }
   const result = body as T
   syncClock(result.nowMs)
@@ -119,7 +113,7 @@ class PolledResource<T extends ApiResponse> {
     try {
       this.state.value = { data: await request<T>(this.#path), error: null }
     } catch (error) {
-      this.state.value = { data: this.state.peek().data, error: error instanceof ApiError ? error : unreachable }
+      this.state.value = { data: this.state.peek().data, error: error instanceof ApiError ? error : UNREACHABLE }
     }
     onFirstResponse()
     this.#isFetching = false
@@ -148,14 +142,14 @@ class PolledResource<T extends ApiResponse> {
 const resources = new Map<string, PolledResource<ApiResponse>>()
 
 function resourceFor<T extends ApiResponse>(path: string): PolledResource<T> {
-  const found = resources.get(path) ?? new PolledResource<ApiResponse>(path)
+  const polled = resources.get(path) ?? new PolledResource<ApiResponse>(path)
   resources.delete(path)
-  resources.set(path, found)
-  for (const [old, resource] of resources) {
+  resources.set(path, polled)
+  for (const [cachedPath, resource] of resources) {
     if (resources.size <= CACHE_SIZE) break
-    if (!resource.isWatched) resources.delete(old)
+    if (!resource.isWatched) resources.delete(cachedPath)
   }
-  return found as unknown as PolledResource<T>
+  return polled as unknown as PolledResource<T>
 }
 
 /** Fills the cache with a response that was embedded in the HTML document. */
@@ -168,10 +162,8 @@ document.addEventListener('visibilitychange', scheduleAll)
 isLive.subscribe(scheduleAll)
 
 /** Refetches all resources that are in use, for example after an action. */
-export async function refetchAll(): Promise<void> {
-  await Promise.all(
-    [...resources.values()].filter((resource) => resource.isWatched).map((resource) => resource.fetch()),
-  )
+function refetchAll(): void {
+  for (const resource of resources.values()) if (resource.isWatched) void resource.fetch()
 }
 
 export interface ResourceOptions<T> {
@@ -192,15 +184,15 @@ export function useResource<T extends ApiResponse>(
   { everyMs = Infinity, keepPrevious = false, isDeferred = false }: ResourceOptions<T> = {},
 ): Resource<T> {
   const resource = resourceFor<T>(path)
-  const last = useRef<T | null>(null)
+  const lastData = useRef<T | null>(null)
   // A layout effect starts the request before the next paint. A normal effect would start it afterwards.
   useLayoutEffect(
     () => (isDeferred ? undefined : resource.watch(everyMs)),
     [resource, isDeferred, typeof everyMs === 'number' ? everyMs : 'dynamic'],
   )
   const { data, error } = resource.state.value
-  last.current = data ?? (keepPrevious ? last.current : null)
-  return { data: last.current, error, refetch: () => void resource.fetch() }
+  lastData.current = data ?? (keepPrevious ? lastData.current : null)
+  return { data: lastData.current, error, refetch: () => void resource.fetch() }
 }
 
 /** Returns a random request ID. `crypto.randomUUID` is not used, because it is unavailable over plain HTTP. */
@@ -218,10 +210,10 @@ export async function mutate<T extends ApiResponse>(path: string, body: object =
     body: JSON.stringify({ requestId: newRequestId(), ...body }),
   }
   const result = await request<T>(path, init).catch((error) => {
-    if (error === unreachable) return request<T>(path, init)
+    if (error === UNREACHABLE) return request<T>(path, init)
     throw error
   })
-  void refetchAll()
+  refetchAll()
   return result
 }
 

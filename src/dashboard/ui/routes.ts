@@ -9,24 +9,29 @@ export interface ScreenProps {
 
 type Navigate = (url: string, replace?: boolean) => void
 
-let route: Navigate = (url) => location.assign(url)
+let routerNavigate: Navigate = (url) => location.assign(url)
 
 /** Registers the router's navigation function once the router has mounted. */
-export const setNavigator = (navigate: Navigate): void => {
-  route = navigate
+export const setNavigator = (navigator: Navigate): void => {
+  routerNavigate = navigator
 }
 
 /** Adds the base path to a dashboard path such as `/queues/mail`. */
-export const to = (path: string): string => `${BASE}${path}`
+export const href = (target: string): string => `${BASE}${target}`
 
 /** Builds a path from URL-encoded segments: `path('queues', 'a/b')` is `/queues/a%2Fb`. */
-export const path = (...names: readonly string[]): string => `/${names.map(encodeURIComponent).join('/')}`
+export const buildPath = (...names: readonly string[]): string => `/${names.map(encodeURIComponent).join('/')}`
 
-/** Returns the path of a job's page. A job ID has the form `<queue>/<ulid>`. */
-export function jobPath(id: string): string {
+/** Returns the path of a job's page, or of the page of the operation that it runs. A job ID is `<queue>/<ulid>`. */
+export function jobPath(id: string, screen: 'jobs' | 'operations' = 'jobs'): string {
   const slash = id.lastIndexOf('/')
-  return path('jobs', id.slice(0, slash), id.slice(slash + 1))
+  return buildPath(screen, id.slice(0, slash), id.slice(slash + 1))
 }
 
+/** Builds a path of the data API, which has no leading slash: `queues/mail`. */
+export const apiPath = (...names: readonly string[]): string => buildPath(...names).slice(1)
+
+export const jobApiPath = (id: string): string => jobPath(id).slice(1)
+
 /** Navigates to a dashboard path. `replace` replaces the current history entry. */
-export const go = (target: string, { replace = false } = {}): void => route(to(target), replace)
+export const navigate = (target: string, { replace = false } = {}): void => routerNavigate(href(target), replace)

@@ -4,17 +4,18 @@ import { BASE } from './requests.ts'
 
 const YEAR_S = 31_536_000
 
-function cookieSetting<T extends string>(name: string, known: readonly T[]) {
+/** Returns a signal that is saved to a cookie whenever it changes. The first choice is the default. */
+function cookieSetting<T extends string>(name: string, choices: readonly T[]) {
   const cookie = document.cookie.split('; ').find((entry) => entry.startsWith(`holdfast-${name}=`))
-  let saved = cookie?.slice(cookie.indexOf('=') + 1) ?? known[0]
-  const chosen = signal<T>(known.find((each) => each === saved) ?? (known[0] as T))
+  let saved = cookie?.slice(cookie.indexOf('=') + 1) ?? choices[0]
+  const setting = signal<T>(choices.find((each) => each === saved) ?? (choices[0] as T))
   effect(() => {
-    if (chosen.value === saved) return
-    saved = chosen.value
+    if (setting.value === saved) return
+    saved = setting.value
     // biome-ignore lint/suspicious/noDocumentCookie: cookieStore is missing on plain http
-    document.cookie = `holdfast-${name}=${chosen.value}; path=${BASE}/; max-age=${YEAR_S}; samesite=strict`
+    document.cookie = `holdfast-${name}=${setting.value}; path=${BASE}/; max-age=${YEAR_S}; samesite=strict`
   })
-  return chosen
+  return setting
 }
 
 export const theme = cookieSetting('theme', ['system', 'light', 'dark'])
@@ -22,11 +23,11 @@ export const zone = cookieSetting('zone', ['local', 'UTC'])
 /** Whether single-key shortcuts are enabled. */
 export const shortcuts = cookieSetting('keys', ['on', 'off'])
 
-const dark = matchMedia('(prefers-color-scheme: dark)')
+const darkModeQuery = matchMedia('(prefers-color-scheme: dark)')
 /** Whether the operating system is in dark mode. This can change while the page is open. */
-export const isSystemDark = signal(dark.matches)
-dark.addEventListener('change', () => {
-  isSystemDark.value = dark.matches
+export const isSystemDark = signal(darkModeQuery.matches)
+darkModeQuery.addEventListener('change', () => {
+  isSystemDark.value = darkModeQuery.matches
 })
 
 effect(() => {

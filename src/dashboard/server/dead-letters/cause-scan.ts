@@ -18,7 +18,7 @@ const PAGE_SIZE = 200
  * The first paint waits for the first page, so it is small. The scan then pauses, because the browser often runs on the
  * same machine.
  */
-const FIRST = { size: 50, pauseMs: 200 } as const
+const FIRST_PAGE = { size: 50, pauseMs: 200 } as const
 /**
  * One burst lasts at least this long and reads at least this many pages, which covers all dead letters of most stores.
  */
@@ -37,62 +37,59 @@ const RESCAN_MS_PER_PAGE = 2_000
 
 class CauseScanner {
   readonly #source: DataSource
+  /** The counts that requests see: those of the last complete pass, or of the first pass while it runs. */
   #published = new CauseCounter()
-  #isOver = false
-  #pass = this.#published
+  #isComplete = false
+  #currentPass = this.#published
   #cursor: string | null = null
   #activeUntil = 0
   #scannedAt = 0
-  #work: Promise<void> | null = null
+  #scanLoop: Promise<void> | null = null
   /** The first page since the scan was last started. */
-  #first: Promise<unknown> | null = null
+  #firstPage: Promise<unknown> | null = null
 
   constructor(source: DataSource) {
     this.#source = source
   }
 
-  async read(): Promise<{ readonly count: CauseCounter; readonly isOver: boolean }> {
+  async read(): Promise<{ readonly counter: CauseCounter; readonly isOver: boolean }> {
     const now = performance.now()
     this.#activeUntil = now + KEEP_SCANNING_MS
-    if (this.#work === null && now - this.#scannedAt > STALE_MS) this.#reset()
-    this.#work ??= this.#run().finally(() => {
-      this.#work = null
-      this.#first = null
+    if (this.#scanLoop === null && now - this.#scannedAt > STALE_MS) this.#reset()
+    this.#scanLoop ??= this.#run().finally(() => {
+      this.#scanLoop = null
+      this.#firstPage = null
     })
-    // A failure of the first page reaches the caller through `#first`. After a later failure, the next request restarts
+    // A failure of the first page reaches the caller through `#firstPage`. After a later failure, the next request restarts
     // the scan.
-    this.#work.catch(() => {})
-    await Promise.race([this.#first, sleep(FIRST_PAGE_WAIT_MS)])
-    return { count: this.#published, isOver: this.#isOver }
+    this.#scanLoop.catch(() => {})
+    await Promise.race([this.#firstPage, sleep(FIRST_PAGE_WAIT_MS)])
+    return { counter: this.#published, isOver: this.#isComplete }
   }
 
   #reset(): void {
-    this.#pass = new CauseCounter()
-    this.#published = this.#pass
-    this.#isOver = false
+    this.#currentPass = new CauseCounter()
+    this.#published = this.#currentPass
+    this.#isComplete = false
     this.#cursor = null
   }
 
   async #run(): Promise<void> {
-    const first = this.#scanPage(FIRST.size)
-    this.#first = first
-    await sleep((await first) ? RESCAN_MS : FIRST.pauseMs)
+    const firstPage = this.#scanPage(FIRST_PAGE.size)
+    this.#firstPage = firstPage
+    await sleep((await firstPage) ? RESCAN_MS : FIRST_PAGE.pauseMs)
     while (performance.now() < this.#activeUntil) {
       const startedAt = performance.now()
-      const isEnd = await this.#scanBurst(startedAt + BURST_MS)
+      const isPassComplete = await this.#scanBurst(startedAt + BURST_MS)
       const spentMs = this.#scannedAt - startedAt
-      await sleep(
-        Math.max(
-          spentMs * IDLE_FACTOR,
-          isEnd ? RESCAN_MS + (this.#published.looked / PAGE_SIZE) * RESCAN_MS_PER_PAGE : 0,
-        ),
-      )
+      const rescanDelayMs = RESCAN_MS + (this.#published.looked / PAGE_SIZE) * RESCAN_MS_PER_PAGE
+      await sleep(Math.max(spentMs * IDLE_FACTOR, isPassComplete ? rescanDelayMs : 0))
     }
   }
 
   /** Scans for one burst. Returns true if it completed a pass. */
-  async #scanBurst(until: number): Promise<boolean> {
-    for (let pages = 0; pages < BURST_PAGES || performance.now() < until; pages += 1) {
+  async #scanBurst(deadline: number): Promise<boolean> {
+    for (let pages = 0; pages < BURST_PAGES || performance.now() < deadline; pages += 1) {
       if (await this.#scanPage(PAGE_SIZE)) return true
       // The memory store resolves without yielding, so the event loop would be blocked for the whole burst.
       await yieldToEventLoop()
@@ -103,13 +100,13 @@ class CauseScanner {
   /** Scans one page. Returns true if it completed a pass. */
   async #scanPage(limit: number): Promise<boolean> {
     const page = await this.#source.list({ state: 'dlq', limit, cursor: this.#cursor, within: BURST_MS })
-    for (const job of page.jobs) this.#pass.add(job)
+    for (const job of page.jobs) this.#currentPass.add(job)
     this.#cursor = page.cursor
     this.#scannedAt = performance.now()
     if (this.#cursor !== null) return false
-    this.#published = this.#pass
-    this.#isOver = true
-    this.#pass = new CauseCounter()
+    this.#published = this.#currentPass
+    this.#isComplete = true
+    this.#currentPass = new CauseCounter()
     return true
   }
 }
@@ -122,16 +119,16 @@ const scanners = new WeakMap<DataSource, CauseScanner>()
 export async function showCauses({ source, access, query, redact }: RouteContext): Promise<Causes> {
   const scanner = scanners.get(source) ?? new CauseScanner(source)
   scanners.set(source, scanner)
-  const { count, isOver } = await scanner.read()
+  const { counter, isOver } = await scanner.read()
   const nowMs = source.now()
   const queue = query.get('queue') || null
-  const isVisible = (each: string): boolean => canView(access, each) && (queue === null || queue === each)
-  const causes = count.list({ isVisible, type: query.get('type') || null, nowMs })
-  return { nowMs, causes: causes.map((cause) => toCauseInfo(cause, redact)), looked: count.looked, isOver }
+  const isVisible = (name: string): boolean => canView(access, name) && (queue === null || queue === name)
+  const causes = counter.list({ isVisible, type: query.get('type') || null, nowMs })
+  return { nowMs, causes: causes.map((cause) => toCauseInfo(cause, redact)), looked: counter.looked, isOver }
 }
 
-function toCauseInfo({ failure, isSame, ...cause }: CountedCause, redact: RouteContext['redact']): CauseInfo {
+function toCauseInfo({ failure, hasSameMessage, ...cause }: CountedCause, redact: RouteContext['redact']): CauseInfo {
   if (failure === null || cause.id === 'other') return cause
   const redacted = redactFailure(failure, cause.types[0] ?? '', redact)
-  return { ...cause, text: isSame ? exactMessage(redacted) : causeOf(redacted).text }
+  return { ...cause, text: hasSameMessage ? exactMessage(redacted) : causeOf(redacted).text }
 }

@@ -17,7 +17,7 @@ export const canView = ({ queues }: Access, queue: string): boolean => queues ==
  * Returns the job ID in the path. Throws JOB_NOT_FOUND if the user may not see its queue, so that hidden jobs look like
  * missing ones.
  */
-export function jobIdOf({ params, access }: RouteContext): JobId {
+export function requireVisibleJobId({ params, access }: RouteContext): JobId {
   const { queue = '', id = '' } = params
   if (!canView(access, queue)) throw jobNotFound(`${queue}/${id}`)
   return `${queue}/${id}`
@@ -32,17 +32,12 @@ export const jobNotFound = (id: string): HoldfastError =>
 
 export function requireAbility({ access }: RouteContext, ability: Ability): void {
   if (access.can.has(ability)) return
-  throw new HoldfastError(
-    'FORBIDDEN',
-    `you do not have the '${ability}' permission; it is granted by the dashboard's authorize option`,
-    {
-      details: { ability },
-    },
-  )
+  const message = `you do not have the '${ability}' permission; it is granted by the dashboard's authorize option`
+  throw new HoldfastError('FORBIDDEN', message, { details: { ability } })
 }
 
 /** Parses an integer query parameter. Throws INVALID_ARGUMENT if it is out of range. */
-export function numberIn(query: URLSearchParams, name: string, range: { min: number; max: number; fallback: number }) {
+export function intParam(query: URLSearchParams, name: string, range: { min: number; max: number; fallback: number }) {
   const text = query.get(name)
   if (text === null || text === '') return range.fallback
   const number = Number(text)

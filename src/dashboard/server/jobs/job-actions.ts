@@ -8,8 +8,8 @@ import type { Ability } from '../../api.ts'
 import type { JobActionRequest, JobActionResult } from '../../job-api.ts'
 import type { RouteContext, Routes } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
-import { RequestDeduplicator, requestIdOf } from '../idempotent-requests.ts'
-import { jobIdOf, jobNotFound, requireAbility } from './job-access.ts'
+import { parseRequestId, RequestDeduplicator } from '../idempotent-requests.ts'
+import { jobNotFound, requireAbility, requireVisibleJobId } from './job-access.ts'
 
 const BODY_FIELDS = new Set([
   'requestId',
@@ -28,17 +28,17 @@ type ActionResult = Pick<JobActionResult, 'outcome' | 'id'>
 type Action = (ctx: RouteContext, id: JobId, request: JobActionRequest) => Promise<ActionResult>
 
 /** Deduplicates requests within this process. The store also deduplicates replays across processes. */
-const requests = new WeakMap<DataSource, RequestDeduplicator>()
+const deduplicators = new WeakMap<DataSource, RequestDeduplicator>()
 
-const route =
+const actionRoute =
   (ability: Ability, action: Action) =>
   async (ctx: RouteContext): Promise<JobActionResult> => {
     requireAbility(ctx, ability)
-    const id = jobIdOf(ctx)
+    const id = requireVisibleJobId(ctx)
     refuseUnknown(ctx.body ?? {}, BODY_FIELDS, 'body')
-    const requestId = requestIdOf(ctx)
-    const deduplicator = requests.get(ctx.source) ?? new RequestDeduplicator()
-    requests.set(ctx.source, deduplicator)
+    const requestId = parseRequestId(ctx)
+    const deduplicator = deduplicators.get(ctx.source) ?? new RequestDeduplicator()
+    deduplicators.set(ctx.source, deduplicator)
     const result = await deduplicator.once(ctx, [ability, id], async () => {
       const outcome = await action(ctx, id, { ...ctx.body, requestId })
       ctx.audit({ action: ability, subject: id })
@@ -47,6 +47,7 @@ const route =
     return { nowMs: ctx.source.now(), ...result }
   }
 
+/** `source.replayOnce` returns the new job, or a string that says why there is none (see `ReplayedOnce`). */
 async function replay(
   ctx: RouteContext,
   id: JobId,
@@ -72,15 +73,15 @@ async function replay(
     throw new HoldfastError('INVALID_STATE', 'the job has not finished; only finished jobs can be replayed', {
       details: { jobId: id },
     })
-  if (replayed === 'duplicate') throw keyIsTaken(id)
+  if (replayed === 'duplicate') throw keyInUseError(id)
   if (typeof replayed !== 'object') throw jobNotFound(id)
   // With `once`, an earlier replay of the same job is reported as a duplicate too.
   if ('deduplicated' in replayed && replayed.deduplicated && (await source.get(replayed.id))?.replayOf !== id)
-    throw keyIsTaken(id)
+    throw keyInUseError(id)
   return { outcome: 'replayed', id: replayed.id }
 }
 
-const keyIsTaken = (jobId: JobId): HoldfastError =>
+const keyInUseError = (jobId: JobId): HoldfastError =>
   new HoldfastError(
     'INVALID_STATE',
     'the job was not replayed, because another job with its key is unfinished. Replay it after that job has finished',
@@ -95,8 +96,8 @@ async function editedInput({ source, access, redact }: RouteContext, id: JobId, 
   if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view or edit inputs')
   const job = await source.get(id)
   if (job === null) throw jobNotFound(id)
-  const shown: unknown = JSON.parse(toJson(redact(job.input, { type: job.type, part: 'input' })))
-  return reviveEdited(input, shown, job.input)
+  const redactedInput: unknown = JSON.parse(toJson(redact(job.input, { type: job.type, part: 'input' })))
+  return reviveEdited(input, redactedInput, job.input)
 }
 
 const cancel: Action = async ({ source }, id, { force = false }) => ({
@@ -121,9 +122,9 @@ const remove: Action = async ({ source }, id) => {
 }
 
 export const ACTION_ROUTES: Routes = {
-  'POST jobs/:queue/:id/replay': route('replay', replay),
-  'POST jobs/:queue/:id/cancel': route('cancel', cancel),
-  'POST jobs/:queue/:id/retry': route('retry', retry),
-  'POST jobs/:queue/:id/signal': route('signal', signal),
-  'POST jobs/:queue/:id/remove': route('remove', remove),
+  'POST jobs/:queue/:id/replay': actionRoute('replay', replay),
+  'POST jobs/:queue/:id/cancel': actionRoute('cancel', cancel),
+  'POST jobs/:queue/:id/retry': actionRoute('retry', retry),
+  'POST jobs/:queue/:id/signal': actionRoute('signal', signal),
+  'POST jobs/:queue/:id/remove': actionRoute('remove', remove),
 }

@@ -7,17 +7,17 @@ import { withRuns } from '../../../steps/waterfall.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { Job, JobLogs, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
-import { reply } from '../reply.ts'
-import { jobIdOf, jobNotFound, numberIn } from './job-access.ts'
+import { jsonResponse } from '../reply.ts'
+import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
 
 /** Larger values are offered as a download instead of being displayed. */
-export const DISPLAY_BYTES_MAX = 256 * 1024
-const LINES = 200
+const DISPLAY_BYTES_MAX = 256 * 1024
+const LOG_PAGE_SIZE = 200
 
 export async function requireJob(ctx: RouteContext): Promise<JobDetail> {
-  const id = jobIdOf(ctx)
+  const id = requireVisibleJobId(ctx)
   const job = await ctx.source.get(id)
   if (job === null) throw jobNotFound(id)
   return job
@@ -28,12 +28,12 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
   const { input: _input, output: _output, hasOutput, parents = [], children, ...job } = await requireJob(ctx)
   const [attempts, explanation] = await Promise.all([source.attempts(job.id), source.explain(job.id)])
   if (explanation === null) throw jobNotFound(job.id)
-  const shown = redactRecord(job, redact)
+  const redactedJob = redactRecord(job, redact)
   return {
     nowMs: source.now(),
-    job: shown,
+    job: redactedJob,
     attempts: attempts.map((attempt) => redactAttempt(attempt, job.type, redact)),
-    explanation: redactExplanation(explanation, { job, shown, redact }),
+    explanation: redactExplanation(explanation, { job, shown: redactedJob, redact }),
     parents,
     children: children ?? { count: 0, first: [] },
     way: transitionsOf(job, attempts, parents, explanation.steps?.suspended),
@@ -42,7 +42,10 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
   }
 }
 
-export function requireInputs({ access }: RouteContext): void {
+const jsonDownload = (value: unknown, name: string): Response =>
+  jsonResponse(value, 200, { 'content-disposition': `attachment; filename="${name}.json"` })
+
+function requireInputs({ access }: RouteContext): void {
   if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view inputs and outputs')
 }
 
@@ -52,25 +55,24 @@ type Part = (typeof PARTS)[number]
 export async function showValues(ctx: RouteContext): Promise<JobValues | Response> {
   const { source, query, redact } = ctx
   requireInputs(ctx)
-  const only = partOf(query.get('part'))
+  const requestedPart = parsePart(query.get('part'))
   const job = await requireJob(ctx)
   const { type, hasOutput } = job
-  if (only !== null && query.get('as') === 'file') {
-    const name = `attachment; filename="${only}.json"`
-    return reply(redact(job[only], { type, part: only }), 200, { 'content-disposition': name })
+  if (requestedPart !== null && query.get('as') === 'file') {
+    return jsonDownload(redact(job[requestedPart], { type, part: requestedPart }), requestedPart)
   }
   const tooLong: Part[] = []
-  const shown = (part: Part): unknown => {
-    if ((only ?? part) !== part || (part === 'output' && !hasOutput)) return null
+  const displayValue = (part: Part): unknown => {
+    if ((requestedPart ?? part) !== part || (part === 'output' && !hasOutput)) return null
     const value = jsonable(redact(job[part], { type, part })) ?? null
     if (Buffer.byteLength(toJson(value)) <= DISPLAY_BYTES_MAX) return value
     tooLong.push(part)
     return null
   }
-  return { nowMs: source.now(), input: shown('input'), output: shown('output'), hasOutput, tooLong }
+  return { nowMs: source.now(), input: displayValue('input'), output: displayValue('output'), hasOutput, tooLong }
 }
 
-function partOf(text: string | null): Part | null {
+function parsePart(text: string | null): Part | null {
   const part = PARTS.find((each) => each === text)
   if (text === null || part !== undefined) return part ?? null
   throw invalidArgument('part', 'expected input or output')
@@ -78,22 +80,21 @@ function partOf(text: string | null): Part | null {
 
 export async function showLogs(ctx: RouteContext): Promise<JobLogs> {
   const { source, query, redact } = ctx
-  const id = jobIdOf(ctx)
+  const id = requireVisibleJobId(ctx)
   const after = query.get('after') || null
-  const [job, lines] = await Promise.all([source.get(id), source.logs(id, { after, limit: LINES })])
+  const [job, lines] = await Promise.all([source.get(id), source.logs(id, { after, limit: LOG_PAGE_SIZE })])
   if (job === null) throw jobNotFound(id)
   return {
     nowMs: source.now(),
     lines: lines.map(({ attempt, at, level, msg, fields }) => {
-      const shown = redact({ msg, fields }, { type: job.type, part: 'log' })
-      const line = typeof shown === 'object' && shown !== null ? (shown as { msg?: unknown; fields?: unknown }) : {}
-      return {
-        attempt,
-        at,
-        level,
-        text: typeof line.msg === 'string' ? line.msg : typeof shown === 'string' ? shown : '(hidden)',
-        fields: typeof line.fields === 'object' && line.fields !== null ? { ...line.fields } : {},
-      }
+      const redacted = redact({ msg, fields }, { type: job.type, part: 'log' })
+      const line =
+        typeof redacted === 'object' && redacted !== null ? (redacted as { msg?: unknown; fields?: unknown }) : {}
+      // `redact` may replace the whole line with a string.
+      const fallbackText = typeof redacted === 'string' ? redacted : '(hidden)'
+      const text = typeof line.msg === 'string' ? line.msg : fallbackText
+      const redactedFields = typeof line.fields === 'object' ? { ...line.fields } : {}
+      return { attempt, at, level, text, fields: redactedFields }
     }),
     after: lines.at(-1)?.cursor ?? after,
   }
@@ -102,22 +103,22 @@ export async function showLogs(ctx: RouteContext): Promise<JobLogs> {
 /** Lists one page of steps, without their values. */
 export async function showSteps(ctx: RouteContext): Promise<JobSteps> {
   const { source, query, redact } = ctx
-  const limit = numberIn(query, 'limit', { min: 1, max: 1_000, fallback: 50 })
-  const from = numberIn(query, 'from', { min: 0, max: RECORDS_MAX, fallback: -1 })
-  const onlyFailed = numberIn(query, 'failed', { min: 0, max: 1, fallback: 0 }) === 1
-  const text = (query.get('name') ?? '').toLowerCase()
+  const limit = intParam(query, 'limit', { min: 1, max: 1_000, fallback: 50 })
+  const from = intParam(query, 'from', { min: 0, max: RECORDS_MAX, fallback: -1 })
+  const onlyFailed = intParam(query, 'failed', { min: 0, max: 1, fallback: 0 }) === 1
+  const nameFilter = (query.get('name') ?? '').toLowerCase()
   const job = await requireJob(ctx)
-  const all = withRuns(await source.stepHeads(job))
-  const failed = all.filter(({ outcome }) => outcome === 'failed')
-  const found = (onlyFailed ? failed : all).filter(({ name }) => name.toLowerCase().includes(text))
-  const first = from < 0 ? Math.max(0, found.length - limit) : from
+  const allSteps = withRuns(await source.stepHeads(job))
+  const failed = allSteps.filter(({ outcome }) => outcome === 'failed')
+  const matchingSteps = (onlyFailed ? failed : allSteps).filter(({ name }) => name.toLowerCase().includes(nameFilter))
+  const offset = from < 0 ? Math.max(0, matchingSteps.length - limit) : from
   return {
     nowMs: source.now(),
-    from: first,
-    matching: found.length,
-    total: all.length,
+    from: offset,
+    matching: matchingSteps.length,
+    total: allSteps.length,
     failed: failed.length,
-    steps: found.slice(first, first + limit).map(({ value: _value, failure, ...step }) => ({
+    steps: matchingSteps.slice(offset, offset + limit).map(({ value: _value, failure, ...step }) => ({
       ...step,
       failure: failure === null ? null : redactFailure(failure, job.type, redact),
     })),
@@ -131,10 +132,9 @@ export async function showStepValue(ctx: RouteContext): Promise<StepValue | Resp
   const { id, type } = await requireJob(ctx)
   const step = (await source.steps(id)).find(({ number }) => String(number) === params.number)
   if (step === undefined) throw invalidArgument('number', 'expected the number of a step of this job')
-  const shown = step.value === undefined ? null : (redact(step.value, { type, part: 'output' }) ?? null)
-  if (query.get('as') === 'file')
-    return reply(shown, 200, { 'content-disposition': `attachment; filename="step-${step.number}.json"` })
-  const value = jsonable(shown)
+  const redacted = step.value === undefined ? null : (redact(step.value, { type, part: 'output' }) ?? null)
+  if (query.get('as') === 'file') return jsonDownload(redacted, `step-${step.number}`)
+  const value = jsonable(redacted)
   const isTooLong = Buffer.byteLength(toJson(value)) > DISPLAY_BYTES_MAX
   return { nowMs: source.now(), value: isTooLong ? null : value, hasValue: step.value !== undefined, isTooLong }
 }

@@ -6,23 +6,21 @@ import { parseDuration } from '../../../core/time/duration.ts'
 import type { ListOptions } from '../../../definitions/job-requests.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { JobFilter } from '../../job-api.ts'
+import { META_PREFIX, TEXT_PARAMS } from './job-query.ts'
 
-const META = 'meta.'
-const TEXTS = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
-
-export function filterOf(query: URLSearchParams, nowMs: number): JobFilter {
+export function parseJobFilter(query: URLSearchParams, nowMs: number): JobFilter {
   const states = (query.get('state') ?? '').split(',').filter((word) => word !== '')
-  const texts = TEXTS.flatMap((name) => {
+  const texts = TEXT_PARAMS.flatMap((name) => {
     const text = query.get(name)
     return text === null || text === '' ? [] : [[name, text] as const]
   })
   const meta = [...query].flatMap(([name, text]) =>
-    name.startsWith(META) && text !== '' ? [[name.slice(META.length), text] as const] : [],
+    name.startsWith(META_PREFIX) && text !== '' ? [[name.slice(META_PREFIX.length), text] as const] : [],
   )
-  const since = timeOf(query, 'since', nowMs)
-  const until = timeOf(query, 'until', nowMs)
+  const since = parseTimeParam(query, 'since', nowMs)
+  const until = parseTimeParam(query, 'until', nowMs)
   return {
-    ...(states.length > 0 && { states: states.map(stateOf) }),
+    ...(states.length > 0 && { states: states.map(parseState) }),
     ...Object.fromEntries(texts),
     ...(meta.length > 0 && { meta: Object.fromEntries(meta) }),
     ...(since !== null && { since }),
@@ -30,21 +28,21 @@ export function filterOf(query: URLSearchParams, nowMs: number): JobFilter {
   }
 }
 
-function stateOf(word: string): JobState {
+function parseState(word: string): JobState {
   const state = parseJobState(word)
   if (state === null) throw invalidArgument('state', `expected a comma-separated list of ${JOB_STATES.join(', ')}`)
   return state
 }
 
 /** Returns null if the parameter is missing. */
-function timeOf(query: URLSearchParams, name: 'since' | 'until', nowMs: number): number | null {
+function parseTimeParam(query: URLSearchParams, name: 'since' | 'until', nowMs: number): number | null {
   const text = query.get(name)
   if (text === null || text === '') return null
   return /^\d+$/.test(text) ? Number(text) : nowMs - parseDuration(text, name)
 }
 
 /** Returns the part of the filter that `hf.list` can apply: everything except `cause` and `text`. */
-export const listOptionsOf = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
+export const toListOptions = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
   ...(states !== undefined && { state: states }),
   ...(queue !== undefined && { queue }),
   ...(type !== undefined && { type }),
@@ -67,17 +65,17 @@ const hasText =
     return (
       [job.id, job.type, job.idempotencyKey, job.concurrencyKey, job.deduplication?.key, job.lastFailure?.message].some(
         (value) => contains(value, text),
-      ) || Object.values(job.metadata ?? {}).some((value) => contains(textOf(value), text))
+      ) || Object.values(job.metadata ?? {}).some((value) => contains(stringify(value), text))
     )
   }
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+const stringify = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
 
 /**
  * Returns a predicate for the filter. `text` is matched against the redacted job, so that a search cannot reveal hidden
  * data.
  */
-export function matches(filter: JobFilter, shown: (job: JobRecord) => JobRecord = (job) => job): Predicate {
+export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => JobRecord = (job) => job): Predicate {
   const { states, queue, type, key, worker, meta, since, until, cause, text } = filter
   const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
@@ -87,12 +85,12 @@ export function matches(filter: JobFilter, shown: (job: JobRecord) => JobRecord 
       ((job) => job.concurrencyKey === key || job.idempotencyKey === key || job.deduplication?.key === key),
     worker !== undefined && ((job) => job.workerId === worker),
     meta !== undefined &&
-      ((job) => Object.entries(meta).every(([name, value]) => textOf(job.metadata?.[name] ?? '') === value)),
+      ((job) => Object.entries(meta).every(([name, value]) => stringify(job.metadata?.[name] ?? '') === value)),
     since !== undefined && ((job) => job.createdAt >= since),
     until !== undefined && ((job) => job.createdAt < until),
     cause !== undefined && ((job) => causeOfJob(job)?.id === cause),
-    text !== undefined && ((job) => hasText(text)(shown(job))),
+    text !== undefined && ((job) => hasText(text)(redactJob(job))),
   ]
-  const expected = tests.filter((test) => test !== false)
-  return (job) => expected.every((test) => test(job))
+  const activeTests = tests.filter((test) => test !== false)
+  return (job) => activeTests.every((test) => test(job))
 }

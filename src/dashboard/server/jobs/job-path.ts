@@ -5,35 +5,38 @@
 import { type AttemptRecord, isTerminal, type JobRecord, type JobRelative, type JobState } from '../../../core/job.ts'
 import { finishedWith, isRetried, wasRetried } from '../../../explain/retried.ts'
 import type { StepStanding } from '../../../explain/step-status.ts'
-import type { Move } from '../../job-api.ts'
+import type { Transition } from '../../job-api.ts'
 
 type JobFields = Pick<JobRecord, 'state' | 'createdAt' | 'runAt' | 'finishedAt' | 'lastFailure'>
-type Step = readonly [from: JobState | null, to: JobState]
+type StatePair = readonly [from: JobState | null, to: JobState]
 
 /** The failure codes of a job that finished while it was still waiting for its parents. */
 const PARENT_FAILURE_CODES = new Set(['PARENT_FAILED', 'PARENT_LOST'])
 /** The states of a run that ends in a sleep or in a wait for a signal. */
-const SUSPENDED = ['queued', 'running', 'scheduled'] as const
+const SUSPENSION_STATES = ['queued', 'running', 'scheduled'] as const
 
+/** In the last parameter, `count` is the number of suspensions, and `isLast` is true if the latest run ended in one. */
 export function transitionsOf(
   job: JobFields,
   attempts: readonly AttemptRecord[],
   parents: readonly JobRelative[] = [],
   { count, isLast }: Omit<StepStanding['suspended'], 'processingMs'> = { count: 0, isLast: false },
-): readonly Move[] {
-  const states: JobState[] = count === 0 ? initialStates(job, attempts, parents) : parents.length > 0 ? ['waiting'] : []
+): readonly Transition[] {
+  const statesBeforeSuspension: JobState[] = parents.length > 0 ? ['waiting'] : []
+  const states = count === 0 ? initialStates(job, attempts, parents) : statesBeforeSuspension
   // Transitions are only counted, so only the last suspension has to be in the right position.
-  for (let left = count - Number(isLast); left > 0; left -= 1) states.push(...SUSPENDED)
+  for (let remaining = count - Number(isLast); remaining > 0; remaining -= 1) states.push(...SUSPENSION_STATES)
   for (const [index, attempt] of attempts.entries()) {
     for (let omitted = attempt.omittedBefore ?? 0; omitted > 0; omitted -= 1)
       states.push('queued', 'running', 'retry_wait')
     states.push('queued', 'running')
     if (index < attempts.length - 1 || !finishedWith(job, attempt)) states.push(...statesAfter(attempt))
   }
-  if (isLast) states.push(...SUSPENDED)
-  const at = states.at(-1)
+  if (isLast) states.push(...SUSPENSION_STATES)
+  const lastState = states.at(-1)
   const wasDue = job.finishedAt !== null && job.runAt <= job.finishedAt
-  if (isTerminal(job.state) && wasDue && (at === 'scheduled' || at === 'retry_wait')) states.push('queued')
+  if (isTerminal(job.state) && wasDue && (lastState === 'scheduled' || lastState === 'retry_wait'))
+    states.push('queued')
   return countTransitions([...states, job.state])
 }
 
@@ -65,10 +68,12 @@ const finishedWhileBlocked = (
 const statesAfter = (attempt: AttemptRecord): readonly JobState[] => (isRetried(attempt) ? ['retry_wait'] : ['queued'])
 
 /** Counts the transitions between consecutive states, ignoring repeats of the same state. */
-function countTransitions(states: readonly JobState[]): readonly Move[] {
-  const transitions = new Map<string, Move>()
-  const steps = states.map((to, index): Step => [states[index - 1] ?? null, to]).filter(([from, to]) => from !== to)
-  for (const [from, to] of steps) {
+function countTransitions(states: readonly JobState[]): readonly Transition[] {
+  const transitions = new Map<string, Transition>()
+  const pairs = states
+    .map((to, index): StatePair => [states[index - 1] ?? null, to])
+    .filter(([from, to]) => from !== to)
+  for (const [from, to] of pairs) {
     const key = `${from} ${to}`
     transitions.set(key, { from, to, times: (transitions.get(key)?.times ?? 0) + 1 })
   }

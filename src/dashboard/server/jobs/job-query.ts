@@ -11,24 +11,26 @@ export interface ActiveFilter {
   readonly value: string
 }
 
-const FIELDS = ['queue', 'type', 'key', 'cause', 'worker', 'text', 'since', 'until'] as const
-const META = 'meta.'
+export const TEXT_PARAMS = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
+const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'since', 'until']
+export const META_PREFIX = 'meta.'
 
-export const statesIn = (query: URLSearchParams): readonly JobState[] => {
-  const named = new Set((query.get('state') ?? '').split(','))
-  return JOB_STATES.filter((state) => named.has(state))
+export const selectedStates = (query: URLSearchParams): readonly JobState[] => {
+  const names = new Set((query.get('state') ?? '').split(','))
+  return JOB_STATES.filter((state) => names.has(state))
 }
 
 /** Returns the active filters except `state`, which has its own chips. */
 export const activeFilters = (query: URLSearchParams): readonly ActiveFilter[] =>
-  [...query]
-    .filter(([param, value]) => value !== '' && (FIELDS.some((field) => field === param) || param.startsWith(META)))
-    .map(([param, value]) => ({ param, value }))
+  [...query].map(([param, value]) => ({ param, value })).filter(isActive)
+
+const isActive = ({ param, value }: ActiveFilter): boolean =>
+  value !== '' && (FILTER_PARAMS.includes(param) || param.startsWith(META_PREFIX))
 
 /** Returns only the parameters that the data API understands. */
-export function apiParamsOf(query: URLSearchParams): URLSearchParams {
+export function toApiParams(query: URLSearchParams): URLSearchParams {
   const params = new URLSearchParams()
-  const states = statesIn(query)
+  const states = selectedStates(query)
   if (states.length > 0) params.set('state', states.join(','))
   for (const { param, value } of activeFilters(query)) params.set(param, value)
   return params
@@ -41,7 +43,7 @@ const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, 
  * Parses `since` or `until`: a duration before `nowMs`, such as `2h`, or epoch milliseconds. Returns null for any other
  * value.
  */
-export function timeIn(value: string | null, nowMs: number): number | null {
+function parseTime(value: string | null, nowMs: number): number | null {
   if (value === null || value === '') return null
   const [, count, unit] = DURATION.exec(value) ?? []
   if (count !== undefined && unit !== undefined) return nowMs - Number(count) * (UNIT_MS[unit] ?? 0)
@@ -52,17 +54,16 @@ export function timeIn(value: string | null, nowMs: number): number | null {
  * Builds the filter for a bulk operation. Durations become absolute times, so that the operation affects the jobs that
  * the user saw.
  */
-export function filterIn(query: URLSearchParams, nowMs: number): JobFilter {
-  const states = statesIn(query)
-  const meta = activeFilters(query).filter(({ param }) => param.startsWith(META))
-  const texts = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
-  const since = timeIn(query.get('since'), nowMs)
-  const until = timeIn(query.get('until'), nowMs)
+export function toJobFilter(query: URLSearchParams, nowMs: number): JobFilter {
+  const states = selectedStates(query)
+  const meta = activeFilters(query).filter(({ param }) => param.startsWith(META_PREFIX))
+  const since = parseTime(query.get('since'), nowMs)
+  const until = parseTime(query.get('until'), nowMs)
   return {
     ...(states.length > 0 && { states }),
-    ...Object.fromEntries(texts.flatMap((name) => (query.get(name) ? [[name, query.get(name)]] : []))),
+    ...Object.fromEntries(TEXT_PARAMS.flatMap((name) => (query.get(name) ? [[name, query.get(name)]] : []))),
     ...(meta.length > 0 && {
-      meta: Object.fromEntries(meta.map(({ param, value }) => [param.slice(META.length), value])),
+      meta: Object.fromEntries(meta.map(({ param, value }) => [param.slice(META_PREFIX.length), value])),
     }),
     ...(since !== null && { since }),
     ...(until !== null && { until }),

@@ -10,24 +10,25 @@ import type { RouteContext } from '../context.ts'
 type Redact = RouteContext['redact']
 
 const LINE_CHARS = 300
-const HIDDEN = '(hidden)'
+export const HIDDEN = '(hidden)'
 
 export function redactFailure(failure: Failure, type: string, redact: Redact): Failure {
-  const shown = redact(failure, { type, part: 'failure' })
-  if (typeof shown === 'object' && shown !== null && 'message' in shown && typeof shown.message === 'string')
-    return { ...shown, code: failure.code, message: shown.message }
-  return { code: failure.code, message: typeof shown === 'string' ? shown : HIDDEN }
+  const redacted = redact(failure, { type, part: 'failure' })
+  const isObject = typeof redacted === 'object' && redacted !== null
+  if (isObject && 'message' in redacted && typeof redacted.message === 'string')
+    return { ...redacted, code: failure.code, message: redacted.message }
+  return { code: failure.code, message: typeof redacted === 'string' ? redacted : HIDDEN }
 }
 
 export function redactKey(key: string, type: string, redact: Redact): string {
-  const shown = redact(key, { type, part: 'key' })
-  return typeof shown === 'string' ? shown : HIDDEN
+  const redacted = redact(key, { type, part: 'key' })
+  return typeof redacted === 'string' ? redacted : HIDDEN
 }
 
 function redactMetadata({ metadata, type }: JobRecord, redact: Redact): JobRecord['metadata'] {
   if (metadata === null) return null
-  const shown = jsonable(redact(metadata, { type, part: 'metadata' }))
-  return typeof shown === 'object' && shown !== null ? { ...shown } : {}
+  const redacted = jsonable(redact(metadata, { type, part: 'metadata' }))
+  return typeof redacted === 'object' && redacted !== null ? { ...redacted } : {}
 }
 
 export function redactRecord<Job extends JobRecord>(job: Job, redact: Redact): Job {
@@ -49,7 +50,7 @@ export const redactAttempt = (attempt: AttemptRecord, type: string, redact: Reda
   attempt.failure === null ? attempt : { ...attempt, failure: redactFailure(attempt.failure, type, redact) }
 
 /** Builds a list row. `job` must already be redacted by `redactRecord`. */
-export function rowOf(job: JobRecord): JobRow {
+export function toJobRow(job: JobRecord): JobRow {
   const { id, type, queue, state, createdAt, updatedAt, runAt, startedAt, finishedAt } = job
   const { attempts, maxAttempts, workerId, dlqCode, replayOf, lastFailure, progress } = job
   const fields = { id, type, queue, state, attempts, maxAttempts, workerId, dlqCode, replayOf }
@@ -57,13 +58,13 @@ export function rowOf(job: JobRecord): JobRow {
   return {
     ...fields,
     ...times,
-    failure: lastFailure === null ? null : lineOf(lastFailure),
-    progress: progressOf(progress),
+    failure: lastFailure === null ? null : formatFailure(lastFailure),
+    progress: normalizeProgress(progress),
   }
 }
 
 /** Formats a failure on one line: its code or error name, then its message. */
-export function lineOf({ code, name, message }: Failure): string {
+function formatFailure({ code, name, message }: Failure): string {
   const kind = code === 'HANDLER_ERROR' ? (name ?? 'Error') : code
   const text = message.replace(/\s+/g, ' ').trim()
   const line = kind === 'Error' || text.startsWith(kind) ? text : `${kind}: ${text}`
@@ -71,16 +72,16 @@ export function lineOf({ code, name, message }: Failure): string {
 }
 
 /** Normalizes progress, which can be a fraction, a percentage, a text, `{ done, total }` or `{ percent }`. */
-function progressOf(progress: unknown): number | string | null {
-  if (typeof progress === 'number') return fractionOf(progress)
+function normalizeProgress(progress: unknown): number | string | null {
+  if (typeof progress === 'number') return toFraction(progress)
   if (typeof progress === 'string') return progress.slice(0, LINE_CHARS)
   if (typeof progress !== 'object' || progress === null) return null
   const { done, total, percent } = progress as Readonly<Record<string, unknown>>
   if (typeof done === 'number' && typeof total === 'number' && total > 0) return Math.min(1, Math.max(0, done / total))
-  return typeof percent === 'number' ? fractionOf(percent) : JSON.stringify(progress).slice(0, LINE_CHARS)
+  return typeof percent === 'number' ? toFraction(percent) : JSON.stringify(progress).slice(0, LINE_CHARS)
 }
 
-const fractionOf = (value: number): number => Math.min(1, Math.max(0, value > 1 ? value / 100 : value))
+const toFraction = (value: number): number => Math.min(1, Math.max(0, value > 1 ? value / 100 : value))
 
 /**
  * Redacts an explanation. It was built from the unredacted `job`, so sensitive strings are replaced with their
@@ -90,15 +91,15 @@ export function redactExplanation(
   explanation: Explanation,
   { job, shown, redact }: { readonly job: JobRecord; readonly shown: JobRecord; readonly redact: Redact },
 ): Explanation {
-  const fatal = explanation.steps?.fatal
-  const hidden = pairsOf(job, shown)
-  const redacted = hidden.length === 0 ? explanation : (replaced(explanation, hidden) as Explanation)
+  const fatalStep = explanation.steps?.fatal
+  const replacements = replacementsFor(job, shown)
+  const redacted = replacements.length === 0 ? explanation : (replaceStrings(explanation, replacements) as Explanation)
   return {
     ...redacted,
-    ...(fatal != null &&
+    ...(fatalStep != null &&
       job.lastFailure?.message !== shown.lastFailure?.message && {
         // The summary quotes only part of the message, which the replacement pairs would not match.
-        summary: explanation.summary.replace(`: ${fatalReason(job, fatal.name)}`, ''),
+        summary: explanation.summary.replace(`: ${fatalReason(job, fatalStep.name)}`, ''),
       }),
     lastError: shown.lastFailure,
     events: explanation.events.map((event) =>
@@ -107,14 +108,14 @@ export function redactExplanation(
   }
 }
 
-type Pair = readonly [hidden: string, shown: string]
+type Replacement = readonly [hidden: string, shown: string]
 
-function pairsOf(job: JobRecord, shown: JobRecord): readonly Pair[] {
+function replacementsFor(job: JobRecord, shown: JobRecord): readonly Replacement[] {
   const message = ({ lastFailure }: JobRecord): string => lastFailure?.message ?? ''
-  const first = (text: string): string => text.split('\n', 1)[0] ?? ''
-  const pairs: readonly Pair[] = [
+  const firstLine = (text: string): string => text.split('\n', 1)[0] ?? ''
+  const pairs: readonly Replacement[] = [
     [message(job), message(shown)],
-    [first(message(job)), first(message(shown))],
+    [firstLine(message(job)), firstLine(message(shown))],
     [job.concurrencyKey ?? '', shown.concurrencyKey ?? ''],
     [job.idempotencyKey ?? '', shown.idempotencyKey ?? ''],
     [job.deduplication?.key ?? '', shown.deduplication?.key ?? ''],
@@ -123,13 +124,13 @@ function pairsOf(job: JobRecord, shown: JobRecord): readonly Pair[] {
 }
 
 /** These fields hold no user data. A short key such as `7` would otherwise corrupt them. */
-const STRUCTURAL = new Set(['id', 'jobId', 'holders', 'kind', 'state'])
+const STRUCTURAL_FIELDS = new Set(['id', 'jobId', 'holders', 'kind', 'state'])
 
-function replaced(value: unknown, pairs: readonly Pair[]): unknown {
+function replaceStrings(value: unknown, pairs: readonly Replacement[]): unknown {
   if (typeof value === 'string') return pairs.reduce((text, [from, to]) => text.replaceAll(from, () => to), value)
-  if (Array.isArray(value)) return value.map((item) => replaced(item, pairs))
+  if (Array.isArray(value)) return value.map((item) => replaceStrings(item, pairs))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [key, STRUCTURAL.has(key) ? item : replaced(item, pairs)]),
+    Object.entries(value).map(([key, item]) => [key, STRUCTURAL_FIELDS.has(key) ? item : replaceStrings(item, pairs)]),
   )
 }

@@ -7,15 +7,17 @@ import { parseFlag, parseInteger, refuseUnknown, show } from '../../../core/opti
 import type { JobFilter, OperationRequest } from '../../job-api.ts'
 import type { Access, RouteContext } from '../context.ts'
 import { canView, OPERATIONS_QUEUE } from '../jobs/job-access.ts'
-import { filterOf, matches } from '../jobs/job-filter.ts'
+import { jobMatcher, parseJobFilter } from '../jobs/job-filter.ts'
 
 export type Action = OperationRequest['action']
 
 /** The input of the job that runs an operation. */
-export interface Task extends Omit<OperationRequest, 'requestId'> {
+export interface OperationInput extends Omit<OperationRequest, 'requestId'> {
+  /** The name of the requesting user. */
   readonly by: string | null
   /** The queues that the requesting user may see, or null for all queues. */
   readonly queues: Access['queues']
+  /** When the operation was requested. */
   readonly askedAt: number
   /** The number of matching jobs, or null if they have not been counted yet. */
   readonly total: number | null
@@ -28,22 +30,22 @@ const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
 
 /** The job states to which each action applies. */
-export const STATES: Readonly<Record<Action, readonly JobState[]>> = {
+export const ELIGIBLE_STATES: Readonly<Record<Action, readonly JobState[]>> = {
   replay: JOB_STATES.filter(isTerminal),
   cancel: JOB_STATES.filter((state) => !isTerminal(state)),
   retry: ['scheduled', 'retry_wait'],
   remove: JOB_STATES.filter(isTerminal),
 }
 
-export function taskOf({ body, access, source }: RouteContext): Task {
+export function parseRequest({ body, access, source }: RouteContext): OperationInput {
   const request = body ?? {}
   refuseUnknown(request, BODY_FIELDS, 'body')
   const { action, ids, expect = null, overMs = 0 } = request
   const askedAt = source.now()
-  if (typeof action !== 'string' || !Object.hasOwn(STATES, action))
-    throw invalidArgument('action', `expected one of ${Object.keys(STATES).join(', ')}; got ${show(action)}`)
-  const jobIds = ids === undefined ? undefined : idsOf(ids)
-  const filter = readFilter(withCurrentNames(request.filter ?? {}), askedAt)
+  if (typeof action !== 'string' || !Object.hasOwn(ELIGIBLE_STATES, action))
+    throw invalidArgument('action', `expected one of ${Object.keys(ELIGIBLE_STATES).join(', ')}; got ${show(action)}`)
+  const jobIds = ids === undefined ? undefined : parseJobIds(ids)
+  const filter = parseFilter(withCurrentNames(request.filter ?? {}), askedAt)
   const children = parseFlag(request.children, 'children')
   if (children && (action !== 'replay' || filter.states?.join() !== 'dlq'))
     throw invalidArgument(
@@ -69,12 +71,12 @@ export function taskOf({ body, access, source }: RouteContext): Task {
 }
 
 /** Reads the input of an operation's job. It is stored with the keys `lanes` and `filter.lane`, which every release reads. */
-export function readTask(input: unknown): Task {
-  const task = withCurrentNames(input as Task)
+export function readInput(input: unknown): OperationInput {
+  const task = withCurrentNames(input as OperationInput)
   return { ...task, filter: withCurrentNames(task.filter) }
 }
 
-function idsOf(ids: unknown): readonly JobId[] {
+function parseJobIds(ids: unknown): readonly JobId[] {
   if (Array.isArray(ids) && ids.length <= IDS_MAX && ids.every((id) => typeof id === 'string')) return [...new Set(ids)]
   throw invalidArgument('ids', `expected at most ${IDS_MAX} job IDs; use a filter to select more jobs`, {
     limit: IDS_MAX,
@@ -82,47 +84,44 @@ function idsOf(ids: unknown): readonly JobId[] {
 }
 
 /** Converts the filter to query parameters, to reuse their validation. */
-function readFilter(filter: unknown, nowMs: number): JobFilter {
+function parseFilter(filter: unknown, nowMs: number): JobFilter {
   refuseUnknown(filter, FILTER_FIELDS, 'filter')
   const { states, meta, ...others } = filter as Readonly<Record<string, unknown>>
   const query = new URLSearchParams()
   if (states !== undefined) query.set('state', Array.isArray(states) ? states.join(',') : String(states))
   for (const [name, value] of Object.entries(others)) query.set(name, String(value))
   for (const [name, value] of Object.entries(meta ?? {})) query.set(`meta.${name}`, String(value))
-  return filterOf(query, nowMs)
+  return parseJobFilter(query, nowMs)
 }
 
 /** Returns a predicate for the jobs that the operation affects. */
-export function isSelected({ action, filter, ids, asOf, queues }: Task, shown?: (job: JobRecord) => JobRecord) {
-  const isMatch = matches(filter, shown)
-  const only = ids === undefined ? null : new Set(ids)
+export function jobSelector(input: OperationInput, redactJob?: (job: JobRecord) => JobRecord) {
+  const { action, filter, ids, asOf, queues } = input
+  const isMatch = jobMatcher(filter, redactJob)
+  const selectedIds = ids === undefined ? null : new Set(ids)
   return (job: JobRecord): boolean =>
     job.queue !== OPERATIONS_QUEUE &&
-    STATES[action].includes(job.state) &&
+    ELIGIBLE_STATES[action].includes(job.state) &&
     job.createdAt <= asOf &&
-    sinceOf(job) <= asOf &&
+    stateEnteredAt(job) <= asOf &&
     (queues === null || queues.includes(job.queue)) &&
-    (only === null || only.has(job.id)) &&
+    (selectedIds === null || selectedIds.has(job.id)) &&
     isMatch(job)
 }
 
 /** Returns when the job entered its current state. */
-function sinceOf({ state, finishedAt, startedAt, createdAt, updatedAt }: JobRecord): number {
+function stateEnteredAt({ state, finishedAt, startedAt, createdAt, updatedAt }: JobRecord): number {
   if (isTerminal(state)) return finishedAt ?? updatedAt
-  return state === 'running' ? (startedAt ?? updatedAt) : state === 'retry_wait' ? updatedAt : createdAt
+  if (state === 'running') return startedAt ?? updatedAt
+  return state === 'retry_wait' ? updatedAt : createdAt
 }
 
 /** Throws INVALID_STATE if the number of matches differs from what the user saw by 10 % or more. */
 export function requireExpected(total: number, expect: number | null): void {
   if (expect === null || total === expect || Math.abs(total - expect) * 10 < expect) return
-  throw new HoldfastError(
-    'INVALID_STATE',
-    `${total} jobs match now, but ${expect} were expected; refresh the list and try again`,
-    {
-      details: { expect, total },
-    },
-  )
+  const message = `${total} jobs match now, but ${expect} were expected; refresh the list and try again`
+  throw new HoldfastError('INVALID_STATE', message, { details: { expect, total } })
 }
 
-export const canViewOperation = (access: Access, { queues }: Task): boolean =>
+export const canViewOperation = (access: Access, { queues }: OperationInput): boolean =>
   access.queues === null || (queues?.every((queue) => canView(access, queue)) ?? false)

@@ -14,9 +14,9 @@ import type { ReplayOptions } from '../../../definitions/job-requests.ts'
 import type { Operation } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
-import { listOptionsOf } from '../jobs/job-filter.ts'
+import { toListOptions } from '../jobs/job-filter.ts'
 import { redactRecord } from '../jobs/job-view.ts'
-import { isSelected, requireExpected, STATES, type Task } from './operation-request.ts'
+import { ELIGIBLE_STATES, jobSelector, type OperationInput, requireExpected } from './operation-request.ts'
 
 export interface Checkpoint extends Pick<Operation, 'done' | 'skipped' | 'failed' | 'total'> {
   /** The cursor of the next batch, or null to start at the newest job. */
@@ -39,28 +39,28 @@ interface Batch {
 
 export class OperationRun {
   readonly #source: DataSource
-  readonly #task: Task
+  readonly #input: OperationInput
   readonly #isSelected: (job: JobRecord) => boolean
 
-  constructor(source: DataSource, task: Task, redact: RouteContext['redact']) {
+  constructor(source: DataSource, input: OperationInput, redact: RouteContext['redact']) {
     this.#source = source
-    this.#task = task
-    this.#isSelected = isSelected(task, (job) => redactRecord(job, redact))
+    this.#input = input
+    this.#isSelected = jobSelector(input, (job) => redactRecord(job, redact))
   }
 
   async #nextBatch(cursor: string | null): Promise<Batch> {
-    const { action, filter, ids } = this.#task
+    const { action, filter, ids } = this.#input
     if (ids !== undefined) {
       const from = Number(cursor ?? 0)
       const to = from + CONCURRENCY
-      const found = await Promise.all(ids.slice(from, to).map((id) => this.#source.get(id)))
-      const taken = found.flatMap((job) => (job !== null && this.#isSelected(job) ? [job.id] : []))
-      return { ids: taken, cursor: to < ids.length ? String(to) : null }
+      const jobs = await Promise.all(ids.slice(from, to).map((id) => this.#source.get(id)))
+      const selectedIds = jobs.flatMap((job) => (job !== null && this.#isSelected(job) ? [job.id] : []))
+      return { ids: selectedIds, cursor: to < ids.length ? String(to) : null }
     }
-    const state = (filter.states ?? STATES[action]).filter((each) => STATES[action].includes(each))
+    const state = (filter.states ?? ELIGIBLE_STATES[action]).filter((each) => ELIGIBLE_STATES[action].includes(each))
     if (state.length === 0) return { ids: [], cursor: null }
     const page = await this.#source.list({
-      ...listOptionsOf(filter),
+      ...toListOptions(filter),
       state,
       cursor,
       limit: BATCH_SIZE,
@@ -81,14 +81,14 @@ export class OperationRun {
     return cursor === null ? total : null
   }
 
-  async run(context: JobContext, before: Checkpoint | null): Promise<Tally> {
+  async run(context: JobContext, savedCheckpoint: Checkpoint | null): Promise<Tally> {
     const { signal } = context
-    let checkpoint = before ?? { cursor: null, done: 0, skipped: 0, failed: 0, ...(await this.#begin(signal)) }
+    let checkpoint = savedCheckpoint ?? (await this.#countAndVerify(signal))
     do {
       await context.progress(checkpoint)
       signal.throwIfAborted()
       const batch = await this.#nextBatch(checkpoint.cursor)
-      const tally = await this.#act(batch.ids, context, checkpoint)
+      const tally = await this.#processBatch(batch.ids, context, checkpoint)
       checkpoint = { ...checkpoint, ...tally, cursor: batch.cursor }
     } while (checkpoint.cursor !== null)
     await context.progress(checkpoint)
@@ -96,49 +96,50 @@ export class OperationRun {
     return { done, skipped, failed }
   }
 
-  async #begin(signal: AbortSignal): Promise<Pick<Checkpoint, 'startedAt' | 'total'>> {
+  /** Counts the matching jobs, checks the count against what the user saw, and returns the first checkpoint. */
+  async #countAndVerify(signal: AbortSignal): Promise<Checkpoint> {
     const startedAt = this.#source.now()
-    const total = this.#task.total ?? (await this.count(() => !signal.aborted))
+    const total = this.#input.total ?? (await this.count(() => !signal.aborted))
     signal.throwIfAborted()
-    if (total !== null) requireExpectedOrFail(total, this.#task.expect)
-    return { startedAt, total }
+    if (total !== null) requireExpectedOrFail(total, this.#input.expect)
+    return { cursor: null, done: 0, skipped: 0, failed: 0, startedAt, total }
   }
 
-  async #act(ids: readonly JobId[], { jobId, signal }: JobContext, checkpoint: Checkpoint): Promise<Tally> {
-    if (this.#task.action === 'replay') return this.#replay(ids, { mark: jobId, signal, checkpoint })
+  async #processBatch(ids: readonly JobId[], { jobId, signal }: JobContext, checkpoint: Checkpoint): Promise<Tally> {
+    if (this.#input.action === 'replay') return this.#replay(ids, { mark: jobId, signal, checkpoint })
     const tally = { done: checkpoint.done, skipped: checkpoint.skipped, failed: checkpoint.failed }
     for (const chunk of chunksOf(ids, () => 1, { size: CONCURRENCY })) {
       signal.throwIfAborted()
-      for (const outcome of await Promise.all(chunk.map((id) => this.#actOn(id)))) tally[outcome] += 1
+      for (const outcome of await Promise.all(chunk.map((id) => this.#processJob(id)))) tally[outcome] += 1
     }
     return tally
   }
 
-  async #actOn(id: JobId): Promise<keyof Tally> {
+  async #processJob(id: JobId): Promise<keyof Tally> {
     try {
-      const { action } = this.#task
+      const { action } = this.#input
       if (action === 'cancel') return (await this.#source.cancel(id)) === 'already_terminal' ? 'skipped' : 'done'
       await (action === 'retry' ? this.#source.retryNow(id) : this.#source.remove(id))
       return 'done'
     } catch (error) {
-      return outcomeOf(error)
+      return classifyError(error)
     }
   }
 
+  /** `mark` is the operation's job ID. It determines the IDs of the replays, so a repeated batch creates no new jobs. */
   async #replay(
     ids: readonly JobId[],
     run: { mark: string; signal: AbortSignal; checkpoint: Checkpoint },
   ): Promise<Tally> {
     const { mark, signal, checkpoint } = run
-    const { overMs, askedAt } = this.#task
-    const first = checkpoint.done + checkpoint.skipped + checkpoint.failed
-    const timeOf = (index: number): number =>
-      askedAt + (overMs * (first + index)) / Math.max(1, checkpoint.total ?? BATCH_SIZE)
-    const runAt: { runAt?: (index: number) => number } =
-      overMs === 0 ? {} : { runAt: (index: number) => Math.round(timeOf(index)) }
+    const { overMs, askedAt } = this.#input
+    const processedCount = checkpoint.done + checkpoint.skipped + checkpoint.failed
+    const startTime = (index: number): number =>
+      askedAt + (overMs * (processedCount + index)) / Math.max(1, checkpoint.total ?? BATCH_SIZE)
+    const runAt = overMs === 0 ? undefined : (index: number) => Math.round(startTime(index))
     try {
-      if (this.#task.children === true) return await this.#replayWithChildren(ids, run, runAt.runAt)
-      const results = await this.#source.replayOnce(ids, { mark, askedAt, ...runAt })
+      if (this.#input.children === true) return await this.#replayWithChildren(ids, run, runAt)
+      const results = await this.#source.replayOnce(ids, { mark, askedAt, ...(runAt && { runAt }) })
       const done = results.filter((each) => typeof each === 'object').length
       return {
         done: checkpoint.done + done,
@@ -151,7 +152,7 @@ export class OperationRun {
         await pause(Number(error.details.retryAfterMs), undefined, { signal })
         return this.#replay(ids, run)
       }
-      if (outcomeOf(error) === 'skipped' || ids.length === 1)
+      if (classifyError(error) === 'skipped' || ids.length === 1)
         return { ...checkpoint, failed: checkpoint.failed + ids.length }
       // At least one job in the batch cannot be replayed. Split the batch to isolate it.
       const half = Math.ceil(ids.length / 2)
@@ -180,7 +181,7 @@ export class OperationRun {
       try {
         return (await this.#source.replay(id, options)).deduplicated ? 'skipped' : 'done'
       } catch (error) {
-        if (!isHoldfastError(error) || error.code !== 'ENQUEUE_RATE_EXCEEDED') return outcomeOf(error)
+        if (!isHoldfastError(error) || error.code !== 'ENQUEUE_RATE_EXCEEDED') return classifyError(error)
         await pause(Number(error.details.retryAfterMs), undefined, { signal })
       }
     }
@@ -199,7 +200,7 @@ function requireExpectedOrFail(total: number, expect: number | null): void {
  * Classifies an error about one job, so that the operation can continue. Rethrows store failures, which the next
  * attempt retries.
  */
-function outcomeOf(error: unknown): 'skipped' | 'failed' {
+function classifyError(error: unknown): 'skipped' | 'failed' {
   if (!(error instanceof HoldfastError) || error.category === 'unavailable' || error.category === 'internal')
     throw error
   return error.code === 'JOB_NOT_FOUND' || error.code === 'INVALID_STATE' ? 'skipped' : 'failed'

@@ -11,13 +11,13 @@ import type { Operation } from '../../job-api.ts'
 import { cacheOf } from '../cache.ts'
 import type { RouteContext, Routes } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
-import { requestIdOf } from '../idempotent-requests.ts'
+import { parseRequestId } from '../idempotent-requests.ts'
 import { jobNotFound, OPERATIONS_QUEUE, requireAbility } from '../jobs/job-access.ts'
-import { canViewOperation, readTask, requireExpected, type Task, taskOf } from './operation-request.ts'
+import { canViewOperation, type OperationInput, parseRequest, readInput, requireExpected } from './operation-request.ts'
 import { type Checkpoint, OperationRun } from './operation-run.ts'
 
 /** The crash limit is high because the process also does other work, so a crash is rarely the operation's fault. */
-const OPERATION = defineJob<Task>('holdfast.operation', {
+const OPERATION_JOB = defineJob<OperationInput>('holdfast.operation', {
   queue: OPERATIONS_QUEUE,
   timeout: 0,
   maxCrashes: 1_000,
@@ -31,16 +31,16 @@ const CONCURRENCY = 2
  * How long the request waits for the count of matching jobs. If counting takes longer, the operation counts them
  * itself.
  */
-const COUNT_MS = 1_000
+const COUNT_TIMEOUT_MS = 1_000
 
 const workers = new WeakMap<DataSource, Promise<unknown>>()
 
 function ensureWorker({ source, redact }: RouteContext): Promise<unknown> {
-  const known = workers.get(source)
-  if (known !== undefined) return known
-  const handler = handle(OPERATION, async (task: Task, context) => {
-    const before = (await source.get(context.jobId))?.progress ?? null
-    return new OperationRun(source, readTask(task), redact).run(context, before as Checkpoint | null)
+  const existingWorker = workers.get(source)
+  if (existingWorker !== undefined) return existingWorker
+  const handler = handle(OPERATION_JOB, async (task: OperationInput, context) => {
+    const savedProgress = (await source.get(context.jobId))?.progress ?? null
+    return new OperationRun(source, readInput(task), redact).run(context, savedProgress as Checkpoint | null)
   })
   const worker = source.worker({
     handlers: [handler],
@@ -70,33 +70,31 @@ export function resumeOperations(ctx: RouteContext): void {
     .catch(() => {})
 }
 
-async function start(ctx: RouteContext): Promise<Operation> {
+async function startOperation(ctx: RouteContext): Promise<Operation> {
   const { source, redact, audit } = ctx
-  const task = taskOf(ctx)
+  const task = parseRequest(ctx)
   requireAbility(ctx, task.action)
-  const requestId = requestIdOf(ctx)
-  const until = performance.now() + COUNT_MS
-  const total = task.total ?? (await new OperationRun(source, task, redact).count(() => performance.now() < until))
+  const requestId = parseRequestId(ctx)
+  const deadline = performance.now() + COUNT_TIMEOUT_MS
+  const total = task.total ?? (await new OperationRun(source, task, redact).count(() => performance.now() < deadline))
   if (total !== null) requireExpected(total, task.expect)
   const key = { idempotencyKey: `request ${requestId}` }
-  const { id, deduplicated } = await source.enqueue(OPERATION, withLaneKeys({ ...task, total }), key)
+  const { id, deduplicated } = await source.enqueue(OPERATION_JOB, withLaneKeys({ ...task, total }), key)
   const subject = task.ids === undefined ? JSON.stringify(task.filter) : `${task.ids.length} jobs`
   if (!deduplicated) audit({ action: task.action, subject, ...(total !== null && { count: total }) })
   await ensureWorker(ctx)
-  return show({ ...ctx, params: { id } })
+  return showOperation({ ...ctx, params: { id } })
 }
 
-async function requireOperation({
-  source,
-  access,
-  params: { id = '' },
-}: RouteContext): Promise<JobDetail & { readonly input: Task }> {
+type OperationJob = JobDetail & { readonly input: OperationInput }
+
+async function requireOperation({ source, access, params: { id = '' } }: RouteContext): Promise<OperationJob> {
   const job = id.startsWith(`${OPERATIONS_QUEUE}/`) ? await source.get(id) : null
-  if (job === null || !canViewOperation(access, readTask(job.input))) throw jobNotFound(id)
-  return job as JobDetail & { readonly input: Task }
+  if (job === null || !canViewOperation(access, readInput(job.input))) throw jobNotFound(id)
+  return job as OperationJob
 }
 
-async function show(ctx: RouteContext): Promise<Operation> {
+async function showOperation(ctx: RouteContext): Promise<Operation> {
   const job = await requireOperation(ctx)
   if (!isTerminal(job.state)) await ensureWorker(ctx)
   const { done = 0, skipped = 0, failed = 0, total = job.input.total, startedAt = null } = checkpointOf(job)
@@ -104,7 +102,7 @@ async function show(ctx: RouteContext): Promise<Operation> {
     nowMs: ctx.source.now(),
     id: job.id,
     action: job.input.action,
-    state: stateOf(job),
+    state: operationState(job),
     done,
     skipped,
     failed,
@@ -117,22 +115,23 @@ async function show(ctx: RouteContext): Promise<Operation> {
 
 const checkpointOf = ({ progress }: JobDetail): Partial<Checkpoint> => (progress ?? {}) as Partial<Checkpoint>
 
-function stateOf({ state }: JobDetail): Operation['state'] {
+function operationState({ state }: JobDetail): Operation['state'] {
   if (state === 'completed') return 'done'
   if (state === 'cancelled') return 'stopped'
-  return state === 'dlq' ? 'failed' : state === 'running' ? 'running' : 'waiting'
+  if (state === 'dlq') return 'failed'
+  return state === 'running' ? 'running' : 'waiting'
 }
 
-async function stop(ctx: RouteContext): Promise<Operation> {
+async function stopOperation(ctx: RouteContext): Promise<Operation> {
   const { id, input } = await requireOperation(ctx)
   requireAbility(ctx, input.action)
   await ctx.source.cancel(id)
   ctx.audit({ action: 'stop', subject: id })
-  return show(ctx)
+  return showOperation(ctx)
 }
 
 export const OPERATION_ROUTES: Routes = {
-  'POST operations': start,
-  'GET operations/:id': show,
-  'DELETE operations/:id': stop,
+  'POST operations': startOperation,
+  'GET operations/:id': showOperation,
+  'DELETE operations/:id': stopOperation,
 }

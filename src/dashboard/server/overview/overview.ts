@@ -1,25 +1,25 @@
 /** `GET overview`: findings, metrics and charts. */
 import { invalidArgument } from '../../../core/errors.ts'
-import { outcomeIn, quantileIn } from '../../../core/series.ts'
+import { outcomeIn, quantileIn, SERIES_OUTCOMES } from '../../../core/series.ts'
 import type { Overview } from '../../api.ts'
 import { type DashboardCache, RUNNING_MAX } from '../cache.ts'
 import type { RouteContext, Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
-import { redactRecord, rowOf } from '../jobs/job-view.ts'
+import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { resumeOperations } from '../operations/operations.ts'
-import { HOURS } from '../preload.ts'
-import { HOUR_MS, isShownTo, snapshotOf } from '../queues/queue-routes.ts'
-import { countsOf, isAcceptingJobs, queueRows, THROUGHPUT_WINDOW_MS } from '../queues/queue-rows.ts'
-import { findingsOf } from './findings.ts'
-import { chartsOf, failedIn, rounded, stepsUntil, sumOf, typesIn } from './series-sum.ts'
+import { CHART_HOURS } from '../preload.ts'
+import { HOUR_MS, isShownTo, loadSnapshot } from '../queues/queue-routes.ts'
+import { isAcceptingJobs, queueRows, sumCounts, THROUGHPUT_WINDOW_MS } from '../queues/queue-rows.ts'
+import { deriveFindings } from './findings.ts'
+import { buildCharts, failedCount, intervalsTo, rounded, sumBuckets, sumByType } from './series-sum.ts'
 
 const FINDINGS_MAX = 50
-const SHORT_LIST = 5
+const TOP_LIST_SIZE = 5
 
-function hoursIn(query: URLSearchParams): number {
+function parseHours(query: URLSearchParams): number {
   const hours = Number(query.get('hours') || 1)
-  if (HOURS.includes(hours)) return hours
-  throw invalidArgument('hours', `expected one of ${HOURS.join(', ')}`)
+  if (CHART_HOURS.includes(hours)) return hours
+  throw invalidArgument('hours', `expected one of ${CHART_HOURS.join(', ')}`)
 }
 
 /** Returns the top errors, new ones first. If the scan fails, the overview is returned without them. */
@@ -27,15 +27,15 @@ async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
   const { causes, isOver } = await showCauses(ctx).catch(() => ({ causes: [], isOver: false }))
   return [...causes]
     .sort((a, b) => Number(b.isNew) - Number(a.isNew))
-    .slice(0, SHORT_LIST)
+    .slice(0, TOP_LIST_SIZE)
     .map((cause) => ({ ...cause, isMore: !isOver }))
 }
 
 async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<Overview> {
   const { access, query, redact } = ctx
-  const spanMs = hoursIn(query) * HOUR_MS
-  const [snapshot, all, topics, schedules] = await Promise.all([
-    snapshotOf(cache, access),
+  const spanMs = parseHours(query) * HOUR_MS
+  const [snapshot, buckets, topics, schedules] = await Promise.all([
+    loadSnapshot(cache, access),
     cache.series(spanMs),
     cache.topics.latest(),
     cache.schedules.latest(),
@@ -43,10 +43,10 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
   const { nowMs, lookedAt, queues, workers, minutes } = snapshot
   const isShown = ({ queue }: { readonly queue: string }): boolean => isShownTo(access, queue)
   const rows = queueRows(snapshot)
-  const counts = countsOf(queues)
+  const counts = sumCounts(queues)
   const running = counts.running.count > 0 ? (await cache.running.latest()).value : []
   const hasAllRunning = running.length < RUNNING_MAX
-  const findings = findingsOf({
+  const findings = deriveFindings({
     nowMs,
     queues: rows,
     workers,
@@ -56,13 +56,13 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
     topics: topics.value.filter(({ topic }) => isShown({ queue: topic })),
     schedules: schedules.value.filter(isShown),
   })
-  const recent = sumOf(minutes.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS))
+  const recentTotals = sumBuckets(minutes.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS))
   const perSecond = (count: number): number => rounded((count * 1_000) / THROUGHPUT_WINDOW_MS)
-  const active = workers.filter(isAcceptingJobs)
-  const steps = stepsUntil(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
-  const key = JSON.stringify([steps.from, access.queues])
-  const charts = cache.memoizedCharts(all, key, () =>
-    chartsOf({ buckets: all, steps, knownFrom: all[0]?.at ?? null, matches: isShown }, nowMs),
+  const activeWorkers = workers.filter(isAcceptingJobs)
+  const steps = intervalsTo(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
+  const chartCacheKey = JSON.stringify([steps.from, access.queues])
+  const charts = cache.memoizedCharts(buckets, chartCacheKey, () =>
+    buildCharts({ buckets, steps, knownFrom: buckets[0]?.at ?? null, matches: isShown }, nowMs),
   )
   return {
     nowMs,
@@ -71,35 +71,38 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
     verdicts: findings.slice(0, FINDINGS_MAX),
     ready: rows.reduce((sum, { ready }) => sum + ready.count, 0),
     slots: {
-      used: active.reduce((sum, worker) => sum + worker.running, 0),
-      all: active.reduce((sum, worker) => sum + worker.concurrency, 0),
+      used: activeWorkers.reduce((sum, worker) => sum + worker.running, 0),
+      all: activeWorkers.reduce((sum, worker) => sum + worker.concurrency, 0),
     },
-    perSecond: { completed: perSecond(outcomeIn(recent, 'completed')), failed: perSecond(failedIn(recent)) },
-    waitP95Ms: quantileIn(recent, 'wait', 0.95),
+    perSecond: {
+      completed: perSecond(outcomeIn(recentTotals, 'completed')),
+      failed: perSecond(failedCount(recentTotals)),
+    },
+    waitP95Ms: quantileIn(recentTotals, 'wait', 0.95),
     charts: {
       ...charts,
       ready: cache.ready.chart(steps, (queue) => isShown({ queue })),
     },
     releases: cache.releases,
     causes: counts.dlq.count > 0 ? await topErrors(ctx) : [],
-    slowest: slowestIn(minutes),
+    slowest: slowestTypes(minutes),
     longest: running
       .filter(isShown)
       .sort((a, b) => (a.startedAt ?? 0) - (b.startedAt ?? 0))
-      .slice(0, SHORT_LIST)
-      .map((job) => rowOf(redactRecord(job, redact))),
+      .slice(0, TOP_LIST_SIZE)
+      .map((job) => toJobRow(redactRecord(job, redact))),
   }
 }
 
-const slowestIn = (minutes: Parameters<typeof typesIn>[0]): Overview['slowest'] =>
-  typesIn(minutes)
+const slowestTypes = (minutes: Parameters<typeof sumByType>[0]): Overview['slowest'] =>
+  sumByType(minutes)
     .flatMap(({ type, queue, numbers }) => {
       const p95Ms = quantileIn(numbers, 'run', 0.95)
-      const count = numbers.slice(0, 4).reduce((sum, each) => sum + each, 0)
+      const count = numbers.slice(0, SERIES_OUTCOMES.length).reduce((sum, each) => sum + each, 0)
       return p95Ms === null ? [] : [{ type, queue, p95Ms, count }]
     })
     .sort((a, b) => b.p95Ms - a.p95Ms)
-    .slice(0, SHORT_LIST)
+    .slice(0, TOP_LIST_SIZE)
 
 export const overviewRoutes = (cache: DashboardCache): Routes => ({
   'GET overview': (ctx) => {

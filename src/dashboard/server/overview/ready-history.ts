@@ -3,78 +3,79 @@
  * this process has sampled.
  */
 import type { Chart } from '../../api.ts'
-import type { Steps } from './series-sum.ts'
+import type { Intervals } from './series-sum.ts'
 
 /** Ready jobs by queue. Infinity means that the count was capped. */
-export type Ready = ReadonlyMap<string, number>
+export type ReadyCounts = ReadonlyMap<string, number>
 
 const RESOLUTIONS = [
-  { everyMs: 60_000, keep: 360 },
-  { everyMs: 600_000, keep: 1_008 },
+  { everyMs: 60_000, maxSamples: 360 },
+  { everyMs: 600_000, maxSamples: 1_008 },
 ] as const
-const LINES = 6
+const CHART_LINES = 6
+/** A sample stores more queues than a chart draws, because some may be hidden from the viewer. */
+const QUEUES_PER_SAMPLE = 4 * CHART_LINES
 /** The cap on counts for which a store has to scan jobs. */
 export const COUNT_MAX = 10_000
 /** Growth is measured over this window, once the samples span at least `GROWTH_MIN_MS`. */
-const GROWTH_MS = 120_000
+const GROWTH_WINDOW_MS = 120_000
 const GROWTH_MIN_MS = 10_000
 
 interface Sample {
   readonly at: number
-  readonly ready: Ready
+  readonly ready: ReadyCounts
 }
 
 export class ReadyHistory {
-  readonly #steps = new Map(RESOLUTIONS.map(({ everyMs }) => [everyMs as number, new Map<number, Ready>()]))
-  #recent: readonly Sample[] = []
+  readonly #samplesByResolution = new Map(
+    RESOLUTIONS.map(({ everyMs }) => [everyMs as number, new Map<number, ReadyCounts>()]),
+  )
+  #recentSamples: readonly Sample[] = []
 
-  add(at: number, ready: Ready): void {
-    this.#recent = [...this.#recent.filter((sample) => at - sample.at <= GROWTH_MS && sample.at < at), { at, ready }]
-    for (const { everyMs, keep } of RESOLUTIONS) {
-      const steps = this.#steps.get(everyMs)
-      const step = Math.floor(at / everyMs) * everyMs
-      const before = steps?.get(step)
+  add(at: number, ready: ReadyCounts): void {
+    this.#recentSamples = [
+      ...this.#recentSamples.filter((sample) => at - sample.at <= GROWTH_WINDOW_MS && sample.at < at),
+      { at, ready },
+    ]
+    for (const { everyMs, maxSamples } of RESOLUTIONS) {
+      const samplesByTime = this.#samplesByResolution.get(everyMs)
+      const intervalStart = Math.floor(at / everyMs) * everyMs
+      const previous = samplesByTime?.get(intervalStart)
       const depths = [...ready].map(
         ([queue, depth]) =>
-          [queue, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, before?.get(queue) ?? 0)] as const,
+          [queue, Number.isFinite(depth) ? depth : Math.max(COUNT_MAX, previous?.get(queue) ?? 0)] as const,
       )
-      steps?.set(
-        step,
-        new Map(
-          depths
-            .filter(([, depth]) => depth > 0)
-            .sort(byCount)
-            .slice(0, 4 * LINES),
-        ),
-      )
-      for (const old of steps?.keys() ?? []) if (old <= at - keep * everyMs) steps?.delete(old)
+      const largestDepths = depths.filter(([, depth]) => depth > 0).sort(byCountDescending)
+      samplesByTime?.set(intervalStart, new Map(largestDepths.slice(0, QUEUES_PER_SAMPLE)))
+      for (const sampleTime of samplesByTime?.keys() ?? [])
+        if (sampleTime <= at - maxSamples * everyMs) samplesByTime?.delete(sampleTime)
     }
   }
 
   /** Returns the change in ready jobs per second, or null if there are too few samples. */
   growth(queue: string): number | null {
-    const known = this.#recent.flatMap(({ at, ready }) => {
+    const exactCounts = this.#recentSamples.flatMap(({ at, ready }) => {
       const count = ready.get(queue)
       return count === undefined || !Number.isFinite(count) ? [] : [{ at, count }]
     })
-    const [first] = known
-    const last = known.at(-1)
+    const [first] = exactCounts
+    const last = exactCounts.at(-1)
     if (first === undefined || last === undefined || last.at - first.at < GROWTH_MIN_MS) return null
     return ((last.count - first.count) * 1_000) / (last.at - first.at)
   }
 
   /** Charts the queues with the highest peak in the time range. */
-  chart({ from, everyMs, count }: Steps, isShown: (queue: string) => boolean): Chart {
-    const steps = this.#steps.get(everyMs)
-    const samples = Array.from({ length: count }, (_, index) => steps?.get(from + index * everyMs) ?? null)
+  chart({ from, everyMs, count }: Intervals, isShown: (queue: string) => boolean): Chart {
+    const samplesByTime = this.#samplesByResolution.get(everyMs)
+    const samples = Array.from({ length: count }, (_, index) => samplesByTime?.get(from + index * everyMs) ?? null)
     const peaks = new Map<string, number>()
     for (const ready of samples)
       for (const [queue, depth] of ready ?? []) peaks.set(queue, Math.max(depth, peaks.get(queue) ?? 0))
-    const names = [...peaks]
+    const largestQueues = [...peaks]
       .filter(([queue]) => isShown(queue))
-      .sort(byCount)
-      .slice(0, LINES)
-    const lines = names.map(([name]) => ({
+      .sort(byCountDescending)
+      .slice(0, CHART_LINES)
+    const lines = largestQueues.map(([name]) => ({
       name,
       values: samples.map((ready) => (ready === null ? null : (ready.get(name) ?? 0))),
     }))
@@ -82,4 +83,4 @@ export class ReadyHistory {
   }
 }
 
-const byCount = ([, one]: readonly [string, number], [, other]: readonly [string, number]): number => other - one
+const byCountDescending = ([, a]: readonly [string, number], [, b]: readonly [string, number]): number => b - a

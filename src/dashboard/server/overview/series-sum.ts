@@ -1,45 +1,48 @@
-/** Aggregates the attempt statistics that workers report, and turns them into chart data. */
+/**
+ * Aggregates the attempt statistics that workers report, and turns them into chart data. A bucket covers one time
+ * interval, and has one point per queue and job type. The `numbers` of a point are the counters of `core/series.ts`.
+ */
 import type { SeriesBucket, SeriesPoint } from '../../../backends/protocol/index.ts'
 import { addNumbers, outcomeIn, quantileIn, type SeriesNumbers } from '../../../core/series.ts'
 import type { Chart } from '../../api.ts'
 
 type PointFilter = (point: SeriesPoint) => boolean
 
-export function sumOf(buckets: readonly SeriesBucket[], matches: PointFilter = () => true): SeriesNumbers {
+export function sumBuckets(buckets: readonly SeriesBucket[], matches: PointFilter = () => true): SeriesNumbers {
   const sum: number[] = []
   for (const { points } of buckets) for (const point of points) if (matches(point)) addNumbers(sum, point.numbers)
   return sum
 }
 
 /** The number of finished jobs: completed, dead-lettered or cancelled. */
-export const finishedIn = (numbers: SeriesNumbers): number =>
+export const finishedCount = (numbers: SeriesNumbers): number =>
   outcomeIn(numbers, 'completed') + outcomeIn(numbers, 'dlq') + outcomeIn(numbers, 'cancelled')
 
 /** The number of failed attempts, including final ones. */
-export const failedIn = (numbers: SeriesNumbers): number => outcomeIn(numbers, 'failed') + outcomeIn(numbers, 'dlq')
+export const failedCount = (numbers: SeriesNumbers): number => outcomeIn(numbers, 'failed') + outcomeIn(numbers, 'dlq')
 
-export interface Steps {
+export interface Intervals {
   readonly from: number
   readonly everyMs: number
   readonly count: number
 }
 
 /** Returns aligned intervals that cover `spanMs` and end with the interval that contains `now`. */
-export function stepsUntil(now: number, everyMs: number, spanMs: number): Steps {
+export function intervalsTo(now: number, everyMs: number, spanMs: number): Intervals {
   const count = Math.ceil(spanMs / everyMs)
   return { from: Math.floor(now / everyMs) * everyMs - (count - 1) * everyMs, everyMs, count }
 }
 
 interface ChartInput {
   readonly buckets: readonly SeriesBucket[]
-  readonly steps: Steps
+  readonly steps: Intervals
   /** The time of the store's first bucket, or null if it has none. Earlier intervals have no data. */
   readonly knownFrom: number | null
   readonly matches?: PointFilter
 }
 
 /** Returns the sum for each interval, or null for intervals without data. */
-function sumsAt({ buckets, steps: { from, everyMs, count }, knownFrom, matches = () => true }: ChartInput) {
+function sumPerInterval({ buckets, steps: { from, everyMs, count }, knownFrom, matches = () => true }: ChartInput) {
   const sums = Array.from({ length: count }, (_, index): number[] | null =>
     knownFrom === null || from + (index + 1) * everyMs <= knownFrom ? null : [],
   )
@@ -54,47 +57,50 @@ function sumsAt({ buckets, steps: { from, everyMs, count }, knownFrom, matches =
  * Builds the throughput and latency charts. The last interval is incomplete, so its rate uses the time that has elapsed
  * in it.
  */
-export function chartsOf(input: ChartInput, now: number): { readonly ended: Chart; readonly wait: Chart } {
+export function buildCharts(input: ChartInput, now: number): { readonly ended: Chart; readonly wait: Chart } {
   const { from, everyMs } = input.steps
-  const sums = sumsAt(input)
-  const line = (name: string, of: (sum: SeriesNumbers, index: number) => number | null) => ({
+  const sums = sumPerInterval(input)
+  const line = (name: string, getValue: (sum: SeriesNumbers, index: number) => number | null) => ({
     name,
-    values: sums.map((sum, index) => (sum === null ? null : of(sum, index))),
+    values: sums.map((sum, index) => (sum === null ? null : getValue(sum, index))),
   })
-  const rateLine = (name: string, of: (sum: SeriesNumbers) => number) =>
+  const rateLine = (name: string, getValue: (sum: SeriesNumbers) => number) =>
     line(name, (sum, index) =>
-      rounded((of(sum) * 1_000) / Math.min(everyMs, Math.max(1_000, now - from - index * everyMs))),
+      rounded((getValue(sum) * 1_000) / Math.min(everyMs, Math.max(1_000, now - from - index * everyMs))),
     )
-  const ended = [
+  const throughputLines = [
     rateLine('completed', (sum) => outcomeIn(sum, 'completed')),
-    rateLine('failed', failedIn),
+    rateLine('failed', failedCount),
     rateLine('dead letters', (sum) => outcomeIn(sum, 'dlq')),
   ]
-  const wait = [line('p50', (sum) => quantileIn(sum, 'wait', 0.5)), line('p95', (sum) => quantileIn(sum, 'wait', 0.95))]
-  return { ended: { from, everyMs, lines: ended }, wait: { from, everyMs, lines: wait } }
+  const latencyLines = [
+    line('p50', (sum) => quantileIn(sum, 'wait', 0.5)),
+    line('p95', (sum) => quantileIn(sum, 'wait', 0.95)),
+  ]
+  return { ended: { from, everyMs, lines: throughputLines }, wait: { from, everyMs, lines: latencyLines } }
 }
 
 /** The number of finished jobs in each interval. */
-export const finishedPerInterval = (input: ChartInput): (number | null)[] =>
-  sumsAt(input).map((sum) => (sum === null ? null : finishedIn(sum)))
+export const finishedSeries = (input: ChartInput): (number | null)[] =>
+  sumPerInterval(input).map((sum) => (sum === null ? null : finishedCount(sum)))
 
 /** Splits the buckets by queue. */
 export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
   const queues = new Map<string, { at: number; points: SeriesPoint[] }[]>()
   for (const { at, points } of buckets) {
     for (const point of points) {
-      const own = queues.get(point.queue) ?? []
-      queues.set(point.queue, own)
-      const last = own.at(-1)
-      if (last?.at === at) last.points.push(point)
-      else own.push({ at, points: [point] })
+      const queueBuckets = queues.get(point.queue) ?? []
+      queues.set(point.queue, queueBuckets)
+      const lastBucket = queueBuckets.at(-1)
+      if (lastBucket?.at === at) lastBucket.points.push(point)
+      else queueBuckets.push({ at, points: [point] })
     }
   }
   return queues
 }
 
 /** Sums the buckets by queue and job type. Points without a type are skipped. */
-export function typesIn(buckets: readonly SeriesBucket[]): readonly SeriesPoint[] {
+export function sumByType(buckets: readonly SeriesBucket[]): readonly SeriesPoint[] {
   const sums = new Map<string, SeriesPoint & { readonly numbers: number[] }>()
   for (const { points } of buckets) {
     for (const { queue, type, numbers } of points) {

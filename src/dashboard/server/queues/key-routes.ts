@@ -11,9 +11,9 @@ import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { requireAbility } from '../jobs/job-access.ts'
 import { SharedQuery } from '../shared-query.ts'
 import { keyRedactor } from './key-redaction.ts'
-import { queueIn, snapshotOf } from './queue-routes.ts'
+import { loadSnapshot, requireVisibleQueue } from './queue-routes.ts'
 
-const READ_MAX = 500
+const KEYS_READ_MAX = 500
 /** A store may return short pages, so the number of pages has its own limit. */
 const PAGES_MAX = 5
 const ROWS_MAX = 20
@@ -22,16 +22,16 @@ const EVERY_MS = 4_000
 const CACHED_QUEUES_MAX = 100
 const BODY_FIELDS = new Set(['requestId', 'key', 'paused', 'reason', 'forMs'])
 
-interface Busiest {
+interface BusiestKeys {
   readonly keys: readonly KeyInfo[]
   readonly read: number
   readonly isPartial: boolean
 }
 
 export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator): Routes {
-  const queries = new Map<string, SharedQuery<Busiest>>()
-  const queryOf = (source: DataSource, queue: string): SharedQuery<Busiest> => {
-    const load = (): Promise<Busiest> => readBusiest(source, queue)
+  const queries = new Map<string, SharedQuery<BusiestKeys>>()
+  const queryForQueue = (source: DataSource, queue: string): SharedQuery<BusiestKeys> => {
+    const load = (): Promise<BusiestKeys> => readBusiest(source, queue)
     const query = queries.get(queue) ?? new SharedQuery(load, EVERY_MS, () => source.now())
     queries.set(queue, query)
     for (const oldest of queries.keys()) if (queries.size > CACHED_QUEUES_MAX) queries.delete(oldest)
@@ -39,14 +39,14 @@ export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator):
   }
   return {
     'GET queues/:queue/keys': async (ctx): Promise<QueueKeys> => {
-      const queue = queueIn(ctx)
-      const { keys, read, isPartial } = (await queryOf(ctx.source, queue).latest()).value
+      const queue = requireVisibleQueue(ctx)
+      const { keys, read, isPartial } = (await queryForQueue(ctx.source, queue).latest()).value
       if (keys.length === 0) return { nowMs: cache.now(), keys: [], read, isPartial }
-      const redact = await keyRedactor(ctx, queue, await snapshotOf(cache, ctx.access))
-      return { nowMs: cache.now(), keys: keys.map((info) => rowOf(info, redact(info.key))), read, isPartial }
+      const redact = await keyRedactor(ctx, queue, await loadSnapshot(cache, ctx.access))
+      return { nowMs: cache.now(), keys: keys.map((info) => toKeyRow(info, redact(info.key))), read, isPartial }
     },
     'POST queues/:queue/keys': async (ctx) => {
-      const queue = queueIn(ctx)
+      const queue = requireVisibleQueue(ctx)
       requireAbility(ctx, 'pause')
       refuseUnknown(ctx.body, BODY_FIELDS, 'body')
       const key = parseKey(ctx.body?.key)
@@ -57,23 +57,23 @@ export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator):
   }
 }
 
-async function readBusiest(source: DataSource, queue: string): Promise<Busiest> {
-  const found = new Map<string, KeyInfo>()
+async function readBusiest(source: DataSource, queue: string): Promise<BusiestKeys> {
+  const keysByName = new Map<string, KeyInfo>()
   let cursor: string | null = null
   let isPartial = false
-  for (let pages = 0; pages < PAGES_MAX && found.size < READ_MAX; pages += 1) {
-    const page = await source.keys(queue, { limit: READ_MAX - found.size, cursor })
-    for (const info of page.keys) found.set(info.key, info)
+  for (let pages = 0; pages < PAGES_MAX && keysByName.size < KEYS_READ_MAX; pages += 1) {
+    const page = await source.keys(queue, { limit: KEYS_READ_MAX - keysByName.size, cursor })
+    for (const info of page.keys) keysByName.set(info.key, info)
     isPartial ||= page.isPartial
     cursor = page.cursor
     if (cursor === null) break
   }
-  const sorted = [...found.values()].sort(busiestFirst)
+  const sorted = [...keysByName.values()].sort(busiestFirst)
   // A paused key is listed even if it is not busy, so that users can resume it.
   const paused = sorted.slice(ROWS_MAX).filter(({ pause }) => pause !== null)
   return {
     keys: [...sorted.slice(0, ROWS_MAX), ...paused.slice(0, ROWS_MAX)],
-    read: found.size,
+    read: keysByName.size,
     isPartial: isPartial || cursor !== null,
   }
 }
@@ -81,11 +81,11 @@ async function readBusiest(source: DataSource, queue: string): Promise<Busiest> 
 const busiestFirst = (a: KeyInfo, b: KeyInfo): number =>
   b.waiting + b.running - (a.waiting + a.running) || (a.key < b.key ? -1 : 1)
 
-function rowOf(info: KeyInfo, shown: string): KeyRow {
+function toKeyRow(info: KeyInfo, redactedKey: string): KeyRow {
   const { key, pause } = info
-  if (shown === key) return { ...info, isRedacted: false }
-  const reason = pause?.reason?.replaceAll(key, () => shown) ?? null
-  return { ...info, key: shown, isRedacted: true, pause: pause && { ...pause, reason } }
+  if (redactedKey === key) return { ...info, isRedacted: false }
+  const reason = pause?.reason?.replaceAll(key, () => redactedKey) ?? null
+  return { ...info, key: redactedKey, isRedacted: true, pause: pause && { ...pause, reason } }
 }
 
 async function updateKey({ source, access, audit, body }: RouteContext, queue: string, key: string): Promise<void> {

@@ -8,16 +8,24 @@ import type { DashboardCache } from '../cache.ts'
 import type { Access, RouteContext, Routes } from '../context.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
-import { redactRecord, rowOf } from '../jobs/job-view.ts'
-import { findingsOf } from '../overview/findings.ts'
-import { byQueue, chartsOf, failedIn, finishedIn, rounded, stepsUntil, typesIn } from '../overview/series-sum.ts'
+import { redactRecord, toJobRow } from '../jobs/job-view.ts'
+import { deriveFindings } from '../overview/findings.ts'
+import {
+  buildCharts,
+  byQueue,
+  failedCount,
+  finishedCount,
+  intervalsTo,
+  rounded,
+  sumByType,
+} from '../overview/series-sum.ts'
 import { keyRedactor } from './key-redaction.ts'
 import { queueRows, type Snapshot } from './queue-rows.ts'
 
 export const HOUR_MS = 3_600_000
 
 /** Returns the cached queue data that the user may see, and when it was fetched. */
-export async function snapshotOf(
+export async function loadSnapshot(
   cache: DashboardCache,
   access: Access,
 ): Promise<Snapshot & { readonly lookedAt: number }> {
@@ -33,7 +41,7 @@ export async function snapshotOf(
     lookedAt: cache.now() - cache.ageOf(queues.at),
     queues: queues.value.filter(isShown),
     policies: policies.filter(isShown),
-    workers: workersFor(workers.value, access),
+    workers: visibleWorkers(workers.value, access),
     minutes: minutes
       .filter(({ at }) => at > cache.now() - HOUR_MS)
       .map(({ at, points }) => ({ at, points: points.filter(isShown) })),
@@ -42,7 +50,7 @@ export async function snapshotOf(
 }
 
 /** Returns the workers that serve a visible queue, with hidden and internal queues removed from their lists. */
-const workersFor = (workers: Snapshot['workers'], access: Access): Snapshot['workers'] =>
+const visibleWorkers = (workers: Snapshot['workers'], access: Access): Snapshot['workers'] =>
   workers
     .map((worker) => ({ ...worker, queues: worker.queues.filter((queue) => isShownTo(access, queue)) }))
     .filter(({ queues, moreQueues }) => queues.length > 0 || (access.queues === null && moreQueues > 0))
@@ -53,13 +61,13 @@ const BODY_FIELDS = new Set(['requestId', 'paused', 'reason', 'limits'])
 
 export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator): Routes => ({
   'GET queues': async ({ access }): Promise<Queues> => {
-    const snapshot = await snapshotOf(cache, access)
+    const snapshot = await loadSnapshot(cache, access)
     const queues = queueRows(snapshot)
     return { nowMs: snapshot.nowMs, queues, verdicts: await findingsAbout(queues, snapshot, cache) }
   },
   'GET queues/:queue': (ctx): Promise<QueueDetail> => showQueue(cache, ctx),
   'POST queues/:queue': async (ctx) => {
-    const queue = queueIn(ctx)
+    const queue = requireVisibleQueue(ctx)
     refuseUnknown(ctx.body, BODY_FIELDS, 'body')
     await requests.once(ctx, ['queue', queue], () => updateQueue(ctx, queue))
     cache.queues.invalidate()
@@ -71,9 +79,9 @@ export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator
     const jobs = running.value.filter(({ queue }) => canView(access, queue))
     return {
       nowMs: cache.now(),
-      workers: workersFor(workers.value, access).map((worker) => ({
+      workers: visibleWorkers(workers.value, access).map((worker) => ({
         ...worker,
-        jobs: jobs.filter(({ workerId }) => workerId === worker.id).map((job) => rowOf(redactRecord(job, redact))),
+        jobs: jobs.filter(({ workerId }) => workerId === worker.id).map((job) => toJobRow(redactRecord(job, redact))),
       })),
     }
   },
@@ -82,22 +90,22 @@ export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator
 /** Applies the overview's rules to `queues`, so that the queue screens cannot contradict it. */
 async function findingsAbout(queues: readonly QueueRow[], snapshot: Snapshot, cache: DashboardCache) {
   const topics = (await cache.topics.latest()).value.filter(({ topic }) => queues.some(({ queue }) => queue === topic))
-  return findingsOf({ ...snapshot, queues, topics, schedules: [], leasedBy: () => 0 })
+  return deriveFindings({ ...snapshot, queues, topics, schedules: [], leasedBy: () => 0 })
 }
 
-export function queueIn({ params: { queue = '' }, access }: RouteContext): string {
+export function requireVisibleQueue({ params: { queue = '' }, access }: RouteContext): string {
   if (canView(access, queue)) return queue
   throw new HoldfastError('FORBIDDEN', `you do not have permission to view queue ${queue}`, { details: { queue } })
 }
 
 async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<QueueDetail> {
-  const queue = queueIn(ctx)
-  const [snapshot, usage] = await Promise.all([snapshotOf(cache, ctx.access), ctx.source.usage(queue)])
+  const queue = requireVisibleQueue(ctx)
+  const [snapshot, usage] = await Promise.all([loadSnapshot(cache, ctx.access), ctx.source.usage(queue)])
   const { nowMs, minutes, workers } = snapshot
   const rows = queueRows(snapshot)
   const findings = await findingsAbout(rows, snapshot, cache)
-  const own = byQueue(minutes).get(queue) ?? []
-  const steps = stepsUntil(nowMs, 60_000, HOUR_MS)
+  const queueBuckets = byQueue(minutes).get(queue) ?? []
+  const steps = intervalsTo(nowMs, 60_000, HOUR_MS)
   const isTopic = (await cache.topics.latest()).value.some(({ topic }) => topic === queue)
   const fullKeys = usage?.fullKeys.length ? usage.fullKeys.map(await keyRedactor(ctx, queue, snapshot)) : []
   return {
@@ -107,15 +115,15 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
     queue: rows.find((row) => row.queue === queue) ?? emptyRow(queue, snapshot),
     verdicts: findings.filter(({ subject }) => subject === queue),
     workers: workers.filter(({ queues }) => queues.includes(queue)),
-    types: typesIn(own)
+    types: sumByType(queueBuckets)
       .map(({ type, numbers }) => ({
         type,
-        perSecond: rounded((finishedIn(numbers) * 1_000) / HOUR_MS),
+        perSecond: rounded((finishedCount(numbers) * 1_000) / HOUR_MS),
         p95Ms: quantileIn(numbers, 'run', 0.95),
-        failed: failedIn(numbers),
+        failed: failedCount(numbers),
       }))
       .sort((a, b) => b.perSecond - a.perSecond),
-    chart: chartsOf({ buckets: own, steps, knownFrom: minutes[0]?.at ?? null }, nowMs).ended,
+    chart: buildCharts({ buckets: queueBuckets, steps, knownFrom: minutes[0]?.at ?? null }, nowMs).ended,
   }
 }
 

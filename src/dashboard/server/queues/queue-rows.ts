@@ -8,7 +8,7 @@ import type { WorkerInfo } from '../../../worker/worker-list.ts'
 import type { Counts, QueueRow } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
 import { COUNT_MAX } from '../overview/ready-history.ts'
-import { byQueue, finishedIn, finishedPerInterval, rounded, stepsUntil, sumOf } from '../overview/series-sum.ts'
+import { byQueue, finishedCount, finishedSeries, intervalsTo, rounded, sumBuckets } from '../overview/series-sum.ts'
 
 export interface CountedQueue extends QueueStats {
   /** The cap on this queue's counts, if it is lower than `COUNT_MAX`. */
@@ -32,40 +32,42 @@ export const THROUGHPUT_WINDOW_MS = 300_000
 const STARVED_MS = 15_000
 const LAST_HOUR = { everyMs: 300_000, spanMs: 3_600_000 } as const
 
-const countOf = (count: number, atMost = COUNT_MAX): Count =>
+/** A store reports `atMost + 1` if it stopped counting at the cap. */
+const toCount = (count: number, atMost = COUNT_MAX): Count =>
   count === atMost + 1 ? { count: atMost, isMore: true } : { count, isMore: false }
 
-export const countsOf = (queues: readonly CountedQueue[]): Counts =>
+export const sumCounts = (queues: readonly CountedQueue[]): Counts =>
   Object.fromEntries(
     JOB_STATES.map((state) => {
-      const each = queues.map(({ counts, atMost }) => countOf(counts[state], atMost))
-      const count = each.reduce((sum, { count: more }) => sum + more, 0)
-      return [state, { count, isMore: each.some(({ isMore }) => isMore) }]
+      const queueCounts = queues.map(({ counts, atMost }) => toCount(counts[state], atMost))
+      const count = queueCounts.reduce((sum, queueCount) => sum + queueCount.count, 0)
+      return [state, { count, isMore: queueCounts.some(({ isMore }) => isMore) }]
     }),
   ) as Counts
 
 export const isAcceptingJobs = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
 
-export const policyOf = (policies: readonly QueuePolicy[], { queue, paused }: Pick<QueueStats, 'queue' | 'paused'>) =>
+const findPolicy = (policies: readonly QueuePolicy[], { queue, paused }: Pick<QueueStats, 'queue' | 'paused'>) =>
   policies.find((policy) => policy.queue === queue) ?? { queue, paused, ...NO_LIMITS }
 
 /** Returns the rows with the queues that need attention first. */
 export function queueRows(snapshot: Snapshot): readonly QueueRow[] {
   const series = byQueue(snapshot.minutes)
-  const rows = snapshot.queues.map((stats) => rowOf(stats, snapshot, series.get(stats.queue) ?? []))
-  return rows.sort((a, b) => urgencyOf(a) - urgencyOf(b) || (a.queue < b.queue ? -1 : 1))
+  const rows = snapshot.queues.map((stats) => toQueueRow(stats, snapshot, series.get(stats.queue) ?? []))
+  return rows.sort((a, b) => urgencyRank(a) - urgencyRank(b) || (a.queue < b.queue ? -1 : 1))
 }
 
-function rowOf(stats: CountedQueue, snapshot: Snapshot, buckets: readonly SeriesBucket[]): QueueRow {
+function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly SeriesBucket[]): QueueRow {
   const { nowMs, policies, workers, minutes, growth: growthOf } = snapshot
   const { queue, oldestReadyMs } = stats
-  const active = workers.filter((worker) => isAcceptingJobs(worker) && worker.queues.includes(queue))
-  const recent = buckets.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS)
-  const perSecond = minutes.length === 0 ? null : rounded((finishedIn(sumOf(recent)) * 1_000) / THROUGHPUT_WINDOW_MS)
-  const policy = policyOf(policies, stats)
+  const activeWorkers = workers.filter((worker) => isAcceptingJobs(worker) && worker.queues.includes(queue))
+  const recentBuckets = buckets.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS)
+  const perSecond =
+    minutes.length === 0 ? null : rounded((finishedCount(sumBuckets(recentBuckets)) * 1_000) / THROUGHPUT_WINDOW_MS)
+  const policy = findPolicy(policies, stats)
   const growth = growthOf(queue)
-  const counts = countsOf([stats])
-  const due = countOf(dueCount(stats), stats.atMost)
+  const counts = sumCounts([stats])
+  const due = toCount(dueCount(stats), stats.atMost)
   const ready = { count: counts.queued.count + due.count, isMore: counts.queued.isMore || due.isMore }
   return {
     queue,
@@ -74,18 +76,18 @@ function rowOf(stats: CountedQueue, snapshot: Snapshot, buckets: readonly Series
     oldestReadyMs,
     policy,
     perSecond,
-    workers: active.length,
-    slots: active.reduce((sum, { concurrency }) => sum + concurrency, 0),
+    workers: activeWorkers.length,
+    slots: activeWorkers.reduce((sum, { concurrency }) => sum + concurrency, 0),
     isCrowdedOut:
-      active.length > 0 &&
+      activeWorkers.length > 0 &&
       (oldestReadyMs ?? 0) >= STARVED_MS &&
       counts.running.count === 0 &&
-      active.every(({ running, concurrency }) => running >= concurrency),
+      activeWorkers.every(({ running, concurrency }) => running >= concurrency),
     doneInMs: policy.paused ? null : timeToDrain(ready, growth, perSecond),
     growth: growth === null ? null : rounded(growth),
-    lastHour: finishedPerInterval({
-      buckets: buckets,
-      steps: stepsUntil(nowMs, LAST_HOUR.everyMs, LAST_HOUR.spanMs),
+    lastHour: finishedSeries({
+      buckets,
+      steps: intervalsTo(nowMs, LAST_HOUR.everyMs, LAST_HOUR.spanMs),
       knownFrom: minutes[0]?.at ?? null,
     }),
   }
@@ -100,7 +102,8 @@ function timeToDrain({ count, isMore }: Count, growth: number | null, perSecond:
   return isMore || drainRate === null || drainRate <= 0 ? null : Math.round((count * 1_000) / drainRate)
 }
 
-function urgencyOf({ ready, policy, workers, growth }: QueueRow): number {
+/** A lower rank is more urgent: paused with a backlog, then without a worker, then growing, then all others. */
+function urgencyRank({ ready, policy, workers, growth }: QueueRow): number {
   if (ready.count === 0) return 3
   if (policy.paused) return 0
   if (workers === 0) return 1

@@ -9,24 +9,24 @@ import type { DashboardCache } from '../cache.ts'
 import type { Route, RouteContext, Routes } from '../context.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, requireAbility } from '../jobs/job-access.ts'
-import { redactRecord, rowOf } from '../jobs/job-view.ts'
+import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 
 const UPCOMING_RUNS = 5
 /** The last run is loaded for at most this many schedules. */
-const LAST_MAX = 100
-const FAIL_HEAD = new Set(['requestId', 'partition', 'id', 'reason'])
-const ONLY_ID = new Set(['requestId'])
+const LAST_RUN_LOOKUPS_MAX = 100
+const FAIL_HEAD_FIELDS = new Set(['requestId', 'partition', 'id', 'reason'])
+const SCHEDULE_ACTION_FIELDS = new Set(['requestId'])
 
 async function showSchedules({ source, access, redact }: RouteContext): Promise<Schedules> {
   const schedules = (await source.schedules({ next: UPCOMING_RUNS })).filter(({ queue }) => canView(access, queue))
-  const ids = schedules.slice(0, LAST_MAX).flatMap(({ lastJobId }) => lastJobId ?? [])
+  const ids = schedules.slice(0, LAST_RUN_LOOKUPS_MAX).flatMap(({ lastJobId }) => lastJobId ?? [])
   const jobs = await Promise.all(ids.map((id) => source.get(id)))
-  const found = new Map<JobId, JobRecord>(jobs.flatMap((job) => (job === null ? [] : [[job.id, job] as const])))
+  const jobsById = new Map<JobId, JobRecord>(jobs.flatMap((job) => (job === null ? [] : [[job.id, job] as const])))
   return {
     nowMs: source.now(),
     schedules: schedules.map((schedule) => {
-      const last = schedule.lastJobId === null ? undefined : found.get(schedule.lastJobId)
-      return { ...publicFields(schedule), last: last === undefined ? null : rowOf(redactRecord(last, redact)) }
+      const last = schedule.lastJobId === null ? undefined : jobsById.get(schedule.lastJobId)
+      return { ...publicFields(schedule), last: last === undefined ? null : toJobRow(redactRecord(last, redact)) }
     }),
   }
 }
@@ -58,7 +58,7 @@ const scheduleRoute =
     const { params, access, source, audit } = ctx
     const { id: scheduleId = '' } = params
     requireAbility(ctx, name === 'run' ? 'run' : 'pause')
-    refuseUnknown(ctx.body, ONLY_ID, 'body')
+    refuseUnknown(ctx.body, SCHEDULE_ACTION_FIELDS, 'body')
     const id = await requests.once(ctx, ['schedule', name, scheduleId], async () => {
       const isHidden =
         access.queues !== null &&
@@ -73,10 +73,10 @@ const scheduleRoute =
   }
 
 async function showTopics(cache: DashboardCache, { source, access }: RouteContext): Promise<Topics> {
-  const all = await source.topics()
+  const allTopics = await source.topics()
   // The overview refreshes topics rarely. Share this result, so that its findings agree with the topics screen.
-  cache.topics.set(all)
-  const topics = all.filter(({ topic }) => canView(access, topic))
+  cache.topics.set(allTopics)
+  const topics = allTopics.filter(({ topic }) => canView(access, topic))
   return {
     nowMs: source.now(),
     topics: topics.map(({ topic, partitions }) => ({
@@ -92,6 +92,7 @@ async function showTopics(cache: DashboardCache, { source, access }: RouteContex
   }
 }
 
+/** Dead-letters the head of a partition, which is the job that all other jobs in the partition wait for. */
 const failHead =
   (cache: DashboardCache, requests: RequestDeduplicator): Route =>
   async (ctx) => {
@@ -100,7 +101,7 @@ const failHead =
     requireAbility(ctx, 'fail-head')
     if (!canView(access, topic))
       throw new HoldfastError('FORBIDDEN', `you do not have permission to view topic ${topic}`)
-    refuseUnknown(body, FAIL_HEAD, 'body')
+    refuseUnknown(body, FAIL_HEAD_FIELDS, 'body')
     const { partition, id, reason } = body ?? {}
     if (typeof partition !== 'number') throw invalidArgument('partition', 'expected a number')
     // Requiring the ID prevents dead-lettering a newer head that the user has not seen.

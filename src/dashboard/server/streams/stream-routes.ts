@@ -11,31 +11,29 @@ const EVERY_MS = 5_000
 /**
  * The time lag is fetched only for this many groups with the highest lag, because it requires reading a whole event.
  */
-const NEXT_MAX = 20
+const TIME_LAG_GROUPS_MAX = 20
 
 type StreamRows = Streams['streams']
 
 /** Returns a group's most urgent partition: a stopped one if there is one, otherwise the one with the highest lag. */
-const worstOf = ({ partitions }: GroupInfo) =>
-  partitions
-    .filter(({ lag }) => lag > 0)
-    .sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)[0]
+const mostUrgentPartition = ({ partitions }: GroupInfo) =>
+  partitions.filter(({ lag }) => lag > 0).sort((a, b) => Number(b.isStopped) - Number(a.isStopped) || b.lag - a.lag)[0]
 
 async function loadStreams(source: DataSource): Promise<StreamRows> {
   const streams = await source.streams()
   const lagging = streams
     .flatMap(({ stream, groups }) =>
       groups.flatMap((group) => {
-        const worst = worstOf(group)
+        const worst = mostUrgentPartition(group)
         return worst === undefined ? [] : [{ stream, group, worst }]
       }),
     )
-    .sort((one, other) => other.group.lag - one.group.lag)
-  const sampled = lagging.slice(0, NEXT_MAX)
-  const times = await source.publishedAfter(
+    .sort((a, b) => b.group.lag - a.group.lag)
+  const sampled = lagging.slice(0, TIME_LAG_GROUPS_MAX)
+  const publishTimes = await source.publishedAfter(
     sampled.map(({ stream, worst: { partition, offset } }) => ({ stream, partition, after: offset })),
   )
-  const nextAt = new Map(sampled.map(({ group }, index) => [group, times[index] ?? null]))
+  const nextAt = new Map(sampled.map(({ group }, index) => [group, publishTimes[index] ?? null]))
   const worst = new Map(lagging.map((each) => [each.group, each.worst.partition]))
   return streams.map(({ stream, keep, partitions, groups }) => ({
     stream,

@@ -4,8 +4,8 @@
  */
 import type { Overview } from '../../api.ts'
 import { storeTime } from '../clock.ts'
-import { isOpening } from '../first-paint.ts'
-import { age } from '../parts/format.ts'
+import { isBeforeFirstPaint } from '../first-paint.ts'
+import { formatAge } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Clock } from '../parts/time.tsx'
 import { isLive, useResource } from '../requests.ts'
@@ -16,7 +16,7 @@ const STALE_AFTER_MS = 10_000
 
 /** The overview data that the banner and the navigation badges use. It shares its request with the overview screen. */
 export const useSummary = () =>
-  useResource<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, isDeferred: isOpening.value }).data
+  useResource<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, isDeferred: isBeforeFirstPaint.value }).data
 
 export function Freshness() {
   const summary = useSummary()
@@ -36,7 +36,7 @@ export function Freshness() {
     <p class="bar is-bad" role="alert">
       <Icon name="warn" />
       <span>
-        No response from the store for {age(agoMs)}. Showing data from <Clock at={summary.lookedAt} />.
+        No response from the store for {formatAge(agoMs)}. Showing data from <Clock at={summary.lookedAt} />.
       </span>
     </p>
   )

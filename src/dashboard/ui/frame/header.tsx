@@ -7,7 +7,7 @@ import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { Clock } from '../parts/time.tsx'
 import { fetchOnce, isLive, session } from '../requests.ts'
-import { go, jobPath, to } from '../routes.ts'
+import { href, jobPath, navigate } from '../routes.ts'
 import { theme, zone } from '../settings.ts'
 import { showShortcuts } from './help.tsx'
 
@@ -20,7 +20,7 @@ export function Header() {
   const { value: viewer } = session
   return (
     <header class="top">
-      <a class="brand" href={to('/')}>
+      <a class="brand" href={href('/')}>
         <b>Holdfast</b>
         {viewer && (
           <span>
@@ -60,10 +60,10 @@ export function Header() {
           name="Settings"
           label={<Icon name={THEME_ICONS[theme.value]} />}
           choices={[
-            ...(['system', 'light', 'dark'] as const).map((each) => ({
-              label: THEMES[each],
-              run: () => (theme.value = each),
-              isSelected: theme.value === each,
+            ...(['system', 'light', 'dark'] as const).map((name) => ({
+              label: THEMES[name],
+              run: () => (theme.value = name),
+              isSelected: theme.value === name,
             })),
             { label: 'Keyboard shortcuts', run: showShortcuts },
           ]}
@@ -73,13 +73,13 @@ export function Header() {
   )
 }
 
-async function find(text: string): Promise<void> {
-  if (JOB_ID.test(text)) return go(jobPath(text))
+async function openSearchResult(text: string): Promise<void> {
+  if (JOB_ID.test(text)) return navigate(jobPath(text))
   const query = `text=${encodeURIComponent(text)}`
-  const found = await fetchOnce<Jobs>(`jobs?${query}&limit=2`).catch(() => null)
-  const [only, other] = found?.jobs ?? []
-  if (only !== undefined && other === undefined && found?.cursor === null) go(jobPath(only.id))
-  else go(`/jobs?${query}`)
+  const response = await fetchOnce<Jobs>(`jobs?${query}&limit=2`).catch(() => null)
+  const [firstJob, secondJob] = response?.jobs ?? []
+  if (firstJob !== undefined && secondJob === undefined && response?.cursor === null) navigate(jobPath(firstJob.id))
+  else navigate(`/jobs?${query}`)
 }
 
 /** Searches job IDs, keys, types and metadata. A full ID or a single match opens the job, and anything else the list. */
@@ -91,7 +91,7 @@ function Search() {
     const text = input?.value.trim() ?? ''
     if (text === '' || isBusy.peek()) return
     isBusy.value = true
-    await find(text)
+    await openSearchResult(text)
     isBusy.value = false
     if (input) input.value = ''
     input?.blur()

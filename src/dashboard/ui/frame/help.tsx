@@ -1,20 +1,21 @@
 /** The global keyboard shortcuts, and the dialog that lists all active shortcuts. */
 
-import { activeShortcuts, type Shortcuts, selectRow, stepRow, useShortcuts } from '../keys.ts'
+import { activeShortcuts, focusAdjacentRow, type Shortcuts, selectRow, useShortcuts } from '../keys.ts'
 import { openDialog } from '../parts/dialog.tsx'
+import { Checkbox } from '../parts/form.tsx'
 import { BASE, isLive } from '../requests.ts'
-import { go } from '../routes.ts'
+import { navigate } from '../routes.ts'
 import { SCREENS } from '../screens.ts'
 import { shortcuts } from '../settings.ts'
 
 /** Goes back in the history. If the page was opened directly, goes to the parent screen instead. */
-function back(): void {
+function goBack(): void {
   const parent = location.pathname.slice(BASE.length).split('/').slice(0, 2).join('/')
   if (history.length > 1) history.back()
-  else go(parent)
+  else navigate(parent)
 }
 
-const KEYS: Shortcuts = {
+const GLOBAL_SHORTCUTS: Shortcuts = {
   '/': { description: 'Search', run: () => document.querySelector<HTMLElement>('.search input')?.focus() },
   '?': { description: 'Show keyboard shortcuts', run: showShortcuts },
   '.': {
@@ -23,18 +24,18 @@ const KEYS: Shortcuts = {
       isLive.value = !isLive.value
     },
   },
-  j: { description: 'Next row', run: () => stepRow(1) },
-  k: { description: 'Previous row', run: () => stepRow(-1) },
+  j: { description: 'Next row', run: () => focusAdjacentRow(1) },
+  k: { description: 'Previous row', run: () => focusAdjacentRow(-1) },
   x: { description: 'Select row', run: selectRow },
-  Escape: { description: 'Back', run: back },
+  Escape: { description: 'Back', run: goBack },
   ...Object.fromEntries(
     SCREENS.flatMap(({ path, nav }) =>
-      nav === undefined ? [] : [[`g ${nav.letter}`, { description: nav.name, run: () => go(path) }]],
+      nav === undefined ? [] : [[`g ${nav.letter}`, { description: nav.name, run: () => navigate(path) }]],
     ),
   ),
 }
 
-export const useGlobalShortcuts = (): void => useShortcuts(KEYS)
+export const useGlobalShortcuts = (): void => useShortcuts(GLOBAL_SHORTCUTS)
 
 export function showShortcuts(): void {
   openDialog({
@@ -45,22 +46,19 @@ export function showShortcuts(): void {
           {Object.entries(activeShortcuts()).map(([key, { description }]) => (
             <div key={key}>
               <dt>
-                {key.split(' ').map((each) => (
-                  <kbd key={each}>{each === 'Escape' ? 'Esc' : each}</kbd>
+                {key.split(' ').map((keyName) => (
+                  <kbd key={keyName}>{keyName === 'Escape' ? 'Esc' : keyName}</kbd>
                 ))}
               </dt>
               <dd>{description}</dd>
             </div>
           ))}
         </dl>
-        <label class="checkbox">
-          <input
-            type="checkbox"
-            checked={shortcuts.value === 'on'}
-            onChange={(event) => (shortcuts.value = event.currentTarget.checked ? 'on' : 'off')}
-          />
-          Enable single-key shortcuts
-        </label>
+        <Checkbox
+          label="Enable single-key shortcuts"
+          isChecked={shortcuts.value === 'on'}
+          onChange={(isChecked) => (shortcuts.value = isChecked ? 'on' : 'off')}
+        />
       </>
     ),
   })

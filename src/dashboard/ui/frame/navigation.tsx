@@ -4,7 +4,7 @@ import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { BASE } from '../requests.ts'
-import { go, to } from '../routes.ts'
+import { href, navigate } from '../routes.ts'
 import { SCREENS, type Screen } from '../screens.ts'
 import { useSummary } from './freshness.tsx'
 
@@ -24,10 +24,11 @@ function useIsCurrent(): (path: string) => boolean {
 function useBadge(): (path: string) => { text: string; label: string } | null {
   const summary = useSummary()
   return (path) => {
-    const dead = summary?.counts.dlq
-    if (path === '/dead' && dead !== undefined && dead.count > 0) return { text: count(dead), label: 'dead letters' }
-    const findings = summary?.verdicts.length ?? 0
-    return path === '/' && findings > 0 ? { text: String(findings), label: 'to review' } : null
+    const deadLetters = summary?.counts.dlq
+    if (path === '/dead' && deadLetters !== undefined && deadLetters.count > 0)
+      return { text: count(deadLetters), label: 'dead letters' }
+    const findingCount = summary?.verdicts.length ?? 0
+    return path === '/' && findingCount > 0 ? { text: String(findingCount), label: 'to review' } : null
   }
 }
 
@@ -39,7 +40,7 @@ function Entries({ entries, isShort = false }: { entries: readonly Entry[]; isSh
       {entries.map(({ path, nav }) => {
         const badge = badgeOf(path)
         return (
-          <a key={path} href={to(path)} aria-current={isCurrent(path) ? 'page' : undefined}>
+          <a key={path} href={href(path)} aria-current={isCurrent(path) ? 'page' : undefined}>
             <Icon name={nav.icon} />
             <span>{isShort ? nav.name.split(' ')[0] : nav.name}</span>
             {badge && (
@@ -76,7 +77,7 @@ export function BottomBar() {
         }
         choices={SECONDARY.map(({ path, nav }) => ({
           label: nav.name,
-          run: () => go(path),
+          run: () => navigate(path),
           isSelected: isCurrent(path),
         }))}
       />

@@ -7,56 +7,58 @@ import type { AttemptRecord } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { storeNow, storeTime } from '../clock.ts'
 import { useShortcuts } from '../keys.ts'
-import { span } from '../parts/format.ts'
+import { formatDuration } from '../parts/format.ts'
 import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
-import { type WaterfallRow, waterfallOf } from './waterfall.ts'
+import { layOutAttempts, type WaterfallRow } from './waterfall.ts'
 
 /** The minimum width of a bar, as a fraction of the timeline, that has room for a label. */
 const LABEL_WIDTH_MIN = 0.14
 const SHOWN_MAX = 30
 
 const isToScale = signal(false)
-const toggle = (): void => {
+const toggleScale = (): void => {
   isToScale.value = !isToScale.value
 }
 
 const OUTCOMES = {
-  running: { state: 'running', word: 'running' },
-  succeeded: { state: 'completed', word: 'completed' },
-  failed: { state: 'dlq', word: 'failed' },
-  crashed: { state: 'dlq', word: 'worker lost' },
-  cancelled: { state: 'cancelled', word: 'cancelled' },
-  released: { state: 'queued', word: 'released' },
+  running: { state: 'running', label: 'running' },
+  succeeded: { state: 'completed', label: 'completed' },
+  failed: { state: 'dlq', label: 'failed' },
+  crashed: { state: 'dlq', label: 'worker lost' },
+  cancelled: { state: 'cancelled', label: 'cancelled' },
+  released: { state: 'queued', label: 'released' },
 } as const satisfies Record<AttemptRecord['outcome'], object>
 
 export function Attempts({ job: { job, attempts, explanation } }: { job: Job }) {
-  useShortcuts({ q: { description: 'Toggle drawing waits to scale', run: toggle } })
+  useShortcuts({ q: { description: 'Toggle drawing waits to scale', run: toggleScale } })
   if (attempts.length === 0) return null
   const { createdAt, finishedAt } = job
   const nowMs = finishedAt ?? storeTime.value ?? storeNow()
-  const { rows, waitedMs, ranMs } = waterfallOf({ attempts, createdAt, finishedAt, nowMs, isToScale: isToScale.value })
+  const input = { attempts, createdAt, finishedAt, nowMs, isToScale: isToScale.value }
+  const { rows, waitedMs, ranMs } = layOutAttempts(input)
   // Runs that ended in a suspension are not recorded as attempts. Their time falls between attempts, but counts as
   // running time.
-  const betweenMs = Math.min(waitedMs, explanation.steps?.suspended.processingMs ?? 0)
-  const shown = rows.slice(-SHOWN_MAX)
+  const suspendedRunMs = Math.min(waitedMs, explanation.steps?.suspended.processingMs ?? 0)
+  const lastRows = rows.slice(-SHOWN_MAX)
   const isShortened = rows.some(({ wait }) => wait.isShortened)
   return (
     <section class="attempts" aria-label="Attempts">
       <header>
         <h2>Attempts</h2>
         <p class="muted">
-          {span(waitedMs + ranMs)} total: {span(waitedMs - betweenMs)} waiting, {span(ranMs + betweenMs)} running
+          {formatDuration(waitedMs + ranMs)} total: {formatDuration(waitedMs - suspendedRunMs)} waiting,{' '}
+          {formatDuration(ranMs + suspendedRunMs)} running
         </p>
         {(isShortened || isToScale.value) && (
-          <button type="button" class="button is-plain" aria-pressed={isToScale.value} onClick={toggle}>
+          <button type="button" class="button is-plain" aria-pressed={isToScale.value} onClick={toggleScale}>
             Show waits to scale
           </button>
         )}
       </header>
-      {rows.length > shown.length && <p class="muted">{rows.length - shown.length} earlier attempts are not shown</p>}
+      {rows.length > SHOWN_MAX && <p class="muted">{rows.length - SHOWN_MAX} earlier attempts are not shown</p>}
       <ol>
-        {shown.map((row) => (
+        {lastRows.map((row) => (
           <AttemptRow key={row.attempt?.leaseEpoch ?? 'next'} row={row} />
         ))}
       </ol>
@@ -73,20 +75,20 @@ function AttemptRow({ row: { attempt, wait, run } }: { row: WaterfallRow }) {
         {attempt === null ? <span class="outcome muted">next</span> : <Outcome attempt={attempt} />}
         <span class="worker muted">{attempt && <Text>{attempt.workerId}</Text>}</span>
         <span class="duration">
-          {run !== null && <b>{run.isKnown ? span(run.ms) : `up to ${span(run.ms)}`}</b>}
-          <span class="muted"> waited {span(wait.ms)}</span>
+          {run !== null && <b>{run.isKnown ? formatDuration(run.ms) : `up to ${formatDuration(run.ms)}`}</b>}
+          <span class="muted"> waited {formatDuration(wait.ms)}</span>
         </span>
         <span class="track" aria-hidden="true">
-          <Bar kind={wait.isShortened ? 'wait is-cut' : 'wait'} at={wait}>
+          <Bar kind={wait.isShortened ? 'wait is-cut' : 'wait'} position={wait}>
             {wait.isShortened && (
               <>
                 <s />
-                {wait.width >= LABEL_WIDTH_MIN && span(wait.ms)}
+                {wait.width >= LABEL_WIDTH_MIN && formatDuration(wait.ms)}
                 <s />
               </>
             )}
           </Bar>
-          {run !== null && attempt !== null && <Bar kind={`run is-${OUTCOMES[attempt.outcome].state}`} at={run} />}
+          {run && attempt && <Bar kind={`run is-${OUTCOMES[attempt.outcome].state}`} position={run} />}
         </span>
       </li>
     </>
@@ -94,23 +96,23 @@ function AttemptRow({ row: { attempt, wait, run } }: { row: WaterfallRow }) {
 }
 
 function Outcome({ attempt: { attempt, outcome, failure } }: { attempt: AttemptRecord }) {
-  const { state, word } = OUTCOMES[outcome]
+  const { state, label } = OUTCOMES[outcome]
   return (
     <span class={`outcome is-${state}`}>
       <span class="muted">{attempt}</span>
       <StateIcon state={state} size={14} />
-      <span class="label">{failure === null ? word : <Text>{failure.code}</Text>}</span>
+      <span class="label">{failure === null ? label : <Text>{failure.code}</Text>}</span>
     </span>
   )
 }
 
 interface BarProps {
   readonly kind: string
-  readonly at: { readonly from: number; readonly width: number }
+  readonly position: { readonly from: number; readonly width: number }
   readonly children?: ComponentChildren
 }
 
-export const Bar = ({ kind, at: { from, width }, children }: BarProps) => (
+export const Bar = ({ kind, position: { from, width }, children }: BarProps) => (
   <i class={kind} style={{ left: `${from * 100}%`, width: `${width * 100}%` }}>
     {children}
   </i>

@@ -25,7 +25,7 @@ export interface DependencyGraph {
   readonly unlisted: number
 }
 
-export function dependencyGraphOf(jobs: readonly Relatives[]): DependencyGraph {
+export function buildDependencyGraph(jobs: readonly Relatives[]): DependencyGraph {
   const nodes = new Map<JobId, JobState | null>()
   const edges = new Map<string, readonly [JobId, JobId]>()
   for (const { id, parents, children } of jobs) {
@@ -60,14 +60,14 @@ export async function layOutGraph({ nodes, edges }: Pick<DependencyGraph, 'nodes
     const { x, y } = graph.node(id) as Point
     return { x, y }
   }
-  const lineOf = ([parent, child]: readonly [JobId, JobId]): string => {
+  const edgePath = ([parent, child]: readonly [JobId, JobId]): string => {
     const { points } = graph.edge(parent, child) as { points: readonly Point[] }
     const [from, to] = [centreOf(parent), centreOf(child)]
     // An edge between adjacent ranks needs no waypoints.
-    const between = points.length > 3 ? points.slice(1, -1) : []
+    const waypoints = points.length > 3 ? points.slice(1, -1) : []
     return curveThrough([
       { ...from, x: from.x + NODE_SIZE.width / 2 },
-      ...between,
+      ...waypoints,
       { ...to, x: to.x - NODE_SIZE.width / 2 },
     ])
   }
@@ -75,7 +75,7 @@ export async function layOutGraph({ nodes, edges }: Pick<DependencyGraph, 'nodes
     width: Math.ceil(width),
     height: Math.ceil(height),
     nodes: [...nodes.keys()].map((id) => ({ id, ...centreOf(id) })),
-    lines: edges.map(lineOf),
+    lines: edges.map(edgePath),
   }
 }
 
@@ -88,9 +88,9 @@ interface Point {
 const curveThrough = (points: readonly Point[]): string =>
   points
     .map(({ x, y }, index) => {
-      const before = points[index - 1]
-      if (before === undefined) return `M${x} ${y}`
-      const half = (before.x + x) / 2
-      return `C${half} ${before.y} ${half} ${y} ${x} ${y}`
+      const previous = points[index - 1]
+      if (previous === undefined) return `M${x} ${y}`
+      const midX = (previous.x + x) / 2
+      return `C${midX} ${previous.y} ${midX} ${y} ${x} ${y}`
     })
     .join('')

@@ -4,14 +4,15 @@ import { useEffect } from 'preact/hooks'
 import type { JobId, JobState } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { shortId } from '../parts/job-link.tsx'
 import { State, StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { showError } from '../parts/toast.tsx'
 import { fetchOnce } from '../requests.ts'
-import { jobPath, to } from '../routes.ts'
+import { href, jobApiPath, jobPath } from '../routes.ts'
 import {
+  buildDependencyGraph,
   type DependencyGraph,
-  dependencyGraphOf,
   GRAPH_NODES_MAX,
   type GraphLayout,
   layOutGraph,
@@ -22,48 +23,43 @@ import {
 /** The maximum number of jobs that one click on "Load more dependencies" fetches. */
 const EXPAND_MAX = 20
 
-const relativesOf = ({ job: { id, state }, parents, children }: Job): Relatives => ({ id, state, parents, children })
+const toRelatives = ({ job: { id, state }, parents, children }: Job): Relatives => ({ id, state, parents, children })
+
+const missingJob = (id: JobId): Relatives => ({ id, state: null, parents: [], children: { count: 0, first: [] } })
 
 const edgeKeyOf = ({ edges }: DependencyGraph): string =>
   edges.map(([parent, child]) => `${parent} ${child}`).join('\n')
 
 export function DependenciesTab({ job }: { job: Job }) {
-  const others = useSignal<readonly Relatives[]>([])
-  const graph = dependencyGraphOf([...others.value, relativesOf(job)])
+  const loadedRelatives = useSignal<readonly Relatives[]>([])
+  const graph = buildDependencyGraph([...loadedRelatives.value, toRelatives(job)])
   const expand = async (): Promise<void> => {
     const ids = graph.frontier.slice(0, EXPAND_MAX)
-    const found = await Promise.all(
-      ids.map((id) =>
-        fetchOnce<Job>(jobPath(id).slice(1)).then(relativesOf, () => ({
-          id,
-          state: null,
-          parents: [],
-          children: { count: 0, first: [] },
-        })),
-      ),
+    const relatives = await Promise.all(
+      ids.map((id) => fetchOnce<Job>(jobApiPath(id)).then(toRelatives, () => missingJob(id))),
     )
-    others.value = [...others.value, ...found]
+    loadedRelatives.value = [...loadedRelatives.value, ...relatives]
   }
   const isDrawn = graph.nodes.size <= GRAPH_NODES_MAX
   return (
     <div class={isDrawn ? 'dependencies is-drawn' : 'dependencies'}>
-      {isDrawn && <Picture graph={graph} currentId={job.job.id} />}
-      <List graph={graph} currentId={job.job.id} />
+      {isDrawn && <GraphDiagram graph={graph} currentId={job.job.id} />}
+      <NodeList graph={graph} currentId={job.job.id} />
       {graph.unlisted > 0 && <p class="muted">{graph.unlisted} more child jobs are not shown.</p>}
       {graph.frontier.length > 0 && <ActionButton label="Load more dependencies" run={expand} />}
     </div>
   )
 }
 
-function Picture({ graph, currentId }: { graph: DependencyGraph; currentId: JobId }) {
-  const picture = useSignal<GraphLayout | null>(null)
+function GraphDiagram({ graph, currentId }: { graph: DependencyGraph; currentId: JobId }) {
+  const graphLayout = useSignal<GraphLayout | null>(null)
   useEffect(() => {
     layOutGraph(graph).then((layout) => {
-      picture.value = layout
+      graphLayout.value = layout
     }, showError)
   }, [edgeKeyOf(graph)])
-  if (picture.value === null) return null
-  const { width, height, nodes, lines } = picture.value
+  if (graphLayout.value === null) return null
+  const { width, height, nodes, lines } = graphLayout.value
   return (
     <div class="picture" style={{ width: `${width}px`, height: `${height}px` }}>
       <svg width={width} height={height} aria-hidden="true">
@@ -84,7 +80,7 @@ function Picture({ graph, currentId }: { graph: DependencyGraph; currentId: JobI
   )
 }
 
-const List = ({ graph: { nodes }, currentId }: { graph: DependencyGraph; currentId: JobId }) => (
+const NodeList = ({ graph: { nodes }, currentId }: { graph: DependencyGraph; currentId: JobId }) => (
   <ul>
     {[...nodes].map(([id, state]) => (
       <li key={id}>
@@ -101,9 +97,9 @@ function GraphNode({ id, state, isCurrent }: { id: JobId; state: JobState | null
     <>
       {state !== null && <StateIcon state={state} />}
       <span class="job-name-short">
-        <Text>{queue}</Text> <span class="id">…{id.slice(-6)}</span>
+        <Text>{queue}</Text> <span class="id">{shortId(id)}</span>
       </span>
     </>
   )
-  return isCurrent ? <b aria-current="true">{text}</b> : <a href={to(jobPath(id))}>{text}</a>
+  return isCurrent ? <b aria-current="true">{text}</b> : <a href={href(jobPath(id))}>{text}</a>
 }

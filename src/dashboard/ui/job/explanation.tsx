@@ -8,10 +8,11 @@ import type { Explanation } from '../../../explain/explain.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { fullTime } from '../parts/format.ts'
+import { shortId } from '../parts/job-link.tsx'
 import { resumeQueue } from '../parts/pause.tsx'
 import { Text } from '../parts/text.tsx'
 import { isAllowed } from '../requests.ts'
-import { jobPath, path, to } from '../routes.ts'
+import { buildPath, href, jobPath } from '../routes.ts'
 import { zone } from '../settings.ts'
 import { retryNow } from './job-actions.tsx'
 
@@ -20,24 +21,27 @@ const DUE_IN = /^(?:becomes ready|retries) in /
 
 const LINKS_MAX = 5
 /** Matches the CLI hints in explanations. They are removed, because the page offers buttons instead. */
-const COMMAND = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
+const CLI_HINT = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
 /** Matches the end time of a suspension, which is converted to the user's time zone. */
-const UNTIL = /(?<=, until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at the latest)/
+const SUSPENSION_END = /(?<=, until )\d{4}-\d\d-\d\dT[\d:]{8}Z(?= at the latest)/
 
 export function JobStatus({ job: { job, explanation, parents, cause } }: { job: Job }) {
   const { suggestedAction, steps, replayedAs } = explanation
   // The summary of a suspended job already says when it resumes.
   const isSuspended = job.state === 'scheduled' && steps?.waits[0] !== undefined
   const blockers = explanation.blockers.filter(({ kind }) => !isSuspended || kind !== 'not_due')
-  const summary = summaryWithout({ ...explanation, blockers })
-  const failed = job.state === 'waiting' || job.lastFailure?.code === 'PARENT_FAILED' ? parents.filter(hasFailed) : []
+  const summary = shortenSummary({ ...explanation, blockers })
+  const failedParents =
+    job.state === 'waiting' || job.lastFailure?.code === 'PARENT_FAILED' ? parents.filter(hasFailed) : []
   return (
     <dl class="why">
       <dt>Status</dt>
       <dd>
         <p class="summary">
           <Text>
-            {summary.replace(COMMAND, '').replace(UNTIL, (at) => (isSuspended ? fullTime(job.runAt, zone.value) : at))}
+            {summary
+              .replace(CLI_HINT, '')
+              .replace(SUSPENSION_END, (at) => (isSuspended ? fullTime(job.runAt, zone.value) : at))}
           </Text>
         </p>
         {blockers.length > 0 && (
@@ -57,12 +61,12 @@ export function JobStatus({ job: { job, explanation, parents, cause } }: { job: 
         <>
           <dt>Next step</dt>
           <dd>
-            {suggestedAction !== null && <Text>{suggestedAction.replace(COMMAND, '')}</Text>}{' '}
+            {suggestedAction !== null && <Text>{suggestedAction.replace(CLI_HINT, '')}</Text>}{' '}
             {replayedAs !== undefined && <>{link(jobPath(replayedAs.id), 'Open the replay')} </>}
-            {failed.slice(0, LINKS_MAX).map(({ id }) => (
-              <Fragment key={id}>{link(jobPath(id), `Open parent …${id.slice(-6)}`)} </Fragment>
+            {failedParents.slice(0, LINKS_MAX).map(({ id }) => (
+              <Fragment key={id}>{link(jobPath(id), `Open parent ${shortId(id)}`)} </Fragment>
             ))}
-            {cause !== null && <a href={to(path('dead', cause))}>View jobs with the same error</a>}
+            {cause !== null && <a href={href(buildPath('dead', cause))}>View jobs with the same error</a>}
           </dd>
         </>
       )}
@@ -72,9 +76,9 @@ export function JobStatus({ job: { job, explanation, parents, cause } }: { job: 
 
 const hasFailed = ({ state }: Job['parents'][number]): boolean => state === 'dlq' || state === 'cancelled'
 
-const link = (target: string, text: string) => <a href={to(target)}>{text}</a>
+const link = (target: string, text: string) => <a href={href(target)}>{text}</a>
 
-const jobsIn = (queue: string, filter: string): string => `/jobs?queue=${encodeURIComponent(queue)}&${filter}`
+const jobListPath = (queue: string, filter: string): string => `/jobs?queue=${encodeURIComponent(queue)}&${filter}`
 
 function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): ComponentChildren {
   switch (blocker.kind) {
@@ -106,23 +110,23 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'key_paused':
       return queueLink(queue)
     case 'busy':
-      return link(jobsIn(queue, 'state=running'), 'View running jobs')
+      return link(jobListPath(queue, 'state=running'), 'View running jobs')
     case 'behind':
-      return link(jobsIn(queue, 'state=queued'), 'View ready jobs')
+      return link(jobListPath(queue, 'state=queued'), 'View ready jobs')
     default:
       return blocker satisfies never
   }
 }
 
-const queueLink = (queue: string) => link(path('queues', queue), 'View queue')
+const queueLink = (queue: string) => link(buildPath('queues', queue), 'View queue')
 
 function jobLinks(ids: readonly string[]): ComponentChildren {
   const visible = ids.slice(0, LINKS_MAX)
   return (
     <>
       {visible.map((id) => (
-        <a key={id} class="id" href={to(jobPath(id))}>
-          …{id.slice(-6)}
+        <a key={id} class="id" href={href(jobPath(id))}>
+          {shortId(id)}
         </a>
       ))}
       {ids.length > visible.length && `and ${ids.length - visible.length} more`}
@@ -131,10 +135,12 @@ function jobLinks(ids: readonly string[]): ComponentChildren {
 }
 
 /** Removes the clauses that repeat one of `blockers`. */
-function summaryWithout({ state, summary, blockers }: Pick<Explanation, 'state' | 'summary' | 'blockers'>): string {
-  const listed = new Set(blockers.flatMap(({ text }) => text.split('; ')))
+function shortenSummary({ state, summary, blockers }: Pick<Explanation, 'state' | 'summary' | 'blockers'>): string {
+  const inBlockers = new Set(blockers.flatMap(({ text }) => text.split('; ')))
   const isRepeated = (clause: string): boolean =>
-    listed.has(clause) || listed.has(`it is ${clause}`) || (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
+    inBlockers.has(clause) ||
+    inBlockers.has(`it is ${clause}`) ||
+    (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
   const clauses = summary.split('; ').filter((clause) => !isRepeated(clause))
   const cause = blockers.some(({ kind }) => kind === 'follow_up') ? 'the previous job' : 'its dependencies'
   const text = (state === 'waiting' ? [`blocked by ${cause}`, ...clauses] : clauses).join('; ')

@@ -8,13 +8,13 @@ import { Time } from '../parts/time.tsx'
 const FRAME = /^\s*at\s/
 const LIBRARY_FRAME = /node_modules[\\/]|\bnode:|<anonymous>|\(native\)|\binternal\//
 
-type Failed = AttemptRecord & { readonly failure: Failure }
+type FailedAttempt = AttemptRecord & { readonly failure: Failure }
 
-const hasFailed = (attempt: AttemptRecord): attempt is Failed => attempt.failure !== null
+const hasFailed = (attempt: AttemptRecord): attempt is FailedAttempt => attempt.failure !== null
 
 export function Failures({ job: { job, attempts } }: { job: Job }) {
-  const failed = attempts.filter(hasFailed).reverse()
-  if (failed.length === 0)
+  const failedAttempts = attempts.filter(hasFailed).reverse()
+  if (failedAttempts.length === 0)
     return job.lastFailure === null ? (
       <p class="muted">No attempt has failed.</p>
     ) : (
@@ -22,7 +22,7 @@ export function Failures({ job: { job, attempts } }: { job: Job }) {
     )
   return (
     <>
-      {failed.map(({ attempt, leaseEpoch, finishedAt, workerId, failure }, index) => (
+      {failedAttempts.map(({ attempt, leaseEpoch, finishedAt, workerId, failure }, index) => (
         <details key={leaseEpoch} class="failure" open={index === 0}>
           <summary>
             Attempt {attempt} on <Text>{workerId}</Text>
@@ -41,14 +41,14 @@ export function Failures({ job: { job, attempts } }: { job: Job }) {
 
 export function FailureText({ failure }: { failure: Failure }) {
   const { code, name, message, stack, cause, errors = [], permanent, policyError } = failure
-  const frames = framesOf(stack)
+  const frames = parseFrames(stack)
   return (
     <div class="failure-text">
       <p class="message">
         <span class="muted">
           <Text>{name === undefined || name === 'Error' || name === code ? code : `${code} · ${name}`}</Text>
         </span>
-        <Copy what="the error" text={stack === undefined ? message : `${message}\n${stack}`} />
+        <Copy subject="the error" text={stack === undefined ? message : `${message}\n${stack}`} />
         <strong>
           <Text>{message}</Text>
         </strong>
@@ -61,22 +61,22 @@ export function FailureText({ failure }: { failure: Failure }) {
       )}
       {frames.length > 0 && (
         <ol class="frames code">
-          {frames.map(({ text, isOwn }, index) => (
-            <li key={index} class={isOwn ? 'is-own' : undefined}>
+          {frames.map(({ text, isApplicationFrame }, index) => (
+            <li key={index} class={isApplicationFrame ? 'is-own' : undefined}>
               <Text>{text}</Text>
             </li>
           ))}
         </ol>
       )}
-      {cause !== undefined && <Inner title="Caused by" failure={cause} />}
+      {cause !== undefined && <NestedFailure title="Caused by" failure={cause} />}
       {errors.map((error, index) => (
-        <Inner key={index} title={`Error ${index + 1} of ${errors.length}`} failure={error} />
+        <NestedFailure key={index} title={`Error ${index + 1} of ${errors.length}`} failure={error} />
       ))}
     </div>
   )
 }
 
-const Inner = ({ title, failure }: { title: string; failure: Failure }) => (
+const NestedFailure = ({ title, failure }: { title: string; failure: Failure }) => (
   <div class="inner">
     <h3>{title}</h3>
     <FailureText failure={failure} />
@@ -85,14 +85,14 @@ const Inner = ({ title, failure }: { title: string; failure: Failure }) => (
 
 interface Frame {
   readonly text: string
-  readonly isOwn: boolean
+  readonly isApplicationFrame: boolean
 }
 
 /** Splits a stack trace into frames. Skips the leading lines, which repeat the error message. */
-function framesOf(stack: string | undefined): readonly Frame[] {
+function parseFrames(stack: string | undefined): readonly Frame[] {
   if (stack === undefined) return []
   return stack
     .split('\n')
     .filter((line) => FRAME.test(line))
-    .map((line) => ({ text: line.trim(), isOwn: !LIBRARY_FRAME.test(line) }))
+    .map((line) => ({ text: line.trim(), isApplicationFrame: !LIBRARY_FRAME.test(line) }))
 }

@@ -9,13 +9,13 @@ import { fullTime } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { Value } from '../parts/value.tsx'
 import { fetchOnce, session } from '../requests.ts'
-import { jobPath, path, to } from '../routes.ts'
+import { buildPath, href, jobApiPath, jobPath } from '../routes.ts'
 import { zone } from '../settings.ts'
 
-type Record = Job['job']
+type JobFields = Job['job']
 
-const LINKS: Readonly<Partial<{ [Name in keyof Record]: (value: string) => string }>> = {
-  queue: (queue) => path('queues', queue),
+const LINKS: Readonly<Partial<{ [Name in keyof JobFields]: (value: string) => string }>> = {
+  queue: (queue) => buildPath('queues', queue),
   type: (type) => `/jobs?type=${encodeURIComponent(type)}`,
   replayOf: jobPath,
   followUpOf: jobPath,
@@ -34,9 +34,9 @@ export function Fields({ job: { job } }: { job: Job }) {
         <Field key={name} name={name} value={fields[name]} />
       ))}
       {meta.map(([name, value]) => (
-        <Row key={`metadata ${name}`} name={`metadata.${name}`} text={textOf(value)}>
-          <a href={to(`/jobs?${new URLSearchParams({ [`meta.${name}`]: textOf(value) })}`)}>
-            <Text>{textOf(value)}</Text>
+        <Row key={`metadata ${name}`} name={`metadata.${name}`} text={stringify(value)}>
+          <a href={href(`/jobs?${new URLSearchParams({ [`meta.${name}`]: stringify(value) })}`)}>
+            <Text>{stringify(value)}</Text>
           </a>
         </Row>
       ))}
@@ -44,11 +44,11 @@ export function Fields({ job: { job } }: { job: Job }) {
   )
 }
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+const stringify = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
 
-function Field({ name, value }: { name: keyof Record; value: unknown }) {
+function Field({ name, value }: { name: keyof JobFields; value: unknown }) {
   if (value === null || value === undefined) return <Row name={name}>–</Row>
-  const text = textOf(value)
+  const text = stringify(value)
   if (typeof value === 'number' && isTime(name))
     return (
       <Row name={name} text={text}>
@@ -56,26 +56,26 @@ function Field({ name, value }: { name: keyof Record; value: unknown }) {
       </Row>
     )
   const target = LINKS[name]?.(text)
-  const trace = name === 'traceId' ? traceAt(text) : null
+  const traceLink = name === 'traceId' ? traceUrl(text) : null
   return (
     <Row name={name} text={text}>
-      {target !== undefined ? (
-        <a href={to(target)}>
+      {target !== undefined && (
+        <a href={href(target)}>
           <Text>{text}</Text>
         </a>
-      ) : trace !== null ? (
-        <a href={trace} target="_blank" rel="noreferrer">
+      )}
+      {traceLink !== null && (
+        <a href={traceLink} target="_blank" rel="noreferrer">
           {text}
         </a>
-      ) : (
-        <Text>{text}</Text>
       )}
+      {target === undefined && traceLink === null && <Text>{text}</Text>}
     </Row>
   )
 }
 
 /** Returns the link to a trace, or null if `traceUrl` is not set or is not an HTTP URL. */
-function traceAt(traceId: string): string | null {
+function traceUrl(traceId: string): string | null {
   const url = session.value?.traceUrl?.replaceAll('{traceId}', encodeURIComponent(traceId))
   return url !== undefined && /^https?:\/\//i.test(url) ? url : null
 }
@@ -87,7 +87,7 @@ const Row = ({ name, text, children }: { name: string; text?: string; children: 
     </dt>
     <dd>
       {children}
-      {text !== undefined && <Copy what={name} text={text} />}
+      {text !== undefined && <Copy subject={name} text={text} />}
     </dd>
   </div>
 )
@@ -97,7 +97,7 @@ type Part = 'input' | 'output'
 /** The input and output are fetched on demand, and only for users who may see them. */
 export function Values({ job: { job, hasOutput } }: { job: Job }) {
   const values = useSignal<JobValues | null>(null)
-  const api = `${jobPath(job.id).slice(1)}/values`
+  const valuesPath = `${jobApiPath(job.id)}/values`
   if (session.value?.inputs !== true) return <p class="muted">You do not have permission to view inputs and outputs.</p>
   if (values.value === null)
     return (
@@ -106,7 +106,7 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
         <ActionButton
           label={hasOutput ? 'Show input and output' : 'Show input'}
           run={async () => {
-            values.value = await fetchOnce<JobValues>(api)
+            values.value = await fetchOnce<JobValues>(valuesPath)
           }}
         />
       </div>
@@ -119,7 +119,7 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
           key={part}
           part={part}
           values={values.value as JobValues}
-          file={`/api/${api}?part=${part}&as=file`}
+          file={`/api/${valuesPath}?part=${part}&as=file`}
         />
       ))}
     </>
@@ -127,17 +127,17 @@ export function Values({ job: { job, hasOutput } }: { job: Job }) {
 }
 
 function ValueSection({ part, values, file }: { part: Part; values: JobValues; file: string }) {
-  const isLong = values.tooLong.includes(part)
+  const isTooLong = values.tooLong.includes(part)
   return (
     <section class="value">
       <h2>
         {part === 'input' ? 'Input' : 'Output'}
-        {!isLong && <Copy what={`the ${part}`} text={JSON.stringify(values[part], null, 2) ?? ''} />}
+        {!isTooLong && <Copy subject={`the ${part}`} text={JSON.stringify(values[part], null, 2) ?? ''} />}
       </h2>
-      {isLong ? (
+      {isTooLong ? (
         <p>
           This value is too large to display.{' '}
-          <a href={to(file)} download={`${part}.json`} target="_blank" rel="noreferrer">
+          <a href={href(file)} download={`${part}.json`} target="_blank" rel="noreferrer">
             Download as JSON
           </a>
         </p>

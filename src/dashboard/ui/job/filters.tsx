@@ -2,20 +2,22 @@
  * The filter bar of the job list: a chip with a count for each state, a chip for each active filter, and a form to add
  * a filter.
  */
+
 import { useSignal } from '@preact/signals'
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import type { Counts, QueueDetail } from '../../api.ts'
-import { activeFilters, statesIn, withParam } from '../../server/jobs/job-query.ts'
+import { activeFilters, selectedStates, withParam } from '../../server/jobs/job-query.ts'
 import { useSummary } from '../frame/freshness.tsx'
+import { Select } from '../parts/form.tsx'
 import { count } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { useResource } from '../requests.ts'
-import { go, path } from '../routes.ts'
+import { apiPath, navigate } from '../routes.ts'
 
 /** The states in the order in which operators look for them, which differs from lifecycle order. */
-const ORDER: readonly JobState[] = [
+const STATE_ORDER: readonly JobState[] = [
   'dlq',
   'retry_wait',
   'running',
@@ -38,32 +40,33 @@ const FIELDS = {
 } as const
 
 type Field = keyof typeof FIELDS
+const FIELD_OPTIONS = Object.entries(FIELDS).map(([field, { name }]) => [field, name] as const)
 
 const setParam = (query: URLSearchParams, param: string, value: string | null): void =>
-  go(`/jobs${withParam(query, param, value)}`)
+  navigate(`/jobs${withParam(query, param, value)}`)
 
 export function Filters({ query }: { query: URLSearchParams }) {
-  const chosen = activeFilters(query)
+  const filters = activeFilters(query)
   const queue = query.get('queue')
   // Counts exist only per state and queue, so they are hidden when any other filter is active.
-  const isCounted = chosen.every(({ param }) => param === 'queue')
+  const showCounts = filters.every(({ param }) => param === 'queue')
   return (
     <div class="filters">
       {queue === null ? (
-        <AllStates query={query} isCounted={isCounted} />
+        <AllStates query={query} showCounts={showCounts} />
       ) : (
-        <QueueStates query={query} queue={queue} isCounted={isCounted} />
+        <QueueStates query={query} queue={queue} showCounts={showCounts} />
       )}
       <div class="chips">
-        {chosen.map(({ param, value }) => (
+        {filters.map(({ param, value }) => (
           <button
             key={param}
             type="button"
             class="filter-chip is-on"
-            aria-label={`Remove filter ${nameOf(param)} ${value}`}
+            aria-label={`Remove filter ${filterLabel(param)} ${value}`}
             onClick={() => setParam(query, param, null)}
           >
-            <span class="muted">{nameOf(param)}</span> <Text>{value}</Text>
+            <span class="muted">{filterLabel(param)}</span> <Text>{value}</Text>
             <Icon name="close" size={12} />
           </button>
         ))}
@@ -73,41 +76,41 @@ export function Filters({ query }: { query: URLSearchParams }) {
   )
 }
 
-const nameOf = (param: string): string =>
+const filterLabel = (param: string): string =>
   param in FIELDS ? FIELDS[param as Field].name.toLowerCase() : param.replace('meta.', '')
 
 interface StatesProps {
   readonly query: URLSearchParams
-  readonly isCounted: boolean
+  readonly showCounts: boolean
 }
 
 const AllStates = (props: StatesProps) => <States {...props} counts={useSummary()?.counts ?? null} />
 
 function QueueStates({ queue, ...props }: StatesProps & { queue: string }) {
-  const resource = useResource<QueueDetail>(path('queues', queue).slice(1), { everyMs: 5_000 })
+  const resource = useResource<QueueDetail>(apiPath('queues', queue), { everyMs: 5_000 })
   return <States {...props} counts={resource.data?.queue.counts ?? null} />
 }
 
-function States({ query, counts, isCounted }: StatesProps & { counts: Counts | null }) {
-  const chosen = new Set(statesIn(query))
+function States({ query, counts, showCounts }: StatesProps & { counts: Counts | null }) {
+  const activeStates = new Set(selectedStates(query))
   const toggle = (state: JobState): void => {
-    const next = JOB_STATES.filter((each) => (each === state ? !chosen.has(each) : chosen.has(each)))
+    const next = JOB_STATES.filter((each) => (each === state ? !activeStates.has(each) : activeStates.has(each)))
     setParam(query, 'state', next.join(','))
   }
   return (
     <fieldset class="chips">
       <legend class="visually-hidden">States</legend>
-      {ORDER.map((state) => (
+      {STATE_ORDER.map((state) => (
         <button
           key={state}
           type="button"
-          class={chosen.has(state) ? 'filter-chip is-on' : 'filter-chip'}
-          aria-pressed={chosen.has(state)}
+          class={activeStates.has(state) ? 'filter-chip is-on' : 'filter-chip'}
+          aria-pressed={activeStates.has(state)}
           onClick={() => toggle(state)}
         >
           <StateIcon state={state} size={14} />
           {STATE_LABELS[state]}
-          {isCounted && counts !== null && <b>{count(counts[state])}</b>}
+          {showCounts && counts !== null && <b>{count(counts[state])}</b>}
         </button>
       ))}
     </fieldset>
@@ -136,17 +139,7 @@ function AddFilter({ query }: { query: URLSearchParams }) {
   }
   return (
     <form class="add-filter" onSubmit={add} onKeyDown={closeOnEscape}>
-      <select
-        aria-label="Filter by"
-        value={field.value}
-        onChange={(event) => (field.value = event.currentTarget.value as Field)}
-      >
-        {Object.entries(FIELDS).map(([value, { name }]) => (
-          <option key={value} value={value}>
-            {name}
-          </option>
-        ))}
-      </select>
+      <Select label="Filter by" value={field.value} options={FIELD_OPTIONS} onChange={(name) => (field.value = name)} />
       <input
         ref={(input) => input?.focus()}
         aria-label={FIELDS[field.value].name}

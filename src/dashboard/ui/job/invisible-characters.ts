@@ -6,7 +6,7 @@
 export interface Piece {
   readonly text: string
   /** The description of the replaced character, or null if `text` is unchanged. */
-  readonly odd: string | null
+  readonly description: string | null
 }
 
 const INVISIBLE =
@@ -37,20 +37,21 @@ const NAMES: Readonly<Record<string, readonly [placeholder: string, name: string
 }
 
 /** Splits a text into unchanged pieces and one placeholder for each invisible character. */
-export function piecesOf(text: string): readonly Piece[] {
+export function splitInvisible(text: string): readonly Piece[] {
   const pieces: Piece[] = []
-  let from = 0
+  let offset = 0
   for (const { 0: char, index } of text.matchAll(INVISIBLE)) {
-    if (index > from) pieces.push({ text: text.slice(from, index), odd: null })
-    pieces.push(placeholderOf(char))
-    from = index + char.length
+    if (index > offset) pieces.push({ text: text.slice(offset, index), description: null })
+    pieces.push(toPlaceholder(char))
+    offset = index + char.length
   }
-  if (from < text.length) pieces.push({ text: text.slice(from), odd: null })
+  if (offset < text.length) pieces.push({ text: text.slice(offset), description: null })
   return pieces
 }
 
-function placeholderOf(char: string): Piece {
-  const point = `U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
+function toPlaceholder(char: string): Piece {
+  const codePoint = `U+${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`
   const [placeholder, name] = NAMES[char] ?? []
-  return { text: `‹${placeholder ?? point}›`, odd: name === undefined ? point : `${point}, ${name}` }
+  const description = name === undefined ? codePoint : `${codePoint}, ${name}`
+  return { text: `‹${placeholder ?? codePoint}›`, description }
 }

@@ -2,6 +2,7 @@
  * The actions on the job page. An action appears only if the job's state and the user's permissions allow it. Common
  * actions also have a shortcut.
  */
+
 import { type Signal, signal, useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { OpenWait } from '../../../explain/step-status.ts'
@@ -9,13 +10,12 @@ import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../jo
 import { type Shortcuts, useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
+import { TextField } from '../parts/form.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
 import { Text } from '../parts/text.tsx'
 import { showError, showToast } from '../parts/toast.tsx'
 import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
-import { go, jobPath } from '../routes.ts'
-
-const apiPathOf = (id: JobId): string => jobPath(id).slice(1)
+import { jobApiPath, jobPath, navigate } from '../routes.ts'
 
 export async function replay(
   id: JobId,
@@ -23,20 +23,20 @@ export async function replay(
 ): Promise<void> {
   // The first replay of a dead letter uses `once`, so that a later bulk replay skips the job. Further replays are
   // deliberate.
-  const { state, replayedAs } = (await fetchOnce<Job>(apiPathOf(id))).explanation
+  const { state, replayedAs } = (await fetchOnce<Job>(jobApiPath(id))).explanation
   const once = state === 'dlq' && replayedAs === undefined
-  const { id: replayId } = await mutate<JobActionResult>(`${apiPathOf(id)}/replay`, { ...options, once })
+  const { id: replayId } = await mutate<JobActionResult>(`${jobApiPath(id)}/replay`, { ...options, once })
   if (replayId === null) return
-  go(jobPath(replayId))
+  navigate(jobPath(replayId))
   showToast('Job replayed. This is the new job; the original is unchanged.')
 }
 
 export async function retryNow(id: JobId): Promise<void> {
-  await mutate(`${apiPathOf(id)}/retry`)
+  await mutate(`${jobApiPath(id)}/retry`)
   showToast('The job is ready and will run when a worker is free.')
 }
 
-const CANCELLED: Readonly<Record<string, string>> = {
+const CANCEL_MESSAGES: Readonly<Record<string, string>> = {
   requested: 'Cancellation requested. The worker will stop the job.',
   already_terminal: 'The job had already finished.',
 }
@@ -44,17 +44,17 @@ const CANCELLED: Readonly<Record<string, string>> = {
 function confirmCancel({ id, state, cancelRequested }: Job['job']): void {
   const isRunning = state === 'running'
   const cancel = async (): Promise<void> => {
-    const { outcome } = await mutate<JobActionResult>(`${apiPathOf(id)}/cancel`, {
+    const { outcome } = await mutate<JobActionResult>(`${jobApiPath(id)}/cancel`, {
       force: isRunning && cancelRequested,
     })
-    showToast(CANCELLED[outcome] ?? 'Job cancelled.')
+    showToast(CANCEL_MESSAGES[outcome] ?? 'Job cancelled.')
   }
-  const running = cancelRequested
+  const runningText = cancelRequested
     ? 'Cancellation was already requested. Forcing it revokes the lease now, but the handler may keep running.'
     : 'The worker will signal the handler to stop. Work that is already done is not rolled back.'
   openDialog({
     title: 'Cancel this job?',
-    body: <p>{isRunning ? running : 'The job will not run. You can replay it later.'}</p>,
+    body: <p>{isRunning ? runningText : 'The job will not run. You can replay it later.'}</p>,
     label: isRunning && cancelRequested ? 'Force cancel' : 'Cancel job',
     isDestructive: true,
     run: cancel,
@@ -72,7 +72,7 @@ const confirmRemove = (id: JobId): void =>
     label: 'Remove job',
     isDestructive: true,
     run: async () => {
-      await mutate(`${apiPathOf(id)}/remove`)
+      await mutate(`${jobApiPath(id)}/remove`)
       history.back()
       showToast('Job removed.')
     },
@@ -80,7 +80,7 @@ const confirmRemove = (id: JobId): void =>
 
 /** Fetches the input first, because the page loads inputs only on demand. */
 async function editInput(id: JobId, text: Signal<string>): Promise<void> {
-  const { input, tooLong } = await fetchOnce<JobValues>(`${apiPathOf(id)}/values?part=input`)
+  const { input, tooLong } = await fetchOnce<JobValues>(`${jobApiPath(id)}/values?part=input`)
   if (tooLong.includes('input'))
     throw new Error('The input is too large to edit here. Use hf.replay() with a new input instead.')
   text.value = JSON.stringify(input, null, 2) ?? ''
@@ -93,18 +93,18 @@ async function editInput(id: JobId, text: Signal<string>): Promise<void> {
       </>
     ),
     label: 'Replay with this input',
-    run: () => replay(id, { input: parsed(text.value) }),
+    run: () => replay(id, { input: parseJson(text.value) }),
   })
 }
 
 /** Moves the cursor to the start. Otherwise the browser scrolls to the end of the text. */
-const toStart = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(0, 0)
+const moveCursorToStart = (field: HTMLTextAreaElement | null): void => field?.setSelectionRange(0, 0)
 
 const JsonField = ({ label, rows, text }: { label: string; rows: number; text: Signal<string> }) => (
   <label class="field">
     <span>{label}</span>
     <textarea
-      ref={toStart}
+      ref={moveCursorToStart}
       class="code"
       rows={rows}
       spellcheck={false}
@@ -114,7 +114,7 @@ const JsonField = ({ label, rows, text }: { label: string; rows: number; text: S
   </label>
 )
 
-function parsed(text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
@@ -138,24 +138,21 @@ export const confirmReplayFrom = (id: JobId, fromStep: string): void =>
     run: () => replay(id, { fromStep }),
   })
 
-export function promptSignal(id: JobId, awaited: string): void {
-  const [name, text] = [signal(awaited), signal('')]
+export function promptSignal(id: JobId, awaitedSignal: string): void {
+  const [name, text] = [signal(awaitedSignal), signal('')]
   openDialog({
     title: 'Send a signal',
     body: (
       <>
         <p>The handler receives the value when it waits for a signal with this name. This cannot be undone.</p>
-        <label class="field">
-          <span>Name</span>
-          <input autocomplete="off" value={name} onInput={(event) => (name.value = event.currentTarget.value)} />
-        </label>
+        <TextField label="Name" text={name} autocomplete="off" />
         <JsonField label="Value (JSON; leave empty for null)" rows={5} text={text} />
       </>
     ),
     label: 'Send',
     run: async () => {
-      const value = parsed(text.value.trim() || 'null')
-      const { outcome } = await mutate<JobActionResult>(`${apiPathOf(id)}/signal`, { name: name.value, value })
+      const value = parseJson(text.value.trim() || 'null')
+      const { outcome } = await mutate<JobActionResult>(`${jobApiPath(id)}/signal`, { name: name.value, value })
       if (outcome === 'already_terminal')
         throw new Error('The signal was not sent because the job has already finished.')
       showToast(
@@ -183,17 +180,11 @@ const confirmWake = (id: JobId, wait: OpenWait): void =>
   })
 
 /** The actions that apply only to jobs with steps. */
-function StepActions({
-  job: {
-    job: { id, state },
-    explanation,
-  },
-}: {
-  job: Job
-}) {
+function StepActions({ job: { job, explanation } }: { job: Job }) {
+  const { id, state } = job
   const { waits = [], done = 0 } = explanation.steps ?? {}
-  const [first] = waits
-  const awaited = waits.find((wait) => wait.signal !== null)?.signal ?? ''
+  const [firstWait] = waits
+  const awaitedSignal = waits.find((wait) => wait.signal !== null)?.signal ?? ''
   const isResumable = (state === 'dlq' || state === 'cancelled') && done > 0
   return (
     <>
@@ -203,12 +194,12 @@ function StepActions({
       {!isTerminal(state) && isAllowed('signal') && (
         <ActionButton
           label="Send signal…"
-          kind={awaited === '' ? 'plain' : 'main'}
-          run={() => promptSignal(id, awaited)}
+          kind={awaitedSignal === '' ? 'plain' : 'main'}
+          run={() => promptSignal(id, awaitedSignal)}
         />
       )}
-      {state === 'scheduled' && first && isAllowed('retry') && (
-        <ActionButton label="Wake…" run={() => confirmWake(id, first)} />
+      {state === 'scheduled' && firstWait && isAllowed('retry') && (
+        <ActionButton label="Wake…" run={() => confirmWake(id, firstWait)} />
       )}
     </>
   )
@@ -228,29 +219,29 @@ export function JobActions({ job: detail }: { job: Job }) {
     remove: isFinished && isAllowed('remove'),
   }
   const edit = (): Promise<void> => editInput(id, text)
-  const keys: Shortcuts = {
+  const shortcuts: Shortcuts = {
     ...(can.replay && { r: { description: 'Replay job', run: () => void replay(id).catch(showError) } }),
     ...(can.retry && { r: { description: 'Run job now', run: () => void retryNow(id).catch(showError) } }),
     ...(can.edit && { e: { description: 'Edit input and replay', run: () => void edit().catch(showError) } }),
     ...(can.cancel && { c: { description: 'Cancel job', run: () => confirmCancel(job) } }),
   }
-  useShortcuts(keys)
-  const more: Choice[] = can.remove ? [{ label: 'Remove…', run: () => confirmRemove(id), isDestructive: true }] : []
-  const wantsReplay = state === 'dlq' && explanation.replayedAs === undefined
+  useShortcuts(shortcuts)
+  const removeChoice: Choice = { label: 'Remove…', run: () => confirmRemove(id), isDestructive: true }
+  const needsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>
       {explanation.steps !== undefined && <StepActions job={detail} />}
       {can.replay && (
         <ActionButton
           label={done > 0 ? 'Replay all steps' : 'Replay'}
-          kind={wantsReplay && done === 0 ? 'main' : 'plain'}
+          kind={needsReplay && done === 0 ? 'main' : 'plain'}
           run={() => replay(id)}
         />
       )}
       {can.edit && <ActionButton label="Edit and replay…" run={edit} />}
       {can.retry && <ActionButton label="Run now" kind="main" run={() => retryNow(id)} />}
       {can.cancel && <ActionButton label="Cancel…" run={() => confirmCancel(job)} />}
-      {more.length > 0 && <Menu label="More" choices={more} />}
+      {can.remove && <Menu label="More" choices={[removeChoice]} />}
     </>
   )
 }

@@ -5,7 +5,7 @@
 import { computed, signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
 import type { JobRow, Jobs } from '../../job-api.ts'
-import { PAGE } from '../../server/preload.ts'
+import { JOB_PAGE_SIZE } from '../../server/preload.ts'
 import { fetchOnce } from '../requests.ts'
 
 /** The maximum number of consecutive requests made to fill one page. */
@@ -21,25 +21,29 @@ export class JobList {
   readonly latest = signal<Jobs | null>(null)
   /** The number of newer jobs that are not shown yet. */
   readonly newer = computed(() => {
-    const [first] = this.rows.value
+    const [firstRow] = this.rows.value
     const jobs = this.latest.value?.jobs ?? []
-    const at = jobs.findIndex(({ id }) => id === first?.id)
-    return at === -1 ? jobs.filter(({ createdAt }) => createdAt > (first?.createdAt ?? 0)).length : at
+    const firstRowIndex = jobs.findIndex(({ id }) => id === firstRow?.id)
+    return firstRowIndex === -1
+      ? jobs.filter(({ createdAt }) => createdAt > (firstRow?.createdAt ?? 0)).length
+      : firstRowIndex
   })
   /** Displayed jobs that no longer match the filter. */
   readonly stale = computed<ReadonlySet<JobId>>(() => {
     const { jobs = [], cursor = null } = this.latest.value ?? {}
-    const present = new Set(jobs.map(({ id }) => id))
-    const oldest = cursor === null ? 0 : (jobs.at(-1)?.createdAt ?? Infinity)
+    const presentIds = new Set(jobs.map(({ id }) => id))
+    const oldestCreatedAt = cursor === null ? 0 : (jobs.at(-1)?.createdAt ?? Infinity)
     return new Set(
-      this.rows.value.filter(({ id, createdAt }) => createdAt > oldest && !present.has(id)).map(({ id }) => id),
+      this.rows.value
+        .filter(({ id, createdAt }) => createdAt > oldestCreatedAt && !presentIds.has(id))
+        .map(({ id }) => id),
     )
   })
 
   constructor(readonly search: string) {}
 
   /** Merges the latest response for the first page into the rows. */
-  take(response: Jobs): void {
+  merge(response: Jobs): void {
     if (response === this.latest.peek()) return
     const isFirst = this.latest.peek() === null
     this.latest.value = response
@@ -57,26 +61,26 @@ export class JobList {
     this.cursor.value = response.cursor
     this.scanned.value = response.looked
     this.selected.value = new Set(response.jobs.map(({ id }) => id).filter((id) => this.selected.peek().has(id)))
-    if (response.jobs.length < PAGE && response.cursor !== null) void this.loadMore().catch(() => null)
+    if (response.jobs.length < JOB_PAGE_SIZE && response.cursor !== null) void this.loadMore().catch(() => null)
   }
 
   /** Loads older jobs until another page is full or `REQUESTS_MAX` is reached. */
   async loadMore(): Promise<void> {
     if (this.isLoading.peek()) return
     this.isLoading.value = true
-    const target = (Math.floor(this.rows.peek().length / PAGE) + 1) * PAGE
+    const targetLength = (Math.floor(this.rows.peek().length / JOB_PAGE_SIZE) + 1) * JOB_PAGE_SIZE
     try {
-      for (let request = 0; request < REQUESTS_MAX && this.rows.peek().length < target; request += 1) {
+      for (let request = 0; request < REQUESTS_MAX && this.rows.peek().length < targetLength; request += 1) {
         const cursor = this.cursor.peek()
         if (cursor === null) break
         const query = new URLSearchParams(this.search)
-        query.set('limit', String(PAGE))
+        query.set('limit', String(JOB_PAGE_SIZE))
         query.set('cursor', cursor)
         const response = await fetchOnce<Jobs>(`jobs?${query}`)
         // The list was refreshed while this request was in flight.
         if (this.cursor.peek() !== cursor) break
-        const present = new Set(this.rows.peek().map(({ id }) => id))
-        this.rows.value = [...this.rows.peek(), ...response.jobs.filter(({ id }) => !present.has(id))]
+        const presentIds = new Set(this.rows.peek().map(({ id }) => id))
+        this.rows.value = [...this.rows.peek(), ...response.jobs.filter(({ id }) => !presentIds.has(id))]
         this.scanned.value += response.looked
         this.cursor.value = response.cursor
       }
@@ -95,10 +99,10 @@ export class JobList {
   }
 }
 
-let last = new JobList('')
+let cachedList = new JobList('')
 
 /** Returns the list for a query string. The previous list is reused if the query is the same. */
-export function listOf(search: string): JobList {
-  if (last.search !== search) last = new JobList(search)
-  return last
+export function getJobList(search: string): JobList {
+  if (cachedList.search !== search) cachedList = new JobList(search)
+  return cachedList
 }

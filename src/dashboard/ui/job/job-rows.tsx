@@ -2,15 +2,15 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect } from 'preact/hooks'
 import type { Jobs } from '../../job-api.ts'
-import { apiParamsOf } from '../../server/jobs/job-query.ts'
-import { jobsData, PAGE } from '../../server/preload.ts'
+import { toApiParams } from '../../server/jobs/job-query.ts'
+import { JOB_PAGE_SIZE, jobsApiPath } from '../../server/preload.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { number } from '../parts/format.ts'
 import { ErrorNotice, Loading } from '../parts/notice.tsx'
 import { useResource } from '../requests.ts'
-import { type JobList, listOf } from './job-list.ts'
+import { getJobList, type JobList } from './job-list.ts'
 import { JobTable } from './job-table.tsx'
-import { listed } from './neighbours.tsx'
+import { listedJobIds } from './neighbours.tsx'
 import { Selection } from './selection.tsx'
 
 const EVERY_MS = 5_000
@@ -18,18 +18,18 @@ const EVERY_MS = 5_000
 const SLOW_EVERY_MS = 20_000
 
 const pollInterval = (response: Jobs | null): number =>
-  response !== null && response.jobs.length < PAGE && response.cursor !== null ? SLOW_EVERY_MS : EVERY_MS
+  response !== null && response.jobs.length < JOB_PAGE_SIZE && response.cursor !== null ? SLOW_EVERY_MS : EVERY_MS
 
 /** Returns the job list for a URL query, and polls it while the component is mounted. */
 export function useJobList(query: URLSearchParams) {
-  const list = listOf(apiParamsOf(query).toString())
-  const resource = useResource<Jobs>(jobsData(query), { everyMs: pollInterval })
+  const list = getJobList(toApiParams(query).toString())
+  const resource = useResource<Jobs>(jobsApiPath(query), { everyMs: pollInterval })
   useLayoutEffect(() => {
-    if (resource.data !== null) list.take(resource.data)
+    if (resource.data !== null) list.merge(resource.data)
   }, [list, resource.data])
   const rows = list.rows.value
   useEffect(() => {
-    listed.value = rows.map(({ id }) => id)
+    listedJobIds.value = rows.map(({ id }) => id)
   }, [rows])
   return { list, resource }
 }
@@ -37,16 +37,16 @@ export function useJobList(query: URLSearchParams) {
 export interface JobRowsProps extends ReturnType<typeof useJobList> {
   readonly query: URLSearchParams
   /** Shown when the scan is complete and no job matches. */
-  readonly none: ComponentChildren
+  readonly emptyState: ComponentChildren
 }
 
-export function JobRows({ list, resource, query, none }: JobRowsProps) {
+export function JobRows({ list, resource, query, emptyState }: JobRowsProps) {
   const isLoaded = list.latest.value !== null
   return (
     <>
       {resource.error !== null && <ErrorNotice resource={resource} />}
       {!isLoaded && resource.error === null && <Loading lines={12} />}
-      {isLoaded && <Rows list={list} none={none} />}
+      {isLoaded && <Rows list={list} emptyState={emptyState} />}
       <Selection list={list} query={query} />
     </>
   )
@@ -56,7 +56,8 @@ export function RefreshButton({ list }: { list: JobList }) {
   const newer = list.newer.value
   const stale = list.stale.value.size
   if (newer === 0 && stale === 0) return null
-  const text = newer === 0 ? `Refresh (${stale} changed)` : `${newer >= PAGE ? `${PAGE}+` : newer} newer ↑`
+  const text =
+    newer === 0 ? `Refresh (${stale} changed)` : `${newer >= JOB_PAGE_SIZE ? `${JOB_PAGE_SIZE}+` : newer} newer ↑`
   return (
     <button type="button" class="button is-plain" onClick={() => list.refresh()}>
       {text}
@@ -64,14 +65,13 @@ export function RefreshButton({ list }: { list: JobList }) {
   )
 }
 
-function Rows({ list, none }: { list: JobList; none: ComponentChildren }) {
+function Rows({ list, emptyState }: { list: JobList; emptyState: ComponentChildren }) {
   const rows = list.rows.value
-  if (rows.length === 0 && list.cursor.value === null) return <>{none}</>
+  if (rows.length === 0 && list.cursor.value === null) return <>{emptyState}</>
   return (
     <>
       {rows.length > 0 && (
         <JobTable
-          name="Jobs"
           rows={rows}
           stale={list.stale.value}
           selected={list.selected.value}
@@ -87,20 +87,14 @@ function Rows({ list, none }: { list: JobList; none: ComponentChildren }) {
 function ScanStatus({ list }: { list: JobList }) {
   const [shown, scanned] = [list.rows.value.length, list.scanned.value]
   const hasMore = list.cursor.value !== null
-  const text =
-    shown === 0
-      ? `No match in the newest ${number(scanned)} jobs.`
-      : scanned > shown
-        ? `${number(shown)} found, ${number(scanned)} scanned`
-        : `${number(shown)} shown`
+  const countText = scanned > shown ? `${number(shown)} found, ${number(scanned)} scanned` : `${number(shown)} shown`
+  const text = shown === 0 ? `No match in the newest ${number(scanned)} jobs.` : countText
+  const moreLabel = scanned > shown ? 'Search older jobs' : 'Show more'
   return (
     <p class="scan-status muted" role="status">
       {text}
       {hasMore ? (
-        <ActionButton
-          label={list.isLoading.value ? 'Searching…' : scanned > shown ? 'Search older jobs' : 'Show more'}
-          run={() => list.loadMore()}
-        />
+        <ActionButton label={list.isLoading.value ? 'Searching…' : moreLabel} run={() => list.loadMore()} />
       ) : (
         ' · end of list'
       )}

@@ -3,7 +3,8 @@
 import type { ComponentChildren } from 'preact'
 import type { JobId } from '../../../core/job.ts'
 import type { JobRow } from '../../job-api.ts'
-import { span } from '../parts/format.ts'
+import { formatDuration } from '../parts/format.ts'
+import { shortId } from '../parts/job-link.tsx'
 import { State } from '../parts/state.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
@@ -11,19 +12,15 @@ import { Since, Time } from '../parts/time.tsx'
 import { jobPath } from '../routes.ts'
 import { isFraction } from './progress.tsx'
 
-const NONE: ReadonlySet<JobId> = new Set()
-
 export interface JobTableProps {
-  readonly name: string
   readonly rows: readonly JobRow[]
-  /** The selected jobs. If omitted, the table has no checkboxes. */
-  readonly selected?: ReadonlySet<JobId>
-  readonly onSelect?: (id: JobId, isSelected: boolean) => void
+  readonly selected: ReadonlySet<JobId>
+  readonly onSelect: (id: JobId, isSelected: boolean) => void
   /** Jobs that no longer match the filter. */
-  readonly stale?: ReadonlySet<JobId>
+  readonly stale: ReadonlySet<JobId>
 }
 
-export function JobTable({ name, rows, selected, onSelect, stale = NONE }: JobTableProps) {
+export function JobTable({ rows, selected, onSelect, stale }: JobTableProps) {
   const checkbox: Column<JobRow> = {
     head: 'Select',
     isHeaderHidden: true,
@@ -32,25 +29,25 @@ export function JobTable({ name, rows, selected, onSelect, stale = NONE }: JobTa
       <input
         type="checkbox"
         aria-label={`Select ${type} ${id.slice(-6)}`}
-        checked={selected?.has(id) ?? false}
-        onChange={(event) => onSelect?.(id, event.currentTarget.checked)}
+        checked={selected.has(id)}
+        onChange={(event) => onSelect(id, event.currentTarget.checked)}
       />
     ),
   }
   const state: Column<JobRow> = {
     head: 'State',
     phone: 'above',
-    cell: (job) => (stale.has(job.id) ? <span class="muted">changed</span> : <StateOf job={job} />),
+    cell: (job) => (stale.has(job.id) ? <span class="muted">changed</span> : <StateCell job={job} />),
   }
-  const columns = [...(selected === undefined ? [] : [checkbox]), state, ...COLUMNS]
+  const columns = [checkbox, state, ...COLUMNS]
   return (
     <div class="one-line">
-      <Table name={name} columns={columns} rows={rows} keyOf={({ id }) => id} opens={({ id }) => jobPath(id)} />
+      <Table name="Jobs" columns={columns} rows={rows} keyOf={({ id }) => id} opens={({ id }) => jobPath(id)} />
     </div>
   )
 }
 
-const StateOf = ({ job: { state, progress } }: { job: JobRow }) => (
+const StateCell = ({ job: { state, progress } }: { job: JobRow }) => (
   <State state={state}>{state === 'running' && isFraction(progress) && ` ${Math.round(progress * 100)} %`}</State>
 )
 
@@ -60,7 +57,7 @@ const COLUMNS: readonly Column<JobRow>[] = [
     phone: 'above',
     cell: ({ id, type, queue }) => (
       <span class="job-name">
-        <RowLink place={jobPath(id)}>
+        <RowLink target={jobPath(id)}>
           <Text>{type}</Text>
           <span class="visually-hidden"> {id.slice(-6)}</span>
         </RowLink>{' '}
@@ -70,17 +67,18 @@ const COLUMNS: readonly Column<JobRow>[] = [
       </span>
     ),
   },
-  { head: 'Details', isWide: true, phone: 'above', cell: detailsOf },
+  { head: 'Details', isWide: true, phone: 'above', cell: renderDetails },
   { head: 'Updated', cell: ({ updatedAt }) => <Time at={updatedAt} /> },
   {
     head: 'Attempts',
     isNumber: true,
     cell: ({ attempts, maxAttempts }) => (attempts === 0 ? '–' : `${attempts} of ${maxAttempts}`),
   },
-  { head: 'ID', phone: 'none', cell: ({ id }) => <span class="id muted">…{id.slice(-6)}</span> },
+  { head: 'ID', phone: 'none', cell: ({ id }) => <span class="id muted">{shortId(id)}</span> },
 ]
 
-function detailsOf({ state, failure, workerId, startedAt, finishedAt, runAt, progress }: JobRow): ComponentChildren {
+function renderDetails(job: JobRow): ComponentChildren {
+  const { state, failure, workerId, startedAt, finishedAt, runAt, progress } = job
   if (state === 'running')
     return (
       <>
@@ -98,7 +96,7 @@ function detailsOf({ state, failure, workerId, startedAt, finishedAt, runAt, pro
       </>
     )
   if (state === 'completed')
-    return startedAt !== null && finishedAt !== null && `took ${span(Math.max(0, finishedAt - startedAt))}`
+    return startedAt !== null && finishedAt !== null && `took ${formatDuration(Math.max(0, finishedAt - startedAt))}`
   if (state === 'scheduled')
     return (
       <>

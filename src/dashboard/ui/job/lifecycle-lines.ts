@@ -4,14 +4,14 @@
  * large to bundle, so a test checks this layout against it.
  */
 import type { JobState } from '../../../core/job.ts'
-import type { Move } from '../../job-api.ts'
+import type { Transition } from '../../job-api.ts'
 
-export type Place = JobState | 'new'
+export type DiagramState = JobState | 'new'
 
-export const PICTURE = { width: 760, height: 208, boxWidth: 112, boxHeight: 30 } as const
+export const DIAGRAM = { width: 760, height: 208, boxWidth: 112, boxHeight: 30 } as const
 
 /** The centre of each box. The path of a successful job is a straight line. */
-export const PLACES: Readonly<Record<Place, { readonly x: number; readonly y: number }>> = {
+export const POSITIONS: Readonly<Record<DiagramState, { readonly x: number; readonly y: number }>> = {
   new: { x: 28, y: 104 },
   waiting: { x: 164, y: 48 },
   scheduled: { x: 164, y: 160 },
@@ -24,22 +24,25 @@ export const PLACES: Readonly<Record<Place, { readonly x: number; readonly y: nu
 }
 
 export interface Line {
-  readonly from: Place
+  readonly from: DiagramState
   readonly to: JobState
   readonly path: string
   /** The position of the label that shows how often the transition was taken. */
-  readonly at: { readonly x: number; readonly y: number }
+  readonly labelPosition: { readonly x: number; readonly y: number }
   /** Drawn only for a job that took it. */
   readonly isRare: boolean
 }
 
-const line = (from: Place, to: JobState, path: string, x: number, y: number, isRare = false): Line => ({
+/** `path` is SVG path data, and `x` and `y` are the position of the label. */
+const line = (from: DiagramState, to: JobState, path: string, x: number, y: number, isRare = false): Line => ({
   from,
   to,
   path,
-  at: { x, y },
+  labelPosition: { x, y },
   isRare,
 })
+
+const PENDING_STATES = ['waiting', 'scheduled', 'queued', 'retry_wait'] as const
 
 const LINES: readonly Line[] = [
   line('new', 'queued', 'M54 104H276', 236, 98),
@@ -57,20 +60,20 @@ const LINES: readonly Line[] = [
   line('running', 'completed', 'M568 104H636', 602, 98),
   line('running', 'cancelled', 'M568 104H580C606 104 596 48 620 48H636', 616, 42),
   line('running', 'dlq', 'M568 104H580C606 104 596 160 620 160H636', 616, 176),
-  ...(['waiting', 'scheduled', 'queued', 'retry_wait'] as const).flatMap((from) => [overTop(from), alongBottom(from)]),
+  ...PENDING_STATES.flatMap((from) => [lineToCancelled(from), lineToDlq(from)]),
 ]
 
 /** A line to `cancelled`, routed above all boxes. */
-function overTop(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): Line {
-  const { x, y } = PLACES[from]
+function lineToCancelled(from: (typeof PENDING_STATES)[number]): Line {
+  const { x, y } = POSITIONS[from]
   // A state in the bottom row leaves from its side, so that the line does not cross the box above it.
   const start = from === 'scheduled' || from === 'retry_wait' ? `M${x + 56} ${y}H${x + 64}` : `M${x} ${y - 15}`
   return line(from, 'cancelled', `${start}V14H696V29`, 560, 28, true)
 }
 
 /** A line to `dlq`, routed below all boxes. */
-function alongBottom(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): Line {
-  const { x, y } = PLACES[from]
+function lineToDlq(from: (typeof PENDING_STATES)[number]): Line {
+  const { x, y } = POSITIONS[from]
   const start = from === 'waiting' ? `M${x + 56} ${y}H${x + 64}` : `M${x} ${y + 15}`
   return line(from, 'dlq', `${start}V194H696V179`, 560, 188, true)
 }
@@ -78,14 +81,14 @@ function alongBottom(from: 'waiting' | 'scheduled' | 'queued' | 'retry_wait'): L
 export type DrawnLine = Line & { readonly times: number }
 
 /** Returns the lines to draw for a job. The transitions that it took come last, so that they are drawn on top. */
-export function linesFor(transitions: readonly Move[]): readonly DrawnLine[] {
-  const timesOf = ({ from, to }: Line): number =>
+export function transitionLines(transitions: readonly Transition[]): readonly DrawnLine[] {
+  const timesTaken = ({ from, to }: Line): number =>
     transitions.reduce((sum, move) => ((move.from ?? 'new') === from && move.to === to ? sum + move.times : sum), 0)
-  return LINES.map((each) => ({ ...each, times: timesOf(each) }))
+  return LINES.map((candidate) => ({ ...candidate, times: timesTaken(candidate) }))
     .filter(({ isRare, times }) => !isRare || times > 0)
-    .sort((one, other) => Math.sign(one.times) - Math.sign(other.times))
+    .sort((a, b) => Math.sign(a.times) - Math.sign(b.times))
 }
 
 /** Returns the states that the job has visited. */
-export const visitedStates = (transitions: readonly Move[]): ReadonlySet<Place> =>
+export const visitedStates = (transitions: readonly Transition[]): ReadonlySet<DiagramState> =>
   new Set(transitions.flatMap(({ from, to }) => [from ?? 'new', to]))

@@ -1,20 +1,21 @@
 /**
  * The lifecycle diagram with this job's path highlighted. Screen readers and phones get a list of transitions instead.
  */
-import type { Move } from '../../job-api.ts'
+import type { Transition } from '../../job-api.ts'
 import { STATE_LABELS, StateIcon } from '../parts/state.tsx'
-import { linesFor, PICTURE, PLACES, type Place, visitedStates } from './lifecycle-lines.ts'
+import { DIAGRAM, type DiagramState, POSITIONS, transitionLines, visitedStates } from './lifecycle-lines.ts'
 
-const labelOf = (place: Place | null): string => (place === null || place === 'new' ? 'new' : STATE_LABELS[place])
+const stateLabel = (state: DiagramState | null): string =>
+  state === null || state === 'new' ? 'new' : STATE_LABELS[state]
 
-export function Lifecycle({ way, state }: { way: readonly Move[]; state: Place }) {
+export function Lifecycle({ transitions, state }: { transitions: readonly Transition[]; state: DiagramState }) {
   return (
     <section class="lifecycle" aria-label="State history">
-      <Picture way={way} state={state} />
+      <Diagram transitions={transitions} state={state} />
       <ol>
-        {way.map(({ from, to, times }) => (
+        {transitions.map(({ from, to, times }) => (
           <li key={`${from} ${to}`}>
-            {labelOf(from)} → {labelOf(to)}
+            {stateLabel(from)} → {stateLabel(to)}
             {times > 1 && `, ${times} times`}
           </li>
         ))}
@@ -23,10 +24,10 @@ export function Lifecycle({ way, state }: { way: readonly Move[]; state: Place }
   )
 }
 
-function Picture({ way, state }: { way: readonly Move[]; state: Place }) {
-  const visited = visitedStates(way)
+function Diagram({ transitions, state }: { transitions: readonly Transition[]; state: DiagramState }) {
+  const visited = visitedStates(transitions)
   return (
-    <svg viewBox={`0 0 ${PICTURE.width} ${PICTURE.height}`} aria-hidden="true">
+    <svg viewBox={`0 0 ${DIAGRAM.width} ${DIAGRAM.height}`} aria-hidden="true">
       <defs>
         {['rest', 'own'].map((kind) => (
           <marker key={kind} id={`way-${kind}`} class={`is-${kind}`} viewBox="0 0 8 8" refX="7" refY="4" orient="auto">
@@ -34,41 +35,41 @@ function Picture({ way, state }: { way: readonly Move[]; state: Place }) {
           </marker>
         ))}
       </defs>
-      {linesFor(way).map(({ from, to, path, at, times }) => (
+      {transitionLines(transitions).map(({ from, to, path, labelPosition, times }) => (
         <g key={`${from} ${to}`} class={times > 0 ? 'line is-own' : 'line is-rest'}>
           <path class="move" d={path} marker-end={`url(#way-${times > 0 ? 'own' : 'rest'})`} />
           {times > 1 && (
-            <text class="times" x={at.x} y={at.y}>
+            <text class="times" x={labelPosition.x} y={labelPosition.y}>
               {times}×
             </text>
           )}
         </g>
       ))}
-      {(Object.keys(PLACES) as Place[]).map((place) => (
-        <Box key={place} place={place} isVisited={visited.has(place)} isCurrent={place === state} />
+      {(Object.keys(POSITIONS) as DiagramState[]).map((name) => (
+        <Box key={name} state={name} isVisited={visited.has(name)} isCurrent={name === state} />
       ))}
     </svg>
   )
 }
 
-function Box({ place, isVisited, isCurrent }: { place: Place; isVisited: boolean; isCurrent: boolean }) {
-  const { x, y } = PLACES[place]
-  if (place === 'new')
+function Box({ state, isVisited, isCurrent }: { state: DiagramState; isVisited: boolean; isCurrent: boolean }) {
+  const { x, y } = POSITIONS[state]
+  if (state === 'new')
     return (
       <text class="start" x={x} y={y + 4}>
         new
       </text>
     )
-  const { boxWidth, boxHeight } = PICTURE
-  const classes = ['box', `is-${place}`, isVisited && 'is-visited', isCurrent && 'is-here'].filter(Boolean).join(' ')
+  const { boxWidth, boxHeight } = DIAGRAM
+  const classes = ['box', `is-${state}`, isVisited && 'is-visited', isCurrent && 'is-here'].filter(Boolean).join(' ')
   return (
     <g class={classes} transform={`translate(${x - boxWidth / 2} ${y - boxHeight / 2})`}>
       <rect width={boxWidth} height={boxHeight} rx="6" />
       <g transform="translate(9 8)">
-        <StateIcon state={place} size={14} />
+        <StateIcon state={state} size={14} />
       </g>
       <text x="29" y="19">
-        {place === 'waiting' ? 'waiting' : STATE_LABELS[place]}
+        {state === 'waiting' ? 'waiting' : STATE_LABELS[state]}
       </text>
     </g>
   )

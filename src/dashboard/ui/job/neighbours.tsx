@@ -3,34 +3,35 @@ import { signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
 import { useShortcuts } from '../keys.ts'
 import { Icon } from '../parts/icon.tsx'
-import { go, jobPath, to } from '../routes.ts'
+import { href, jobPath, navigate } from '../routes.ts'
 
 /** The job IDs of the most recently viewed list, in display order. */
-export const listed = signal<readonly JobId[]>([])
+export const listedJobIds = signal<readonly JobId[]>([])
 
 export function Neighbours({ id }: { id: JobId }) {
-  const at = listed.value.indexOf(id)
-  const previous = listed.value[at - 1]
-  const next = at === -1 ? undefined : listed.value[at + 1]
+  const index = listedJobIds.value.indexOf(id)
+  const previous = listedJobIds.value[index - 1]
+  const next = index === -1 ? undefined : listedJobIds.value[index + 1]
   useShortcuts({
-    ...(previous !== undefined && at > 0 && { '[': { description: 'Previous job', run: () => go(jobPath(previous)) } }),
-    ...(next !== undefined && { ']': { description: 'Next job', run: () => go(jobPath(next)) } }),
+    ...(previous !== undefined &&
+      index > 0 && { '[': { description: 'Previous job', run: () => navigate(jobPath(previous)) } }),
+    ...(next !== undefined && { ']': { description: 'Next job', run: () => navigate(jobPath(next)) } }),
   })
-  if (at === -1 || listed.value.length < 2) return null
+  if (index === -1 || listedJobIds.value.length < 2) return null
   return (
     <nav class="neighbours muted" aria-label="Previous and next job">
-      <Step to={previous} name="Previous job" isBack />
-      {at + 1} of {listed.value.length}
-      <Step to={next} name="Next job" />
+      <NeighbourLink to={previous} name="Previous job" isBack />
+      {index + 1} of {listedJobIds.value.length}
+      <NeighbourLink to={next} name="Next job" />
     </nav>
   )
 }
 
-const Step = ({ to: id, name, isBack = false }: { to: JobId | undefined; name: string; isBack?: boolean }) =>
+const NeighbourLink = ({ to: id, name, isBack = false }: { to: JobId | undefined; name: string; isBack?: boolean }) =>
   id === undefined ? (
     <span class="bare" />
   ) : (
-    <a class={isBack ? 'bare is-back' : 'bare'} href={to(jobPath(id))} aria-label={name}>
+    <a class={isBack ? 'bare is-back' : 'bare'} href={href(jobPath(id))} aria-label={name}>
       <Icon name="right" />
     </a>
   )

@@ -2,13 +2,15 @@
  * The confirmation dialog for bulk actions. It states the action and the number of jobs, then starts an operation and
  * opens its page.
  */
+
 import { signal } from '@preact/signals'
 import { isTerminal, type JobId, type JobState } from '../../../core/job.ts'
 import type { Count, JobFilter, Operation, OperationRequest } from '../../job-api.ts'
 import { openDialog } from '../parts/dialog.tsx'
+import { Checkbox, SelectField } from '../parts/form.tsx'
 import { count, plural } from '../parts/format.ts'
 import { isAllowed, mutate } from '../requests.ts'
-import { go, path } from '../routes.ts'
+import { jobPath, navigate } from '../routes.ts'
 
 export type Action = OperationRequest['action']
 
@@ -22,12 +24,10 @@ export const ACTION_LABELS: Readonly<Record<Action, { verb: string; doing: strin
   remove: { verb: 'Remove', doing: 'Removing', done: 'removed' },
 }
 
-export const appliesTo = (action: Action, state: JobState): boolean =>
-  action === 'retry'
-    ? state === 'retry_wait' || state === 'scheduled'
-    : action === 'cancel'
-      ? !isTerminal(state)
-      : isTerminal(state)
+export function appliesTo(action: Action, state: JobState): boolean {
+  if (action === 'retry') return state === 'retry_wait' || state === 'scheduled'
+  return action === 'cancel' ? !isTerminal(state) : isTerminal(state)
+}
 
 const DESCRIPTIONS: Readonly<Record<Action, string>> = {
   replay: 'Each job is copied to a new job with the same input, and the original remains until you remove it.',
@@ -40,16 +40,17 @@ const DESCRIPTIONS: Readonly<Record<Action, string>> = {
 const REPLAY_NOTE =
   'Dead letters that the dashboard or CLI already replayed are skipped while that replay is retained. Replays into another queue, or from code without “once”, do not count.'
 
-const SPREADS = {
-  0: 'Immediately',
-  60000: 'Spread over 1 minute',
-  600000: 'Spread over 10 minutes',
-  3600000: 'Spread over 1 hour',
-} as const
+/** The values are durations in milliseconds. */
+const SPREAD_OPTIONS = [
+  ['0', 'Immediately'],
+  ['60000', 'Spread over 1 minute'],
+  ['600000', 'Spread over 10 minutes'],
+  ['3600000', 'Spread over 1 hour'],
+] as const
 /** To cancel or remove more jobs than this, the user must type their number. */
 const CONFIRM_BY_TYPING_ABOVE = 100
 
-const overMs = signal(0)
+const overMs = signal('0')
 const withChildren = signal(false)
 
 export interface BulkAction {
@@ -67,12 +68,14 @@ export interface BulkAction {
 
 export function confirmOperation({ action, filter, ids, total, asOf, noun = 'jobs' }: BulkAction): void {
   const { verb } = ACTION_LABELS[action]
-  const number = total === null ? 'all matching jobs' : total.isMore ? count(total) : plural(total.count, 'job')
+  let jobsText = 'all matching jobs'
+  if (total !== null) jobsText = total.isMore ? count(total) : plural(total.count, 'job')
   const isDestructive = action === 'cancel' || action === 'remove'
-  overMs.value = 0
+  const isLarge = total !== null && total.count > CONFIRM_BY_TYPING_ABOVE
+  overMs.value = '0'
   withChildren.value = false
   openDialog({
-    title: `${verb} ${number}?`,
+    title: `${verb} ${jobsText}?`,
     body: (
       <>
         <p>
@@ -81,57 +84,45 @@ export function confirmOperation({ action, filter, ids, total, asOf, noun = 'job
           {DESCRIPTIONS[action]}
         </p>
         {action === 'replay' && <p class="muted">{REPLAY_NOTE}</p>}
-        {action === 'replay' && <Spread />}
-        {action === 'replay' && filter.states?.join() === 'dlq' && <Children />}
+        {action === 'replay' && <SpreadField />}
+        {action === 'replay' && filter.states?.join() === 'dlq' && <ChildrenField />}
       </>
     ),
     label: `${verb} ${total === null ? 'all' : count(total)}`,
     isDestructive,
-    ...(isDestructive && total !== null && total.count > CONFIRM_BY_TYPING_ABOVE && { typed: String(total.count) }),
+    ...(isDestructive && isLarge && { confirmationText: String(total.count) }),
     run: async () => {
       const request: Omit<OperationRequest, 'requestId'> = {
         action,
         filter,
         asOf,
-        overMs: action === 'replay' ? overMs.value : 0,
+        overMs: action === 'replay' ? Number(overMs.value) : 0,
         ...(ids !== undefined && { ids }),
         ...(withChildren.value && { children: true }),
         expect: total === null || total.isMore ? null : total.count,
       }
       const { id } = await mutate<Operation>('operations', request)
-      go(operationPath(id))
+      navigate(jobPath(id, 'operations'))
     },
   })
 }
 
-const Spread = () => (
-  <label class="field">
-    <span>Start the new jobs</span>
-    <select value={overMs.value} onChange={(event) => (overMs.value = Number(event.currentTarget.value))}>
-      {Object.entries(SPREADS).map(([ms, text]) => (
-        <option key={ms} value={ms}>
-          {text}
-        </option>
-      ))}
-    </select>
-  </label>
+const SpreadField = () => (
+  <SelectField
+    label="Start the new jobs"
+    value={overMs.value}
+    options={SPREAD_OPTIONS}
+    onChange={(ms) => (overMs.value = ms)}
+  />
 )
 
-const Children = () => (
-  <label class="checkbox">
-    <input
-      type="checkbox"
-      checked={withChildren.value}
-      onChange={(event) => (withChildren.value = event.currentTarget.checked)}
-    />
-    Also replay the jobs that were cancelled because these failed
-  </label>
+const ChildrenField = () => (
+  <Checkbox
+    label="Also replay the jobs that were cancelled because these failed"
+    isChecked={withChildren.value}
+    onChange={(isChecked) => (withChildren.value = isChecked)}
+  />
 )
-
-function operationPath(id: JobId): string {
-  const slash = id.lastIndexOf('/')
-  return path('operations', id.slice(0, slash), id.slice(slash + 1))
-}
 
 /** Returns the actions that the user may perform and that apply to all of `states`. */
 export const actionsFor = (states: readonly JobState[]): readonly Action[] =>

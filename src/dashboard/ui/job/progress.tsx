@@ -14,15 +14,17 @@ export function Progress({ job: { state, progress } }: { job: Job['job'] }) {
   return (
     <section class="job-progress" aria-label="Progress">
       <h2>Progress</h2>
-      {isFraction(progress) ? (
+      {isFraction(progress) && (
         <p class="share">
           <progress value={progress} max={1} aria-label="Progress" /> {Math.round(progress * 100)} %
         </p>
-      ) : typeof progress === 'string' ? (
+      )}
+      {typeof progress === 'string' && (
         <p>
           <Text>{progress}</Text>
         </p>
-      ) : (
+      )}
+      {!isFraction(progress) && typeof progress !== 'string' && (
         <div class="tree code">
           <Value value={progress} />
         </div>

@@ -1,6 +1,6 @@
 /** Bulk actions for the selected rows, or for all jobs that match the filter. */
 import type { JobId, JobState } from '../../../core/job.ts'
-import { filterIn, statesIn } from '../../server/jobs/job-query.ts'
+import { selectedStates, toJobFilter } from '../../server/jobs/job-query.ts'
 import { useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { count, plural } from '../parts/format.ts'
@@ -12,9 +12,9 @@ import { ACTION_LABELS, ACTIONS, type Action, actionsFor, appliesTo, confirmOper
 
 export function Selection({ list, query }: { list: JobList; query: URLSearchParams }) {
   const { latest, rows, selected } = list
-  const chosen = rows.value.filter(({ id }) => selected.value.has(id))
-  const operate = (action: Action): void => {
-    const ids = eligibleIds(chosen, action)
+  const selectedJobs = rows.value.filter(({ id }) => selected.value.has(id))
+  const confirmAction = (action: Action): void => {
+    const ids = eligibleIds(selectedJobs, action)
     if (ids.length === 0) return
     confirmOperation({
       action,
@@ -25,23 +25,23 @@ export function Selection({ list, query }: { list: JobList; query: URLSearchPara
     })
   }
   useShortcuts(
-    chosen.length === 0
+    selectedJobs.length === 0
       ? {}
       : {
-          r: { description: 'Replay selected jobs', run: () => operate('replay') },
-          c: { description: 'Cancel selected jobs', run: () => operate('cancel') },
+          r: { description: 'Replay selected jobs', run: () => confirmAction('replay') },
+          c: { description: 'Cancel selected jobs', run: () => confirmAction('cancel') },
         },
   )
-  if (chosen.length === 0) return null
-  const possible = ACTIONS.filter((action) => isAllowed(action) && eligibleIds(chosen, action).length > 0)
+  if (selectedJobs.length === 0) return null
+  const availableActions = ACTIONS.filter((action) => isAllowed(action) && eligibleIds(selectedJobs, action).length > 0)
   return (
     <section class="selection" aria-label="Selected jobs">
-      <b>{plural(chosen.length, 'job')} selected</b>
-      {possible.map((action) => (
+      <b>{plural(selectedJobs.length, 'job')} selected</b>
+      {availableActions.map((action) => (
         <ActionButton
           key={action}
-          label={`${ACTION_LABELS[action].verb} ${eligibleIds(chosen, action).length}…`}
-          run={() => operate(action)}
+          label={`${ACTION_LABELS[action].verb} ${eligibleIds(selectedJobs, action).length}…`}
+          run={() => confirmAction(action)}
         />
       ))}
       <AllMatchingMenu list={list} query={query} />
@@ -60,7 +60,7 @@ const eligibleIds = (jobs: readonly { id: JobId; state: JobState }[], action: Ac
  */
 export function AllMatchingMenu({ list, query }: { list: JobList; query: URLSearchParams }) {
   const response = list.latest.value
-  const actions = actionsFor(statesIn(query))
+  const actions = actionsFor(selectedStates(query))
   if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
   const { nowMs: asOf, total } = response
   return (
@@ -76,7 +76,7 @@ export function AllMatchingMenu({ list, query }: { list: JobList; query: URLSear
       choices={actions.map((action) => ({
         label: `${ACTION_LABELS[action].verb}…`,
         isDestructive: action === 'cancel' || action === 'remove',
-        run: () => confirmOperation({ action, filter: filterIn(query, asOf), total, asOf }),
+        run: () => confirmOperation({ action, filter: toJobFilter(query, asOf), total, asOf }),
       }))}
     />
   )

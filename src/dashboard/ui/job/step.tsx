@@ -1,16 +1,16 @@
 /** One row of the step timeline. When expanded, it shows the step's error, its result on demand, and its actions. */
 import { useSignal } from '@preact/signals'
 import { isTerminal, type JobState } from '../../../core/job.ts'
-import { isWait, stepStatusLabel, type StepBar } from '../../../steps/waterfall.ts'
+import { isWait, type StepBar, stepStatusLabel } from '../../../steps/waterfall.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
-import { span } from '../parts/format.ts'
+import { formatDuration } from '../parts/format.ts'
 import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { Value } from '../parts/value.tsx'
 import { fetchOnce, isAllowed, session } from '../requests.ts'
-import { jobPath, to } from '../routes.ts'
+import { href, jobApiPath } from '../routes.ts'
 import { Bar } from './attempts.tsx'
 import { FailureText } from './failure.tsx'
 import { confirmReplayFrom, promptSignal } from './job-actions.tsx'
@@ -39,10 +39,10 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
           </span>
         </span>
         <span class="step-word">{stepStatusLabel(step, isTerminal(job.job.state))}</span>
-        <span class="duration">{(place !== null || !isWait(step.kind)) && span(ms)}</span>
+        <span class="duration">{(place !== null || !isWait(step.kind)) && formatDuration(ms)}</span>
         {place !== null && (
           <span class="track" aria-hidden="true">
-            <Bar kind={isWait(step.kind) ? 'pause' : 'run'} at={place}>
+            <Bar kind={isWait(step.kind) ? 'pause' : 'run'} position={place}>
               {place.isFolded && <s />}
             </Bar>
           </span>
@@ -56,12 +56,12 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
 function StepDetails({ job: { job, explanation }, step }: { job: Job; step: StepRow }) {
   const { name, kind, outcome, at, failure } = step
   const value = useSignal<StepValue | null>(null)
-  const api = `${jobPath(job.id).slice(1)}/steps/${step.number}`
+  const stepPath = `${jobApiPath(job.id)}/steps/${step.number}`
   const wait = explanation.steps?.waits.find((each) => each.name === name)
   const signal = wait?.signal ?? null
-  const canShow = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
-  const show = async (): Promise<void> => {
-    value.value = await fetchOnce<StepValue>(api)
+  const canShowResult = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
+  const loadResult = async (): Promise<void> => {
+    value.value = await fetchOnce<StepValue>(stepPath)
   }
   return (
     <div class="step-more">
@@ -79,9 +79,9 @@ function StepDetails({ job: { job, explanation }, step }: { job: Job; step: Step
         .
       </p>
       {failure !== null && <FailureText failure={failure} />}
-      {value.value !== null && <Result shown={value.value} file={`/api/${api}?as=file`} />}
+      {value.value !== null && <Result result={value.value} file={`/api/${stepPath}?as=file`} />}
       <div class="step-acts">
-        {canShow && value.value === null && <ActionButton label="Show result" run={show} />}
+        {canShowResult && value.value === null && <ActionButton label="Show result" run={loadResult} />}
         {isTerminal(job.state) && isAllowed('replay') && (
           <ActionButton label="Replay from here…" run={() => confirmReplayFrom(job.id, name)} />
         )}
@@ -93,10 +93,10 @@ function StepDetails({ job: { job, explanation }, step }: { job: Job; step: Step
   )
 }
 
-function Result({ shown: { value, hasValue, isTooLong }, file }: { shown: StepValue; file: string }) {
+function Result({ result: { value, hasValue, isTooLong }, file }: { result: StepValue; file: string }) {
   if (!hasValue) return <p>The step returned no value.</p>
   return isTooLong ? (
-    <a href={to(file)} download target="_blank" rel="noreferrer">
+    <a href={href(file)} download target="_blank" rel="noreferrer">
       Download the result (too large to display)
     </a>
   ) : (

@@ -11,10 +11,10 @@ import { number } from '../parts/format.ts'
 import { ErrorNotice, Loaded } from '../parts/notice.tsx'
 import { Time } from '../parts/time.tsx'
 import { useResource } from '../requests.ts'
-import { jobPath } from '../routes.ts'
+import { jobApiPath } from '../routes.ts'
 import { Step } from './step.tsx'
 
-const PAGE = 25
+const PAGE_SIZE = 25
 
 interface View {
   /** The index of the first step to show, or null to follow the newest steps. */
@@ -29,13 +29,13 @@ export function Steps({ job }: { job: Job }) {
   const { lastNumber = 0, done = 0 } = job.explanation.steps ?? {}
   // `seen` changes the URL whenever a step is recorded. That triggers a fetch without any polling.
   const query = new URLSearchParams({
-    limit: `${PAGE}`,
+    limit: `${PAGE_SIZE}`,
     from: `${from ?? ''}`,
     name,
     failed: `${Number(onlyFailed)}`,
     seen: `${lastNumber}`,
   })
-  const resource = useResource<JobSteps>(`${jobPath(job.job.id).slice(1)}/steps?${query}`, { keepPrevious: true })
+  const resource = useResource<JobSteps>(`${jobApiPath(job.job.id)}/steps?${query}`, { keepPrevious: true })
   const { total = 0, failed = 0 } = resource.data ?? {}
   return (
     <section class="steps" aria-label="Steps">
@@ -44,7 +44,7 @@ export function Steps({ job }: { job: Job }) {
         <p class="muted">
           {number(done)} done{failed > 0 && `, ${number(failed)} failed`}
         </p>
-        {resource.data !== null && total > PAGE && <StepSearch page={resource.data} view={view} />}
+        {resource.data !== null && total > PAGE_SIZE && <StepSearch page={resource.data} view={view} />}
       </header>
       {resource.data !== null && <ErrorNotice resource={resource} />}
       <Loaded resource={resource}>{(page) => <Rows job={job} page={page} view={view} />}</Loaded>
@@ -54,7 +54,7 @@ export function Steps({ job }: { job: Job }) {
 
 function StepSearch({ page: { from, matching, failed, steps }, view }: { page: JobSteps; view: Signal<View> }) {
   const { name, onlyFailed } = view.value
-  const show = (change: Partial<View>): void => {
+  const setView = (change: Partial<View>): void => {
     view.value = { ...view.value, from: null, ...change }
   }
   const end = from + steps.length
@@ -66,28 +66,32 @@ function StepSearch({ page: { from, matching, failed, steps }, view }: { page: J
           aria-label="Search steps"
           placeholder="Search steps"
           value={name}
-          onInput={(event) => show({ name: event.currentTarget.value })}
+          onInput={(event) => setView({ name: event.currentTarget.value })}
         />
         {failed > 0 && (
           <button
             type="button"
             class="button is-plain"
             aria-pressed={onlyFailed}
-            onClick={() => show({ onlyFailed: !onlyFailed })}
+            onClick={() => setView({ onlyFailed: !onlyFailed })}
           >
             Failed only
           </button>
         )}
       </div>
-      {matching > PAGE && (
+      {matching > PAGE_SIZE && (
         <div class="step-pages">
           <span class="muted">
             {number(from + 1)}–{number(end)} of {number(matching)}
           </span>
-          <ActionButton label="First" isDisabled={from === 0} run={() => show({ from: 0 })} />
-          <ActionButton label="Earlier" isDisabled={from === 0} run={() => show({ from: Math.max(0, from - PAGE) })} />
-          <ActionButton label="Later" isDisabled={end >= matching} run={() => show({ from: end })} />
-          <ActionButton label="Newest" isDisabled={end >= matching} run={() => show({})} />
+          <ActionButton label="First" isDisabled={from === 0} run={() => setView({ from: 0 })} />
+          <ActionButton
+            label="Earlier"
+            isDisabled={from === 0}
+            run={() => setView({ from: Math.max(0, from - PAGE_SIZE) })}
+          />
+          <ActionButton label="Later" isDisabled={end >= matching} run={() => setView({ from: end })} />
+          <ActionButton label="Newest" isDisabled={end >= matching} run={() => setView({})} />
         </div>
       )}
     </>
@@ -95,11 +99,11 @@ function StepSearch({ page: { from, matching, failed, steps }, view }: { page: J
 }
 
 /** Builds rows for running steps, which have no stored record yet. */
-function runningRows({ job, explanation }: Job, last: StepRow | undefined): readonly StepRow[] {
-  const isSameRun = last !== undefined && last.run > 0 && last.at >= (job.startedAt ?? 0)
-  const run = (last?.run ?? 0) + (isSameRun ? 0 : 1)
-  const open = { number: 0, kind: 'step', outcome: 'open', durationMs: null, leaseEpoch: 0, failure: null } as const
-  return (explanation.steps?.running ?? []).map(({ name, since }) => ({ ...open, name, at: since, run }))
+function runningRows({ job, explanation }: Job, lastStep: StepRow | undefined): readonly StepRow[] {
+  const isSameRun = lastStep !== undefined && lastStep.run > 0 && lastStep.at >= (job.startedAt ?? 0)
+  const run = (lastStep?.run ?? 0) + (isSameRun ? 0 : 1)
+  const base = { number: 0, kind: 'step', outcome: 'open', durationMs: null, leaseEpoch: 0, failure: null } as const
+  return (explanation.steps?.running ?? []).map(({ name, since }) => ({ ...base, name, at: since, run }))
 }
 
 function Rows({ job, page: { steps, from, total }, view }: { job: Job; page: JobSteps; view: Signal<View> }) {
@@ -114,7 +118,7 @@ function Rows({ job, page: { steps, from, total }, view }: { job: Job; page: Job
     <ol>
       {stepWaterfall(rows, job.job.finishedAt ?? storeTime.value ?? storeNow()).map((bar, index) => (
         <Fragment key={bar.step.name}>
-          {bar.step.run !== rows[index - 1]?.run && <RunHead step={bar.step} />}
+          {bar.step.run !== rows[index - 1]?.run && <RunHeader step={bar.step} />}
           <Step job={job} bar={bar} onOpen={pinPage} />
         </Fragment>
       ))}
@@ -122,7 +126,7 @@ function Rows({ job, page: { steps, from, total }, view }: { job: Job; page: Job
   )
 }
 
-const RunHead = ({ step: { run, at } }: { step: StepRow }) => (
+const RunHeader = ({ step: { run, at } }: { step: StepRow }) => (
   <li class="step-run muted">
     {run === 0 ? (
       <b>Copied from the original job</b>

@@ -16,6 +16,7 @@ export interface WaterfallRow {
   readonly attempt: AttemptRecord | null
   readonly wait: Span & { readonly isShortened: boolean }
   /** Null for the next attempt, which has not started. */
+  // `isKnown` is false if the attempt ended without reporting a duration, so `ms` is only an upper bound.
   readonly run: (Span & { readonly isKnown: boolean }) | null
 }
 
@@ -25,7 +26,7 @@ export interface Waterfall {
   readonly ranMs: number
 }
 
-export interface WaterfallOf {
+export interface WaterfallInput {
   readonly attempts: readonly AttemptRecord[]
   readonly createdAt: number
   /** When the job finished, or null if it has not. */
@@ -35,46 +36,46 @@ export interface WaterfallOf {
   readonly isToScale: boolean
 }
 
-interface Measured {
+interface AttemptDurations {
   readonly attempt: AttemptRecord | null
   readonly waitMs: number
   readonly runMs: number | null
 }
 
-export function waterfallOf({ attempts, createdAt, finishedAt, nowMs, isToScale }: WaterfallOf): Waterfall {
-  const measured: Measured[] = []
+export function layOutAttempts({ attempts, createdAt, finishedAt, nowMs, isToScale }: WaterfallInput): Waterfall {
+  const durations: AttemptDurations[] = []
   let previousEnd = createdAt
   for (const attempt of attempts) {
-    const runMs = runMsOf(attempt, nowMs)
-    measured.push({ attempt, waitMs: Math.max(0, attempt.startedAt - previousEnd), runMs })
+    const runMs = runDuration(attempt, nowMs)
+    durations.push({ attempt, waitMs: Math.max(0, attempt.startedAt - previousEnd), runMs })
     previousEnd = attempt.startedAt + runMs
   }
   const isWaiting = finishedAt === null && attempts.at(-1)?.finishedAt !== null
-  if (isWaiting) measured.push({ attempt: null, waitMs: Math.max(0, nowMs - previousEnd), runMs: null })
-  return layOut(measured, isToScale)
+  if (isWaiting) durations.push({ attempt: null, waitMs: Math.max(0, nowMs - previousEnd), runMs: null })
+  return layOut(durations, isToScale)
 }
 
-function runMsOf({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs: number): number {
+function runDuration({ startedAt, finishedAt, durationMs }: AttemptRecord, nowMs: number): number {
   return Math.max(0, durationMs ?? (finishedAt ?? nowMs) - startedAt)
 }
 
-function layOut(measured: readonly Measured[], isToScale: boolean): Waterfall {
-  const longest = Math.max(1, ...measured.map(({ runMs }) => runMs ?? 0))
-  const displayedMs = (waitMs: number): number => (isToScale ? waitMs : Math.min(waitMs, longest))
-  const all = measured.reduce((sum, { waitMs, runMs }) => sum + displayedMs(waitMs) + (runMs ?? 0), 0)
-  const fraction = (ms: number): number => (all === 0 ? 0 : ms / all)
-  let at = 0
-  const rows = measured.map(({ attempt, waitMs, runMs }) => {
-    const shown = displayedMs(waitMs)
-    const wait = { from: fraction(at), width: fraction(shown), ms: waitMs, isShortened: shown < waitMs }
-    at += shown
+function layOut(durations: readonly AttemptDurations[], isToScale: boolean): Waterfall {
+  const longestRunMs = Math.max(1, ...durations.map(({ runMs }) => runMs ?? 0))
+  const displayedMs = (waitMs: number): number => (isToScale ? waitMs : Math.min(waitMs, longestRunMs))
+  const totalMs = durations.reduce((sum, { waitMs, runMs }) => sum + displayedMs(waitMs) + (runMs ?? 0), 0)
+  const fraction = (ms: number): number => (totalMs === 0 ? 0 : ms / totalMs)
+  let offsetMs = 0
+  const rows = durations.map(({ attempt, waitMs, runMs }) => {
+    const drawnMs = displayedMs(waitMs)
+    const wait = { from: fraction(offsetMs), width: fraction(drawnMs), ms: waitMs, isShortened: drawnMs < waitMs }
+    offsetMs += drawnMs
     if (runMs === null || attempt === null) return { attempt, wait, run: null }
     const isKnown = attempt.durationMs !== null || attempt.finishedAt === null
-    const run = { from: fraction(at), width: fraction(runMs), ms: runMs, isKnown }
-    at += runMs
+    const run = { from: fraction(offsetMs), width: fraction(runMs), ms: runMs, isKnown }
+    offsetMs += runMs
     return { attempt, wait, run }
   })
-  const sumOf = (pick: (row: Measured) => number | null): number =>
-    measured.reduce((sum, row) => sum + (pick(row) ?? 0), 0)
+  const sumOf = (pick: (row: AttemptDurations) => number | null): number =>
+    durations.reduce((sum, row) => sum + (pick(row) ?? 0), 0)
   return { rows, waitedMs: sumOf(({ waitMs }) => waitMs), ranMs: sumOf(({ runMs }) => runMs) }
 }

@@ -2,7 +2,7 @@
  * A time-series line chart, drawn by uPlot. The y-axis starts at zero, each line is labelled at its end, and missing
  * data leaves a gap. All charts on a screen share one cursor. Dragging over a time range calls `onSpan`.
  */
-import { useComputed, useSignal } from '@preact/signals'
+import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type uPlot from 'uplot'
 import type { Chart as ChartData } from '../../api.ts'
@@ -20,11 +20,14 @@ export interface ChartProps {
   readonly onSpan?: (from: number, until: number) => void
 }
 
+/** uPlot's format: the timestamps in seconds, followed by the values of each line. */
 type Data = [number[], ...(number | null)[][]]
 
 const LINES_MAX = 6
 const HEIGHT = 148
-const NAMES_GAP = 15
+const LABEL_GAP_PX = 15
+const LABEL_HALF_HEIGHT_PX = 9
+const MIN_DRAG_PX = 8
 const DAY_S = 86_400
 /** Fixed colours for well-known series. Other series take colours from `PALETTE`. */
 const SERIES_COLOURS = {
@@ -44,12 +47,12 @@ const colourOf = (name: string, index: number): string =>
 
 const themeColour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(name)
 
-const dataOf = ({ from, everyMs, lines }: ChartData): Data => {
-  const shown = lines.slice(0, LINES_MAX)
-  const steps = shown[0]?.values.length ?? 0
+const toPlotData = ({ from, everyMs, lines }: ChartData): Data => {
+  const visibleLines = lines.slice(0, LINES_MAX)
+  const steps = visibleLines[0]?.values.length ?? 0
   return [
     Array.from({ length: steps }, (_, step) => (from + step * everyMs) / 1000),
-    ...shown.map(({ values }) => [...values]),
+    ...visibleLines.map(({ values }) => [...values]),
   ]
 }
 
@@ -57,18 +60,18 @@ const axisTime = (at: number, stepS: number): string =>
   stepS >= DAY_S ? (dayTime(at * 1000, zone.peek()).split(',')[0] ?? '') : clockTime(at * 1000, zone.peek()).slice(0, 5)
 
 /** Positions each label next to the last value of its line, without overlaps. */
-function positionLabels(plot: uPlot, names: readonly (HTMLElement | null)[]): void {
+function positionLabels(plot: uPlot, labels: readonly (HTMLElement | null)[]): void {
   const scale = devicePixelRatio
   const positions = plot.series.slice(1).map(({ scale: key = 'y' }, index) => {
     const value = [...(plot.data[index + 1] ?? [])].findLast((each) => each !== null) ?? 0
     return { index, top: plot.valToPos(value, key, true) / scale }
   })
-  let free = HEIGHT - 8
-  for (const { index, top } of positions.sort((one, other) => other.top - one.top)) {
-    const at = Math.min(top, free)
-    free = at - NAMES_GAP
-    const name = names[index]
-    if (name) name.style.transform = `translateY(${Math.round(at - 9)}px)`
+  let lowestFreeTop = HEIGHT - 8
+  for (const { index, top } of positions.sort((a, b) => b.top - a.top)) {
+    const labelTop = Math.min(top, lowestFreeTop)
+    lowestFreeTop = labelTop - LABEL_GAP_PX
+    const label = labels[index]
+    if (label) label.style.transform = `translateY(${Math.round(labelTop - LABEL_HALF_HEIGHT_PX)}px)`
   }
 }
 
@@ -94,12 +97,11 @@ function drawMarks(plot: uPlot, marks: ChartProps['marks']): void {
 /** Selects isolated points, which have a gap on both sides and would otherwise be invisible. */
 const isolatedPoints: uPlot.Series.Points.Filter = (plot, index) => {
   const values = plot.data[index] ?? []
-  return [...values.keys()].filter(
-    (at) => typeof values[at] === 'number' && typeof values[at - 1] !== 'number' && typeof values[at + 1] !== 'number',
-  )
+  const hasValue = (point: number): boolean => typeof values[point] === 'number'
+  return [...values.keys()].filter((point) => hasValue(point) && !hasValue(point - 1) && !hasValue(point + 1))
 }
 
-function optionsOf(names: readonly string[], format: ChartProps['format'], hooks: uPlot.Hooks.Arrays): uPlot.Options {
+function plotOptions(names: readonly string[], format: ChartProps['format'], hooks: uPlot.Hooks.Arrays): uPlot.Options {
   const axis = { stroke: () => themeColour('--muted'), font: '11px system-ui, sans-serif', ticks: { show: false } }
   const grid = { stroke: () => themeColour('--line'), width: 1 }
   return {
@@ -132,68 +134,62 @@ function optionsOf(names: readonly string[], format: ChartProps['format'], hooks
   }
 }
 
-export function Chart({
-  Plot,
-  title,
-  data,
-  format,
-  unit = '',
-  marks,
-  onSpan,
-}: ChartProps & { readonly Plot: typeof uPlot }) {
-  const frame = useRef<HTMLDivElement>(null)
-  const names = useRef<(HTMLElement | null)[]>([])
+/** `Plot` is the uPlot class, which `LazyChart` loads on demand. */
+export function Chart({ Plot, title, data, format, unit = '', marks, onSpan }: ChartProps & { Plot: typeof uPlot }) {
+  const container = useRef<HTMLDivElement>(null)
+  const labels = useRef<(HTMLElement | null)[]>([])
   const plot = useRef<uPlot | null>(null)
-  const latest = useRef({ marks, onSpan })
-  latest.current = { marks, onSpan }
-  const step = useSignal<number | null>(null)
+  const latestProps = useRef({ marks, onSpan })
+  latestProps.current = { marks, onSpan }
+  const cursorIndex = useSignal<number | null>(null)
   const lines = data.lines.slice(0, LINES_MAX)
   const key = lines.map(({ name }) => name).join('\n')
 
   useEffect(() => {
-    const target = frame.current
+    const target = container.current
     if (target === null) return
     const hooks: uPlot.Hooks.Arrays = {
-      draw: [(chart) => positionLabels(chart, names.current), (chart) => drawMarks(chart, latest.current.marks)],
-      setCursor: [({ cursor }) => (step.value = cursor.idx ?? null)],
+      draw: [(chart) => positionLabels(chart, labels.current), (chart) => drawMarks(chart, latestProps.current.marks)],
+      setCursor: [({ cursor }) => (cursorIndex.value = cursor.idx ?? null)],
       setSelect: [
         (chart) => {
           const { left, width } = chart.select
-          if (width < 8) return
+          if (width < MIN_DRAG_PX) return
           chart.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false)
-          latest.current.onSpan?.(chart.posToVal(left, 'x') * 1000, chart.posToVal(left + width, 'x') * 1000)
+          latestProps.current.onSpan?.(chart.posToVal(left, 'x') * 1000, chart.posToVal(left + width, 'x') * 1000)
         },
       ],
     }
-    const chart = new Plot(optionsOf(key.split('\n'), format, hooks), dataOf(data), target)
+    const chart = new Plot(plotOptions(key.split('\n'), format, hooks), toPlotData(data), target)
     plot.current = chart
-    const sizes = new ResizeObserver(() => chart.setSize({ width: target.clientWidth, height: HEIGHT }))
-    sizes.observe(target)
+    const resizeObserver = new ResizeObserver(() => chart.setSize({ width: target.clientWidth, height: HEIGHT }))
+    resizeObserver.observe(target)
     return () => {
-      sizes.disconnect()
+      resizeObserver.disconnect()
       chart.destroy()
     }
   }, [key])
-  useEffect(() => plot.current?.setData(dataOf(data)), [data])
+  useEffect(() => plot.current?.setData(toPlotData(data)), [data])
   useEffect(() => plot.current?.redraw(false, true), [theme.value, isSystemDark.value, zone.value])
 
-  const at = useComputed(() => (step.value === null ? null : data.from + step.value * data.everyMs))
+  const cursorTime = cursorIndex.value === null ? null : data.from + cursorIndex.value * data.everyMs
   return (
     <figure class="chart">
       <figcaption>
         <h2>{title}</h2>
-        {at.value !== null && <span class="muted">{dayTime(at.value, zone.value)}</span>}
+        {cursorTime !== null && <span class="muted">{dayTime(cursorTime, zone.value)}</span>}
       </figcaption>
       <div class="chart-body" aria-hidden="true">
-        <div ref={frame} />
+        <div ref={container} />
         <ul>
           {lines.map(({ name, values }, index) => {
-            const value = step.value === null ? values.findLast((each) => each !== null) : values[step.value]
+            const value =
+              cursorIndex.value === null ? values.findLast((each) => each !== null) : values[cursorIndex.value]
             return (
               <li
                 key={name}
-                ref={(own) => {
-                  names.current[index] = own
+                ref={(element) => {
+                  labels.current[index] = element
                 }}
                 style={{ color: `var(${colourOf(name, index)})` }}
               >
@@ -209,13 +205,13 @@ export function Chart({
   )
 }
 
-const ROWS = 12
+const TABLE_ROWS = 12
 
 /** The chart's data as a table of up to 12 rows, for screen readers. */
 function ChartTable({ title, data, format }: Pick<ChartProps, 'title' | 'data' | 'format'>) {
   const steps = data.lines[0]?.values.length ?? 0
-  const every = Math.max(1, Math.ceil(steps / ROWS))
-  const rows = Array.from({ length: Math.ceil(steps / every) }, (_, row) => steps - 1 - row * every)
+  const stride = Math.max(1, Math.ceil(steps / TABLE_ROWS))
+  const rows = Array.from({ length: Math.ceil(steps / stride) }, (_, row) => steps - 1 - row * stride)
   return (
     <div class="visually-hidden">
       <table aria-label={title}>

@@ -2,21 +2,22 @@
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type uPlot from 'uplot'
-import { go } from '../routes.ts'
+import { navigate } from '../routes.ts'
 import { Chart, type ChartProps } from './chart.tsx'
 
-const loaded = signal<typeof uPlot | null>(null)
+const plotClass = signal<typeof uPlot | null>(null)
 
 /** Opens the list of jobs that were enqueued in the dragged time range. */
-const showJobs = (from: number, until: number): void => go(`/jobs?since=${Math.floor(from)}&until=${Math.ceil(until)}`)
+const showJobs = (from: number, until: number): void =>
+  navigate(`/jobs?since=${Math.floor(from)}&until=${Math.ceil(until)}`)
 
 export function LazyChart(props: Omit<ChartProps, 'onSpan'>) {
   useEffect(() => {
     void import('uplot').then((module) => {
-      loaded.value = module.default
+      plotClass.value = module.default
     })
   }, [])
-  const Plot = loaded.value
+  const Plot = plotClass.value
   if (props.data.lines.every(({ values }) => values.every((value) => value === null)))
     return (
       <figure class="chart is-unknown">

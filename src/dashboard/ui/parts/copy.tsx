@@ -14,14 +14,14 @@ async function copy(text: string): Promise<void> {
   if (!isCopied) throw new Error('not copied')
 }
 
-export function Copy({ text, what }: { text: string; what: string }) {
+export function Copy({ text, subject }: { text: string; subject: string }) {
   const onClick = (): void =>
     void copy(text).then(
-      () => showToast(`Copied ${what}.`),
+      () => showToast(`Copied ${subject}.`),
       () => showToast('Could not access the clipboard. Select and copy the text manually.', { isError: true }),
     )
   return (
-    <button type="button" class="bare copy" aria-label={`Copy ${what}`} title={`Copy ${what}`} onClick={onClick}>
+    <button type="button" class="bare copy" aria-label={`Copy ${subject}`} title={`Copy ${subject}`} onClick={onClick}>
       <Icon name="copy" size={14} />
     </button>
   )

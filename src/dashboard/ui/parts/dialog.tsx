@@ -1,8 +1,10 @@
 /** The modal dialog. It describes an action and runs it only after the user confirms. */
+
 import { signal, useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useRef } from 'preact/hooks'
 import { Button } from './button.tsx'
+import { TextField } from './form.tsx'
 
 export interface DialogOptions {
   readonly title: string
@@ -12,7 +14,7 @@ export interface DialogOptions {
   readonly label?: string
   readonly isDestructive?: boolean
   /** Text that the user must type to enable the confirm button, such as the number of jobs to cancel. */
-  readonly typed?: string
+  readonly confirmationText?: string
   /** Runs on confirmation. If it throws, the dialog stays open and shows the error. */
   readonly run?: () => Promise<unknown>
 }
@@ -23,7 +25,7 @@ export const openDialog = (options: DialogOptions): void => {
   current.value = options
 }
 
-export const closeDialog = (): void => {
+const closeDialog = (): void => {
   current.value = null
 }
 
@@ -32,32 +34,33 @@ export function Dialog() {
   return options && <OpenDialog key={options.title} {...options} />
 }
 
-function OpenDialog({ title, body, label, isDestructive = false, typed, run }: DialogOptions) {
+/** `1,200` and `1 200` both confirm `1200`. */
+const withoutGaps = (text: string): string => text.replace(/[\s,]/g, '')
+
+function OpenDialog({ title, body, label, isDestructive = false, confirmationText, run }: DialogOptions) {
   const dialog = useRef<HTMLDialogElement>(null)
-  const heading = useId()
-  const text = useSignal('')
-  const problem = useSignal<string | null>(null)
+  const headingId = useId()
+  const typedText = useSignal('')
+  const errorMessage = useSignal<string | null>(null)
   useEffect(() => dialog.current?.showModal(), [])
   const confirm = async (): Promise<void> => {
-    problem.value = null
+    errorMessage.value = null
     await run?.()
     closeDialog()
   }
+  const prompt = (
+    <>
+      Type <b>{confirmationText}</b> to confirm
+    </>
+  )
   return (
-    <dialog ref={dialog} aria-labelledby={heading} onClose={closeDialog}>
-      <h2 id={heading}>{title}</h2>
+    <dialog ref={dialog} aria-labelledby={headingId} onClose={closeDialog}>
+      <h2 id={headingId}>{title}</h2>
       <div class="dialog-body">{body}</div>
-      {typed !== undefined && (
-        <label class="field">
-          <span>
-            Type <b>{typed}</b> to confirm
-          </span>
-          <input autocomplete="off" value={text.value} onInput={(event) => (text.value = event.currentTarget.value)} />
-        </label>
-      )}
-      {problem.value && (
+      {confirmationText !== undefined && <TextField label={prompt} text={typedText} autocomplete="off" />}
+      {errorMessage.value && (
         <p class="error-text" role="alert">
-          {problem.value}
+          {errorMessage.value}
         </p>
       )}
       <footer>
@@ -68,9 +71,11 @@ function OpenDialog({ title, body, label, isDestructive = false, typed, run }: D
           <Button
             label={label}
             kind={isDestructive ? 'danger' : 'main'}
-            isDisabled={typed !== undefined && text.value.replace(/[\s,]/g, '') !== typed.replace(/[\s,]/g, '')}
+            isDisabled={
+              confirmationText !== undefined && withoutGaps(typedText.value) !== withoutGaps(confirmationText)
+            }
             run={confirm}
-            onError={(error) => (problem.value = error instanceof Error ? error.message : String(error))}
+            onError={(error) => (errorMessage.value = error instanceof Error ? error.message : String(error))}
           />
         )}
       </footer>

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals'
 import type { Finding, FindingAction, Overview } from '../../api.ts'
 import { isAllowed } from '../requests.ts'
-import { to } from '../routes.ts'
+import { href } from '../routes.ts'
 import { ActionButton } from './action-button.tsx'
 import { Icon } from './icon.tsx'
 import { resumeQueue } from './pause.tsx'
@@ -10,7 +10,7 @@ import { Text } from './text.tsx'
 import { Clock } from './time.tsx'
 
 /** More findings than this are collapsed, so that the metrics stay in view. */
-const SHOWN = 5
+const COLLAPSED_COUNT = 5
 
 export function Findings({ overview }: { overview: Overview }) {
   const { verdicts: findings, lookedAt } = overview
@@ -31,13 +31,13 @@ export function Findings({ overview }: { overview: Overview }) {
     <section class="findings">
       <h1>{findings.length === 1 ? '1 problem needs attention' : `${findings.length} problems need attention`}</h1>
       <ul>
-        {(isExpanded.value ? findings : findings.slice(0, SHOWN)).map((finding) => (
-          <Row key={`${finding.kind} ${finding.subject} ${JSON.stringify(finding.acts)}`} {...finding} />
+        {(isExpanded.value ? findings : findings.slice(0, COLLAPSED_COUNT)).map((finding) => (
+          <FindingRow key={`${finding.kind} ${finding.subject} ${JSON.stringify(finding.acts)}`} {...finding} />
         ))}
-        {findings.length > SHOWN && (
+        {findings.length > COLLAPSED_COUNT && (
           <li>
             <button type="button" class="button is-plain" onClick={() => (isExpanded.value = !isExpanded.value)}>
-              {isExpanded.value ? 'Show fewer' : `Show ${findings.length - SHOWN} more`}
+              {isExpanded.value ? 'Show fewer' : `Show ${findings.length - COLLAPSED_COUNT} more`}
             </button>
           </li>
         )}
@@ -46,7 +46,7 @@ export function Findings({ overview }: { overview: Overview }) {
   )
 }
 
-function Row({ level, subject, text, acts }: Finding) {
+function FindingRow({ level, subject, text, acts }: Finding) {
   return (
     <li class={`is-${level}`}>
       <Icon name="warn" />
@@ -57,8 +57,8 @@ function Row({ level, subject, text, acts }: Finding) {
         <Text>{text}</Text>
       </p>
       <div class="actions">
-        {acts.map((each) => (
-          <FindingButton key={JSON.stringify(each)} action={each} subject={subject} />
+        {acts.map((action) => (
+          <FindingButton key={JSON.stringify(action)} action={action} subject={subject} />
         ))}
       </div>
     </li>
@@ -68,7 +68,7 @@ function Row({ level, subject, text, acts }: Finding) {
 function FindingButton({ action, subject }: { action: FindingAction; subject: string }) {
   if (action.kind === 'open')
     return (
-      <a class="button is-plain" href={to(action.to)}>
+      <a class="button is-plain" href={href(action.to)}>
         {action.label}
         <span class="visually-hidden"> {subject}</span>
       </a>

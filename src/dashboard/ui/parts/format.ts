@@ -1,37 +1,37 @@
 /** Formats numbers, durations and times for display. */
-import { grouped } from '../../format-number.ts'
+import { formatNumber } from '../../format-number.ts'
 import type { Count } from '../../job-api.ts'
 
 /** `9,104` */
-export const number = grouped
+export const number = formatNumber
 
 /** `9,104`, or `10,000+` if the count was capped. */
 export const count = ({ count: value, isMore }: Count): string => `${number(value)}${isMore ? '+' : ''}`
 
 /** A compact number for tiles: `9,104`, or `1.2 M` from one million. */
-export const short = (value: number): string => (value < 1_000_000 ? number(value) : `${(value / 1e6).toFixed(1)} M`)
+export const compactNumber = (value: number): string =>
+  value < 1_000_000 ? number(value) : `${(value / 1e6).toFixed(1)} M`
 
 /** A rate, with decimals below 10: `0.04`, `0.4`, `118`. */
-export const rate = (value: number): string =>
-  value === 0 || value >= 9.95
-    ? number(Math.round(value))
-    : value < 0.01
-      ? '< 0.01'
-      : value.toFixed(value < 0.1 ? 2 : 1)
+export function rate(value: number): string {
+  if (value === 0 || value >= 9.95) return number(Math.round(value))
+  return value < 0.01 ? '< 0.01' : value.toFixed(value < 0.1 ? 2 : 1)
+}
 
 /** `1 job`, `2 jobs` */
 export const plural = (value: number, noun: string): string => `${number(value)} ${noun}${value === 1 ? '' : 's'}`
 
 /** `mail`, `mail and crm`, `mail, crm and orders` */
-export const listed = (names: readonly string[]): string =>
+export const joinNames = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 
 /** `mail is`, `mail and crm are`, or `5 queues are` for more than three names. */
-export const subjectOf = (names: readonly string[], noun: string): string =>
-  `${names.length > 3 ? plural(names.length, noun) : listed(names)} ${names.length === 1 ? 'is' : 'are'}`
+export const namesWithVerb = (names: readonly string[], noun: string): string =>
+  `${names.length > 3 ? plural(names.length, noun) : joinNames(names)} ${names.length === 1 ? 'is' : 'are'}`
 
 /** A duration in the style of `explain`, plus milliseconds: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
-export function span(ms: number): string {
+export function formatDuration(ms: number): string {
+  // The limits are where rounding would print 1000 ms, 100 s and 100 min. Days start at 48 h.
   if (ms < 999.5) return `${Math.round(ms)} ms`
   if (ms < 99_950) return `${Math.round(ms / 100) / 10} s`
   if (ms < 5_970_000) return `${Math.round(ms / 60_000)} min`
@@ -39,20 +39,21 @@ export function span(ms: number): string {
 }
 
 /** A duration in whole seconds, for ages that update while the user reads them. */
-export const age = (ms: number): string => (ms < 99_500 ? `${Math.max(0, Math.round(ms / 1000))} s` : span(ms))
+export const formatAge = (ms: number): string =>
+  ms < 99_500 ? `${Math.max(0, Math.round(ms / 1000))} s` : formatDuration(ms)
 
 /** The browser's time zone, UTC, or an IANA time zone name. */
 export type Zone = 'local' | 'UTC' | (string & {})
 
-const formats = new Map<string, Intl.DateTimeFormat>()
+const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function format(zone: Zone, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+function dateFormatter(zone: Zone, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${zone} ${JSON.stringify(options)}`
-  const found =
-    formats.get(key) ??
+  const formatter =
+    formatters.get(key) ??
     new Intl.DateTimeFormat('en-GB', { ...options, hourCycle: 'h23', ...(zone !== 'local' && { timeZone: zone }) })
-  formats.set(key, found)
-  return found
+  formatters.set(key, formatter)
+  return formatter
 }
 
 const CLOCK = { hour: '2-digit', minute: '2-digit' } as const
@@ -61,15 +62,16 @@ const DAY = { day: 'numeric', month: 'short' } as const
 /** `14:02:17`. Avoids `Intl`, because its slow first use would delay the first paint of every screen. */
 export function clockTime(at: number, zone: 'local' | 'UTC'): string {
   const offsetMs = zone === 'UTC' ? 0 : new Date(at).getTimezoneOffset() * 60_000
+  // An ISO string ends with `HH:MM:SS.mmmZ`.
   return new Date(at - offsetMs).toISOString().slice(-13, -5)
 }
 
 /** `22 Dec, 14:02` */
-export const dayTime = (at: number, zone: Zone): string => format(zone, { ...DAY, ...CLOCK }).format(at)
+export const dayTime = (at: number, zone: Zone): string => dateFormatter(zone, { ...DAY, ...CLOCK }).format(at)
 
 /** The full date and time with its zone: `Tue 22 Dec 2026, 14:02:17 CET`. */
 export const fullTime = (at: number, zone: Zone): string =>
-  format(zone, {
+  dateFormatter(zone, {
     weekday: 'short',
     year: 'numeric',
     ...DAY,

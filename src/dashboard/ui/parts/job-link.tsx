@@ -1,16 +1,16 @@
 /** A link to a job that shows only the last characters of its ID. The tooltip has the full ID. */
 
 import type { JobRecord } from '../../../core/job.ts'
-import { jobPath, to } from '../routes.ts'
+import { href, jobPath } from '../routes.ts'
 import type { Column } from './table.tsx'
 import { Since } from './time.tsx'
 
-const SHOWN = 6
+const SHORT_ID_CHARS = 6
 
-export const shortId = (id: string): string => `…${id.slice(-SHOWN)}`
+export const shortId = (id: string): string => `…${id.slice(-SHORT_ID_CHARS)}`
 
 export const JobLink = ({ id }: { id: string }) => (
-  <a class="job-id" href={to(jobPath(id))} title={id}>
+  <a class="job-id" href={href(jobPath(id))} title={id}>
     <code>{shortId(id)}</code>
   </a>
 )

@@ -10,32 +10,35 @@ export interface Choice {
   readonly isDestructive?: boolean
 }
 
-export function Menu({
-  label,
-  name,
-  choices,
-}: {
-  label: ComponentChildren
-  name?: string
-  choices: readonly Choice[]
-}) {
+interface MenuProps {
+  readonly label: ComponentChildren
+  /** The accessible name, if the label is only an icon. */
+  readonly name?: string
+  readonly choices: readonly Choice[]
+}
+
+const MARGIN_PX = 8
+const GAP_PX = 4
+
+export function Menu({ label, name, choices }: MenuProps) {
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
   const list = useRef<HTMLDivElement>(null)
   /** Positions the menu below the button, or above it if it would leave the viewport. */
-  const position = (): void => {
-    const [from, menu] = [button.current?.getBoundingClientRect(), list.current]
-    if (from === undefined || menu === null) return
-    menu.style.left = `${Math.max(8, Math.min(from.left, innerWidth - menu.offsetWidth - 8))}px`
-    const below = from.bottom + 4
-    menu.style.top = `${below + menu.offsetHeight > innerHeight ? Math.max(8, from.top - menu.offsetHeight - 4) : below}px`
+  const positionMenu = (): void => {
+    const [anchor, menu] = [button.current?.getBoundingClientRect(), list.current]
+    if (anchor === undefined || menu === null) return
+    menu.style.left = `${Math.max(MARGIN_PX, Math.min(anchor.left, innerWidth - menu.offsetWidth - MARGIN_PX))}px`
+    const topBelow = anchor.bottom + GAP_PX
+    const topAbove = Math.max(MARGIN_PX, anchor.top - menu.offsetHeight - GAP_PX)
+    menu.style.top = `${topBelow + menu.offsetHeight > innerHeight ? topAbove : topBelow}px`
   }
   return (
     <>
       <button ref={button} type="button" class="button is-plain" popovertarget={id} aria-label={name}>
         {label}
       </button>
-      <div ref={list} id={id} popover="auto" class="menu" onToggle={position}>
+      <div ref={list} id={id} popover="auto" class="menu" onToggle={positionMenu}>
         {choices.map(({ label: text, run, isSelected, isDestructive }, index) => (
           <button
             key={index}

@@ -36,20 +36,15 @@ export function Loading({ lines = 6 }: { lines?: number }) {
   )
 }
 
+interface LoadedProps<T> {
+  readonly resource: Resource<T>
+  /** The number of lines in the skeleton. */
+  readonly lines?: number
+  readonly children: (data: T) => ComponentChildren
+}
+
 /** Renders a resource's data once it has loaded. Until then, renders a skeleton or the error. */
-export function Loaded<T>({
-  resource,
-  lines,
-  children,
-}: {
-  resource: Resource<T>
-  lines?: number
-  children: (data: T) => ComponentChildren
-}) {
+export function Loaded<T>({ resource, children, ...skeleton }: LoadedProps<T>) {
   if (resource.data !== null) return <>{children(resource.data)}</>
-  return resource.error === null ? (
-    <Loading {...(lines !== undefined && { lines })} />
-  ) : (
-    <ErrorNotice resource={resource} />
-  )
+  return resource.error === null ? <Loading {...skeleton} /> : <ErrorNotice resource={resource} />
 }

@@ -2,14 +2,13 @@
 import { signal } from '@preact/signals'
 import type { QueueDetail } from '../../api.ts'
 import { fetchOnce, mutate } from '../requests.ts'
-import { path } from '../routes.ts'
+import { apiPath } from '../routes.ts'
 import { openDialog } from './dialog.tsx'
+import { TextField } from './form.tsx'
 import { showToast } from './toast.tsx'
 
-const apiPath = (queue: string): string => path('queues', queue).slice(1)
-
 async function pause(queue: string, reason: string | null): Promise<void> {
-  await mutate(apiPath(queue), { paused: true, ...(reason && { reason }) })
+  await mutate(apiPath('queues', queue), { paused: true, ...(reason && { reason }) })
   showToast(`Paused ${queue}. Running jobs will finish, and no new jobs will start.`, {
     undo: () => resumeQueue(queue),
   })
@@ -17,9 +16,9 @@ async function pause(queue: string, reason: string | null): Promise<void> {
 
 export async function resumeQueue(queue: string): Promise<void> {
   // Read the pause reason first, so that Undo can restore it.
-  const { queue: before } = await fetchOnce<QueueDetail>(apiPath(queue))
-  await mutate(apiPath(queue), { paused: false })
-  showToast(`Resumed ${queue}.`, { undo: () => pause(queue, before.policy.pause?.reason ?? null) })
+  const { queue: pausedQueue } = await fetchOnce<QueueDetail>(apiPath('queues', queue))
+  await mutate(apiPath('queues', queue), { paused: false })
+  showToast(`Resumed ${queue}.`, { undo: () => pause(queue, pausedQueue.policy.pause?.reason ?? null) })
 }
 
 const reason = signal('')
@@ -31,15 +30,12 @@ export function confirmPause(queue: string): void {
     body: (
       <>
         <p>Running jobs finish normally. No new jobs start until the queue is resumed. Jobs can still be enqueued.</p>
-        <label class="field">
-          <span>Reason (optional, visible to other users)</span>
-          <input
-            value={reason.value}
-            placeholder="The mail provider is down"
-            maxLength={200}
-            onInput={(event) => (reason.value = event.currentTarget.value)}
-          />
-        </label>
+        <TextField
+          label="Reason (optional, visible to other users)"
+          text={reason}
+          maxLength={200}
+          placeholder="The mail provider is down"
+        />
       </>
     ),
     label: 'Pause',

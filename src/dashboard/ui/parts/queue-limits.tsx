@@ -1,12 +1,14 @@
 /** Shows a queue's limits, their current usage and how often they throttled jobs, with a dialog to edit them. */
+
 import { signal } from '@preact/signals'
 import type { QueuePolicy, RateLimit, ThrottleCount } from '../../../backends/protocol/index.ts'
 import type { QueueDetail } from '../../api.ts'
 import { isAllowed, mutate } from '../requests.ts'
-import { path } from '../routes.ts'
+import { apiPath } from '../routes.ts'
 import { ActionButton } from './action-button.tsx'
 import { openDialog } from './dialog.tsx'
-import { number, plural, span } from './format.ts'
+import { Checkbox, Select } from './form.tsx'
+import { formatDuration, number, plural } from './format.ts'
 import { Text } from './text.tsx'
 import { Time } from './time.tsx'
 import { showToast } from './toast.tsx'
@@ -22,7 +24,7 @@ const THROTTLE_REASONS: Readonly<Record<ThrottleCount['reason'], string>> = {
 function rateText(rate: RateLimit | null): string {
   if (rate === null) return 'no limit'
   const burst = rate.burst === rate.limit ? '' : `, burst ${number(rate.burst)}`
-  return `${number(rate.limit)} every ${span(rate.perMs)}${burst}`
+  return `${number(rate.limit)} every ${formatDuration(rate.perMs)}${burst}`
 }
 
 export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail: QueueDetail }) {
@@ -89,7 +91,7 @@ export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail
   )
 }
 
-const PERIODS = { '1s': 'second', '1m': 'minute', '1h': 'hour' } as const
+const PERIODS = { '1s': 'per second', '1m': 'per minute', '1h': 'per hour' } as const
 const PERIOD_MS = { '1s': 1_000, '1m': 60_000, '1h': 3_600_000 } as const
 type Period = keyof typeof PERIODS
 
@@ -139,7 +141,7 @@ function editLimits(policy: QueuePolicy, supportsKeys: boolean): void {
     run: async () => {
       const limits = editedLimits(before, fields.value)
       if (Object.keys(limits).length === 0) return
-      await mutate(path('queues', queue).slice(1), { limits })
+      await mutate(apiPath('queues', queue), { limits })
       showToast(`Saved the limits for ${queue}.`)
     },
   })
@@ -168,14 +170,11 @@ function parseRate({ limit, per, custom }: RateField): object | null {
 }
 
 const FairField = () => (
-  <label class="checkbox">
-    <input
-      type="checkbox"
-      checked={fields.value.fair}
-      onChange={(event) => (fields.value = { ...fields.value, fair: event.currentTarget.checked })}
-    />
-    Fair across keys (serve the concurrency keys in turn)
-  </label>
+  <Checkbox
+    label="Fair across keys (serve the concurrency keys in turn)"
+    isChecked={fields.value.fair}
+    onChange={(fair) => (fields.value = { ...fields.value, fair })}
+  />
 )
 
 const CountField = ({ name, label }: { name: 'maxInFlight' | 'maxPerKey'; label: string }) => (
@@ -211,13 +210,7 @@ function RateFields({ name, label }: { name: 'rate' | 'ratePerKey' | 'enqueueRat
           value={limit}
           onInput={(event) => set({ limit: event.currentTarget.value })}
         />
-        <select aria-label="Period" value={per} onChange={(event) => set({ per: event.currentTarget.value as Period })}>
-          {Object.entries(PERIODS).map(([value, word]) => (
-            <option key={value} value={value}>
-              per {word}
-            </option>
-          ))}
-        </select>
+        <Select label="Period" value={per} options={Object.entries(PERIODS)} onChange={(per) => set({ per })} />
       </div>
     </fieldset>
   )

@@ -1,6 +1,6 @@
 /** The header of a screen: its title, a subtitle and its actions. */
 import type { ComponentChildren } from 'preact'
-import { to } from '../routes.ts'
+import { href } from '../routes.ts'
 import { Text } from './text.tsx'
 
 export interface ScreenHeaderProps {
@@ -18,7 +18,7 @@ export function ScreenHeader({ title, subtitle, parent, children }: ScreenHeader
     <header class="head">
       <div>
         {parent && (
-          <a class="breadcrumb quiet-link" href={to(parent.path)}>
+          <a class="breadcrumb quiet-link" href={href(parent.path)}>
             {parent.name}
           </a>
         )}

@@ -4,8 +4,8 @@
  */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
-import { isOpening } from '../first-paint.ts'
-import { go, to } from '../routes.ts'
+import { isBeforeFirstPaint } from '../first-paint.ts'
+import { href, navigate } from '../routes.ts'
 import { Icon } from './icon.tsx'
 import { Text } from './text.tsx'
 
@@ -45,9 +45,9 @@ const renderCell = (cell: ComponentChildren): ComponentChildren =>
   typeof cell === 'string' ? <Text>{cell}</Text> : cell
 
 /** The main link of a row. The `j` and `k` shortcuts move between these links. */
-export function RowLink({ place, children }: { place: string; children: ComponentChildren }) {
+export function RowLink({ target, children }: { target: string; children: ComponentChildren }) {
   return (
-    <a class="row-link quiet-link" href={to(place)}>
+    <a class="row-link quiet-link" href={href(target)}>
       {renderCell(children)}
     </a>
   )
@@ -62,12 +62,12 @@ const isRowClick = ({ target, button }: MouseEvent): boolean =>
   getSelection()?.isCollapsed !== false &&
   !(target instanceof Element && target.closest('a, button, input, label, [popover]') !== null)
 
-function openPath({ ctrlKey, metaKey }: MouseEvent, place: string): void {
-  if (ctrlKey || metaKey) open(to(place), '_blank', 'noopener')
-  else go(place)
+function openPath({ ctrlKey, metaKey }: MouseEvent, target: string): void {
+  if (ctrlKey || metaKey) open(href(target), '_blank', 'noopener')
+  else navigate(target)
 }
 
-const classOf = ({ isNumber, phone = 'below', isWide }: Column<never>): string =>
+const columnClass = ({ isNumber, phone = 'below', isWide }: Column<never>): string =>
   [isNumber && 'is-number', isWide && 'is-wide', `phone-${phone}`].filter(Boolean).join(' ')
 
 /** The minimum height of a row. */
@@ -77,13 +77,13 @@ const WINDOW_ROWS = Math.ceil(innerHeight / ROW_PX)
 
 export function Table<Row>({ name, columns, rows, empty, isNarrow = false, ...row }: TableProps<Row>) {
   if (rows.length === 0 && empty !== undefined) return <p class="muted">{empty}</p>
-  const visibleRows = rows.length > WINDOW_ROWS && isOpening.value ? rows.slice(0, WINDOW_ROWS) : rows
+  const visibleRows = rows.length > WINDOW_ROWS && isBeforeFirstPaint.value ? rows.slice(0, WINDOW_ROWS) : rows
   return (
     <table aria-label={name} class={isNarrow ? undefined : 'is-folding'}>
       <thead>
         <tr>
           {columns.map((column) => (
-            <th key={column.head} scope="col" class={classOf(column)}>
+            <th key={column.head} scope="col" class={columnClass(column)}>
               {column.isHeaderHidden ? <span class="visually-hidden">{column.head}</span> : column.head}
             </th>
           ))}
@@ -102,20 +102,20 @@ type RowProps<Row> = Pick<TableProps<Row>, 'columns' | 'opens' | 'details'> & { 
 
 function TableRow<Row>({ data, columns, opens, details }: RowProps<Row>) {
   const isOpen = useSignal(false)
-  const place = opens?.(data) ?? null
+  const target = opens?.(data) ?? null
   const toggle = (): void => {
     isOpen.value = !isOpen.value
   }
   const onClick = (event: MouseEvent): void => {
     if (!isRowClick(event)) return
-    if (place !== null) openPath(event, place)
+    if (target !== null) openPath(event, target)
     else if (details !== undefined) toggle()
   }
   return (
     <>
-      <tr class={place === null && details === undefined ? undefined : 'is-open'} onClick={onClick}>
+      <tr class={target === null && details === undefined ? undefined : 'is-open'} onClick={onClick}>
         {columns.map((column, index) => (
-          <td key={column.head} class={classOf(column)} data-head={column.isHeaderHidden ? undefined : column.head}>
+          <td key={column.head} class={columnClass(column)} data-head={column.isHeaderHidden ? undefined : column.head}>
             {index === 0 && details !== undefined ? (
               <button type="button" class="row-link is-toggle" aria-expanded={isOpen.value} onClick={toggle}>
                 <Icon name="right" size={12} />

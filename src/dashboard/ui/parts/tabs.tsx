@@ -15,23 +15,23 @@ export interface TabsProps<Name extends string> {
   readonly children: ComponentChildren
 }
 
-const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
+const ARROW_DIRECTIONS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
 
 export function Tabs<Name extends string>({ label, tabs, open, onOpen, children }: TabsProps<Name>) {
   const id = useId()
-  const step = (event: KeyboardEvent): void => {
-    const by = STEPS[event.key]
-    if (by === undefined) return
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const direction = ARROW_DIRECTIONS[event.key]
+    if (direction === undefined) return
     event.preventDefault()
-    const at = tabs.findIndex(({ name }) => name === open)
-    const next = tabs[(at + by + tabs.length) % tabs.length]
+    const openIndex = tabs.findIndex(({ name }) => name === open)
+    const next = tabs[(openIndex + direction + tabs.length) % tabs.length]
     if (next === undefined) return
     onOpen(next.name)
     document.getElementById(`${id}-${next.name}`)?.focus()
   }
   return (
     <section class="tabs">
-      <div role="tablist" aria-label={label} onKeyDown={step}>
+      <div role="tablist" aria-label={label} onKeyDown={onKeyDown}>
         {tabs.map(({ name, label: text }) => (
           <button
             key={name}

@@ -4,8 +4,9 @@
  */
 import { storeNow, storeTime } from '../clock.ts'
 import { zone } from '../settings.ts'
-import { age, clockTime, dayTime, fullTime } from './format.ts'
+import { clockTime, dayTime, formatAge, fullTime } from './format.ts'
 
+const JUST_NOW_MS = 2_000
 const DAY_MS = 86_400_000
 
 /** Sets the tooltip on hover, because loading time zone names takes longer than rendering a screen. */
@@ -18,7 +19,8 @@ const setTitleOnHover =
 /** `3 min ago`, `in 12 min`, or `21 Dec, 14:02`. */
 export function Time({ at }: { at: number }) {
   const agoMs = (storeTime.value ?? storeNow()) - at
-  const relative = agoMs >= 0 ? (agoMs < 2_000 ? 'just now' : `${age(agoMs)} ago`) : `in ${age(-agoMs)}`
+  const past = agoMs < JUST_NOW_MS ? 'just now' : `${formatAge(agoMs)} ago`
+  const relative = agoMs >= 0 ? past : `in ${formatAge(-agoMs)}`
   return (
     <time dateTime={new Date(at).toISOString()} onPointerEnter={setTitleOnHover(at)}>
       {Math.abs(agoMs) < DAY_MS ? relative : dayTime(at, zone.value)}
@@ -28,7 +30,7 @@ export function Time({ at }: { at: number }) {
 
 /** The time elapsed since `at`, updated every second: `12 s`. */
 export function Since({ at }: { at: number }) {
-  return <span onPointerEnter={setTitleOnHover(at, 'since ')}>{age((storeTime.value ?? storeNow()) - at)}</span>
+  return <span onPointerEnter={setTitleOnHover(at, 'since ')}>{formatAge((storeTime.value ?? storeNow()) - at)}</span>
 }
 
 /** `14:02:17` in the selected time zone. */

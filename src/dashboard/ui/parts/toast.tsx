@@ -10,10 +10,11 @@ interface Toast {
   readonly undo: (() => Promise<unknown>) | null
 }
 
+const TOASTS_MAX = 3
 const SHOWN_MS = 8_000
 
 const toasts = signal<readonly Toast[]>([])
-let last = 0
+let lastToastId = 0
 
 const close = (id: number): void => {
   toasts.value = toasts.value.filter((toast) => toast.id !== id)
@@ -23,12 +24,10 @@ export function showToast(
   text: string,
   { isError = false, undo }: { isError?: boolean; undo?: () => Promise<unknown> } = {},
 ): void {
-  last += 1
-  const id = last
-  toasts.value = [
-    ...toasts.value.filter((toast) => toast.text !== text),
-    { id, text, isError, undo: undo ?? null },
-  ].slice(-3)
+  lastToastId += 1
+  const id = lastToastId
+  const otherToasts = toasts.value.filter((toast) => toast.text !== text)
+  toasts.value = [...otherToasts, { id, text, isError, undo: undo ?? null }].slice(-TOASTS_MAX)
   if (!isError) setTimeout(() => close(id), SHOWN_MS)
 }
 

@@ -6,9 +6,9 @@ import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { Text } from './text.tsx'
 
-const OPEN_DEPTH = 2
-const OPEN_ENTRIES = 20
-const STEP = 100
+const AUTO_EXPAND_DEPTH = 2
+const AUTO_EXPAND_ENTRIES = 20
+const PAGE_SIZE = 100
 
 /**
  * Returns the text of a leaf, or null for a branch. Non-JSON values are leaves that arrive with a single `$` key, such
@@ -23,25 +23,25 @@ function leafText(value: unknown): string | null {
 }
 
 export function Value({ value, name, depth = 0 }: { value: unknown; name?: string; depth?: number }) {
-  const plain = leafText(value)
+  const text = leafText(value)
   const label = name !== undefined && (
     <span class="name">
       <Text>{name}</Text>:{' '}
     </span>
   )
-  if (plain === null) return <Branch value={value as object} label={label} depth={depth} />
+  if (text === null) return <Branch value={value as object} label={label} depth={depth} />
   return (
     <div class="leaf">
       {label}
-      <Text>{plain}</Text>
+      <Text>{text}</Text>
     </div>
   )
 }
 
 function Branch({ value, label, depth }: { value: object; label: ComponentChildren; depth: number }) {
   const entries = Object.entries(value)
-  const isOpen = useSignal(depth < OPEN_DEPTH && entries.length <= OPEN_ENTRIES)
-  const shown = useSignal(STEP)
+  const isOpen = useSignal(depth < AUTO_EXPAND_DEPTH && entries.length <= AUTO_EXPAND_ENTRIES)
+  const visibleCount = useSignal(PAGE_SIZE)
   const size = Array.isArray(value) ? `[${entries.length}]` : `{${entries.length}}`
   if (entries.length === 0)
     return (
@@ -58,12 +58,12 @@ function Branch({ value, label, depth }: { value: object; label: ComponentChildr
       </summary>
       {isOpen.value && (
         <div class="branch">
-          {entries.slice(0, shown.value).map(([key, item]) => (
+          {entries.slice(0, visibleCount.value).map(([key, item]) => (
             <Value key={key} name={key} value={item} depth={depth + 1} />
           ))}
-          {entries.length > shown.value && (
-            <button type="button" class="button is-plain" onClick={() => (shown.value += STEP)}>
-              {entries.length - shown.value} more
+          {entries.length > visibleCount.value && (
+            <button type="button" class="button is-plain" onClick={() => (visibleCount.value += PAGE_SIZE)}>
+              {entries.length - visibleCount.value} more
             </button>
           )}
         </div>

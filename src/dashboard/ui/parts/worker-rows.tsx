@@ -1,10 +1,10 @@
 /** A worker's status and slot usage, and the compact worker table on the queue screen. */
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
-import { age, number } from './format.ts'
+import { formatAge, number } from './format.ts'
 import { Table } from './table.tsx'
 
 export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { worker: WorkerInfo }) {
-  if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {age(lastBeatMs)}</span>
+  if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {formatAge(lastBeatMs)}</span>
   return isStopping ? (
     <span class="queue-state is-warn">stopping</span>
   ) : (

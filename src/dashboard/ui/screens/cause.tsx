@@ -14,14 +14,14 @@ import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { isAllowed, useResource } from '../requests.ts'
-import { jobPath, type ScreenProps, to } from '../routes.ts'
+import { href, jobApiPath, jobPath, type ScreenProps } from '../routes.ts'
 
 const HOUR_MS = 3_600_000
 const PARENT = { name: 'Dead letters', path: '/dead' }
 
 export function CauseScreen({ params: { cause: id = '' } }: ScreenProps) {
   const resource = useResource<Causes>('causes', { everyMs: causesPollInterval })
-  const cause = resource.data?.causes.find((each) => each.id === id)
+  const cause = resource.data?.causes.find((candidate) => candidate.id === id)
   if (resource.data !== null && cause !== undefined)
     return <CauseDetails key={id} cause={cause} causes={resource.data} />
   return (
@@ -32,7 +32,7 @@ export function CauseScreen({ params: { cause: id = '' } }: ScreenProps) {
       {resource.data?.isOver === true && (
         <Empty title="No dead letters with this error">
           <p>The jobs were removed, or the link is incomplete.</p>
-          <a class="button is-plain" href={to('/dead')}>
+          <a class="button is-plain" href={href('/dead')}>
             All dead letters
           </a>
         </Empty>
@@ -75,25 +75,25 @@ function CauseDetails({ cause, causes: { nowMs, isOver } }: { cause: CauseInfo; 
         data={{ from, everyMs: HOUR_MS, lines: [{ name: 'dead letters', values: lastDay }] }}
         format={(value) => number(Math.round(value))}
       />
-      <Example id={sample} />
+      <LatestError id={sample} />
       <section>
         <header class="between">
           <h2>Affected jobs</h2>
           <RefreshButton list={jobList.list} />
         </header>
-        <JobRows {...jobList} query={query} none={<p class="muted">No jobs remain in this group.</p>} />
+        <JobRows {...jobList} query={query} emptyState={<p class="muted">No jobs remain in this group.</p>} />
       </section>
     </div>
   )
 }
 
-function Example({ id }: { id: string }) {
-  const resource = useResource<Job>(jobPath(id).slice(1))
+function LatestError({ id }: { id: string }) {
+  const resource = useResource<Job>(jobApiPath(id))
   return (
     <section>
       <header class="between">
         <h2>Latest error</h2>
-        <a href={to(jobPath(id))}>Open job</a>
+        <a href={href(jobPath(id))}>Open job</a>
       </header>
       <Loaded resource={resource} lines={3}>
         {({ job: { lastFailure } }) =>

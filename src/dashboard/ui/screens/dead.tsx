@@ -4,7 +4,7 @@
  */
 import { useLocation } from 'preact-iso/router'
 import type { CauseInfo, Causes } from '../../job-api.ts'
-import { causeFilterIn, causesData } from '../../server/preload.ts'
+import { causeFilter, causesApiPath } from '../../server/preload.ts'
 import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
 import { ActionButton } from '../parts/action-button.tsx'
 import { number, plural } from '../parts/format.ts'
@@ -15,40 +15,40 @@ import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { isAllowed, useResource } from '../requests.ts'
-import { path, to } from '../routes.ts'
+import { buildPath, href } from '../routes.ts'
 
 /**
  * The catch-all group for errors beyond the group limit. Its jobs cannot be selected by a filter, so it has no link or
  * actions.
  */
 const isCatchAll = ({ id }: CauseInfo): boolean => id === 'other'
-const pathOf = ({ id }: CauseInfo): string => path('dead', id)
+const causePath = ({ id }: CauseInfo): string => buildPath('dead', id)
 
 export function DeadScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
-  const filter = causeFilterIn(query)
-  const resource = useResource<Causes>(causesData(query), { everyMs: causesPollInterval })
-  const where = [...filter.values()].join(', ')
+  const filter = causeFilter(query)
+  const resource = useResource<Causes>(causesApiPath(query), { everyMs: causesPollInterval })
+  const filterText = [...filter.values()].join(', ')
   return (
     <div class="one-line">
-      <ScreenHeader title="Dead letters" subtitle={where !== '' && <ActiveFilter where={where} />}>
-        <a class="button is-plain" href={to(`/jobs?state=dlq${filter.size > 0 ? `&${filter}` : ''}`)}>
+      <ScreenHeader title="Dead letters" subtitle={filterText !== '' && <ActiveFilter filterText={filterText} />}>
+        <a class="button is-plain" href={href(`/jobs?state=dlq${filter.size > 0 ? `&${filter}` : ''}`)}>
           View as list
         </a>
       </ScreenHeader>
-      <Loaded resource={resource}>{(causes) => <List causes={causes} />}</Loaded>
+      <Loaded resource={resource}>{(causes) => <CauseList causes={causes} />}</Loaded>
     </div>
   )
 }
 
-const ActiveFilter = ({ where }: { where: string }) => (
+const ActiveFilter = ({ filterText }: { filterText: string }) => (
   <>
-    Filtered by <Text>{where}</Text>. <a href={to('/dead')}>Show all</a>
+    Filtered by <Text>{filterText}</Text>. <a href={href('/dead')}>Show all</a>
   </>
 )
 
-function List({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes }) {
+function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes }) {
   const total = causes.reduce((sum, { count }) => sum + count, 0)
   if (total === 0 && isOver)
     return (
@@ -64,16 +64,16 @@ function List({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes })
       </p>
       <Table
         name="Error groups"
-        columns={columnsAt(nowMs, isOver)}
+        columns={causeColumns(nowMs, isOver)}
         rows={causes}
         keyOf={({ id }) => id}
-        opens={(cause) => (isCatchAll(cause) ? null : pathOf(cause))}
+        opens={(cause) => (isCatchAll(cause) ? null : causePath(cause))}
       />
     </>
   )
 }
 
-const columnsAt = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[] => [
+const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[] => [
   {
     head: 'Error',
     phone: 'above',
@@ -82,7 +82,7 @@ const columnsAt = (nowMs: number, isOver: boolean): readonly Column<CauseInfo>[]
       isCatchAll(cause) ? (
         <Cause cause={cause} />
       ) : (
-        <RowLink place={pathOf(cause)}>
+        <RowLink target={causePath(cause)}>
           <Cause cause={cause} />
         </RowLink>
       ),

@@ -22,7 +22,7 @@ import { type Tab, Tabs } from '../parts/tabs.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { useResource } from '../requests.ts'
-import { jobPath, type ScreenProps } from '../routes.ts'
+import { jobApiPath, type ScreenProps } from '../routes.ts'
 
 const RUNNING_EVERY_MS = 1_000
 const WAITING_EVERY_MS = 5_000
@@ -39,7 +39,7 @@ export function JobScreen({ params: { queue = '', id = '' } }: ScreenProps) {
 }
 
 function JobLoader({ id }: { id: JobId }) {
-  const resource = useResource<Job>(jobPath(id).slice(1), { everyMs: pollInterval })
+  const resource = useResource<Job>(jobApiPath(id), { everyMs: pollInterval })
   if (resource.error?.code === 'JOB_NOT_FOUND')
     return (
       <Empty title="Job not found">
@@ -55,7 +55,7 @@ function JobLoader({ id }: { id: JobId }) {
 }
 
 function Screen({ job: detail }: { job: Job }) {
-  const { job, way } = detail
+  const { job } = detail
   const { id, type, state, createdAt, deduplication, followUpOf } = job
   return (
     <div class="job">
@@ -71,7 +71,7 @@ function Screen({ job: detail }: { job: Job }) {
             <span class="id">
               <Text>{id}</Text>
             </span>
-            <Copy what="the job ID" text={id} /> enqueued <Time at={createdAt} />
+            <Copy subject="the job ID" text={id} /> enqueued <Time at={createdAt} />
             {deduplication !== undefined && (
               <>
                 , {deduplication.kind === 'debounce' ? 'debounce' : 'unique'} key{' '}
@@ -95,7 +95,7 @@ function Screen({ job: detail }: { job: Job }) {
       <Progress job={job} />
       {detail.explanation.steps !== undefined && <Steps job={detail} />}
       <div class="history">
-        <Lifecycle way={way} state={state} />
+        <Lifecycle transitions={detail.way} state={state} />
         <Attempts job={detail} />
       </div>
       <Details job={detail} />
@@ -105,7 +105,13 @@ function Screen({ job: detail }: { job: Job }) {
 
 type TabName = 'failure' | 'logs' | 'values' | 'dependencies' | 'fields'
 
-const BODIES = { failure: Failures, logs: Logs, values: Values, dependencies: DependenciesTab, fields: Fields } as const
+const PANELS = {
+  failure: Failures,
+  logs: Logs,
+  values: Values,
+  dependencies: DependenciesTab,
+  fields: Fields,
+}
 
 function Details({ job }: { job: Job }) {
   const { parents, children, attempts } = job
@@ -118,11 +124,11 @@ function Details({ job }: { job: Job }) {
     ...(relatives > 0 ? [{ name: 'dependencies', label: `Dependencies (${relatives})` } as const] : []),
     { name: 'fields', label: 'Fields' },
   ]
-  const chosen = useSignal<TabName | null>(null)
-  const open = tabs.find(({ name }) => name === chosen.value)?.name ?? tabs[0]?.name ?? 'logs'
-  const Body = BODIES[open]
+  const selectedTab = useSignal<TabName | null>(null)
+  const open = tabs.find(({ name }) => name === selectedTab.value)?.name ?? tabs[0]?.name ?? 'logs'
+  const Body = PANELS[open]
   return (
-    <Tabs label="Details" tabs={tabs} open={open} onOpen={(name) => (chosen.value = name)}>
+    <Tabs label="Details" tabs={tabs} open={open} onOpen={(name) => (selectedTab.value = name)}>
       <Body job={job} />
     </Tabs>
   )

@@ -1,17 +1,17 @@
 /** The job list screen. All filters are stored in the URL, so that a copied link shows the same jobs. */
 import { useLocation } from 'preact-iso/router'
-import { apiParamsOf } from '../../server/jobs/job-query.ts'
+import { toApiParams } from '../../server/jobs/job-query.ts'
 import { Filters } from '../job/filters.tsx'
 import { JobRows, RefreshButton, useJobList } from '../job/job-rows.tsx'
 import { AllMatchingMenu } from '../job/selection.tsx'
 import { Empty } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
-import { to } from '../routes.ts'
+import { href } from '../routes.ts'
 
 export function JobsScreen() {
   const { url } = useLocation()
   const query = new URLSearchParams(url.split('?')[1] ?? '')
-  const isFiltered = apiParamsOf(query).size > 0
+  const isFiltered = toApiParams(query).size > 0
   const jobList = useJobList(query)
   return (
     <div class="jobs">
@@ -20,7 +20,7 @@ export function JobsScreen() {
         <AllMatchingMenu list={jobList.list} query={query} />
       </ScreenHeader>
       <Filters query={query} />
-      <JobRows {...jobList} query={query} none={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
+      <JobRows {...jobList} query={query} emptyState={isFiltered ? <NoneMatch /> : <NoJobsYet />} />
     </div>
   )
 }
@@ -28,7 +28,7 @@ export function JobsScreen() {
 const NoneMatch = () => (
   <Empty title="No matching jobs">
     <p>All jobs were searched. Try removing a filter.</p>
-    <a class="button is-plain" href={to('/jobs')}>
+    <a class="button is-plain" href={href('/jobs')}>
       Show all jobs
     </a>
   </Empty>

@@ -3,14 +3,14 @@ import type { Operation } from '../../job-api.ts'
 import { storeNow, storeTime } from '../clock.ts'
 import { ACTION_LABELS } from '../job/operation-dialog.tsx'
 import { ActionButton } from '../parts/action-button.tsx'
-import { number, plural, span } from '../parts/format.ts'
+import { formatDuration, number, plural } from '../parts/format.ts'
 import { Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { showToast } from '../parts/toast.tsx'
 import { mutate, useResource } from '../requests.ts'
-import { jobPath, type ScreenProps, to } from '../routes.ts'
+import { href, jobPath, type ScreenProps } from '../routes.ts'
 
 const EVERY_MS = 1_000
 /** The remaining time is estimated only after the operation has run this long. */
@@ -22,23 +22,25 @@ const pollInterval = (operation: Operation | null): number =>
   operation === null || isActive(operation) ? EVERY_MS : Infinity
 
 export function OperationScreen({ params: { queue = '', id = '' } }: ScreenProps) {
-  const api = `operations/${encodeURIComponent(`${queue}/${id}`)}`
-  const resource = useResource<Operation>(api, { everyMs: pollInterval })
-  return <Loaded resource={resource}>{(operation) => <Progress operation={operation} api={api} />}</Loaded>
+  const apiUrl = `operations/${encodeURIComponent(`${queue}/${id}`)}`
+  const resource = useResource<Operation>(apiUrl, { everyMs: pollInterval })
+  return <Loaded resource={resource}>{(operation) => <Progress operation={operation} apiUrl={apiUrl} />}</Loaded>
 }
 
-function Progress({ operation, api }: { operation: Operation; api: string }) {
+function Progress({ operation, apiUrl }: { operation: Operation; apiUrl: string }) {
   const { id, action, by, startedAt, done, skipped, failed, total, message } = operation
-  const { verb, doing, done: past } = ACTION_LABELS[action]
+  const { verb, doing, done: doneLabel } = ACTION_LABELS[action]
   const processed = done + skipped + failed
   const stop = async (): Promise<void> => {
-    await mutate(api, {}, 'DELETE')
+    await mutate(apiUrl, {}, 'DELETE')
     showToast('Operation stopped. Jobs that were already processed are not reverted.')
   }
   return (
     <div class="operation">
       <ScreenHeader
-        title={isActive(operation) ? `${doing} ${total === null ? 'jobs' : plural(total, 'job')}` : titleOf(operation)}
+        title={
+          isActive(operation) ? `${doing} ${total === null ? 'jobs' : plural(total, 'job')}` : finishedTitle(operation)
+        }
         subtitle={
           <>
             {verb}{' '}
@@ -59,7 +61,7 @@ function Progress({ operation, api }: { operation: Operation; api: string }) {
       />
       <p role="status">{statusText(operation)}</p>
       <dl class="tally">
-        <Figure name={past} value={done} />
+        <Figure name={doneLabel} value={done} />
         <Figure
           name="skipped"
           value={skipped}
@@ -77,15 +79,16 @@ function Progress({ operation, api }: { operation: Operation; api: string }) {
         {isActive(operation)
           ? 'You can leave this page. The operation continues in the background. '
           : action === 'replay' && done > 0 && 'The original jobs remain until you remove them. '}
-        <a href={to(jobPath(id))}>View the job that runs this operation</a>
+        <a href={href(jobPath(id))}>View the job that runs this operation</a>
       </p>
     </div>
   )
 }
 
-function titleOf({ state, action, done }: Operation): string {
+function finishedTitle({ state, action, done }: Operation): string {
   const result = `${plural(done, 'job')} ${ACTION_LABELS[action].done}`
-  return state === 'stopped' ? `Stopped: ${result}` : state === 'failed' ? `Failed: ${result}` : result
+  if (state === 'stopped') return `Stopped: ${result}`
+  return state === 'failed' ? `Failed: ${result}` : result
 }
 
 function statusText(operation: Operation): string {
@@ -98,7 +101,7 @@ function statusText(operation: Operation): string {
   const elapsedMs = (storeTime.value ?? storeNow()) - (startedAt ?? Infinity)
   const processed = done + skipped + failed
   if (total === null || processed === 0 || elapsedMs < ESTIMATE_AFTER_MS) return 'Running.'
-  return `Running at ${number(Math.round((processed / elapsedMs) * 1_000))} jobs/s. Time remaining: about ${span(((total - processed) / processed) * elapsedMs)}.`
+  return `Running at ${number(Math.round((processed / elapsedMs) * 1_000))} jobs/s. Time remaining: about ${formatDuration(((total - processed) / processed) * elapsedMs)}.`
 }
 
 const Figure = ({ name, value, hint }: { name: string; value: number; hint?: string }) => (

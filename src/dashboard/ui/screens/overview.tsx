@@ -3,13 +3,13 @@ import type { Overview } from '../../api.ts'
 import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/charts.tsx'
 import { Findings } from '../parts/findings.tsx'
-import { count, number, rate, short, span } from '../parts/format.ts'
+import { compactNumber, count, formatDuration, number, rate } from '../parts/format.ts'
 import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { useResource } from '../requests.ts'
-import { path, type ScreenProps, to } from '../routes.ts'
+import { buildPath, href, type ScreenProps } from '../routes.ts'
 
 const EVERY_MS = 2_000
 const RANGES = [
@@ -26,7 +26,7 @@ export function OverviewScreen({ query }: ScreenProps) {
     <Loaded resource={resource} lines={12}>
       {(overview) =>
         isUnused(overview) ? (
-          <Unused />
+          <EmptyOverview />
         ) : (
           <>
             <Findings overview={overview} />
@@ -34,8 +34,8 @@ export function OverviewScreen({ query }: ScreenProps) {
             <Charts overview={overview} hours={hours} />
             <div class="columns">
               <TopErrors overview={overview} />
-              <Slowest types={overview.slowest} />
-              <Longest jobs={overview.longest} />
+              <SlowestTypes types={overview.slowest} />
+              <LongestRunningJobs jobs={overview.longest} />
             </div>
           </>
         )
@@ -48,7 +48,7 @@ export function OverviewScreen({ query }: ScreenProps) {
 const isUnused = ({ counts, verdicts }: Overview): boolean =>
   verdicts.length === 0 && Object.values(counts).every((each) => each.count === 0)
 
-const Unused = () => (
+const EmptyOverview = () => (
   <>
     <ScreenHeader title="No jobs yet" />
     <Empty title="Enqueue a job and it appears here within seconds">
@@ -61,8 +61,9 @@ const Unused = () => (
 
 function Tiles({ overview }: { overview: Overview }) {
   const { perSecond, waitP95Ms, ready, slots, counts } = overview
-  const due = ready - counts.queued.count
-  const later = Math.max(0, counts.scheduled.count + counts.retry_wait.count - due) + counts.waiting.count
+  // `ready` includes delayed jobs and retries that are due, so they are not counted as delayed too.
+  const dueCount = ready - counts.queued.count
+  const delayedCount = Math.max(0, counts.scheduled.count + counts.retry_wait.count - dueCount) + counts.waiting.count
   return (
     <dl class="tiles">
       <div>
@@ -74,17 +75,17 @@ function Tiles({ overview }: { overview: Overview }) {
       </div>
       <div>
         <dt>Queue latency</dt>
-        <dd class="figure">{waitP95Ms === null ? '–' : span(waitP95Ms)}</dd>
+        <dd class="figure">{waitP95Ms === null ? '–' : formatDuration(waitP95Ms)}</dd>
         <dd>{waitP95Ms === null ? 'no recent jobs' : 'p95, last 5 min'}</dd>
       </div>
       <div>
         <dt>Ready</dt>
         <dd class="figure">
-          <a class="quiet-link" href={to('/jobs?state=queued')}>
-            {short(ready)}
+          <a class="quiet-link" href={href('/jobs?state=queued')}>
+            {compactNumber(ready)}
           </a>
         </dd>
-        <dd>{number(later)} delayed or waiting</dd>
+        <dd>{number(delayedCount)} delayed or waiting</dd>
       </div>
       <div>
         <dt>Slots in use</dt>
@@ -107,7 +108,7 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
         {RANGES.map((each) => (
           <a
             key={each.hours}
-            href={to(`/?hours=${each.hours}`)}
+            href={href(`/?hours=${each.hours}`)}
             aria-current={each.hours === hours ? 'true' : undefined}
           >
             {each.name}
@@ -115,8 +116,8 @@ function Charts({ overview, hours }: { overview: Overview; hours: number }) {
         ))}
       </nav>
       <LazyChart title="Throughput" data={charts.ended} format={rate} unit="/s" marks={releases} />
-      <LazyChart title="Queue latency" data={charts.wait} format={span} marks={releases} />
-      <LazyChart title="Ready jobs by queue" data={charts.ready} format={short} marks={releases} />
+      <LazyChart title="Queue latency" data={charts.wait} format={formatDuration} marks={releases} />
+      <LazyChart title="Ready jobs by queue" data={charts.ready} format={compactNumber} marks={releases} />
     </section>
   )
 }
@@ -126,19 +127,19 @@ function TopErrors({ overview: { causes, counts } }: { overview: Overview }) {
   return (
     <section>
       <h2>Top errors</h2>
-      {causes.length > 0 ? (
+      {causes.length > 0 && (
         <Table
           isNarrow
           name="Top errors"
           rows={causes}
           keyOf={({ id }) => id}
-          opens={({ id }) => path('dead', id)}
+          opens={({ id }) => buildPath('dead', id)}
           columns={CAUSE_COLUMNS}
         />
-      ) : dlq.count === 0 ? (
-        <p class="muted">No dead letters.</p>
-      ) : (
-        <a href={to('/dead')}>{dlq.count === 1 ? '1 dead letter' : `${count(dlq)} dead letters`}</a>
+      )}
+      {causes.length === 0 && dlq.count === 0 && <p class="muted">No dead letters.</p>}
+      {causes.length === 0 && dlq.count > 0 && (
+        <a href={href('/dead')}>{dlq.count === 1 ? '1 dead letter' : `${count(dlq)} dead letters`}</a>
       )}
     </section>
   )
@@ -150,41 +151,38 @@ const CAUSE_COLUMNS: readonly Column<Overview['causes'][number]>[] = [
     isWide: true,
     cell: ({ id, text, code, isNew }) => (
       <>
-        {isNew && <b class="new">new</b>} <RowLink place={path('dead', id)}>{text || code}</RowLink>
+        {isNew && <b class="new">new</b>} <RowLink target={buildPath('dead', id)}>{text || code}</RowLink>
       </>
     ),
   },
   { head: 'Dead letters', isNumber: true, cell: count },
 ]
 
-const Slowest = ({ types }: { types: Overview['slowest'] }) => (
+const SlowestTypes = ({ types }: { types: Overview['slowest'] }) => (
   <section>
     <h2>Slowest job types</h2>
-    {types.length === 0 ? (
-      <p class="muted">No jobs finished in the last hour.</p>
-    ) : (
-      <Table
-        isNarrow
-        name="Slowest job types"
-        rows={types}
-        keyOf={({ queue, type }) => `${queue} ${type}`}
-        opens={({ type }) => `/jobs?type=${encodeURIComponent(type)}`}
-        columns={[
-          {
-            head: 'Type',
-            isWide: true,
+    <Table
+      empty="No jobs finished in the last hour."
+      isNarrow
+      name="Slowest job types"
+      rows={types}
+      keyOf={({ queue, type }) => `${queue} ${type}`}
+      opens={({ type }) => `/jobs?type=${encodeURIComponent(type)}`}
+      columns={[
+        {
+          head: 'Type',
+          isWide: true,
 
-            cell: ({ type }) => <RowLink place={`/jobs?type=${encodeURIComponent(type)}`}>{type}</RowLink>,
-          },
-          { head: 'Runs', isNumber: true, cell: ({ count: runs }) => short(runs) },
-          { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => span(p95Ms) },
-        ]}
-      />
-    )}
+          cell: ({ type }) => <RowLink target={`/jobs?type=${encodeURIComponent(type)}`}>{type}</RowLink>,
+        },
+        { head: 'Runs', isNumber: true, cell: ({ count: runs }) => compactNumber(runs) },
+        { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => formatDuration(p95Ms) },
+      ]}
+    />
   </section>
 )
 
-const Longest = ({ jobs }: { jobs: readonly JobRow[] }) => (
+const LongestRunningJobs = ({ jobs }: { jobs: readonly JobRow[] }) => (
   <section>
     <h2>Longest-running jobs</h2>
     <Table

@@ -3,14 +3,15 @@ import { signal } from '@preact/signals'
 import type { KeyRow, KeyUpdate, QueueKeys } from '../../api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
-import { count, number, plural, span } from '../parts/format.ts'
+import { SelectField, TextField } from '../parts/form.tsx'
+import { count, formatDuration, number, plural } from '../parts/format.ts'
 import { Loaded } from '../parts/notice.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
 import { showToast } from '../parts/toast.tsx'
 import { isAllowed, mutate, useResource } from '../requests.ts'
-import { path } from '../routes.ts'
+import { apiPath } from '../routes.ts'
 
 const EVERY_MS = 5_000
 const DURATIONS = [
@@ -20,10 +21,8 @@ const DURATIONS = [
   ['86400000', '24 hours'],
 ] as const
 
-const apiPath = (queue: string): string => `${path('queues', queue).slice(1)}/keys`
-
 export function Keys({ queue }: { queue: string }) {
-  const resource = useResource<QueueKeys>(apiPath(queue), { everyMs: EVERY_MS })
+  const resource = useResource<QueueKeys>(apiPath('queues', queue, 'keys'), { everyMs: EVERY_MS })
   // Most queues use no keys, so the section appears only if it has something to report.
   if (resource.error === null && (resource.data?.keys.length ?? 0) === 0) return null
   return (
@@ -36,7 +35,7 @@ export function Keys({ queue }: { queue: string }) {
               name="Concurrency keys"
               rows={keys}
               keyOf={(row) => (row.isRedacted ? `redacted ${keys.indexOf(row)}` : `key ${row.key}`)}
-              columns={columnsOf(queue)}
+              columns={keyColumns(queue)}
             />
             {(isPartial || read > keys.length) && (
               <p class="muted">
@@ -51,7 +50,7 @@ export function Keys({ queue }: { queue: string }) {
   )
 }
 
-function columnsOf(queue: string): readonly Column<KeyRow>[] {
+function keyColumns(queue: string): readonly Column<KeyRow>[] {
   const action: Column<KeyRow> = {
     head: 'Actions',
     isHeaderHidden: true,
@@ -69,7 +68,7 @@ function columnsOf(queue: string): readonly Column<KeyRow>[] {
       phone: 'above',
       isWide: true,
       cell: ({ key, isRedacted }) =>
-        isRedacted ? key : <RowLink place={`/jobs?${new URLSearchParams({ queue, key })}`}>{key}</RowLink>,
+        isRedacted ? key : <RowLink target={`/jobs?${new URLSearchParams({ queue, key })}`}>{key}</RowLink>,
     },
     { head: 'Blocked by', isWide: true, cell: (row) => <Blocker row={row} /> },
     { head: 'Waiting', isNumber: true, cell: (row) => count({ count: row.waiting, isMore: row.isWaitingCapped }) },
@@ -77,7 +76,7 @@ function columnsOf(queue: string): readonly Column<KeyRow>[] {
     {
       head: 'Oldest',
       isNumber: true,
-      cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : span(oldestReadyMs)),
+      cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : formatDuration(oldestReadyMs)),
     },
     ...(isAllowed('pause') ? [action] : []),
   ]
@@ -96,14 +95,16 @@ function Blocker({ row: { blockedBy, blockedForMs, pause } }: { row: KeyRow }) {
         {pause.reason && <Text>{`: “${pause.reason}”`}</Text>}
       </span>
     )
-  if (blockedBy === 'rate') return <>Rate limit{blockedForMs !== null && `, next start in ${span(blockedForMs)}`}</>
+  if (blockedBy === 'rate')
+    return <>Rate limit{blockedForMs !== null && `, next start in ${formatDuration(blockedForMs)}`}</>
   return blockedBy === 'maxInFlight' ? 'Concurrency limit' : <None />
 }
 
-const update = (queue: string, change: Omit<KeyUpdate, 'requestId'>): Promise<unknown> => mutate(apiPath(queue), change)
+const updateKey = (queue: string, change: Omit<KeyUpdate, 'requestId'>): Promise<unknown> =>
+  mutate(apiPath('queues', queue, 'keys'), change)
 
 async function resume(queue: string, key: string): Promise<void> {
-  await update(queue, { key, paused: false })
+  await updateKey(queue, { key, paused: false })
   showToast('Resumed the key.')
 }
 
@@ -112,20 +113,8 @@ const duration = signal('')
 
 const PauseFields = () => (
   <>
-    <label class="field">
-      <span>Duration</span>
-      <select value={duration.value} onChange={(event) => (duration.value = event.currentTarget.value)}>
-        {DURATIONS.map(([value, label]) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
-    </label>
-    <label class="field">
-      <span>Reason (optional, visible to other users)</span>
-      <input value={reason.value} maxLength={200} onInput={(event) => (reason.value = event.currentTarget.value)} />
-    </label>
+    <SelectField label="Duration" value={duration.value} options={DURATIONS} onChange={(ms) => (duration.value = ms)} />
+    <TextField label="Reason (optional, visible to other users)" text={reason} maxLength={200} />
   </>
 )
 
@@ -149,7 +138,7 @@ function confirmPause(queue: string, key: string): void {
     label: 'Pause key',
     run: async () => {
       const text = reason.value.trim()
-      await update(queue, {
+      await updateKey(queue, {
         key,
         paused: true,
         ...(text !== '' && { reason: text }),

@@ -4,7 +4,7 @@ import type { Jobs, Operation, OperationRequest } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { LazyChart } from '../parts/charts.tsx'
 import { openDialog } from '../parts/dialog.tsx'
-import { count, number, rate, span } from '../parts/format.ts'
+import { count, formatDuration, number, rate } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { JobLink } from '../parts/job-link.tsx'
 import { Menu } from '../parts/menu.tsx'
@@ -19,19 +19,19 @@ import { Time } from '../parts/time.tsx'
 import { WorkerRows } from '../parts/worker-rows.tsx'
 import { queueState } from '../queue-state.ts'
 import { isAllowed, mutate, useResource } from '../requests.ts'
-import { go, jobPath, path, type ScreenProps, to } from '../routes.ts'
+import { apiPath, href, jobPath, navigate, type ScreenProps } from '../routes.ts'
 import { Keys } from './queue-keys.tsx'
 
 const EVERY_MS = 2_000
 const JOBS_EVERY_MS = 5_000
-const NEWEST = 8
+const NEWEST_JOBS_SHOWN = 8
 const STATES = ['queued', 'running', 'scheduled', 'waiting', 'retry_wait', 'dlq', 'completed', 'cancelled'] as const
 /** The states of jobs that are waiting to run. */
-const PENDING = ['queued', 'scheduled', 'waiting', 'retry_wait'] as const
+const PENDING_STATES = ['queued', 'scheduled', 'waiting', 'retry_wait'] as const
 
 export function QueueScreen({ params }: ScreenProps) {
   const name = params.queue ?? ''
-  const resource = useResource<QueueDetail>(path('queues', name).slice(1), { everyMs: EVERY_MS })
+  const resource = useResource<QueueDetail>(apiPath('queues', name), { everyMs: EVERY_MS })
   return (
     <>
       <ScreenHeader title={name} parent={{ name: 'Queues', path: '/queues' }}>
@@ -56,8 +56,8 @@ export function QueueScreen({ params }: ScreenProps) {
                   <WorkerRows workers={detail.workers} />
                 )}
               </section>
-              <Types detail={detail} />
-              <Newest queue={name} />
+              <JobTypes detail={detail} />
+              <NewestJobs queue={name} />
             </div>
           </>
         )}
@@ -68,9 +68,10 @@ export function QueueScreen({ params }: ScreenProps) {
 
 function Status({ detail: { queue, verdicts, nowMs } }: { detail: QueueDetail }) {
   const { level, description } = queueState(queue, verdicts, nowMs)
+  const normalIcon = queue.policy.paused ? 'pause' : 'check'
   return (
     <p class={`status-banner is-${level}`}>
-      <Icon name={level === 'bad' || level === 'warn' ? 'warn' : queue.policy.paused ? 'pause' : 'check'} />
+      <Icon name={level === 'bad' || level === 'warn' ? 'warn' : normalIcon} />
       <span>
         <Text>{description}</Text>
       </span>
@@ -79,8 +80,8 @@ function Status({ detail: { queue, verdicts, nowMs } }: { detail: QueueDetail })
 }
 
 function Actions({ queue, nowMs }: { queue: QueueRow; nowMs: number }) {
-  const pending = PENDING.reduce((sum, state) => sum + queue.counts[state].count, 0)
-  const isMore = PENDING.some((state) => queue.counts[state].isMore)
+  const pending = PENDING_STATES.reduce((sum, state) => sum + queue.counts[state].count, 0)
+  const isMore = PENDING_STATES.some((state) => queue.counts[state].isMore)
   return (
     <>
       {isAllowed('pause') &&
@@ -112,7 +113,7 @@ function confirmCancel(
 ): void {
   const request: Omit<OperationRequest, 'requestId'> = {
     action: 'cancel',
-    filter: { queue, states: PENDING },
+    filter: { queue, states: PENDING_STATES },
     asOf: nowMs,
     expect: isMore ? null : pending,
     overMs: 0,
@@ -122,10 +123,10 @@ function confirmCancel(
     body: <p>These jobs will not run. Running jobs and jobs that are enqueued from now on are not affected.</p>,
     label: 'Cancel jobs',
     isDestructive: true,
-    typed: String(pending),
+    confirmationText: String(pending),
     run: async () => {
       const { id } = await mutate<Operation>('operations', request)
-      go(jobPath(id).replace('/jobs/', '/operations/'))
+      navigate(jobPath(id, 'operations'))
     },
   })
 }
@@ -134,7 +135,7 @@ const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
   <ul class="counts">
     {STATES.map((state) => (
       <li key={state} class={counts[state].count === 0 ? 'is-none' : undefined}>
-        <a class="quiet-link" href={to(`/jobs?queue=${encodeURIComponent(queue)}&state=${state}`)}>
+        <a class="quiet-link" href={href(`/jobs?queue=${encodeURIComponent(queue)}&state=${state}`)}>
           <StateIcon state={state} />
           <b>{count(counts[state])}</b> <span>{STATE_LABELS[state]}</span>
         </a>
@@ -143,7 +144,7 @@ const Counts = ({ queue: { queue, counts } }: { queue: QueueRow }) => (
   </ul>
 )
 
-const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
+const JobTypes = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
   <section>
     <h2>Job types (last hour)</h2>
     <Table
@@ -156,21 +157,21 @@ const Types = ({ detail: { types, queue } }: { detail: QueueDetail }) => (
       columns={[
         { head: 'Type', isWide: true, cell: ({ type }) => type },
         { head: 'Jobs/s', isNumber: true, cell: ({ perSecond }) => rate(perSecond) },
-        { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : span(p95Ms)) },
+        { head: 'p95 duration', isNumber: true, cell: ({ p95Ms }) => (p95Ms === null ? '–' : formatDuration(p95Ms)) },
         { head: 'Failed', isNumber: true, cell: ({ failed }) => number(failed) },
       ]}
     />
   </section>
 )
 
-function Newest({ queue }: { queue: string }) {
-  const resource = useResource<Jobs>(`jobs?queue=${encodeURIComponent(queue)}&limit=${NEWEST}`, {
+function NewestJobs({ queue }: { queue: string }) {
+  const resource = useResource<Jobs>(`jobs?queue=${encodeURIComponent(queue)}&limit=${NEWEST_JOBS_SHOWN}`, {
     everyMs: JOBS_EVERY_MS,
   })
   return (
     <section>
       <h2>
-        <a href={to(`/jobs?queue=${encodeURIComponent(queue)}`)}>Newest jobs</a>
+        <a href={href(`/jobs?queue=${encodeURIComponent(queue)}`)}>Newest jobs</a>
       </h2>
       <Loaded resource={resource}>
         {({ jobs }) => (

@@ -2,17 +2,17 @@
 import { useSignal } from '@preact/signals'
 import type { QueueRow, Queues } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
-import { count, number, plural, span } from '../parts/format.ts'
+import { count, formatDuration, number, plural } from '../parts/format.ts'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
 import { type QueueState, queueState, queuesHeadline, timeToDrain } from '../queue-state.ts'
 import { useResource } from '../requests.ts'
-import { path } from '../routes.ts'
+import { buildPath } from '../routes.ts'
 
 const EVERY_MS = 2_000
-const FILTER_FROM = 12
+const SHOW_FILTER_ABOVE = 12
 /** Further queues can be found with the name filter. */
 const SHOWN_MAX = 200
 
@@ -28,14 +28,14 @@ export function QueuesScreen() {
       {({ queues, verdicts, nowMs }) => {
         const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
         rows.sort((a, b) => SEVERITY[b.state.level] - SEVERITY[a.state.level])
-        const found = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
+        const matchingRows = rows.filter(({ queue }) => queue.toLowerCase().includes(filter.value.trim().toLowerCase()))
         return (
           <>
             <ScreenHeader
               title={queuesHeadline(queues, verdicts)}
               subtitle={rows.length === 0 ? null : plural(rows.length, 'queue')}
             >
-              {rows.length > FILTER_FROM && (
+              {rows.length > SHOW_FILTER_ABOVE && (
                 <input
                   type="search"
                   aria-label="Filter queues by name"
@@ -45,21 +45,19 @@ export function QueuesScreen() {
                 />
               )}
             </ScreenHeader>
-            {rows.length === 0 ? (
-              <NoQueues />
-            ) : found.length === 0 ? (
-              <Empty title="No matching queues" />
-            ) : (
+            {rows.length === 0 && <NoQueues />}
+            {rows.length > 0 && matchingRows.length === 0 && <Empty title="No matching queues" />}
+            {matchingRows.length > 0 && (
               <Table
                 name="Queues"
                 columns={COLUMNS}
-                rows={found.slice(0, SHOWN_MAX)}
+                rows={matchingRows.slice(0, SHOWN_MAX)}
                 keyOf={({ queue }) => queue}
-                opens={({ queue }) => path('queues', queue)}
+                opens={({ queue }) => buildPath('queues', queue)}
               />
             )}
-            {found.length > SHOWN_MAX && (
-              <p class="muted">{plural(found.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
+            {matchingRows.length > SHOWN_MAX && (
+              <p class="muted">{plural(matchingRows.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
             )}
           </>
         )
@@ -79,32 +77,32 @@ const NoQueues = () => (
   </Empty>
 )
 
-const orNone = (value: Count) => (value.count === 0 ? <None /> : count(value))
+const countCell = (value: Count) => (value.count === 0 ? <None /> : count(value))
 
 const COLUMNS: readonly Column<Row>[] = [
   {
     head: 'Queue',
     phone: 'above',
     isWide: true,
-    cell: ({ queue }) => <RowLink place={path('queues', queue)}>{queue}</RowLink>,
+    cell: ({ queue }) => <RowLink target={buildPath('queues', queue)}>{queue}</RowLink>,
   },
   {
     head: 'Status',
     phone: 'above',
     cell: ({ state }) => <span class={`queue-state is-${state.level}`}>{state.text}</span>,
   },
-  { head: 'Ready', isNumber: true, cell: ({ ready }) => orNone(ready) },
+  { head: 'Ready', isNumber: true, cell: ({ ready }) => countCell(ready) },
   {
     head: 'Oldest ready',
     isNumber: true,
-    cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : span(oldestReadyMs)),
+    cell: ({ oldestReadyMs }) => (oldestReadyMs === null ? <None /> : formatDuration(oldestReadyMs)),
   },
   {
     head: 'Running',
     isNumber: true,
     cell: ({ counts, policy }) =>
       policy.maxInFlight === null
-        ? orNone(counts.running)
+        ? countCell(counts.running)
         : `${number(counts.running.count)} of ${number(policy.maxInFlight)}`,
   },
   {
@@ -112,12 +110,12 @@ const COLUMNS: readonly Column<Row>[] = [
     isNumber: true,
     phone: 'none',
     cell: ({ ready, counts: { queued, scheduled, retry_wait, waiting } }) =>
-      orNone({
+      countCell({
         count: Math.max(0, scheduled.count + retry_wait.count - (ready.count - queued.count)) + waiting.count,
         isMore: scheduled.isMore || retry_wait.isMore || waiting.isMore,
       }),
   },
-  { head: 'Dead letters', isNumber: true, cell: ({ counts }) => orNone(counts.dlq) },
+  { head: 'Dead letters', isNumber: true, cell: ({ counts }) => countCell(counts.dlq) },
   {
     head: 'Throughput (1 h)',
     phone: 'none',

@@ -5,7 +5,7 @@ import type { JobActionResult } from '../../job-api.ts'
 import { describeCron } from '../cron-words.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { Fact } from '../parts/fact.tsx'
-import { dayTime, fullTime, listed, number, plural, span, subjectOf } from '../parts/format.ts'
+import { dayTime, formatDuration, fullTime, joinNames, namesWithVerb, number, plural } from '../parts/format.ts'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { State } from '../parts/state.tsx'
@@ -13,19 +13,19 @@ import { type Column, None, Table } from '../parts/table.tsx'
 import { Time } from '../parts/time.tsx'
 import { showToast } from '../parts/toast.tsx'
 import { isAllowed, mutate, useResource } from '../requests.ts'
-import { jobPath, path, to } from '../routes.ts'
+import { apiPath, buildPath, href, jobPath } from '../routes.ts'
 import { zone } from '../settings.ts'
 
 const EVERY_MS = 5_000
 
 type Row = Schedules['schedules'][number]
 
-const OVERLAPS: Readonly<Record<string, string>> = {
+const OVERLAP_LABELS: Readonly<Record<string, string>> = {
   allow: 'Run concurrently',
   skip: 'Skip the new run',
   queue: 'Wait for the previous run',
 }
-const CATCH_UPS: Readonly<Record<string, string>> = {
+const CATCH_UP_LABELS: Readonly<Record<string, string>> = {
   last: 'Run only the latest',
   none: 'Skip all',
   all: 'Run all',
@@ -72,24 +72,24 @@ function headline(schedules: readonly Row[], nowMs: number): string {
   const failed = schedules.filter(isFailed).map(({ id }) => id)
   const paused = schedules.filter(({ isPaused }) => isPaused).map(({ id }) => id)
   const overdue = schedules.filter((schedule) => isOverdue(schedule, nowMs)).map(({ id }) => id)
-  if (overdue.length > 0) return `${subjectOf(overdue, 'schedule')} overdue`
+  if (overdue.length > 0) return `${namesWithVerb(overdue, 'schedule')} overdue`
   if (failed.length > 0)
-    return `The last run of ${failed.length > 3 ? plural(failed.length, 'schedule') : listed(failed)} failed`
-  return paused.length > 0 ? `${subjectOf(paused, 'schedule')} paused` : 'All schedules are active'
+    return `The last run of ${failed.length > 3 ? plural(failed.length, 'schedule') : joinNames(failed)} failed`
+  return paused.length > 0 ? `${namesWithVerb(paused, 'schedule')} paused` : 'All schedules are active'
 }
 
-const frequencyOf = ({ cron, everyMs }: Row): string =>
-  everyMs !== null ? `every ${span(everyMs)}` : cron === null ? '' : (describeCron(cron) ?? cron)
-
-const apiPath = (id: string, action: string): string => path('schedules', id, action).slice(1)
+function describeFrequency({ cron, everyMs }: Row): string {
+  if (everyMs !== null) return `every ${formatDuration(everyMs)}`
+  return cron === null ? '' : (describeCron(cron) ?? cron)
+}
 
 async function setPaused(id: string, isPaused: boolean): Promise<void> {
-  await mutate(apiPath(id, isPaused ? 'pause' : 'resume'))
+  await mutate(apiPath('schedules', id, isPaused ? 'pause' : 'resume'))
   showToast(`${isPaused ? 'Paused' : 'Resumed'} ${id}.`, { undo: () => setPaused(id, !isPaused) })
 }
 
 async function runNow(id: string): Promise<void> {
-  await mutate<JobActionResult>(apiPath(id, 'run'))
+  await mutate<JobActionResult>(apiPath('schedules', id, 'run'))
   showToast(`Enqueued an extra run of ${id}.`)
 }
 
@@ -100,7 +100,7 @@ const COLUMNS: readonly Column<Row>[] = [
     isWide: true,
     cell: (schedule) => (
       <>
-        {frequencyOf(schedule)} <span class="muted">{schedule.timeZone}</span>
+        {describeFrequency(schedule)} <span class="muted">{schedule.timeZone}</span>
       </>
     ),
   },
@@ -116,7 +116,7 @@ const COLUMNS: readonly Column<Row>[] = [
       last === null ? (
         <None />
       ) : (
-        <a class="quiet-link last-run" href={to(jobPath(last.id))}>
+        <a class="quiet-link last-run" href={href(jobPath(last.id))}>
           <State state={last.state} /> <Time at={last.finishedAt ?? last.updatedAt} />
         </a>
       ),
@@ -159,7 +159,7 @@ function Details({ schedule }: { schedule: Row }) {
         <dl class="facts">
           <Fact name="Enqueues">
             <span>
-              {type} in <a href={to(path('queues', queue))}>{queue}</a>
+              {type} in <a href={href(buildPath('queues', queue))}>{queue}</a>
             </span>
           </Fact>
           {cron !== null && (
@@ -167,8 +167,8 @@ function Details({ schedule }: { schedule: Row }) {
               <code>{cron}</code>
             </Fact>
           )}
-          <Fact name="On overlap">{OVERLAPS[overlap] ?? overlap}</Fact>
-          <Fact name="Missed runs">{CATCH_UPS[catchUp] ?? catchUp}</Fact>
+          <Fact name="On overlap">{OVERLAP_LABELS[overlap] ?? overlap}</Fact>
+          <Fact name="Missed runs">{CATCH_UP_LABELS[catchUp] ?? catchUp}</Fact>
           {last?.failure && (
             <div>
               <dt>Last error</dt>

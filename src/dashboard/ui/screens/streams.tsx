@@ -1,6 +1,6 @@
 /** The streams screen: the lag of each consumer group, the consumer of each partition, and the retained events. */
 import type { StreamGroupRow, Streams } from '../../api.ts'
-import { age, listed, number, plural, span } from '../parts/format.ts'
+import { formatAge, formatDuration, joinNames, number, plural } from '../parts/format.ts'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
@@ -9,7 +9,7 @@ import { useResource } from '../requests.ts'
 const EVERY_MS = 5_000
 /** A group is highlighted once its next event has waited this long. */
 const SLOW_MS = 60_000
-const SHOWN = 20
+const PARTITIONS_SHOWN = 20
 
 type Stream = Streams['streams'][number]
 type Position = StreamGroupRow['partitions'][number]
@@ -34,7 +34,7 @@ export function StreamsScreen() {
             </Empty>
           )}
           {streams.map((stream) => (
-            <StreamPart key={stream.stream} stream={stream} nowMs={nowMs} />
+            <StreamSection key={stream.stream} stream={stream} nowMs={nowMs} />
           ))}
         </>
       )}
@@ -49,30 +49,30 @@ function headline(streams: readonly Stream[]): string {
   const stopped = streams.flatMap(({ stream, groups }) =>
     groups.filter(hasStopped).map(({ group }) => `${group} of ${stream}`),
   )
-  if (stopped.length > 0) return `${listed(stopped)} ${stopped.length === 1 ? 'has' : 'have'} stopped`
-  const lag = streams.flatMap(({ groups }) => groups).reduce((most, group) => Math.max(most, group.lag), 0)
+  if (stopped.length > 0) return `${joinNames(stopped)} ${stopped.length === 1 ? 'has' : 'have'} stopped`
+  const lag = streams.flatMap(({ groups }) => groups).reduce((max, group) => Math.max(max, group.lag), 0)
   return lag === 0 ? 'All consumer groups are caught up' : `Highest consumer lag: ${plural(lag, 'event')}`
 }
 
-function summaryOf({ keep, partitions }: Stream): string {
+function streamSummary({ keep, partitions }: Stream): string {
   const events = partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
   const retention = [
-    keep.ageMs !== null && `for ${span(keep.ageMs)}`,
+    keep.ageMs !== null && `for ${formatDuration(keep.ageMs)}`,
     keep.events !== null && `up to ${number(keep.events)} per partition`,
   ].filter((part) => part !== false)
   return `${plural(events, 'event')} in ${plural(partitions.length, 'partition')}, retained ${retention.length === 0 ? 'indefinitely' : retention.join(', ')}.`
 }
 
-function StreamPart({ stream, nowMs }: { stream: Stream; nowMs: number }) {
+function StreamSection({ stream, nowMs }: { stream: Stream; nowMs: number }) {
   const { stream: name, partitions, groups } = stream
   const rows = groups
     .map((group): Row => ({ ...group, lagMs: group.nextAt === null ? null : Math.max(0, nowMs - group.nextAt) }))
-    .sort((one, other) => Number(hasStopped(other)) - Number(hasStopped(one)) || other.lag - one.lag)
+    .sort((a, b) => Number(hasStopped(b)) - Number(hasStopped(a)) || b.lag - a.lag)
   return (
     <section class="part">
       <h2>{name}</h2>
       <p class="muted">
-        {summaryOf(stream)} {groups.length === 0 && 'No consumer groups.'}
+        {streamSummary(stream)} {groups.length === 0 && 'No consumer groups.'}
       </p>
       {rows.length > 0 && (
         <Table
@@ -95,7 +95,7 @@ function StreamPart({ stream, nowMs }: { stream: Stream; nowMs: number }) {
 }
 
 const sortByUrgency = (positions: readonly Position[]): readonly Position[] =>
-  [...positions].sort((one, other) => Number(other.isStopped) - Number(one.isStopped) || other.lag - one.lag)
+  [...positions].sort((a, b) => Number(b.isStopped) - Number(a.isStopped) || b.lag - a.lag)
 
 interface PartitionsProps<Partition> {
   readonly name: string
@@ -107,14 +107,16 @@ function Partitions<Partition extends { readonly partition: number }>(props: Par
   const { rows } = props
   return (
     <>
-      <Table {...props} isNarrow rows={rows.slice(0, SHOWN)} keyOf={({ partition }) => String(partition)} />
-      {rows.length > SHOWN && <p class="muted">and {plural(rows.length - SHOWN, 'more partition')}</p>}
+      <Table {...props} isNarrow rows={rows.slice(0, PARTITIONS_SHOWN)} keyOf={({ partition }) => String(partition)} />
+      {rows.length > PARTITIONS_SHOWN && (
+        <p class="muted">and {plural(rows.length - PARTITIONS_SHOWN, 'more partition')}</p>
+      )}
     </>
   )
 }
 
 /** Lists the consumers with their partition counts: `worker-1 (3), worker-2`. */
-function consumersOf({ partitions }: StreamGroupRow): string {
+function listConsumers({ partitions }: StreamGroupRow): string {
   const counts = new Map<string, number>()
   for (const { consumer, isStopped } of partitions)
     if (consumer !== null && !isStopped) counts.set(consumer, (counts.get(consumer) ?? 0) + 1)
@@ -133,9 +135,9 @@ const GROUP_COLUMNS: readonly Column<Row>[] = [
     },
   },
   { head: 'Lag (events)', isNumber: true, cell: ({ lag }) => (lag === 0 ? <None /> : number(lag)) },
-  { head: 'Lag (time)', isNumber: true, cell: ({ lagMs }) => (lagMs === null ? <None /> : age(lagMs)) },
+  { head: 'Lag (time)', isNumber: true, cell: ({ lagMs }) => (lagMs === null ? <None /> : formatAge(lagMs)) },
   { head: 'Slowest partition', isNumber: true, cell: ({ worst }) => worst ?? <None /> },
-  { head: 'Consumers', isWide: true, cell: (row) => consumersOf(row) || <None /> },
+  { head: 'Consumers', isWide: true, cell: (row) => listConsumers(row) || <None /> },
 ]
 
 const POSITION_COLUMNS: readonly Column<Position>[] = [

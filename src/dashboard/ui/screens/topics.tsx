@@ -7,7 +7,8 @@ import type { Topics } from '../../api.ts'
 import { type Partition, partitionHealth } from '../../health.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
-import { age, number, plural } from '../parts/format.ts'
+import { TextField } from '../parts/form.tsx'
+import { formatAge, number, plural } from '../parts/format.ts'
 import { JobLink, shortId } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -15,11 +16,11 @@ import { State } from '../parts/state.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
 import { showToast } from '../parts/toast.tsx'
 import { isAllowed, mutate, useResource } from '../requests.ts'
-import { path } from '../routes.ts'
+import { apiPath } from '../routes.ts'
 import { topicSummary, topicsHeadline } from '../topic-state.ts'
 
 const EVERY_MS = 3_000
-const SHOWN = 20
+const PARTITIONS_SHOWN = 20
 
 type Topic = Topics['topics'][number]
 type Row = Partition & { readonly topic: string }
@@ -45,7 +46,7 @@ export function TopicsScreen() {
             </Empty>
           )}
           {topics.map((topic) => (
-            <TopicPart key={topic.topic} {...topic} />
+            <TopicSection key={topic.topic} {...topic} />
           ))}
         </>
       )}
@@ -63,19 +64,19 @@ const LEVELS = {
 } as const
 const levelOf = (partition: Partition) => LEVELS[partitionHealth(partition)]
 
-function TopicPart({ topic, partitions }: Topic) {
+function TopicSection({ topic, partitions }: Topic) {
   const rows = partitions
     .filter(({ depth }) => depth > 0)
     .map((partition) => ({ ...partition, topic }))
-    .sort((one, other) => (other.head?.ageMs ?? 0) - (one.head?.ageMs ?? 0))
+    .sort((a, b) => (b.head?.ageMs ?? 0) - (a.head?.ageMs ?? 0))
   return (
     <section class="part">
       <h2>{topic}</h2>
       <p class="muted">{topicSummary(partitions)}</p>
       <ul class="strip" aria-label={`Partitions of ${topic}`}>
-        {partitions.map((each) => (
-          <li key={each.partition} class={`is-${levelOf(each)}`} title={titleOf(each)}>
-            <span class="visually-hidden">{titleOf(each)}</span>
+        {partitions.map((info) => (
+          <li key={info.partition} class={`is-${levelOf(info)}`} title={partitionTooltip(info)}>
+            <span class="visually-hidden">{partitionTooltip(info)}</span>
           </li>
         ))}
       </ul>
@@ -83,19 +84,19 @@ function TopicPart({ topic, partitions }: Topic) {
         <Table
           name={`Head jobs of ${topic}`}
           columns={COLUMNS}
-          rows={rows.slice(0, SHOWN)}
+          rows={rows.slice(0, PARTITIONS_SHOWN)}
           keyOf={({ partition }) => String(partition)}
         />
       )}
-      {rows.length > SHOWN && (
-        <p class="muted">and {plural(rows.length - SHOWN, 'more partition')} with newer head jobs</p>
+      {rows.length > PARTITIONS_SHOWN && (
+        <p class="muted">and {plural(rows.length - PARTITIONS_SHOWN, 'more partition')} with newer head jobs</p>
       )}
     </section>
   )
 }
 
-const titleOf = ({ partition, depth, head, owner }: Partition): string =>
-  `partition ${partition}: ${depth === 0 ? 'empty' : plural(depth, 'job')}${head === null ? '' : `, head age ${age(head.ageMs)}`}${owner === null ? ', no worker assigned' : ''}`
+const partitionTooltip = ({ partition, depth, head, owner }: Partition): string =>
+  `partition ${partition}: ${depth === 0 ? 'empty' : plural(depth, 'job')}${head === null ? '' : `, head age ${formatAge(head.ageMs)}`}${owner === null ? ', no worker assigned' : ''}`
 
 const COLUMNS: readonly Column<Row>[] = [
   { head: 'Partition', phone: 'above', cell: ({ partition }) => partition },
@@ -105,7 +106,7 @@ const COLUMNS: readonly Column<Row>[] = [
     head: 'Age',
     isNumber: true,
     cell: (row) =>
-      row.head === null ? <None /> : <span class={`queue-state is-${levelOf(row)}`}>{age(row.head.ageMs)}</span>,
+      row.head === null ? <None /> : <span class={`queue-state is-${levelOf(row)}`}>{formatAge(row.head.ageMs)}</span>,
   },
   { head: 'Jobs behind', isNumber: true, cell: ({ depth }) => (depth < 2 ? <None /> : number(depth - 1)) },
   {
@@ -139,17 +140,15 @@ function confirmFailHead({ topic, partition, head, depth }: Row): void {
           <JobLink id={head.id} /> becomes a dead letter, which you can replay later.{' '}
           {depth > 1 ? `This unblocks the ${plural(depth - 1, 'job')} behind it.` : 'No jobs are waiting behind it.'}
         </p>
-        <label class="field">
-          <span>Reason (optional, stored with the job)</span>
-          <input value={reason.value} maxLength={200} onInput={(event) => (reason.value = event.currentTarget.value)} />
-        </label>
+        <TextField label="Reason (optional, stored with the job)" text={reason} maxLength={200} />
       </>
     ),
     label: 'Dead-letter job',
     isDestructive: true,
     run: async () => {
-      const why = reason.value.trim()
-      await mutate(path('topics', topic, 'fail-head').slice(1), { partition, id: head.id, ...(why && { reason: why }) })
+      const reasonText = reason.value.trim()
+      const request = { partition, id: head.id, ...(reasonText && { reason: reasonText }) }
+      await mutate(apiPath('topics', topic, 'fail-head'), request)
       showToast(`Dead-lettered ${shortId(head.id)}. Partition ${partition} is unblocked.`)
     },
   })

@@ -1,7 +1,7 @@
 /** The workers screen: workers grouped by release, with their heartbeats, queues and running jobs. */
 import type { Workers } from '../../api.ts'
 import { Fact } from '../parts/fact.tsx'
-import { age, listed, number, plural } from '../parts/format.ts'
+import { formatAge, joinNames, number, plural } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
@@ -21,8 +21,8 @@ export function WorkersScreen() {
     <Loaded resource={resource}>
       {({ workers }) => {
         const alive = workers.filter(({ isAlive }) => isAlive)
-        const sum = (of: 'running' | 'concurrency'): string =>
-          number(alive.reduce((total, worker) => total + worker[of], 0))
+        const sum = (field: 'running' | 'concurrency'): string =>
+          number(alive.reduce((total, worker) => total + worker[field], 0))
         return (
           <>
             <ScreenHeader
@@ -52,7 +52,7 @@ const NoWorkers = () => (
 )
 
 function UnresponsiveNotice({ workers }: { workers: readonly WorkerRow[] }) {
-  const leased = workers.reduce((sum, { jobs }) => sum + jobs.length, 0)
+  const runningJobs = workers.reduce((sum, { jobs }) => sum + jobs.length, 0)
   if (workers.length === 0) return null
   return (
     <p class="status-banner is-bad">
@@ -60,9 +60,9 @@ function UnresponsiveNotice({ workers }: { workers: readonly WorkerRow[] }) {
       <span>
         {workers.length === 1 ? 'The worker' : 'These workers'} may have crashed, hung or lost the connection to the
         store.{' '}
-        {leased === 0
+        {runningJobs === 0
           ? 'No jobs are affected.'
-          : `${plural(leased, 'running job')} will be recovered after lease expiry and run again on another worker.`}
+          : `${plural(runningJobs, 'running job')} will be recovered after lease expiry and run again on another worker.`}
       </span>
     </p>
   )
@@ -73,7 +73,7 @@ const HandlerLossNotice = ({ types }: { types: readonly string[] }) =>
     <p class="status-banner is-warn">
       <Icon name="warn" />
       <span>
-        Only stopping workers have a handler for {listed(types.slice(0, 5))}
+        Only stopping workers have a handler for {joinNames(types.slice(0, 5))}
         {types.length > 5 && ` and ${plural(types.length - 5, 'more type')}`}. Jobs of{' '}
         {types.length === 1 ? 'this type' : 'these types'} will wait until a new worker with a handler starts.
       </span>
@@ -104,7 +104,7 @@ const COLUMNS: readonly Column<WorkerRow>[] = [
     cell: ({ queues, moreQueues }) => `${queues.join(', ')}${moreQueues > 0 ? ` and ${moreQueues} more` : ''}`,
   },
   { head: 'Uptime', isNumber: true, cell: ({ startedAt }) => <Since at={startedAt} /> },
-  { head: 'Last heartbeat', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${age(lastBeatMs)} ago` },
+  { head: 'Last heartbeat', isNumber: true, phone: 'none', cell: ({ lastBeatMs }) => `${formatAge(lastBeatMs)} ago` },
   { head: 'Host · PID', phone: 'none', cell: ({ host, pid }) => `${host} · ${pid}` },
 ]
 
@@ -164,14 +164,14 @@ function byRelease(workers: readonly WorkerRow[]): readonly ReleaseGroup[] {
     const release = worker.release ?? null
     groups.set(release, [...(groups.get(release) ?? []), worker])
   }
-  const latest = (group: ReleaseGroup): number => Math.max(...group.workers.map(({ startedAt }) => startedAt))
+  const latestStart = (group: ReleaseGroup): number => Math.max(...group.workers.map(({ startedAt }) => startedAt))
   return [...groups]
-    .map(([release, all]) => ({ release, workers: all.sort(byUrgency) }))
-    .sort((one, other) => latest(other) - latest(one))
+    .map(([release, releaseWorkers]) => ({ release, workers: releaseWorkers.sort(byUrgency) }))
+    .sort((a, b) => latestStart(b) - latestStart(a))
 }
 
-const byUrgency = (one: WorkerRow, other: WorkerRow): number =>
-  Number(one.isAlive) - Number(other.isAlive) || other.running - one.running || one.id.localeCompare(other.id)
+const byUrgency = (a: WorkerRow, b: WorkerRow): number =>
+  Number(a.isAlive) - Number(b.isAlive) || b.running - a.running || a.id.localeCompare(b.id)
 
 /** Returns the job types that will have no handler once the stopping workers have exited. */
 function typesLosingHandlers(workers: readonly WorkerRow[]): readonly string[] {
@@ -179,8 +179,8 @@ function typesLosingHandlers(workers: readonly WorkerRow[]): readonly string[] {
   const notStopping = alive.filter(({ isStopping }) => !isStopping)
   if (notStopping.some(({ moreTypes }) => moreTypes > 0)) return []
   const stillHandled = new Set(notStopping.flatMap(({ types }) => types))
-  const leaving = alive.filter(({ isStopping }) => isStopping).flatMap(({ types }) => types)
-  return [...new Set(leaving)].filter((type) => !stillHandled.has(type)).sort()
+  const stoppingTypes = alive.filter(({ isStopping }) => isStopping).flatMap(({ types }) => types)
+  return [...new Set(stoppingTypes)].filter((type) => !stillHandled.has(type)).sort()
 }
 
 /** Returns the headline of the workers screen, which names the most important problem if there is one. */
@@ -190,8 +190,8 @@ function workersHeadline(workers: readonly WorkerRow[]): string {
   const [first] = unresponsive
   if (first !== undefined)
     return unresponsive.length === 1
-      ? `${first.id} has not sent a heartbeat for ${age(first.lastBeatMs)}`
-      : `${plural(unresponsive.length, 'worker')} are unresponsive: ${listed(unresponsive.slice(0, 3).map(({ id }) => id))}${unresponsive.length > 3 ? ' …' : ''}`
+      ? `${first.id} has not sent a heartbeat for ${formatAge(first.lastBeatMs)}`
+      : `${plural(unresponsive.length, 'worker')} are unresponsive: ${joinNames(unresponsive.slice(0, 3).map(({ id }) => id))}${unresponsive.length > 3 ? ' …' : ''}`
   const stopping = workers.filter(({ isStopping }) => isStopping).length
   if (stopping === workers.length) return 'All workers are stopping'
   return stopping === 0
