@@ -33,8 +33,8 @@ export const dataSourceOf = (
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []
     const reads = positions.map((position) => ({ ...position, limit: 1 }))
-    const { parts } = await backend.ask('stream.read', { reads })
-    return parts.map((part) => part?.events[0]?.at ?? null)
+    const { pages } = await backend.ask('stream.read', { reads })
+    return pages.map((part) => part?.events[0]?.at ?? null)
   },
   series: (request) => backend.ask('store.series', request),
 })

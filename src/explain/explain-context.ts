@@ -117,9 +117,9 @@ async function readBlockingHead(
   partition: number,
   backend: BackendActor,
 ): Promise<Head | null> {
-  const { topics } = await backend.ask('topic.describe', { changes: [], lines: [queue] })
+  const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
   const topic = topics.find((each) => each.topic === queue)
-  const backlogs = topic?.lines ?? []
+  const backlogs = topic?.backlogs ?? []
   const ownBacklog = backlogs.find((backlog) => backlog.partition === partition && backlog.head.id === id) ?? null
   const predecessors = topic === undefined || ownBacklog?.isOld === true ? [] : oldPartitions(topic, partition)
   const blockingBacklogs = backlogs.filter((backlog) =>
@@ -140,7 +140,7 @@ async function readRunningIdsWithKey(queue: string, key: string, backend: Backen
 }
 
 async function readQueuePosition({ id }: StoredJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
-  const { ahead: position } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
-  const count = position[0] ?? null
+  const { positions } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
+  const count = positions[0] ?? null
   return count === null ? null : { count, max: QUEUE_POSITION_MAX }
 }

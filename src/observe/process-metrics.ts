@@ -98,8 +98,8 @@ const CALL_COUNTERS: {
       if (decision.kind === 'dead') countDeadLetter(metrics, decision.id, decision.code)
     })
   },
-  'store.maintain': (metrics, _, { overdue = [], unknownDead = [] }) => {
-    for (const id of overdue) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
+  'store.maintain': (metrics, _, { deadlinedIds = [], unknownDead = [] }) => {
+    for (const id of deadlinedIds) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
     for (const id of unknownDead) countDeadLetter(metrics, id, 'UNKNOWN_JOB_TYPE')
   },
   'dependency.notify': (metrics, { notifications }, { outcomes }) => {

@@ -125,7 +125,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
       const base = { durationMs: 0, keepMs: null }
       await create(raw, debounced(1, { key: 'suspended' }))
       const { id, token } = await claimOne(raw)
-      await settle(raw, { ...base, id, token, kind: 'wait', delayMs: HOUR, awaits: [], seen: 0 })
+      await settle(raw, { ...base, id, token, kind: 'wait', delayMs: HOUR, awaits: [], signalsSeen: 0 })
       await create(raw, debounced(1, { key: 'released' }))
       const prefetched = await claimOne(raw)
       await settle(raw, { ...base, id: prefetched.id, token: prefetched.token, kind: 'release', started: false })

@@ -81,12 +81,12 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const ended = [{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }]
       expect((await endNext(raw, dead)).finishedParents).toEqual(ended)
       expect(await dependenciesDue(raw)).toBe(true)
-      expect((await due(raw)).ended).toEqual(ended)
-      expect(await due(raw, { limit: 0 })).toEqual({ ended: [], polls: [], expiring: [] })
-      expect((await due(raw)).ended).toEqual(ended)
-      expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
+      expect((await due(raw)).pendingParents).toEqual(ended)
+      expect(await due(raw, { limit: 0 })).toEqual({ pendingParents: [], polls: [], expiring: [] })
+      expect((await due(raw)).pendingParents).toEqual(ended)
+      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('released')
       expect(await claimOne(raw)).toMatchObject({ id: child.id, attempt: 1 })
-      expect((await due(raw, { notified: [{ parent: parent.id, children: [child.id] }] })).ended).toEqual([])
+      expect((await due(raw, { notified: [{ parent: parent.id, children: [child.id] }] })).pendingParents).toEqual([])
       expect(await dependenciesDue(raw)).toBe(false)
     })
 
@@ -103,7 +103,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         await due(raw, { notified: finishedParents })
         expect((await raw.call('job.states', { ids: children.map(({ id }) => id) })).states).toEqual(states)
       }
-      expect(await due(raw)).toEqual({ ended: [], polls: [], expiring: [] })
+      expect(await due(raw)).toEqual({ pendingParents: [], polls: [], expiring: [] })
       expect(await claimOne(raw)).toMatchObject({ id: children[0]?.id, attempt: 1 })
     })
 
@@ -113,7 +113,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         const parent = await put(raw, { queue: 'parents', ...overrides })
         const child = await putAfter(raw, [parent], { delayMs: HOUR })
         await end(parent)
-        const { ended } = await due(raw)
+        const { pendingParents: ended } = await due(raw)
         expect(ended.map((each) => [each.parent, each.children])).toEqual([[parent.id, [child.id]]])
         await due(raw, { notified: ended })
         return ended[0]?.state
@@ -162,23 +162,23 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       await due(raw, { notified: finishedParents })
       await put(raw, child)
       expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-      expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
+      expect(await tell(raw, parent.id, child.id, 'completed')).toBe('released')
     })
 
     for (const { onFailure, outcome, state } of [
       { onFailure: 'cancel', outcome: 'cancelled', state: 'cancelled' },
       { onFailure: 'run', outcome: 'released', state: 'queued' },
-      { onFailure: 'wait', outcome: 'waits', state: 'waiting' },
+      { onFailure: 'wait', outcome: 'blocked', state: 'waiting' },
     ] as const) {
       it(`leaves the child of a failed parent ${state} with the policy '${onFailure}'`, async () => {
         const raw = await harness().raw()
         const parent = await put(raw)
         const child = await putAfter(raw, [parent], { onFailure })
         await endNext(raw, dead)
-        expect(await tell(raw, parent.id, child.id, 'badly')).toBe(outcome)
-        const again = { cancelled: 'gone', released: 'gone', waits: 'waits' }[outcome]
-        expect(await tell(raw, parent.id, child.id, 'badly')).toBe(again)
-        const failure = onFailure === 'cancel' ? FAILURES.badly : null
+        expect(await tell(raw, parent.id, child.id, 'failed')).toBe(outcome)
+        const again = { cancelled: 'gone', released: 'gone', blocked: 'blocked' }[outcome]
+        expect(await tell(raw, parent.id, child.id, 'failed')).toBe(again)
+        const failure = onFailure === 'cancel' ? FAILURES.failed : null
         const finishedAt = onFailure === 'cancel' ? expect.any(Number) : null
         expect(await stored(raw, child.id)).toMatchObject({ state, lastFailure: failure, finishedAt, attempts: 0 })
       })
@@ -190,7 +190,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const child = await putAfter(raw, [parent])
       const grandchild = await putAfter(raw, [child])
       const brief = await putAfter(raw, [parent])
-      const news = [newsOf(parent.id, child.id, 'badly'), newsOf(parent.id, brief.id, 'badly')]
+      const news = [newsOf(parent.id, child.id, 'failed'), newsOf(parent.id, brief.id, 'failed')]
       const { outcomes, finishedParents } = await tellAll(
         raw,
         news.map((each, index) => ({ ...each, keepCancelledMs: index === 0 ? null : 0 })),
@@ -214,7 +214,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       await harness().advance(60_000)
       const reply = await raw.call('lease.reap', { decisions: [requeue(lease)], limit: 1 })
       expect([reply.ackResults, reply.finishedParents]).toEqual([['applied'], undefined])
-      expect((await due(raw)).ended).toEqual([])
+      expect((await due(raw)).pendingParents).toEqual([])
       expect(await stateOf(raw, child)).toBe('waiting')
     })
 
@@ -224,11 +224,11 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const child = await putAfter(raw, parents, { delayMs: HOUR })
       const later = await putAfter(raw, [parents[0]], { runAt: harness().now() + HOUR })
       await harness().advance(HOUR / 2)
-      expect(await tell(raw, parents[1].id, child.id, 'well')).toBe('waits')
-      expect(await tell(raw, parents[1].id, child.id, 'well')).toBe('waits')
+      expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
+      expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
       expect((await stored(raw, child.id)).openParents).toEqual([parents[0].id])
-      expect(await tell(raw, parents[0].id, child.id, 'well')).toBe('released')
-      expect(await tell(raw, parents[0].id, later.id, 'well')).toBe('released')
+      expect(await tell(raw, parents[0].id, child.id, 'completed')).toBe('released')
+      expect(await tell(raw, parents[0].id, later.id, 'completed')).toBe('released')
       const [waits, hurries] = [await stored(raw, child.id), await stored(raw, later.id)]
       expect([waits.state, hurries.state]).toEqual(['scheduled', 'scheduled'])
       expect(waits.openParents).toBeUndefined()
@@ -252,12 +252,13 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect((await stored(raw, parent.id)).children).toEqual({ count: 1, ids: [child.id] })
       const acks = [dead(await claimOne(raw))]
       for (const resend of [false, true]) await raw.call('job.ackAndClaim', { acks, claims: [], resend })
-      expect((await due(raw)).ended).toHaveLength(1)
-      expect(await tell(raw, parent.id, child.id, 'badly')).toBe('released')
-      expect(await tell(raw, parent.id, child.id, 'badly')).toBe('gone')
-      expect(await tell(raw, parent.id, child.id, 'well')).toBe('gone')
+      expect((await due(raw)).pendingParents).toHaveLength(1)
+      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('released')
+      expect(await tell(raw, parent.id, child.id, 'failed')).toBe('gone')
+      expect(await tell(raw, parent.id, child.id, 'completed')).toBe('gone')
       const notified = [{ parent: parent.id, children: [child.id] }]
-      for (const _ of [1, 2]) expect(await due(raw, { notified })).toEqual({ ended: [], polls: [], expiring: [] })
+      for (const _ of [1, 2])
+        expect(await due(raw, { notified })).toEqual({ pendingParents: [], polls: [], expiring: [] })
       await raw.call('job.enqueue', { jobs: [waiting], resend: true })
       expect(await stateOf(raw, child)).toBe('queued')
     })
@@ -273,7 +274,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         await harness().advance(1_500)
         expect([seconds, await dependenciesDue(raw), (await due(raw)).polls]).toEqual([seconds, true, question])
       }
-      for (const { id } of parents) await tell(raw, id, child.id, 'well')
+      for (const { id } of parents) await tell(raw, id, child.id, 'completed')
       await harness().advance(HOUR)
       expect([await dependenciesDue(raw), (await due(raw)).polls]).toEqual([false, []])
     })
@@ -283,12 +284,12 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const [gone] = [definition()]
       const child = await putAfter(raw, [gone], { onFailure: 'run' })
       expect(await note(raw, gone.id, child.id)).toBe(null)
-      expect(await tell(raw, gone.id, child.id, 'unknown')).toBe('waits')
+      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('blocked')
       await harness().advance(LOST_AFTER_MS - 2_000)
-      expect(await tell(raw, gone.id, child.id, 'unknown')).toBe('waits')
+      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('blocked')
       await harness().advance(2_000)
-      expect(await tell(raw, gone.id, child.id, 'unknown')).toBe('dead')
-      expect(await tell(raw, gone.id, child.id, 'unknown')).toBe('gone')
+      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('dead')
+      expect(await tell(raw, gone.id, child.id, 'missing')).toBe('gone')
       expect(await stored(raw, child.id)).toMatchObject({ state: 'dlq', dlqCode: 'PARENT_LOST' })
       await put(raw, gone)
       expect((await stored(raw, gone.id)).children).toBeUndefined()
@@ -307,7 +308,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       await maintain(raw)
       expect(await stored(raw, late.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
       expect((await due(raw)).polls).toEqual([])
-      const news = [first, second, late].map(({ id }) => newsOf(parent.id, id, 'well'))
+      const news = [first, second, late].map(({ id }) => newsOf(parent.id, id, 'completed'))
       expect((await tellAll(raw, news)).outcomes).toEqual(['gone', 'gone', 'gone'])
       expect([await stateOf(raw, first), await stateOf(raw, second)]).toEqual(['cancelled', null])
     })
@@ -372,10 +373,10 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       await endNext(raw, dead)
       expect((await raw.call('job.remove', { ids: [parent.id] })).outcomes).toEqual(['removed'])
       expect(await stateOf(raw, parent)).toBe(null)
-      const { ended } = await due(raw)
+      const { pendingParents: ended } = await due(raw)
       expect(ended).toEqual([{ parent: parent.id, state: 'dlq', isResolvedByReplay: false, children: [child.id] }])
       expect((await tellAll(raw, ended.flatMap(newsFrom))).outcomes).toEqual(['released'])
-      expect(await due(raw, { notified: ended })).toEqual({ ended: [], polls: [], expiring: [] })
+      expect(await due(raw, { notified: ended })).toEqual({ pendingParents: [], polls: [], expiring: [] })
     })
 
     it('resolves a failed parent when its replay completes, or a replay of that replay', async () => {
@@ -383,7 +384,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const source = await put(raw)
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
       const { finishedParents: bad = [] } = await endNext(raw, dead)
-      expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['cancelled', 'waits'])
+      expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['cancelled', 'blocked'])
       await due(raw, { notified: bad })
       const replay = await put(raw, { replayOf: source.id })
       expect((await endNext(raw, dead)).finishedParents).toBeUndefined()
@@ -397,7 +398,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         isResolvedByReplay: true,
         resolvedBy: again.id,
       })
-      expect(await tell(raw, source.id, waits.id, 'well')).toBe('released')
+      expect(await tell(raw, source.id, waits.id, 'completed')).toBe('released')
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
 
@@ -451,7 +452,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       while (ended.length > 0) {
         expect(ended[0]?.children.length).toBeLessThanOrEqual(CHILDREN_MAX)
         notified.push(...ended.flatMap(({ children }) => children))
-        ended = (await due(raw, { notified: ended })).ended
+        ended = (await due(raw, { notified: ended })).pendingParents
       }
       expect(notified.sort()).toEqual(ids)
     })
@@ -461,7 +462,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         const raw = await harness().raw()
         await raw.call('topic.describe', {
           changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
-          lines: null,
+          backlogs: null,
         })
         const topic = { queue: 'orders', keyHash: 7 }
         const heads = { queues: ['orders'], partitions: { orders: [0] }, limit: 5 }
@@ -469,12 +470,13 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         const head = await putAfter(raw, [parent], topic)
         const follower = await put(raw, topic)
         expect(await claim(raw, heads)).toEqual([])
-        const [line] = (await raw.call('topic.describe', { changes: [], lines: ['orders'] })).topics[0]?.lines ?? []
+        const [line] =
+          (await raw.call('topic.describe', { changes: [], backlogs: ['orders'] })).topics[0]?.backlogs ?? []
         expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
-        expect(await tell(raw, parent.id, head.id, 'well')).toBe('released')
+        expect(await tell(raw, parent.id, head.id, 'completed')).toBe('released')
         expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
         const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id })
-        expect(await tell(raw, parent.id, other.id, 'badly')).toBe('cancelled')
+        expect(await tell(raw, parent.id, other.id, 'failed')).toBe('cancelled')
         expect(await claim(raw, heads)).toEqual([])
         expect(await stateOf(raw, follower)).toBe('queued')
       })
@@ -541,7 +543,7 @@ function inParts<T>(all: readonly T[], random: SeededRandom): readonly (readonly
 async function answer(raw: Backend, dependencies: readonly Dependency[]): Promise<void> {
   const { parents } = await raw.call('dependency.create', { dependencies })
   const news = dependencies.flatMap(({ parent, child }, index) =>
-    parents[index]?.state === 'completed' ? [newsOf(parent, child, 'well')] : [],
+    parents[index]?.state === 'completed' ? [newsOf(parent, child, 'completed')] : [],
   )
   await tellAll(raw, news)
 }

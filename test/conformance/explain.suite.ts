@@ -292,7 +292,10 @@ export function explainSuite({ harness }: SuiteContext): void {
       )
       await announce(raw, [beatOf('b', { running: 2 })])
       expect(kindsOf(await explainChecked(hf, urgent.id))).toEqual([])
-      const { ahead } = await raw.call('job.position', { ids: [low.id, cancelled.id, urgent.id, 'x/none'], limit: 2 })
+      const { positions: ahead } = await raw.call('job.position', {
+        ids: [low.id, cancelled.id, urgent.id, 'x/none'],
+        limit: 2,
+      })
       expect(ahead).toEqual([2, null, 0, null])
     })
 

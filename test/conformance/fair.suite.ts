@@ -241,7 +241,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expect(await startAll(raw, { types: ['task'] })).toEqual({})
       const unknown = [{ queue: QUEUE, type: 'unknown' }]
       expect(await maintain(raw)).toMatchObject({ deferred: unknown })
-      const types = { known: [], unknown, gapMs: 9 * HOUR, deadAfterMs: HOUR }
+      const types = { known: [], unknown, maxReportGapMs: 9 * HOUR, deadAfterMs: HOUR }
       await raw.call('store.maintain', { limit: 100, keepDeadMs: null, types })
       await harness().advance(HOUR + 1)
       await raw.call('store.maintain', { limit: 100, keepDeadMs: null, types })
@@ -291,7 +291,7 @@ export function fairSuite({ harness }: SuiteContext): void {
     it('reports no queue position, because the order depends on the other keys', async () => {
       const raw = await fairQueue()
       const ids = await fill(raw, { a: 2, [KEYLESS]: 2 })
-      expect((await raw.call('job.position', { ids, limit: 100 })).ahead).toEqual([null, null, null, null])
+      expect((await raw.call('job.position', { ids, limit: 100 })).positions).toEqual([null, null, null, null])
     })
 
     it('shares the capacity that the queue limits leave', async () => {

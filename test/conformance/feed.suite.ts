@@ -96,7 +96,7 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
       resend: false,
     })
     const unknown = [{ queue: 'default', type: 'nobody' }]
-    const types = { known: [], unknown, gapMs: 60_000, deadAfterMs: 0 }
+    const types = { known: [], unknown, maxReportGapMs: 60_000, deadAfterMs: 0 }
     await raw.call('store.maintain', { limit: 10, keepDeadMs: null, types })
     expect(await news(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))
   })

@@ -71,7 +71,12 @@ function pauses({ harness }: SuiteContext): void {
 const point = (queue: string, type: string, ...numbers: readonly number[]): SeriesPoint => ({ queue, type, numbers })
 
 const beat = (raw: Backend, series: readonly SeriesPoint[], workers: readonly string[] = ['w']) =>
-  raw.call('worker.heartbeat', { workers: workers.map((id) => beatOf(id)), gone: [], forgetAfterMs: 300_000, series })
+  raw.call('worker.heartbeat', {
+    workers: workers.map((id) => beatOf(id)),
+    stoppedWorkerIds: [],
+    forgetAfterMs: 300_000,
+    series,
+  })
 
 /** Normalizes buckets for comparison: trims trailing zeros and sorts the points by queue and type. */
 const toldOf = (buckets: readonly SeriesBucket[]): readonly (readonly SeriesPoint[])[] =>

@@ -33,7 +33,10 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
   it("enqueues a tick's jobs to several queues and a topic, deduplicating by id and key", async () => {
     const raw = await harness().raw()
     if (capabilities.partitions)
-      await raw.call('topic.describe', { changes: [{ topic: 'orders', partitions: 1, kind: 'register' }], lines: null })
+      await raw.call('topic.describe', {
+        changes: [{ topic: 'orders', partitions: 1, kind: 'register' }],
+        backlogs: null,
+      })
     const placed = capabilities.partitions ? [jobOf('s', 1, { queue: 'orders', keyHash: 0 })] : []
     const known = jobOf('s', 2, { idempotencyKey: 'k' })
     await raw.call('job.enqueue', { jobs: [known] })
@@ -81,7 +84,8 @@ export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void
       expect(await changeSchedules(raw, tick)).toEqual(['applied'])
     } else {
       expect(
-        (await raw.call('worker.heartbeat', { workers: [beatOf('w')], gone: [], forgetAfterMs: SECOND })).scheduleInMs,
+        (await raw.call('worker.heartbeat', { workers: [beatOf('w')], stoppedWorkerIds: [], forgetAfterMs: SECOND }))
+          .scheduleInMs,
       ).toBe(0)
       await raw.call('schedule.list', { due: true, after: null, limit: 1 })
     }

@@ -74,7 +74,7 @@ function releaseTests({ harness }: SuiteContext): void {
   it('is not woken by a signal that an earlier suspension awaited', async () => {
     const [raw, hf] = [await harness().raw(), await harness().connect()]
     const { id } = await put(raw)
-    await settle(raw, { ...snooze(await claimOne(raw)), kind: 'wait', delayMs: HOUR, awaits: ['go'], seen: 0 })
+    await settle(raw, { ...snooze(await claimOne(raw)), kind: 'wait', delayMs: HOUR, awaits: ['go'], signalsSeen: 0 })
     await harness().advance(HOUR)
     await settle(raw, snooze(await claimOne(raw)))
     await hf.signal(id, 'go')

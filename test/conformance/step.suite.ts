@@ -54,7 +54,7 @@ async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {
 const numbersOf = ({ steps }: JobSteps): readonly number[] => steps.map(({ number }) => number)
 
 const wait = ({ id, token }: LeaseRef, more: Partial<Extract<Ack, { kind: 'wait' }>> = {}): Ack => ({
-  ...{ id, token, kind: 'wait', durationMs: 5, keepMs: null, delayMs: HOUR, awaits: [], seen: 0 },
+  ...{ id, token, kind: 'wait', durationMs: 5, keepMs: null, delayMs: HOUR, awaits: [], signalsSeen: 0 },
   ...more,
 })
 
@@ -84,7 +84,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       const next = await claimOne(raw)
       expect(next.resumed).toBe(true)
       const { steps, ...rest } = await read(raw, job.id)
-      expect(rest).toEqual({ more: false, signals: [], signalled: 0 })
+      expect(rest).toEqual({ more: false, signals: [], signalCount: 0 })
       expect(steps.map(({ at, ...each }) => each)).toEqual([
         entry(1),
         { ...entry(2), value: new Uint8Array([1, 2, 255]) },
@@ -198,11 +198,11 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect(job.resumed).toBe(true)
       expect(await read(raw, id)).toMatchObject({
         signals: [{ number: 1, name: 'go', value: '"early"' }],
-        signalled: 1,
+        signalCount: 1,
       })
       await write(raw, job, entry(1, { takes: 1 }))
-      expect(await read(raw, id)).toMatchObject({ signals: [], signalled: 1 })
-      expect(await settle(raw, wait(job, { awaits: ['go'], seen: 1 }))).toBe('applied')
+      expect(await read(raw, id)).toMatchObject({ signals: [], signalCount: 1 })
+      expect(await settle(raw, wait(job, { awaits: ['go'], signalsSeen: 1 }))).toBe('applied')
       expect(await signalTo(raw, id, { name: 'other' })).toBe('stored')
       expect(await claim(raw)).toEqual([])
       expect(await signalTo(raw, id)).toBe('delivered')
@@ -295,7 +295,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       expect((await raw.call('job.remove', { ids: [job.id] })).outcomes).toEqual(['removed'])
       expect((await raw.call('job.steps', { queries: [{ id: job.id, after: 0 }] })).jobs).toEqual([null])
       await put(raw, { id: job.id })
-      expect(await read(raw, job.id)).toEqual({ steps: [], more: false, signals: [], signalled: 0 })
+      expect(await read(raw, job.id)).toEqual({ steps: [], more: false, signals: [], signalCount: 0 })
     })
   })
 }

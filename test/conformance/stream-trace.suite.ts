@@ -77,9 +77,9 @@ export function streamTraceSuite({ capabilities, harness }: SuiteContext): void 
   it('stores no trace context if the application does not trace', async () => {
     const [hf, store] = [await harness().connect(), await harness().raw()]
     await hf.stream('orders').publish('created', 1)
-    const { parts } = await store.call('stream.read', {
+    const { pages } = await store.call('stream.read', {
       reads: [{ stream: 'orders', partition: 0, after: 0, limit: 1 }],
     })
-    expect(parts[0]?.events.map((event) => 'trace' in event)).toEqual([false])
+    expect(pages[0]?.events.map((event) => 'trace' in event)).toEqual([false])
   })
 }

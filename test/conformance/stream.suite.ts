@@ -32,7 +32,7 @@ const publish = async (raw: Backend, events: readonly NewEvent[], again: Partial
 
 async function read(raw: Backend, wanted: Partial<EventRead> = {}): Promise<readonly StoredEvent[]> {
   const from = { stream: STREAM, partition: 0, after: 0, limit: 1_000, ...wanted }
-  return (await raw.call('stream.read', { reads: [from] })).parts[0]?.events ?? []
+  return (await raw.call('stream.read', { reads: [from] })).pages[0]?.events ?? []
 }
 
 const group = (raw: Backend, name: string, ...changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> =>
@@ -194,8 +194,8 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     await prune(raw, { through: [1, 0] })
     const wish = { stream: STREAM, partition: 0, after: 0, limit: 2 }
     const reads = [wish, { ...wish, bytes: 10 }, { ...wish, partition: 1 }, { ...wish, partition: 2 }]
-    const { parts } = await raw.call('stream.read', { reads })
-    expect(parts.map((part) => part && { ...part, events: offsetsOf(part.events) })).toEqual([
+    const { pages } = await raw.call('stream.read', { reads })
+    expect(pages.map((part) => part && { ...part, events: offsetsOf(part.events) })).toEqual([
       { events: [2, 3], first: 2, end: 5 },
       { events: [2], first: 2, end: 5 },
       { events: [], first: 1, end: 0 },

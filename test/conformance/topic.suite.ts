@@ -225,7 +225,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const types = { types: ['order'] }
       expect(await heads(raw, types)).toEqual([])
       const one = { queue: 'orders', type: 'nobody' }
-      const roll = { known: [], unknown: [one], gapMs: 2 * HOUR, deadAfterMs: HOUR }
+      const roll = { known: [], unknown: [one], maxReportGapMs: 2 * HOUR, deadAfterMs: HOUR }
       await harness().advance(HOUR)
       expect(await heads(raw, types)).toEqual([])
       const maintain = () => raw.call('store.maintain', { limit: 10, keepDeadMs: null, types: roll })

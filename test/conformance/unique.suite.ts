@@ -26,7 +26,16 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       await raw.call('lease.reap', { decisions: [requeue(crashed)], limit: 1 })
       await expectDuplicate('queued')
       const { token } = await claimOne(raw)
-      await settle(raw, { id, token, kind: 'wait', delayMs: HOUR, awaits: [], seen: 0, durationMs: 1, keepMs: null })
+      await settle(raw, {
+        id,
+        token,
+        kind: 'wait',
+        delayMs: HOUR,
+        awaits: [],
+        signalsSeen: 0,
+        durationMs: 1,
+        keepMs: null,
+      })
       await expectDuplicate('scheduled')
       expect(await stored(raw, id)).toMatchObject({ payload: '{"n":1}', deduplication: { kind: 'unique', key: 'k' } })
       expect(await holders(raw)).toEqual([id])

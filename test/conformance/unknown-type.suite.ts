@@ -148,7 +148,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
         types: {
           known: ['b', 'c'].filter((type) => !unknown.includes(type)).map((type) => ({ queue, type })),
           unknown: unknown.map((type) => ({ queue, type })),
-          gapMs: 60_000,
+          maxReportGapMs: 60_000,
           deadAfterMs: 100_000,
         },
       })
@@ -159,7 +159,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect((await maintain(['b', 'c'])).deferred).toEqual(types)
     await harness().advance(50_000)
     expect((await maintain(['b'])).unknownDead ?? []).toEqual([])
-    // No check ran for longer than `gapMs`, so a worker may have handled the type meanwhile. The timer restarts.
+    // No check ran for longer than `maxReportGapMs`, so a worker may have handled the type meanwhile. The timer restarts.
     await harness().advance(70_000)
     expect((await maintain(['b', 'c'])).unknownDead ?? []).toEqual([])
     await harness().advance(50_000)

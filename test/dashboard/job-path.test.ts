@@ -70,7 +70,7 @@ async function reconstruct(trail: Trail): Promise<readonly Transition[]> {
     else if (event === 'due') await store.call('job.promote', { ids: [id] })
     else if (event === 'queue') {
       await protocol.settle(store, protocol.complete(await protocol.claimOne(store, { queues: ['parents'] })))
-      await tell(store, parents[0]?.id ?? '', id, 'well')
+      await tell(store, parents[0]?.id ?? '', id, 'completed')
     } else if (lease !== null && isEnd(event)) {
       expect(await protocol.settle(store, ATTEMPT_ENDS[event](lease))).toBe('applied')
       lease = null

@@ -353,7 +353,7 @@ const workers = fc.record({ present: workerIds, gone: workerIds, running: fc.nat
         .map((id) => beatOf(id, { running, types: ['send', 'ü'] }))
       await pair.send('worker.heartbeat', {
         workers: beats,
-        gone,
+        stoppedWorkerIds: gone,
         forgetAfterMs: 5_000,
         ...(series.length > 0 && { series }),
       })

@@ -145,7 +145,7 @@ export class Pair {
     await this.send('queue.stats', { queues: null })
     await this.send('queue.stats', { queues: ['a', 'b', 'none'] })
     await this.send('queue.policy', { changes: [], usage: ['a', 'b', 'c', 'none'] })
-    if (this.hasTopics) await this.send('topic.describe', { changes: [], lines: null })
+    if (this.hasTopics) await this.send('topic.describe', { changes: [], backlogs: null })
     if (this.subject.hasSeries === true)
       for (const { everyMs } of SERIES_BUCKETS) await this.send('store.series', { everyMs, since: 0 })
     await this.send('lease.reap', { decisions: [], limit: 1_000 })

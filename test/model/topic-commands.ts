@@ -17,7 +17,7 @@ const whereThereAreTopics =
   async (pair) => {
     if (!pair.hasTopics) return
     const register = { topic: TOPIC, partitions: PARTITIONS, kind: 'register' } as const
-    if (!registered.has(pair)) await pair.send('topic.describe', { changes: [register], lines: [] })
+    if (!registered.has(pair)) await pair.send('topic.describe', { changes: [register], backlogs: [] })
     registered.add(pair)
     await command(pair)
   }
@@ -76,7 +76,7 @@ const claimWith = (ack: fc.Arbitrary<(pair: Pair) => Ack | null>) =>
         const acks = makers.flatMap((make) => make(pair) ?? [])
         const { claimResults } = await pair.send('job.ackAndClaim', { acks, claims: [claim], resend: false })
         for (const { id, token } of claimResults.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })
-        await pair.send('topic.describe', { changes: [], lines: null })
+        await pair.send('topic.describe', { changes: [], backlogs: null })
       }),
     )
 
@@ -96,7 +96,10 @@ const policy = limits.map((change) =>
 
 const repartition = fc.integer({ min: 1, max: 4 }).map((partitions) =>
   whereThereAreTopics(async (pair) => {
-    await pair.send('topic.describe', { changes: [{ topic: TOPIC, partitions, kind: 'repartition' }], lines: [TOPIC] })
+    await pair.send('topic.describe', {
+      changes: [{ topic: TOPIC, partitions, kind: 'repartition' }],
+      backlogs: [TOPIC],
+    })
   }),
 )
 

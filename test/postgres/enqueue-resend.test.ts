@@ -43,10 +43,10 @@ it.each([null, 'k'])(
     expect((await again).results).toEqual([{ outcome: 'created', id, state: expect.any(String) }])
     const { jobs } = await backend.call('job.list', { queue, states: null, type: null, limit: 10, cursor: null })
     expect(jobs.map((each) => [each.id, each.state])).toEqual([[id, 'completed']])
-    const { parts } = await backend.call('stream.read', {
+    const { pages } = await backend.call('stream.read', {
       reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 99 }],
     })
-    const notified = parts[0]?.events.filter(({ key }) => key === id).map(({ type }) => type)
+    const notified = pages[0]?.events.filter(({ key }) => key === id).map(({ type }) => type)
     expect(notified).toEqual(['queued', 'running', 'completed'])
   },
 )

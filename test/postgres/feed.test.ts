@@ -59,8 +59,8 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     await other.query('COMMIT')
     await turnedOn
     expect(await settled).toBe('applied')
-    const { parts } = await raw.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
-    expect(parts[0]?.events.map(({ key }) => key)).toEqual([jobs[1]?.id])
+    const { pages } = await raw.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
+    expect(pages[0]?.events.map(({ key }) => key)).toEqual([jobs[1]?.id])
     await Promise.all([raw.close(), other.end()])
   },
 )

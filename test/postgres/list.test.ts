@@ -39,7 +39,7 @@ async function found(query: Partial<ListQuery>): Promise<{ readonly ids: readonl
     const asked: ListQuery = { queue: null, states: null, type: null, limit: 2, budgetMs: 0, ...query, cursor }
     const page = await backend.call('job.list', asked)
     all.push(...page.jobs.map(({ id }) => id))
-    looked += page.looked ?? page.jobs.length
+    looked += page.scannedCount ?? page.jobs.length
     cursor = page.cursor
   } while (cursor !== null)
   return { ids: all, looked }

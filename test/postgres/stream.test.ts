@@ -47,8 +47,8 @@ function publishIn(client: Client, name: string, stream = STREAM, hash = 7) {
 }
 
 async function readAfter(raw: PostgresBackend, after: number): Promise<readonly (readonly [number, string])[]> {
-  const { parts } = await raw.call('stream.read', { reads: [{ stream: STREAM, partition: 0, after, limit: 7 }] })
-  return (parts[0]?.events ?? []).map(({ offset, type }) => [offset, type] as const)
+  const { pages } = await raw.call('stream.read', { reads: [{ stream: STREAM, partition: 0, after, limit: 7 }] })
+  return (pages[0]?.events ?? []).map(({ offset, type }) => [offset, type] as const)
 }
 
 /** Reads the stream in order until it has seen `count()` events. */

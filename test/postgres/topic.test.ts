@@ -36,7 +36,7 @@ beforeEach(async () => {
 })
 
 const change = (kind: 'register' | 'repartition', partitions: number) =>
-  backend.call('topic.describe', { changes: [{ topic: 'orders', partitions, kind }], lines: null })
+  backend.call('topic.describe', { changes: [{ topic: 'orders', partitions, kind }], backlogs: null })
 
 const heads = (from = backend) => claim(from, { queues: ['orders'], partitions: { orders: [0, 1, 2, 3] }, limit: 10 })
 const idsOf = (jobs: readonly ClaimedJob[]): readonly string[] => jobs.map(({ id }) => id)

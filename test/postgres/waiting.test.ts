@@ -43,12 +43,12 @@ it('a child committed late does not block its parent, and polls for the outcome'
   await admin.query('BEGIN')
   await awaitSteps(raw.transactional.enqueue(child), async (text, values) => (await admin.query(text, values)).rows)
   expect((await turn(raw, [await claimOne(raw)])).finishedParents).toBeUndefined()
-  expect((await due(raw)).ended).toEqual([])
+  expect((await due(raw)).pendingParents).toEqual([])
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
   expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
   expect(await note(raw, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-  expect(await tell(raw, parent.id, child.id, 'well')).toBe('released')
+  expect(await tell(raw, parent.id, child.id, 'completed')).toBe('released')
 })
 
 it('registering, finishing, notifying and confirming in different orders never deadlocks', async () => {

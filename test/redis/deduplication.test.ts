@@ -121,7 +121,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
     await expectConsistent()
     await server.command('DEL', wakeKey(namespace, 'mail'))
     const keep = { keepCancelledMs: null, keepDeadMs: null }
-    const notifications = [{ child: 'mail/a', parent: 'other/p', ended: 'badly', failure, ...keep } as const]
+    const notifications = [{ child: 'mail/a', parent: 'other/p', parentOutcome: 'failed', failure, ...keep } as const]
     await backend.call('dependency.notify', { notifications, lostAfterMs: 0 })
     expect(await get('b')).toMatchObject({ state: 'queued' })
     await lookFor(

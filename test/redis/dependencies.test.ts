@@ -108,9 +108,9 @@ it('notifies all children once one of them detects a parent that an earlier rele
   // An earlier release ignores this field. Deleting it simulates that.
   await server.command('HDEL', key('meta'), 'linked')
   expect(await settle(await open(), complete(lease))).toBe('applied')
-  expect((await due(backend)).ended).toEqual([])
+  expect((await due(backend)).pendingParents).toEqual([])
   expect(await note(backend, parent.id, children[0].id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-  const { ended } = await due(backend)
+  const { pendingParents: ended } = await due(backend)
   expect(ended.map(({ state }) => state)).toEqual(['completed'])
   expect(ended[0]?.children).toContain(children[1].id)
   await sound()
@@ -137,7 +137,7 @@ it('needs no polling for a graph stored in one batch, unless an earlier release 
   expect(await askNow()).toEqual([{ child: child.id, parents: [parent.id, other.id].sort() }])
   for (const { id } of [parent, other]) {
     expect(await note(backend, id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-    await tell(backend, id, child.id, 'well')
+    await tell(backend, id, child.id, 'completed')
   }
   expect((await claimOne(backend)).id).toBe(child.id)
   await sound()
@@ -152,7 +152,7 @@ it('resolves a child by polling when a failover lost its registration', async ()
   const reply = await backend.call('job.ackAndClaim', { acks: [dead(lease)], claims: [], resend: false })
   expect(reply.finishedParents).toBeUndefined()
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'dlq', isResolvedByReplay: false })
-  expect(await tell(backend, parent.id, child.id, 'badly')).toBe('cancelled')
+  expect(await tell(backend, parent.id, child.id, 'failed')).toBe('cancelled')
   await sound()
 })
 
@@ -173,7 +173,7 @@ it('rejects keys of the wrong type before writing, and strands no child behind a
   await server.command('HSET', key('parents'), local(parent), 'no such record')
   expect(await settle(backend, complete(lease))).toBe('applied')
   expect(await note(backend, parent.id, child.id)).toEqual({ state: 'completed', isResolvedByReplay: false })
-  expect(await tell(backend, parent.id, child.id, 'well')).toBe('released')
+  expect(await tell(backend, parent.id, child.id, 'completed')).toBe('released')
 })
 
 it('does not let retained parents block the retention count for other jobs', async () => {
@@ -203,8 +203,8 @@ it('keeps registered children when a queue becomes a topic', async () => {
   const child = await putAfter(backend, [parent], { queue: 'far' })
   await settle(backend, complete(await claimOne(backend)))
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
-  await backend.call('topic.describe', { changes: [register], lines: null })
-  const { ended } = await due(backend)
+  await backend.call('topic.describe', { changes: [register], backlogs: null })
+  const { pendingParents: ended } = await due(backend)
   expect(ended).toMatchObject([{ parent: parent.id, children: [child.id] }])
   expect(await note(await open(), parent.id, child.id)).toMatchObject({ state: 'completed' })
   await sound()
@@ -214,7 +214,7 @@ it('does not convert a queue with a waiting job into a topic', async () => {
   const backend = await open()
   await putAfter(backend, [definition({ queue: 'far' })])
   const register = { kind: 'register', topic: 'default', partitions: 2 } as const
-  expect((await backend.call('topic.describe', { changes: [register], lines: null })).topics).toEqual([])
+  expect((await backend.call('topic.describe', { changes: [register], backlogs: null })).topics).toEqual([])
 })
 
 /** Returns the average number of Redis commands per script call that `message` causes. */
@@ -254,7 +254,7 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
   while (ended.length > 0) {
     await cost(() => tellAll(backend, ended.flatMap(newsFrom)))
     await cost(async () => {
-      ended = (await due(backend, { notified: ended })).ended
+      ended = (await due(backend, { notified: ended })).pendingParents
     })
   }
   expect((await backend.call('queue.stats', { queues: ['default'] })).queues[0]?.counts.queued).toBe(10_000)

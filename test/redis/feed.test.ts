@@ -58,8 +58,8 @@ const look = { changes: [{ stream: FEED, partitions: 2, keep: null, isFed: true 
 async function keysIn({ handlers }: RedisStore): Promise<readonly (string | null)[]> {
   await handlers['stream.describe']({ changes: [], names: [FEED] })
   const reads = [0, 1].map((partition) => ({ stream: FEED, partition, after: 0, limit: 1_000 }))
-  const { parts } = await handlers['stream.read']({ reads })
-  return parts.flatMap((part) => part?.events.map(({ key }) => key) ?? []).sort()
+  const { pages } = await handlers['stream.read']({ reads })
+  return pages.flatMap((part) => part?.events.map(({ key }) => key) ?? []).sort()
 }
 
 it('relays each event exactly once when any step of the relay fails', async () => {

@@ -79,12 +79,16 @@ class Side {
   async tell(parents: readonly FinishedParent[] = []): Promise<void> {
     for (let ended = parents; ended.length > 0; ) {
       await this.send(ended.flatMap(newsFrom))
-      ended = (await this.call('dependency.due', { notified: ended, forget: [], limit: 100 })).ended
+      ended = (await this.call('dependency.due', { notified: ended, forget: [], limit: 100 })).pendingParents
     }
   }
 
   async look(): Promise<void> {
-    const { ended, polls, expiring } = await this.call('dependency.due', { notified: [], forget: [], limit: 100 })
+    const {
+      pendingParents: ended,
+      polls,
+      expiring,
+    } = await this.call('dependency.due', { notified: [], forget: [], limit: 100 })
     await this.tell(ended)
     await this.answer(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     const free: JobId[] = []
@@ -102,7 +106,7 @@ class Side {
       dependencies.flatMap(({ parent, child }, index) => {
         const standing = parents[index] ?? null
         if (standing !== null && !isTerminal(standing.state)) return []
-        const ended = standing === null ? 'unknown' : standing.state === 'completed' ? 'well' : 'badly'
+        const ended = standing === null ? 'missing' : standing.state === 'completed' ? 'completed' : 'failed'
         return newsOf(parent, child, ended)
       }),
     )

@@ -78,7 +78,7 @@ test('reports how many jobs a timed-out page scanned, and finds the match on lat
   await backend.call('job.enqueue', { jobs: many })
   const pages = await pagesOf(backend, { type: 'rare', budgetMs: 0 })
   expect(pages[0]?.jobs).toEqual([])
-  expect(pages[0]?.looked).toBe(2_000)
+  expect(pages[0]?.scannedCount).toBe(2_000)
   expect(idsOf(pages)).toEqual(['lane-1/rare'])
   const whole = await backend.call('job.list', { ...ALL, type: 'rare' })
   expect([whole.jobs.length, whole.cursor]).toEqual([1, null])

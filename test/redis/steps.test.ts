@@ -40,11 +40,11 @@ const read = async (...ids: string[]) =>
 const send = async (id: string, ...names: string[]) =>
   (await raw.call('job.signal', { signals: names.map((name) => ({ id, name, key: name, value: '1' })) })).outcomes
 const wait = ({ id, token }: LeaseRef, seen = 0): Ack => ({
-  ...{ id, token, kind: 'wait', durationMs: 1, keepMs: null, delayMs: HOUR, awaits: ['go\n"on"'], seen },
+  ...{ id, token, kind: 'wait', durationMs: 1, keepMs: null, delayMs: HOUR, awaits: ['go\n"on"'], signalsSeen: seen },
 })
 const maintain = () => raw.call('store.maintain', { limit: 100, keepDeadMs: null })
 const makeTopic = () =>
-  raw.call('topic.describe', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], lines: [] })
+  raw.call('topic.describe', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], backlogs: [] })
 const stepKeys = () => server.command('KEYS', '*:step*')
 
 async function isSound(): Promise<void> {

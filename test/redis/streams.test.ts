@@ -46,8 +46,8 @@ async function publish(
 }
 
 async function read(raw: RedisBackend, after = 0, partition = 0) {
-  const { parts } = await raw.call('stream.read', { reads: [{ stream: STREAM, partition, after, limit: 100 }] })
-  return { ...parts[0], events: parts[0]?.events.map(({ offset }) => offset) }
+  const { pages } = await raw.call('stream.read', { reads: [{ stream: STREAM, partition, after, limit: 100 }] })
+  return { ...pages[0], events: pages[0]?.events.map(({ offset }) => offset) }
 }
 
 type Changes = Parameters<typeof RedisBackend.prototype.call<'stream.group'>>[1]['changes']

@@ -37,7 +37,7 @@ function recordingHeartbeats(): VirtualClient & {
   const virtual = virtualClient((store) => ({
     call: async (type, request) => {
       if (type !== 'worker.heartbeat') return store.call(type, request)
-      const { workers, gone, series = [] } = request as Request<'worker.heartbeat'>
+      const { workers, stoppedWorkerIds: gone, series = [] } = request as Request<'worker.heartbeat'>
       const ended = series.reduce((sum, { numbers }) => sum + outcomeIn(numbers, 'completed'), 0)
       heartbeats.push({ at: virtual.world.time, workers: workers.length, gone: gone.length, ended })
       const { answer } = told

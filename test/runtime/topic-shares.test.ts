@@ -18,7 +18,7 @@ async function scene(): Promise<
 > {
   const virtual = virtualClient(() => ({}))
   const changes = [{ topic: 'orders', partitions: PARTITIONS, kind: 'register' as const }]
-  await virtual.store.call('topic.describe', { changes, lines: [] })
+  await virtual.store.call('topic.describe', { changes, backlogs: [] })
   const round = async (leave = async () => {}): Promise<ReadonlyMap<number, string>> => {
     const options = { delay: 1_200 }
     const requests = Array.from({ length: 100 }, (_, input) => ({ job: task, input, options }))
@@ -80,7 +80,7 @@ describe('work stealing', () => {
   async function withStuckWorker(changes: Parameters<typeof virtualClient>[0] = () => ({})) {
     const virtual = virtualClient(changes)
     const register = { topic: 'orders', partitions: PARTITIONS, kind: 'register' as const }
-    await virtual.store.call('topic.describe', { changes: [register], lines: [] })
+    await virtual.store.call('topic.describe', { changes: [register], backlogs: [] })
     await announce(virtual.store, [beatOf('stuck', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
     const enqueue = (job: JobContract<number>, inputs: readonly number[]): Promise<number> =>
       settledAt(virtual.world, virtual.client.enqueueMany(inputs.map((input) => ({ job, input }))))

@@ -110,7 +110,7 @@ export class System {
     const { queue, partitions, change } = topic
     const tell = (kind: 'register' | 'repartition', count: number): void => {
       const changes = [{ topic: queue, partitions: count, kind }]
-      this.store.execute('topic.describe', { changes, lines: [] }, { origin: 'operator', copy: 0 })
+      this.store.execute('topic.describe', { changes, backlogs: [] }, { origin: 'operator', copy: 0 })
     }
     tell('register', partitions)
     if (change === null) return

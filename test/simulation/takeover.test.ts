@@ -20,7 +20,7 @@ async function takeoverMs(afterMs: number, seed: number): Promise<number> {
   const world = new World({ tieBreak: random.fork() })
   const store = new SimulatedStore(world)
   const changes = [{ topic: 'orders', partitions: 16, kind: 'register' as const }]
-  store.execute('topic.describe', { changes, lines: [] }, { origin: 'operator', copy: 0 })
+  store.execute('topic.describe', { changes, backlogs: [] }, { origin: 'operator', copy: 0 })
   const connect = (name: string) => {
     const [process, thread] = [world.process(name), world.process(`${name}.thread`)]
     const backend = new FaultyBackend(process, store, { faults: NO_FAULTS, random, overlapsAcks: false, thread })

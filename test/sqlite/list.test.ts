@@ -36,7 +36,7 @@ function pagesOf(store: SqliteStore, query: Partial<ListQuery>) {
       ...query,
       cursor,
     })
-    pages.push({ ids: page.jobs.map(({ id }) => id), looked: page.looked })
+    pages.push({ ids: page.jobs.map(({ id }) => id), looked: page.scannedCount })
     cursor = page.cursor
   } while (cursor !== null)
   return pages

@@ -10,7 +10,7 @@ test.each(SERIES_BUCKETS)('retains buckets of $everyMs ms for $keepMs ms and the
   const heartbeat = (): unknown =>
     store.call('worker.heartbeat', {
       workers: [],
-      gone: [],
+      stoppedWorkerIds: [],
       forgetAfterMs: 1,
       series: ['a', 'b'].map((type) => ({ queue: 'mail', type, numbers: [1] })),
     })

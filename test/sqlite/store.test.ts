@@ -262,7 +262,7 @@ test('runs maintenance in bounded batches and reports when work remains', () => 
     promoted: 4,
     deadlined: 4,
     more: true,
-    overdue: lateIds(0, 1, 2, 3),
+    deadlinedIds: lateIds(0, 1, 2, 3),
   })
   clock.ms += 1
   expect(maintenance()).toEqual({
@@ -271,7 +271,7 @@ test('runs maintenance in bounded batches and reports when work remains', () => 
     promoted: 1,
     deadlined: 1,
     more: true,
-    overdue: lateIds(4),
+    deadlinedIds: lateIds(4),
   })
   expect(maintenance()).toEqual({ pruned: 3, outputsDropped: 0, promoted: 0, deadlined: 0, more: false })
   store.close()

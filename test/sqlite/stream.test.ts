@@ -39,8 +39,8 @@ it('assigns offsets inside the transaction, reuses them after a rollback, and wa
     await eventually(() => hints > 0, 'a hint')
     stop()
     const reads = [{ stream: 'orders', partition: 2, after: 0, limit: 9 }]
-    const { parts } = await backend.call('stream.read', { reads })
-    expect(parts).toMatchObject([{ first: 1, end: 1, events: [{ offset: 1, type: 'c', key: 'k', payload: '1' }] }])
+    const { pages } = await backend.call('stream.read', { reads })
+    expect(pages).toMatchObject([{ first: 1, end: 1, events: [{ offset: 1, type: 'c', key: 'k', payload: '1' }] }])
   } finally {
     database.close()
     await backend.close()

@@ -44,13 +44,13 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   store.call('job.enqueue', { jobs: [job('parent', { children })] })
   store.call('job.enqueue', { jobs: ['a', 'b', 'c'].map((id) => job(id, { after })) })
   endUnseen({ id: 'mail/parent', from: 'queued', to: 'completed', keepMs: 10_000 })
-  expect(due()).toEqual({ ended: [], polls: [], expiring: [] })
+  expect(due()).toEqual({ pendingParents: [], polls: [], expiring: [] })
   clock.advance(2_000)
   expect(due().polls).toHaveLength(3)
   expect(register('mail/a')).toEqual({ state: 'completed', isResolvedByReplay: false })
-  const { ended } = due()
+  const { pendingParents: ended } = due()
   expect(ended).toEqual([{ parent: 'mail/parent', state: 'completed', isResolvedByReplay: false, children }])
-  const notifications = children.map((child) => newsOf('mail/parent', child, 'well'))
+  const notifications = children.map((child) => newsOf('mail/parent', child, 'completed'))
   expect(store.call('dependency.notify', { notifications, lostAfterMs: 1 }).outcomes).toEqual([
     'released',
     'released',
@@ -106,7 +106,7 @@ test("stores the dependencies of jobs enqueued in a caller's transaction when it
   const { jobs } = file.call('job.get', { ids: ['mail/parent', 'mail/a'] })
   expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { openParents: ['mail/parent'] }])
   file.call('job.cancel', { ids: ['mail/parent'], force: false, keepMs: null })
-  expect(file.call('dependency.due', { notified: [], forget: [], limit: 1 }).ended).toHaveLength(1)
+  expect(file.call('dependency.due', { notified: [], forget: [], limit: 1 }).pendingParents).toHaveLength(1)
   database.close()
   file.close()
 })

@@ -13,13 +13,19 @@ import { definition, put } from './protocol.ts'
 
 export const LOST_AFTER_MS = 60_000
 export const FAILURES = {
-  badly: { code: 'PARENT_FAILED', message: 'the parent failed' },
-  unknown: { code: 'PARENT_LOST', message: 'the parent is not there' },
+  failed: { code: 'PARENT_FAILED', message: 'the parent failed' },
+  missing: { code: 'PARENT_LOST', message: 'the parent is not there' },
 } as const
 
-export const newsOf = (parent: JobId, child: JobId, ended: ParentNotification['ended']): ParentNotification => ({
+export const newsOf = (
+  parent: JobId,
+  child: JobId,
+  parentOutcome: ParentNotification['parentOutcome'],
+): ParentNotification => ({
   ...{ parent, child },
-  ...(ended === 'well' ? { ended } : { ended, failure: FAILURES[ended], keepCancelledMs: null, keepDeadMs: null }),
+  ...(parentOutcome === 'completed'
+    ? { parentOutcome }
+    : { parentOutcome, failure: FAILURES[parentOutcome], keepCancelledMs: null, keepDeadMs: null }),
 })
 
 export const newsFrom = ({
@@ -28,7 +34,7 @@ export const newsFrom = ({
   isResolvedByReplay,
   children,
 }: FinishedParent): readonly ParentNotification[] =>
-  children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'well' : 'badly'))
+  children.map((child) => newsOf(parent, child, state === 'completed' || isResolvedByReplay ? 'completed' : 'failed'))
 
 export async function note(raw: Backend, parent: JobId, child: JobId): Promise<ParentStatus | null | undefined> {
   return (await raw.call('dependency.create', { dependencies: [{ parent, child }] })).parents[0]

@@ -184,4 +184,5 @@ export const announce = (
   backend: Backend,
   workers: readonly Heartbeat[],
   gone: readonly string[] = [],
-): Promise<{ readonly recorded: number }> => backend.call('worker.heartbeat', { workers, gone, forgetAfterMs: 300_000 })
+): Promise<{ readonly recorded: number }> =>
+  backend.call('worker.heartbeat', { workers, stoppedWorkerIds: gone, forgetAfterMs: 300_000 })

@@ -157,11 +157,16 @@ export function ackRelease(
 
 /**
  * Ends an attempt without waiting for its handler. `release` returns the job to the queue. `wait` suspends the job for
- * `delayMs`, or until a signal named in `awaits` arrives. `seen` is the number of signals that this run has seen.
+ * `delayMs`, or until a signal named in `awaits` arrives. `signalsSeen` is the number of signals that this run has seen.
  */
 export type Suspension =
   | { readonly kind: 'release' }
-  | { readonly kind: 'wait'; readonly delayMs: number; readonly awaits: readonly string[]; readonly seen: number }
+  | {
+      readonly kind: 'wait'
+      readonly delayMs: number
+      readonly awaits: readonly string[]
+      readonly signalsSeen: number
+    }
 
 export function ackSuspension(
   env: AttemptEnvironment,

@@ -146,7 +146,10 @@ export class JobActor implements CallOwner, Member {
     await this.renewIfStalled()
     if (this.isOver) return
     if (delayMs === 0) this.prepare(handler, createCall)
-    else this.end(ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], seen: 0 }, this.elapsedMs()))
+    else
+      this.end(
+        ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], signalsSeen: 0 }, this.elapsedMs()),
+      )
   }
 
   private prepare(handler: Handler<unknown>, createCall: CreateCall): void {

@@ -181,9 +181,10 @@ export class DependencyResolver {
     }
     this.#unusedParents = []
     this.#isDue = false
-    const { ended, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
-    this.#finishedParents.push(...ended)
-    if (shouldFetchMore && [ended, polls, expiring].some(({ length }) => length >= DUE_ENTRIES_MAX)) this.#isDue = true
+    const { pendingParents, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
+    this.#finishedParents.push(...pendingParents)
+    if (shouldFetchMore && [pendingParents, polls, expiring].some(({ length }) => length >= DUE_ENTRIES_MAX))
+      this.#isDue = true
     await this.#registerAndNotify(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
     if (expiring.length > 0) this.#unusedParents = await this.#findUnused(expiring)
   }
@@ -194,10 +195,10 @@ export class DependencyResolver {
     child: JobId,
   ): ParentNotification {
     const { state, isResolvedByReplay } = status
-    if (state === 'completed' || isResolvedByReplay === true) return { parent, child, ended: 'well' }
+    if (state === 'completed' || isResolvedByReplay === true) return { parent, child, parentOutcome: 'completed' }
     const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
-    const ended = state === undefined ? 'unknown' : 'badly'
-    return { parent, child, ended, failure: parentFailure(parent, state), keepCancelledMs, keepDeadMs }
+    const parentOutcome = state === undefined ? 'missing' : 'failed'
+    return { parent, child, parentOutcome, failure: parentFailure(parent, state), keepCancelledMs, keepDeadMs }
   }
 
   async #sendNotifications(notifications: readonly ParentNotification[]): Promise<void> {
@@ -208,7 +209,7 @@ export class DependencyResolver {
       })
       batch.forEach((notification, index) => {
         const outcome = outcomes[index]
-        if (notification.ended === 'well' || (outcome !== 'cancelled' && outcome !== 'dead')) return
+        if (notification.parentOutcome === 'completed' || (outcome !== 'cancelled' && outcome !== 'dead')) return
         this.#options.onFinished(notification.child, outcome === 'dead' ? 'dlq' : 'cancelled', notification.failure)
       })
     }

@@ -80,7 +80,7 @@ export class HeartbeatSender extends Actor<HeartbeatMessage> {
     const series: readonly SeriesPoint[] = attemptCounts.take()
     const request = {
       workers,
-      gone: stoppedIds,
+      stoppedWorkerIds: stoppedIds,
       forgetAfterMs: DEFAULTS.workerForgetMs,
       ...(series.length > 0 && { series }),
     }

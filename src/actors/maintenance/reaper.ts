@@ -199,7 +199,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
       ...(isContinuation && { isContinuation }),
       ...(typeReport && { types: typeReport }),
     })
-    const { deferred = [], unknownDead = [], overdue = [] } = reply
+    const { deferred = [], unknownDead = [], deadlinedIds = [] } = reply
     total = {
       pruned: total.pruned + reply.pruned,
       outputsDropped: total.outputsDropped + reply.outputsDropped,
@@ -208,7 +208,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
       unknown: total.unknown + unknownDead.length,
     }
     if (unknownDead.length > 0) onUnknown(unknownDead)
-    if (overdue.length > 0) onOverdue(overdue)
+    if (deadlinedIds.length > 0) onOverdue(deadlinedIds)
     if (reply.more) continue
     if (typeReport !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
     // Some jobs were skipped for lack of a handler. The next call tells the store which of their types are unknown.

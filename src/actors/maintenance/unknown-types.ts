@@ -24,7 +24,7 @@ export function classifyTypes(
   return {
     known: waitingTypes.filter(isKnown),
     unknown: waitingTypes.filter((queueType) => !isKnown(queueType)),
-    gapMs: DEFAULTS.unknownTypeGapMs,
+    maxReportGapMs: DEFAULTS.unknownTypeGapMs,
     deadAfterMs,
   }
 }

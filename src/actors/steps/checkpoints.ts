@@ -39,7 +39,7 @@ export class Checkpoints {
   /** Valid after the first read from the store. */
   readonly time = new StoreTime()
   /** The total number of signals sent to the job, as of the last read. */
-  signalled = 0
+  signalCount = 0
   /**
    * Set while a wait is about to end. Steps await it before they take a checkpoint number. Otherwise a loop of fast
    * steps would starve the wait.
@@ -107,7 +107,7 @@ export class Checkpoints {
     this.time.seen(nowMs, sentAt, env.clock.monotonic())
     this.cache.read(jobSteps.steps)
     this.#signals = jobSteps.signals
-    this.signalled = jobSteps.signalled
+    this.signalCount = jobSteps.signalCount
     return jobSteps.more
   }
 

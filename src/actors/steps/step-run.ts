@@ -318,7 +318,12 @@ export class StepRun implements RunningSteps {
     }
     const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
     const reason = abortReason('SUSPENDED', 'the job is suspended and will resume in a later run', job.id)
-    this.#owner.abort(reason, { kind: 'wait', delayMs: Math.ceil(delayMs), awaits, seen: this.#checkpoints.signalled })
+    this.#owner.abort(reason, {
+      kind: 'wait',
+      delayMs: Math.ceil(delayMs),
+      awaits,
+      signalsSeen: this.#checkpoints.signalCount,
+    })
   }
 
   #recheckIn(ms: number): void {

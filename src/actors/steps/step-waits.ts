@@ -117,8 +117,8 @@ export class StepWaits {
     // If the attempt is over or the store fails permanently, the next call reports the error.
     await this.#checkpoints.refresh().catch(() => undefined)
     // Thousands of waits may expire together, and each of them reads. Only a new signal can end the others.
-    if (this.#checkpoints.signalled === this.#signalsChecked) return
-    this.#signalsChecked = this.#checkpoints.signalled
+    if (this.#checkpoints.signalCount === this.#signalsChecked) return
+    this.#signalsChecked = this.#checkpoints.signalCount
     if (this.list.some((wait) => this.#canEnd(wait))) void this.#endWaitsInOrder()
   }
 

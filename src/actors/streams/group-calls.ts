@@ -43,7 +43,7 @@ export class GroupCalls {
       split: splitByRequest,
       call: async (reads) => {
         const queries = reads.map((read) => ({ ...read, stream, limit: EVENTS_MAX, bytes: BYTES_MAX }))
-        return (await backend.ask('stream.read', { reads: queries })).parts
+        return (await backend.ask('stream.read', { reads: queries })).pages
       },
     })
   }

@@ -107,7 +107,7 @@ export class PartitionAssignment {
   private async reassign(): Promise<void> {
     const { backend, clock, queues, claimsAllPartitions, onChange } = this.options
     this.refreshedAt = clock.monotonic()
-    const { topics } = await backend.ask('topic.describe', { changes: [], lines: [] })
+    const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [] })
     const workerTopics = topics.filter(({ topic }) => queues.includes(topic))
     this.hasReadTopics = true
     this.topics = [...new Set([...this.options.declaredTopics, ...workerTopics.map(({ topic }) => topic)])]

@@ -98,7 +98,7 @@ export class MemoryStore {
       jobs: ids.map((id) => this.jobs.get(id)).map((row) => (row ? this.dependencies.view(row, childrenAfter) : null)),
     }),
     'job.position': ({ ids, limit }) => ({
-      ahead: ids.map((id) => view.queuePositionOf(this.jobs.get(id), this.queues, limit)),
+      positions: ids.map((id) => view.queuePositionOf(this.jobs.get(id), this.queues, limit)),
     }),
     'job.list': (request) => view.listJobs(this.queues, request),
     'job.history': ({ ids }) => ({ attempts: ids.map((id) => view.attemptsOf(this.jobs.get(id))) }),

@@ -61,13 +61,13 @@ export interface WithFinishedParents {
 export type ParentNotification = Dependency & (ParentCompleted | ParentFailed)
 
 interface ParentCompleted {
-  /** `well` means that the parent completed, or that a replay resolved it. */
-  readonly ended: 'well'
+  /** `completed` means that the parent completed, or that a replay resolved it. */
+  readonly parentOutcome: 'completed'
 }
 
 export interface ParentFailed {
-  /** `badly` means that the parent was dead-lettered or cancelled. `unknown` means that the parent does not exist. */
-  readonly ended: 'badly' | 'unknown'
+  /** `failed` means that the parent was dead-lettered or cancelled. `missing` means that the parent does not exist. */
+  readonly parentOutcome: 'failed' | 'missing'
   /** The failure to record if this notification finishes the child. */
   readonly failure: Failure
   readonly keepCancelledMs: number | null
@@ -75,12 +75,12 @@ export interface ParentFailed {
 }
 
 /**
- * - `waits`: the child is still blocked, by other parents or by its policy.
+ * - `blocked`: the child is still blocked, by other parents or by its policy.
  * - `released`: the child is now `queued` or `scheduled`.
  * - `cancelled`, `dead`: the child finished because of this parent.
  * - `gone`: the child is no longer waiting, or does not exist.
  */
-export type NotificationOutcome = 'waits' | 'released' | 'cancelled' | 'dead' | 'gone'
+export type NotificationOutcome = 'blocked' | 'released' | 'cancelled' | 'dead' | 'gone'
 
 export interface DependencyProtocol {
   /**
@@ -117,7 +117,7 @@ export interface DependencyProtocol {
       readonly limit: number
     }
     reply: {
-      readonly ended: readonly FinishedParent[]
+      readonly pendingParents: readonly FinishedParent[]
       /** Children whose poll is due, with the parents that still block them. */
       readonly polls: readonly { readonly child: JobId; readonly parents: readonly JobId[] }[]
       /**

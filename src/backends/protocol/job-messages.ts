@@ -118,14 +118,14 @@ export type Ack =
   | (AckBase & { readonly kind: 'release'; readonly started: boolean; readonly delayMs?: number })
   /**
    * Suspends the job as `scheduled` for `delayMs`, or until a signal named in `awaits` arrives, and resets its attempt
-   * count. A job that awaits signals is queued immediately if it has received more than the run has `seen`. Requires
+   * count. A job that awaits signals is queued immediately if it has received more than `signalsSeen`. Requires
    * the `steps` capability.
    */
   | (AckBase & {
       readonly kind: 'wait'
       readonly delayMs: number
       readonly awaits: readonly string[]
-      readonly seen: number
+      readonly signalsSeen: number
     })
   /** Used only in `lease.reap`: the lease expired and the job has attempts left. */
   | (AckBase & { readonly kind: 'requeue'; readonly failure: Failure; readonly crashes: number })
@@ -359,13 +359,13 @@ export interface JobProtocol {
    */
   'job.position': {
     request: { readonly ids: readonly JobId[]; readonly limit: number }
-    reply: { readonly ahead: readonly (number | null)[] }
+    reply: { readonly positions: readonly (number | null)[] }
   }
   /** Newest first. Payloads and outputs are left empty. */
   'job.list': {
     request: ListQuery
-    /** `looked` counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
-    reply: { readonly jobs: readonly StoredJob[]; readonly cursor: string | null; readonly looked?: number }
+    /** `scannedCount` counts the jobs that were scanned. If the count is absent, only the returned jobs were. */
+    reply: { readonly jobs: readonly StoredJob[]; readonly cursor: string | null; readonly scannedCount?: number }
   }
   /** Returns each job's attempts in order, with the running attempt last. */
   'job.history': {

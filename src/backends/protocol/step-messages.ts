@@ -64,8 +64,8 @@ export interface JobSteps {
   readonly more: boolean
   /** The pending signals, in order of arrival. */
   readonly signals: readonly StoredSignal[]
-  /** The total number of signals that the job has received. A `wait` ack reports this value as `seen`. */
-  readonly signalled: number
+  /** The total number of signals that the job has received. A `wait` ack reports this value as `signalsSeen`. */
+  readonly signalCount: number
 }
 
 export interface StepProtocol {

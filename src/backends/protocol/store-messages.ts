@@ -175,7 +175,7 @@ export interface TypeReport {
    * If the last report is older than this, a worker may have existed in between, so the type counts as unknown from
    * now.
    */
-  readonly gapMs: number
+  readonly maxReportGapMs: number
   /**
    * A deferred job is dead-lettered with UNKNOWN_JOB_TYPE once it has been ready, and its type has been unknown, for
    * this long. One call dead-letters at most `limit` jobs.
@@ -244,7 +244,7 @@ export interface StoreProtocol {
       /** The number of jobs that were dead-lettered because their deadline had passed. */
       readonly deadlined: number
       /** The ids of the `deadlined` jobs, sorted. Absent if there are none. */
-      readonly overdue?: readonly JobId[]
+      readonly deadlinedIds?: readonly JobId[]
       readonly more: boolean
       /**
        * The types of jobs that claims deferred because the worker had no handler for them. Absent if there are none.

@@ -184,7 +184,7 @@ export interface StreamProtocol {
   /** An entry is null if the stream or partition does not exist. */
   'stream.read': {
     request: { readonly reads: readonly EventRead[] }
-    reply: { readonly parts: readonly (EventsRead | null)[] }
+    reply: { readonly pages: readonly (EventsRead | null)[] }
   }
   /**
    * Applies the changes to one group in order, then returns its positions, which are empty if the group does not exist.

@@ -37,17 +37,17 @@ export interface Topic {
   readonly partitions: number
   /** The previous partition count while its partitions still have jobs, otherwise null. */
   readonly partitionsBefore: number | null
-  /** The non-empty partitions in order, old ones first. Set only for topics listed in the request's `lines`. */
-  readonly lines?: readonly PartitionBacklog[]
+  /** The non-empty partitions in order, old ones first. Set only for topics listed in the request's `backlogs`. */
+  readonly backlogs?: readonly PartitionBacklog[]
 }
 
 export interface TopicProtocol {
   /**
    * Applies the changes in order, then describes all topics. The caller reads the effect of a change from the partition
-   * counts. `lines` selects the topics whose partitions are listed, and null selects all.
+   * counts. `backlogs` selects the topics whose partitions are listed, and null selects all.
    */
   'topic.describe': {
-    request: { readonly changes: readonly TopicChange[]; readonly lines: readonly string[] | null }
+    request: { readonly changes: readonly TopicChange[]; readonly backlogs: readonly string[] | null }
     reply: { readonly topics: readonly Topic[] }
   }
 }

@@ -85,11 +85,11 @@ export interface SeriesBucket {
 }
 
 export interface WorkerProtocol {
-  /** Records the heartbeats. Removes the workers in `gone`, and workers without a heartbeat for `forgetAfterMs`. */
+  /** Records the heartbeats. Removes the stopped workers, and workers without a heartbeat for `forgetAfterMs`. */
   'worker.heartbeat': {
     request: {
       readonly workers: readonly Heartbeat[]
-      readonly gone: readonly string[]
+      readonly stoppedWorkerIds: readonly string[]
       readonly forgetAfterMs: number
       /** Absent if no attempt finished. A resent heartbeat may be counted twice, which is acceptable for charts. */
       readonly series?: readonly SeriesPoint[]

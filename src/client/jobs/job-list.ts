@@ -72,7 +72,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
       matches = page.jobs.filter(isMatch)
     }
     jobs.push(...matches)
-    scanned += page.looked ?? page.jobs.length
+    scanned += page.scannedCount ?? page.jobs.length
     const isBeforeSince = page.jobs.length > 0 && page.jobs.every(({ createdAt }) => createdAt < since)
     cursor = isBeforeSince ? null : page.cursor
     if (filter !== null) pageSize = LIMITS.listLimit

@@ -135,7 +135,7 @@ async function requireKeySupport(context: Context, queue: string, keyFeature: Ke
   const { field, feature, fix } = keyFeature
   requireLimitSupport(context)
   if (!context.backend.backend.capabilities.partitions) return
-  const { topics } = await context.backend.ask('topic.describe', { changes: [], lines: [] })
+  const { topics } = await context.backend.ask('topic.describe', { changes: [], backlogs: [] })
   if (topics.some(({ topic }) => topic === queue))
     throw invalidArgument(field, `${queue} is a topic, and topics do not support ${feature}. ${fix}`)
 }

@@ -67,8 +67,8 @@ export class StreamGroups {
   async read(reads: readonly { readonly partition: number; readonly after: number; readonly limit: number }[]) {
     const stream = this.#log.name
     const requests = reads.map((read) => ({ ...read, stream, bytes: Math.ceil(READ_BYTES_MAX / reads.length) }))
-    const { parts } = await this.#backend.ask('stream.read', { reads: requests })
-    return parts.map((part, index): PartitionRead => {
+    const { pages } = await this.#backend.ask('stream.read', { reads: requests })
+    return pages.map((part, index): PartitionRead => {
       const { partition = 0, after = 0 } = reads[index] ?? {}
       return { partition, after, read: part ?? { events: [], first: 1, end: 0 } }
     })
@@ -94,13 +94,13 @@ export class StreamGroups {
   async next(name: string, limit: number): Promise<EventBatch> {
     const positions = await this.#positions(parseName(name, 'group'))
     const share = Math.ceil(limit / positions.length)
-    const parts = await this.read(
+    const pages = await this.read(
       positions.map(({ offset }, partition) => ({ partition, after: offset, limit: share })),
     )
-    const missed = parts.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
-    const events = parts.map(({ read }) => [...read.events])
+    const missed = pages.reduce((sum, { after, read }) => sum + Math.max(0, read.first - 1 - after), 0)
+    const events = pages.map(({ read }) => [...read.events])
     let remaining = limit - events.reduce((sum, { length }) => sum + length, 0)
-    for (const { partition, read } of parts) {
+    for (const { partition, read } of pages) {
       const lastOffset = read.events.at(-1)?.offset ?? read.end
       if (remaining <= 0 || lastOffset >= read.end) continue
       const [extraRead] = await this.read([{ partition, after: lastOffset, limit: remaining }])

@@ -57,7 +57,7 @@ export class TopicOperations {
   async #describe(changes: readonly TopicChange[], backlogsOf: readonly string[] | null): Promise<readonly Topic[]> {
     const { backend } = this.#context
     requirePartitions(backend)
-    const { topics } = await backend.ask('topic.describe', { changes, lines: backlogsOf })
+    const { topics } = await backend.ask('topic.describe', { changes, backlogs: backlogsOf })
     for (const { topic } of topics) this.#confirmedTopics.add(topic)
     return topics
   }
@@ -98,7 +98,7 @@ export class TopicOperations {
     const { workers } = await this.#context.backend.ask('worker.list', { forgetAfterMs, limit })
     const rendezvous = await loadRendezvous()
     return topics.map((topic) => {
-      const { topic: name, partitions, lines = [] } = topic
+      const { topic: name, partitions, backlogs = [] } = topic
       const assignedWorkers = new PartitionOwners(name, rendezvous).among(membersOf(name, workers), countOf(topic))
       const toPartitionInfo = (partition: number, backlog: PartitionBacklog | undefined): PartitionInfo => {
         const { id, state, ageMs, workerId = null, leaseEpoch = null } = backlog?.head ?? {}
@@ -106,9 +106,11 @@ export class TopicOperations {
         const owner = workerId ?? assignedWorkers[partition] ?? null
         return { partition, depth: backlog?.depth ?? 0, head, owner, epoch: leaseEpoch }
       }
-      const backlogOf = (partition: number) => lines.find((each) => !each.isOld && each.partition === partition)
+      const backlogOf = (partition: number) => backlogs.find((each) => !each.isOld && each.partition === partition)
       const current = Array.from({ length: partitions }, (_, index) => toPartitionInfo(index, backlogOf(index)))
-      const draining = lines.filter(({ isOld }) => isOld).map((backlog) => toPartitionInfo(backlog.partition, backlog))
+      const draining = backlogs
+        .filter(({ isOld }) => isOld)
+        .map((backlog) => toPartitionInfo(backlog.partition, backlog))
       return { topic: name, partitions: current, draining }
     })
   }
@@ -126,7 +128,9 @@ export class TopicOperations {
     const updated = topics.find((each) => each.topic === topic)
     if (updated === undefined) throw misplaced(topic, false)
     if (updated.partitions === requested) return
-    const drainingJobs = (updated.lines ?? []).filter(({ isOld }) => isOld).reduce((sum, { depth }) => sum + depth, 0)
+    const drainingJobs = (updated.backlogs ?? [])
+      .filter(({ isOld }) => isOld)
+      .reduce((sum, { depth }) => sum + depth, 0)
     const problem = `topic ${topic} still has ${drainingJobs} jobs in its previous ${updated.partitionsBefore} partitions. Wait for them to finish before repartitioning again`
     throw new HoldfastError('INVALID_STATE', problem, { details: { topic, left: drainingJobs } })
   }
@@ -139,7 +143,7 @@ export class TopicOperations {
     for (let tries = 0; tries < FAIL_HEAD_TRIES; tries += 1) {
       const described = await this.#describeWithBacklogs(topic)
       parseInteger(partition, 'partition', 0, countOf(described) - 1)
-      const heads = (described.lines ?? [])
+      const heads = (described.backlogs ?? [])
         .filter((backlog) => backlog.partition === partition)
         .map(({ head }) => head.id)
       const head = heads.find((each) => id === undefined || each === id)

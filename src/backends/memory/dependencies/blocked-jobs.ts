@@ -44,22 +44,22 @@ export class BlockedJobs {
     if (blocked === undefined) return 'gone'
     const { row, openParents } = blocked
     const policy = row.definition.after?.onFailure
-    if (!openParents.has(notification.parent)) return 'waits'
-    if (notification.ended === 'unknown') {
+    if (!openParents.has(notification.parent)) return 'blocked'
+    if (notification.parentOutcome === 'missing') {
       blocked.parentMissingSince ??= now
-      if (now - blocked.parentMissingSince < lostAfterMs) return 'waits'
+      if (now - blocked.parentMissingSince < lostAfterMs) return 'blocked'
       deadLetter(row, notification.failure, { now, keepMs: notification.keepDeadMs })
       this.onMoved(row)
       return 'dead'
     }
-    if (notification.ended === 'badly' && policy === 'wait') return 'waits'
-    if (notification.ended === 'badly' && policy === 'cancel') {
+    if (notification.parentOutcome === 'failed' && policy === 'wait') return 'blocked'
+    if (notification.parentOutcome === 'failed' && policy === 'cancel') {
       this.cancel(row, notification.failure, { now, keepMs: notification.keepCancelledMs })
       return 'cancelled'
     }
     openParents.delete(notification.parent)
     // @guard memory-child-waits-for-all-parents
-    if (openParents.size > 0) return 'waits'
+    if (openParents.size > 0) return 'blocked'
     this.delete(notification.child)
     // The job's delay starts when it is released.
     row.runAt = row.definition.runAt ?? now + row.definition.delayMs

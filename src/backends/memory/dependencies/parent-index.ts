@@ -127,7 +127,7 @@ export class ParentIndex {
   due(
     { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
     now: number,
-  ): Pick<Reply<'dependency.due'>, 'ended' | 'expiring'> {
+  ): Pick<Reply<'dependency.due'>, 'pendingParents' | 'expiring'> {
     for (const { parent, children } of notified) this.markNotified(parent, children)
     for (const [index, parent] of forget.entries()) {
       const entry = this.entries.get(parent)
@@ -139,7 +139,10 @@ export class ParentIndex {
       finishedAgoMs: now - (this.jobs.get(parent)?.view.finishedAt ?? now),
       children: this.childIdsOf(parent).slice(0, CHILDREN_MAX),
     }))
-    return { ended: takeFirst(this.pendingParents, limit).flatMap((id) => this.pendingNotificationsOf(id)), expiring }
+    return {
+      pendingParents: takeFirst(this.pendingParents, limit).flatMap((id) => this.pendingNotificationsOf(id)),
+      expiring,
+    }
   }
 
   private markNotified(parent: JobId, children: readonly JobId[]): void {

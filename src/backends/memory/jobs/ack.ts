@@ -92,7 +92,7 @@ function requeue(row: JobRow, ack: AckOfKind<'requeue'>, now: number): void {
   row.run.crashes = ack.crashes
 }
 
-function suspend(row: JobRow, { delayMs, awaits, seen }: AckOfKind<'wait'>, now: number): void {
+function suspend(row: JobRow, { delayMs, awaits, signalsSeen }: AckOfKind<'wait'>, now: number): void {
   const { run } = row
   run.steps ??= new CheckpointStore()
   run.steps.awaits = awaits
@@ -101,7 +101,7 @@ function suspend(row: JobRow, { delayMs, awaits, seen }: AckOfKind<'wait'>, now:
   row.move('wait', now)
   row.runAt = now + delayMs
   // @guard memory-suspend-checks-signals
-  if (awaits.length === 0 || run.steps.signalled <= seen) return
+  if (awaits.length === 0 || run.steps.signalCount <= signalsSeen) return
   // A signal arrived after the run last checked. Nothing else would wake the job for it, so queue the job now.
   row.runAt = now
   row.move('due', now)

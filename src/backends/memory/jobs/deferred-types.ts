@@ -83,9 +83,9 @@ export class DeferredTypes {
   }
 
   /** Records that no live worker handles the type, and returns whether that has been so for too long. */
-  reportUnhandled(type: string, { gapMs, deadAfterMs }: TypeReport, now: number): boolean {
+  reportUnhandled(type: string, { maxReportGapMs, deadAfterMs }: TypeReport, now: number): boolean {
     const previous = this.unhandled.get(type)
-    const since = previous === undefined || now - previous.reportedAt > gapMs ? now : previous.since
+    const since = previous === undefined || now - previous.reportedAt > maxReportGapMs ? now : previous.since
     this.unhandled.set(type, { since, reportedAt: now })
     return now - since >= deadAfterMs
   }

@@ -136,7 +136,7 @@ export function readLogLines(row: JobRow | undefined, { after, limit }: LogQuery
   return log.filter(isAfter).slice(0, limit)
 }
 
-const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalled: 0 }
+const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalCount: 0 }
 
 export function readSteps(
   jobs: ReadonlyMap<string, JobRow>,

@@ -38,19 +38,19 @@ export function maintain(
 ): Reply<'store.maintain'> {
   const { pruned, outputsDropped } = prune(store, request, now)
   let promoted = 0
-  const overdue: JobId[] = []
+  const deadlinedIds: JobId[] = []
   for (const queue of store.queues.values()) {
     promoted += queue.promoteDue(now)
     queue.pruneKeys(now)
-    overdue.push(...store.deadLetterExpired(queue, now, deadRetentionIn(request, queue.name)))
+    deadlinedIds.push(...store.deadLetterExpired(queue, now, deadRetentionIn(request, queue.name)))
   }
   const unknownDead = deadLetterUnknown(store, request, now)
   const deferred = [...store.queues.values()].flatMap(deferredTypesIn).slice(0, DEFERRED_TYPES_MAX)
   const hasMoreFeed = store.streams.pruneFeed(now)
   return {
-    ...{ pruned, outputsDropped, promoted, deadlined: overdue.length },
+    ...{ pruned, outputsDropped, promoted, deadlined: deadlinedIds.length },
     more: pruned + outputsDropped >= request.limit || unknownDead.length >= request.limit || hasMoreFeed,
-    ...(overdue.length > 0 && { overdue: overdue.sort() }),
+    ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }

@@ -14,13 +14,13 @@ export class Workers {
   private readonly heartbeats = new Map<string, LastHeartbeat>()
 
   heartbeat(
-    { workers, gone, forgetAfterMs }: Request<'worker.heartbeat'>,
+    { workers, stoppedWorkerIds, forgetAfterMs }: Request<'worker.heartbeat'>,
     now: number,
     schedules: Pick<Schedules, 'nextInMs'>,
   ): Reply<'worker.heartbeat'> {
     for (const [id, { receivedAt }] of this.heartbeats)
       if (Math.abs(now - receivedAt) > forgetAfterMs) this.heartbeats.delete(id)
-    for (const id of gone) this.heartbeats.delete(id)
+    for (const id of stoppedWorkerIds) this.heartbeats.delete(id)
     for (const worker of workers) {
       this.heartbeats.delete(worker.id)
       this.heartbeats.set(worker.id, { worker, receivedAt: now })

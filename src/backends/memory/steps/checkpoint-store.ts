@@ -19,7 +19,7 @@ export class CheckpointStore {
   /** The signals that wake the job from its latest suspension. Null if it was never suspended. */
   awaits: readonly string[] | null = null
   /** The total number of signals that the job has received. */
-  signalled = 0
+  signalCount = 0
   /** The replays that continue this finished job. */
   readonly replays: JobId[] = []
   private readonly steps: StoredCheckpoint[] = []
@@ -50,13 +50,13 @@ export class CheckpointStore {
 
   /** Adds a signal. An unnamed signal ends the wait with the earliest deadline. */
   wake(at: number, name = '', value: NewSignal['value'] = ''): void {
-    this.signalled += 1
-    this.signals.push({ number: this.signalled, name, at, value })
+    this.signalCount += 1
+    this.signals.push({ number: this.signalCount, name, at, value })
   }
 
   read(after: number): JobSteps {
     const remaining = this.steps.filter(({ number }) => number > after)
     const steps = remaining.slice(0, STEPS_PAGE)
-    return { steps, more: remaining.length > steps.length, signals: [...this.signals], signalled: this.signalled }
+    return { steps, more: remaining.length > steps.length, signals: [...this.signals], signalCount: this.signalCount }
   }
 }

@@ -111,7 +111,7 @@ export class Streams {
 
   read({ reads }: Request<'stream.read'>): Reply<'stream.read'> {
     return {
-      parts: reads.map(({ stream, partition, after, limit, bytes }): EventsRead | null => {
+      pages: reads.map(({ stream, partition, after, limit, bytes }): EventsRead | null => {
         const part = this.logs.get(stream)?.partitions[partition]
         if (part === undefined) return null
         const first = firstOffsetOf(part)

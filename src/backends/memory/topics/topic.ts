@@ -168,10 +168,10 @@ export class TopicPartitions {
       partitionsBefore: isDraining ? this.oldPartitions.length : null,
     }
     if (!isRequested) return { topic, ...counts }
-    const lines = [...this.oldPartitions, ...this.currentPartitions].flatMap((partitionQueue) =>
+    const backlogs = [...this.oldPartitions, ...this.currentPartitions].flatMap((partitionQueue) =>
       describeBacklog(partitionQueue, this.oldPartitions.includes(partitionQueue), now),
     )
-    return { topic, ...counts, lines }
+    return { topic, ...counts, backlogs }
   }
 }
 

@@ -14,7 +14,7 @@ interface TopicStore {
 
 export function describeTopics(
   store: TopicStore,
-  { changes, lines: detailedTopics }: Request<'topic.describe'>,
+  { changes, backlogs: detailedTopics }: Request<'topic.describe'>,
   now: number,
 ): Reply<'topic.describe'> {
   for (const { topic, partitions, kind } of changes) {

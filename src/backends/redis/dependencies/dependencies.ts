@@ -58,23 +58,23 @@ export async function createDependencies(
 }
 
 const OUTCOMES: Readonly<Record<string, NotificationOutcome>> = {
-  w: 'waits',
+  w: 'blocked',
   r: 'released',
   c: 'cancelled',
   d: 'dead',
   g: 'gone',
 }
-const OUTCOME_CODES = { well: 'w', badly: 'b', unknown: 'u' } as const
+const OUTCOME_CODES = { completed: 'w', failed: 'b', missing: 'u' } as const
 
 function notificationArguments(notification: ParentNotification): readonly RedisArgument[] {
-  const letter = OUTCOME_CODES[notification.ended]
-  if (notification.ended === 'well') return [notification.parent, letter, '', '', '', '']
+  const letter = OUTCOME_CODES[notification.parentOutcome]
+  if (notification.parentOutcome === 'completed') return [notification.parent, letter, '', '', '', '']
   const { parent, keepCancelledMs, keepDeadMs, failure } = notification
   return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
 }
 
 const bytesOf = (notification: ParentNotification): number =>
-  200 + (notification.ended === 'well' ? 0 : notification.failure.message.length)
+  200 + (notification.parentOutcome === 'completed' ? 0 : notification.failure.message.length)
 
 export interface NotifyContext extends DependencyContext {
   readonly queues: QueueListener

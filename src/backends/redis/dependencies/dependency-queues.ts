@@ -28,7 +28,7 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
 
 export class DependencyQueues {
   private readonly queues = new Set<string>()
-  private ended: FinishedParent[] = []
+  private finishedParents: FinishedParent[] = []
   /** Called when a script has written feed events in a queue. */
   onFeedWritten: (queue: string) => void = () => {}
 
@@ -44,17 +44,18 @@ export class DependencyQueues {
    * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, 1 if the queue
    * has no dependencies left, and 1 if it wrote feed events.
    */
-  readReply(queue: string, [ended, isOver, isFed]: readonly RedisReply[]): void {
-    if (isFed === 1) this.onFeedWritten(queue)
-    if (this.ended.length < BUFFERED_MAX) this.ended.push(...readFinishedParents(queue, ended))
+  readReply(queue: string, [parentEntries, isOver, hasWrittenFeed]: readonly RedisReply[]): void {
+    if (hasWrittenFeed === 1) this.onFeedWritten(queue)
+    if (this.finishedParents.length < BUFFERED_MAX)
+      this.finishedParents.push(...readFinishedParents(queue, parentEntries))
     if (isOver === 1) this.queues.delete(queue)
   }
 
   /** Empties the buffer of finished parents into the reply of a message that may have finished them. */
   takeFinished(): WithFinishedParents {
-    if (this.ended.length === 0) return {}
-    const finishedParents = this.ended
-    this.ended = []
+    if (this.finishedParents.length === 0) return {}
+    const finishedParents = this.finishedParents
+    this.finishedParents = []
     return { finishedParents }
   }
 }

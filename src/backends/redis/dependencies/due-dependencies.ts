@@ -42,21 +42,21 @@ export async function dependenciesDue(
 ): Promise<Reply<'dependency.due'>> {
   await markNotified(session, notified)
   await unregisterChildren(session, forget, finishedChildren)
-  if (limit === 0) return { ended: [], polls: [], expiring: [] }
+  if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
   await registry.list()
-  const ended: Reply<'dependency.due'>['ended'][number][] = []
+  const pendingParents: Reply<'dependency.due'>['pendingParents'][number][] = []
   const polls: Reply<'dependency.due'>['polls'][number][] = []
   const expiring: Reply<'dependency.due'>['expiring'][number][] = []
   const queues = [...(await dueQueues(session, registry.dependencyQueues))]
   for (const [index, queue] of queues.entries()) {
     // A queue is visited again if it has more due polls. That visit must not return the other kinds a second time.
-    const sections = queues.indexOf(queue) < index ? [polls] : [ended, polls, expiring]
-    const left = [ended, polls, expiring].map((each) => (sections.includes(each) ? limit - each.length : 0))
+    const sections = queues.indexOf(queue) < index ? [polls] : [pendingParents, polls, expiring]
+    const left = [pendingParents, polls, expiring].map((each) => (sections.includes(each) ? limit - each.length : 0))
     if (left.every((each) => each <= 0)) break
     const [over, duePolls, dueExpiring, now, hasMorePolls] = listOf(await session.run('dependency_due', queue, left))
     if (numberOf(hasMorePolls) === 1) queues.push(queue)
     const nameOf = (local: RedisReply | undefined): JobId => `${queue}/${textOf(local)}`
-    ended.push(...readFinishedParents(queue, over))
+    pendingParents.push(...readFinishedParents(queue, over))
     for (const entry of listOf(duePolls)) {
       const [child, ...parents] = listOf(entry)
       // The child's parent list was deleted manually, so release the child.
@@ -70,7 +70,7 @@ export async function dependenciesDue(
       expiring.push({ parent: nameOf(parent), finishedAgoMs, children: children.map(textOf) })
     }
   }
-  return { ended, polls, expiring }
+  return { pendingParents, polls, expiring }
 }
 
 async function markNotified(session: RedisSession, notified: Request<'dependency.due'>['notified']): Promise<void> {

@@ -171,7 +171,7 @@ const CANCELLED_ON_REQUEST = JSON.stringify({ code: 'CANCELLED', message: 'cance
 
 function termsArgument(item: Ack): string {
   if ('isUnhandled' in item) return 'unhandled'
-  if (item.kind === 'wait') return [item.seen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
+  if (item.kind === 'wait') return [item.signalsSeen, ...item.awaits.map((name) => JSON.stringify(name))].join('\n')
   return item.kind === 'retry' ? termsText(item) : ''
 }
 

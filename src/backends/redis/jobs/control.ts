@@ -103,14 +103,14 @@ export async function maintain(
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
   const deferred: QueueType[] = []
   const unknownDead: JobId[] = []
-  const overdue: JobId[] = []
+  const deadlinedIds: JobId[] = []
   for (const queue of await registry.list()) {
     const remainingLimit = limit - total.pruned - total.outputsDropped
     if (remainingLimit <= 0) {
       total.more = true
       break
     }
-    const previousDeadCount = overdue.length + unknownDead.length
+    const previousDeadCount = deadlinedIds.length + unknownDead.length
     const reply = await session.runFinishing('queue_maintain', queue, [Math.min(remainingLimit, BATCH.acks)])
     const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
     const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp] = flags.map((flag) => flag === 1)
@@ -126,7 +126,7 @@ export async function maintain(
     if (hasPassedDeadline) {
       const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
       total.deadlined += expired.length
-      overdue.push(...expired)
+      deadlinedIds.push(...expired)
       total.more ||= expired.length >= BATCH.deadLetters
     }
     // Parked jobs wait for their concurrency key, or for a worker that has a handler for their type.
@@ -138,13 +138,13 @@ export async function maintain(
     }
     if (isKeyed && (await maintainKeys(session, queue))) total.more = true
     // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
-    const hasDeadLettered = overdue.length + unknownDead.length > previousDeadCount
+    const hasDeadLettered = deadlinedIds.length + unknownDead.length > previousDeadCount
     if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
   return {
     ...total,
-    ...(overdue.length > 0 && { overdue: overdue.sort() }),
+    ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred: deferred.slice(0, DEFERRED_TYPES_MAX) }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }

@@ -47,7 +47,7 @@ export async function listJobs(
     // Some jobs may have been removed or changed state since the scan.
   } while (jobs.length < query.limit && merge.next !== null && !isOutOfTime)
   // Without a filter every scanned job matches, so the count is not reported.
-  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { looked: merge.scannedCount }) }
+  return { jobs, cursor: merge.cursor, ...(isFiltering(filter) && { scannedCount: merge.scannedCount }) }
 }
 
 async function readPicked(

@@ -190,7 +190,7 @@ export async function readPositions(
     views[index].job.concurrencyKey === null &&
     views[index].job.partition === null
   return {
-    ahead: await Promise.all(ids.map((id, index) => (isReady(index) ? queuePosition(session, id, limit) : null))),
+    positions: await Promise.all(ids.map((id, index) => (isReady(index) ? queuePosition(session, id, limit) : null))),
   }
 }
 

@@ -21,12 +21,12 @@ export async function maintainTypes(
   request: Request<'store.maintain'>,
   maxDeadLetters: number,
 ): Promise<DeferredTypes> {
-  const { known = [], unknown = [], gapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
+  const { known = [], unknown = [], maxReportGapMs = Number.MAX_SAFE_INTEGER, deadAfterMs = 0 } = request.types ?? {}
   const typesIn = (queueTypes: readonly QueueType[]): readonly string[] =>
     queueTypes.filter((entry) => entry.queue === queue).map(({ type }) => type)
   const handledTypes = typesIn(known)
   const limit = Math.min(maxDeadLetters, BATCH.deadLetters)
-  const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, gapMs, deadAfterMs]
+  const namedArgs = [limit, deadRetentionIn(request, queue) ?? '', DEFERRED_TYPES_MAX, maxReportGapMs, deadAfterMs]
   const failures = typesIn(unknown).flatMap((type) => [type, JSON.stringify(unknownTypeFailure(type))])
   const args = [...namedArgs, handledTypes.length, ...handledTypes, ...failures]
   const [types = [], dead = []] = listOf(await session.runFinishing('queue_types', queue, args)).map(listOf)

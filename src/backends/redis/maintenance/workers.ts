@@ -10,9 +10,9 @@ const HEARTBEATS_PER_CALL = 50
 /** Sends the heartbeats of a process's workers in batches. */
 export async function heartbeat(
   session: RedisSession,
-  { workers, gone, forgetAfterMs, series }: Request<'worker.heartbeat'>,
+  { workers, stoppedWorkerIds, forgetAfterMs, series }: Request<'worker.heartbeat'>,
 ): Promise<Reply<'worker.heartbeat'>> {
-  if (gone.length > 0) await session.runShared('worker_gone', gone)
+  if (stoppedWorkerIds.length > 0) await session.runShared('worker_gone', stoppedWorkerIds)
   let scheduleInMs: number | null = null
   for (const chunk of chunksOf(workers, HEARTBEATS_PER_CALL)) {
     const records = chunk.flatMap((worker) => [worker.id, writeWorker(worker)])

@@ -41,14 +41,14 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
   return { jobs, nowMs }
 }
 
-const decodePage = ([records, more, signals, signalled]: readonly RedisReply[]): JobSteps => ({
+const decodePage = ([records, more, signals, signalCount]: readonly RedisReply[]): JobSteps => ({
   steps: decodeEntries(listOf(records)),
   more: more === 1,
   signals: decodeEntries(listOf(signals)).map(({ head, ...rest }) => ({
     ...rest,
     name: parseJson<string>(head, 'signal'),
   })),
-  signalled: numberOf(signalled),
+  signalCount: numberOf(signalCount),
 })
 
 interface Entry {

@@ -129,11 +129,11 @@ export class Streams {
 
   async read({ reads }: Request<'stream.read'>): Promise<Reply<'stream.read'>> {
     if (reads.some(({ stream }) => stream === FEED)) await this.feed.relayRecent()
-    const parts = reads.map(async (read) => {
+    const pages = reads.map(async (read) => {
       const { partitions } = (await this.records.find(read.stream)) ?? { partitions: 0 }
       return read.partition >= 0 && read.partition < partitions ? readPartition(this.session, read) : null
     })
-    return { parts: await Promise.all(parts) }
+    return { pages: await Promise.all(pages) }
   }
 
   async group(request: Request<'stream.group'>): Promise<Reply<'stream.group'>> {

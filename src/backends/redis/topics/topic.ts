@@ -14,12 +14,12 @@ export interface TopicContext {
 
 export async function describeTopics(
   context: TopicContext,
-  { changes, lines }: Request<'topic.describe'>,
+  { changes, backlogs }: Request<'topic.describe'>,
 ): Promise<Reply<'topic.describe'>> {
   for (const change of changes) await (change.kind === 'register' ? register : repartition)(context, change)
   const names = await context.registry.topics()
   const topics = await Promise.all(
-    names.map((name) => describeTopic(context.session, name, lines === null || lines.includes(name))),
+    names.map((name) => describeTopic(context.session, name, backlogs === null || backlogs.includes(name))),
   )
   return { topics: topics.flatMap((topic) => topic ?? []) }
 }
@@ -56,7 +56,7 @@ async function describeTopic(session: RedisSession, topic: string, isRequested: 
   const reply = listOf(await session.run('topic_describe', topic, [isRequested ? 1 : 0]))
   if (reply.length === 0) return null
   const counts = { partitions: numberOf(reply[0]), partitionsBefore: optionalNumber(reply[1]) }
-  return isRequested ? { topic, ...counts, lines: await readBacklogs(session, topic, reply) } : { topic, ...counts }
+  return isRequested ? { topic, ...counts, backlogs: await readBacklogs(session, topic, reply) } : { topic, ...counts }
 }
 
 /** The reply has the two partition counts and the time, followed by four values for each partition. */

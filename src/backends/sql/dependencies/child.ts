@@ -59,7 +59,7 @@ function* notifyAll(
   const waitingChildren = [...children.values()]
   const childrenWith = (outcome: NotificationOutcome): readonly Child[] =>
     waitingChildren.filter((child) => child.outcome === outcome)
-  const stillWaiting = childrenWith('waits').flatMap((child) => child.changedRows)
+  const stillWaiting = childrenWith('blocked').flatMap((child) => child.changedRows)
   yield* change('child_set', stillWaiting)
   const releases = childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs }))
   yield* change('child_release', releases)
@@ -75,7 +75,7 @@ export const finishedParentsField = (
 /** A waiting job to which parent notifications are applied one at a time. */
 class Child {
   waits: Waits
-  outcome: NotificationOutcome = 'waits'
+  outcome: NotificationOutcome = 'blocked'
   finish: JobFinish | null = null
   private hasChanged = false
 
@@ -84,11 +84,11 @@ class Child {
   }
 
   notify(notification: ParentNotification, lostAfterMs: number): NotificationOutcome {
-    if (this.outcome !== 'waits') return 'gone'
-    if (!this.waits.parents.includes(notification.parent)) return 'waits'
+    if (this.outcome !== 'blocked') return 'gone'
+    if (!this.waits.parents.includes(notification.parent)) return 'blocked'
     const { onFailure } = this.waits
-    if (notification.ended === 'unknown') this.handleMissingParent(notification, lostAfterMs)
-    else if (notification.ended === 'well' || onFailure === 'run') this.removeParent(notification.parent)
+    if (notification.parentOutcome === 'missing') this.handleMissingParent(notification, lostAfterMs)
+    else if (notification.parentOutcome === 'completed' || onFailure === 'run') this.removeParent(notification.parent)
     else if (onFailure === 'cancel') this.finishAs('cancelled', notification)
     return this.outcome
   }

@@ -96,9 +96,9 @@ export const dueDependencyWork = ({
     const parentsToForget = yield* withoutNewChildren(forget, finishedChildren)
     yield* change('parent_forget', byId([...new Set(parentsToForget)].sort()))
     // The caller only reports results and does not want more work.
-    if (limit === 0) return { ended: [], polls: [], expiring: [] }
+    if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
     return {
-      ended: yield* pendingNotifications(limit),
+      pendingParents: yield* pendingNotifications(limit),
       polls: yield* duePolls(limit),
       expiring: yield* expiringParents(limit),
     }
@@ -111,7 +111,7 @@ function* withoutNewChildren(parents: readonly JobId[], counts: readonly number[
   return parents.filter((_, index) => (rows[index]?.children ?? 0) <= (counts[index] ?? 0))
 }
 
-function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['ended']> {
+function* pendingNotifications(limit: number): Plan<Reply<'dependency.due'>['pendingParents']> {
   const parents = yield* read<ParentRow>('parent_list_pending', [{ limit }])
   const pending = yield* withChildren(parents)
   const pendingIds = new Set(pending.map(({ parent }) => parent))

@@ -195,8 +195,15 @@ const releaseRow = ({ id, token, started, durationMs, delayMs }: AckOfKind<'rele
   if_expired: flag(ifExpired),
 })
 
-function waitRow({ id, token, delayMs, awaits, seen }: AckOfKind<'wait'>): Row {
-  return { id, token, delay_ms: delayMs, awaits: writeObject(awaits), is_awaiting: flag(awaits.length > 0), seen }
+function waitRow({ id, token, delayMs, awaits, signalsSeen }: AckOfKind<'wait'>): Row {
+  return {
+    id,
+    token,
+    delay_ms: delayMs,
+    awaits: writeObject(awaits),
+    is_awaiting: flag(awaits.length > 0),
+    seen: signalsSeen,
+  }
 }
 
 const requeueRow = ({ id, token, failure, crashes }: AckOfKind<'requeue'>, ifExpired: boolean): Row => ({

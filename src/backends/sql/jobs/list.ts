@@ -90,7 +90,7 @@ function* listWithinBudget(filter: Filter, budget: SearchBudget): Plan<Reply<'jo
     else if (jobsInWindow < JOBS_PER_WINDOW.min) windowSize *= 4
     else if (jobsInWindow > JOBS_PER_WINDOW.max) windowSize = Math.ceil(windowSize / 2)
   } while (rows.length < limit && before > 1 && clock.monotonic() < endsAt)
-  return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), looked: scanned }
+  return { jobs: rows.map(readListed), cursor: before <= 1 ? null : String(before), scannedCount: scanned }
 }
 
 /** Returns true if the query scans the whole archive without an index. */

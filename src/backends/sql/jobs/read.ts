@@ -38,7 +38,7 @@ export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<
   const lookups = [...new Set(ids)].map((id) => ({ id, limit }))
   const rows = yield* read<{ id: string; ahead: number }>('job_position', lookups)
   const positionById = new Map(rows.map((row) => [row.id, row.ahead]))
-  return { ahead: ids.map((id) => positionById.get(id) ?? null) }
+  return { positions: ids.map((id) => positionById.get(id) ?? null) }
 }
 
 export function* states({ ids, withProgress }: Request<'job.states'>): Plan<Reply<'job.states'>> {

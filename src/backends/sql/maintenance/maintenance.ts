@@ -31,12 +31,14 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
   }
-  const overdue: JobId[] = []
+  const deadlinedIds: JobId[] = []
   for (const { lane: queue } of yield* read<{ lane: string }>('deadline_queues', [{}])) {
-    if (overdue.length < limit)
-      overdue.push(...(yield* deadLetterExpired({ queues: [queue], limit: limit - overdue.length, keepDead: request })))
+    if (deadlinedIds.length < limit)
+      deadlinedIds.push(
+        ...(yield* deadLetterExpired({ queues: [queue], limit: limit - deadlinedIds.length, keepDead: request })),
+      )
   }
-  const deadlined = overdue.length
+  const deadlined = deadlinedIds.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
   yield* endPauses(queues)
   const hasMoreKeys = yield* maintainKeys(queues, limit, fence)
@@ -60,7 +62,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
     promoted,
     deadlined,
     more,
-    ...(overdue.length > 0 && { overdue: overdue.sort() }),
+    ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred }),
     ...(unknownDead.length > 0 && { unknownDead }),
   }
@@ -115,7 +117,7 @@ function* deadLetterUnknown(
   const storedReports = yield* read<UnknownTypeRow>('unknown_type_list', [{}])
   const rows = report.unknown.map(({ queue, type }) => {
     const lastReport = storedReports.find((row) => row.lane === queue && row.type === type)
-    const since = lastReport === undefined || now - lastReport.said_at > report.gapMs ? now : lastReport.since
+    const since = lastReport === undefined || now - lastReport.said_at > report.maxReportGapMs ? now : lastReport.since
     return { queue, type, since, said_at: now }
   })
   yield* change('unknown_type_set', rows)

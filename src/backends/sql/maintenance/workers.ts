@@ -11,11 +11,11 @@ import { type NextCheckRow, nextCheckIn } from '../schedules/schedule.ts'
 
 export function* heartbeat({
   workers,
-  gone,
+  stoppedWorkerIds,
   forgetAfterMs,
   series = [],
 }: Request<'worker.heartbeat'>): Plan<Reply<'worker.heartbeat'>> {
-  yield* change('worker_gone', byId(gone))
+  yield* change('worker_gone', byId(stoppedWorkerIds))
   const heartbeats = workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs }))
   const rows = yield* read<NextCheckRow>('worker_heartbeat', heartbeats)
   if (series.length > 0) yield* addSeries(series)

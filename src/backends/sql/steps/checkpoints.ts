@@ -89,8 +89,8 @@ export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps
     return job === undefined ? [] : { query, seq: job.seq, id, after, bytes, limit: STEPS_PAGE }
   })
   const stepsByQuery = groupBy(yield* read<StepRow>('step_list', pages), (row) => row.query)
-  const signalled = pages.filter(({ id }) => jobsById.get(id)?.signals !== 0)
-  const signalsByQuery = groupBy(yield* read<SignalRow>('signal_list', signalled), (row) => row.query)
+  const pagesWithSignals = pages.filter(({ id }) => jobsById.get(id)?.signals !== 0)
+  const signalsByQuery = groupBy(yield* read<SignalRow>('signal_list', pagesWithSignals), (row) => row.query)
   const jobs = queries.map(({ id }, query) => {
     const job = jobsById.get(id)
     return job === undefined ? null : toJobSteps(job, stepsByQuery.get(query) ?? [], signalsByQuery.get(query) ?? [])
@@ -99,7 +99,7 @@ export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps
 }
 
 function toJobSteps(
-  { id, signals: signalled }: StepJobRow,
+  { id, signals: signalCount }: StepJobRow,
   rows: readonly StepRow[],
   signals: readonly SignalRow[],
 ): JobSteps {
@@ -113,7 +113,7 @@ function toJobSteps(
       name,
       value: readPayload(value, id, 'value'),
     })),
-    signalled,
+    signalCount,
   }
 }
 

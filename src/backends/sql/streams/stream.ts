@@ -85,9 +85,9 @@ export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stre
   })
   const rows = yield* read<EventRow>('event_list', parameters)
   const waiting = rows.filter((row) => row[OFFSET] === null && row[WAITING_PART] > 0).map((row) => row[WAITING_PART])
-  if (waiting.length === 0) return { parts: groupByRead(reads, rows) }
+  if (waiting.length === 0) return { pages: groupByRead(reads, rows) }
   yield* assignOffsets(waiting)
-  return { parts: groupByRead(reads, yield* read<EventRow>('event_list', parameters)) }
+  return { pages: groupByRead(reads, yield* read<EventRow>('event_list', parameters)) }
 }
 
 function groupByRead(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {

@@ -10,12 +10,12 @@ import { atomically, change, type Plan, read } from '../plan.ts'
 import { type HeadRow, headsIn } from './heads.ts'
 import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
 
-export function* describeTopics({ changes, lines }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
+export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
   for (const topicChange of changes)
     yield* atomically(() => (topicChange.kind === 'register' ? register(topicChange) : repartition(topicChange)))
   const topics: Topic[] = []
   for (const topic of yield* listTopics())
-    topics.push(yield* describe(topic, lines === null || lines.includes(topic.queue)))
+    topics.push(yield* describe(topic, backlogs === null || backlogs.includes(topic.queue)))
   return { topics }
 }
 
@@ -63,10 +63,10 @@ function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   if (!isRequested) return summary
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
   const heads = yield* headsIn(queue, [...depths.keys()])
-  const lines = heads.map((head) =>
+  const backlogs = heads.map((head) =>
     toPartitionBacklog(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }),
   )
-  return { ...summary, lines }
+  return { ...summary, backlogs }
 }
 
 function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' | 'depth'>): PartitionBacklog {
