@@ -26,7 +26,7 @@ it.each([null, 'k'])(
   'a resend during a concurrent finish creates no duplicate (idempotency key: %s)',
   async (idempotencyKey) => {
     const queue = `lane-${idempotencyKey}`
-    const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
+    const feed = { stream: '$jobs', partitions: 1, keep: null, isFeedEnabled: true, reportsAllChanges: true }
     await backend.call('stream.describe', { changes: [feed], names: [] })
     const sent = await put(backend, { queue, idempotencyKey })
     const { id, token } = await claimOne(backend, { queues: [queue] })

@@ -49,7 +49,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     expect(rows.length).toBeGreaterThan(0)
 
     let isOn = false
-    const change = { stream: '$jobs', partitions: 1, keep: null, isFed: true }
+    const change = { stream: '$jobs', partitions: 1, keep: null, isFeedEnabled: true }
     const turnedOn = raw.call('stream.describe', { changes: [change], names: [] }).then(() => {
       isOn = true
     })

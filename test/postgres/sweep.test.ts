@@ -102,7 +102,7 @@ describe('with a long-lived snapshot', () => {
     await add(50)
     await store.call('job.enqueue', { jobs: [job('later', { delayMs: 60_000 }), job('urgent', { priority: 5 })] })
     expect(await pagesOfClaim()).toBeGreaterThan(5 * first)
-    const feed = { stream: '$jobs', partitions: 1, keep: null, isFed: true, hasMoves: true }
+    const feed = { stream: '$jobs', partitions: 1, keep: null, isFeedEnabled: true, reportsAllChanges: true }
     await store.call('stream.describe', { changes: [feed], names: [] })
     const before = [await everyRow(), await dumpTables(admin)]
     expect(await sweep().run()).toBe(true)

@@ -53,7 +53,7 @@ function processOf(broken: { name: string }): RedisStore {
   return new RedisStore(new RedisSession(servers, namespace), OPTIONS)
 }
 
-const look = { changes: [{ stream: FEED, partitions: 2, keep: null, isFed: true }], names: [FEED] }
+const look = { changes: [{ stream: FEED, partitions: 2, keep: null, isFeedEnabled: true }], names: [FEED] }
 
 async function keysIn({ handlers }: RedisStore): Promise<readonly (string | null)[]> {
   await handlers['stream.describe']({ changes: [], names: [FEED] })

@@ -2,7 +2,7 @@
  * Makes one consumer's store calls for its group. Requests from all of its partitions are merged while a call is in
  * flight.
  */
-import type { EventsRead, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
+import type { EventPage, GroupChange, GroupOutcome, Reply } from '../../backends/protocol/index.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { Merger, resultReader } from '../kernel/merger.ts'
 
@@ -22,7 +22,7 @@ export class GroupCalls {
   readonly stream: string
   readonly group: string
   private readonly changes: Merger<readonly GroupChange[], GroupReply>
-  private readonly reads: Merger<readonly PartitionRead[], readonly (EventsRead | null)[]>
+  private readonly reads: Merger<readonly PartitionRead[], readonly (EventPage | null)[]>
 
   constructor(backend: BackendActor, { stream, group }: { readonly stream: string; readonly group: string }) {
     this.stream = stream
@@ -58,7 +58,7 @@ export class GroupCalls {
   }
 
   /** Returns null if the partition does not exist. */
-  async read(read: PartitionRead): Promise<EventsRead | null> {
+  async read(read: PartitionRead): Promise<EventPage | null> {
     return (await this.reads.send([read]))[0] ?? null
   }
 }

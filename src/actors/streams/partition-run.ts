@@ -8,7 +8,7 @@
  * - stopped: an event has failed for the last time. The run keeps the lease until the group's position is moved.
  * - releasing: sends the last acks and releases the partition.
  */
-import type { EventsRead, StoredEvent } from '../../backends/protocol/index.ts'
+import type { EventPage, StoredEvent } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type BatchEnvironment, type BatchFailure, type BatchResult, BatchRun } from './batch-run.ts'
 import {
@@ -57,7 +57,7 @@ export class PartitionRun {
   private readonly pause: Pause
   private readonly buffer: StoredEvent[] = []
   /** The next read, which is in flight while the handler processes the events of the previous read. */
-  private nextRead: Promise<EventsRead | null> | null = null
+  private nextRead: Promise<EventPage | null> | null = null
   /** The last offset that was read. */
   private lastReadOffset = 0
   private missed = 0
@@ -250,13 +250,13 @@ export class PartitionRun {
     await new Promise<void>((resolve) => this.env.timers.defer(resolve))
   }
 
-  private read(): Promise<EventsRead | null> {
+  private read(): Promise<EventPage | null> {
     this.pause.clearHint()
     return this.env.calls.read({ partition: this.partition, after: this.lastReadOffset })
   }
 
   /** Skips and reports the events that retention deleted before they were read. */
-  private skipGap({ first, end }: EventsRead): void {
+  private skipGap({ first, end }: EventPage): void {
     const gap = first - 1 - this.lastReadOffset
     if (gap > 0) {
       // @guard consumer-reports-missed-events

@@ -43,12 +43,12 @@ export interface StreamChange {
   /**
    * For `FEED` only: whether every process writes an event when it finishes a job. Absent leaves the setting unchanged.
    */
-  readonly isFed?: boolean
+  readonly isFeedEnabled?: boolean
   /**
-   * With `isFed: true`: whether non-terminal state changes are written too. Absent leaves the setting unchanged, and
-   * `isFed: false` turns it off.
+   * With `isFeedEnabled: true`: whether non-terminal state changes are written too. Absent leaves the setting unchanged, and
+   * `isFeedEnabled: false` turns it off.
    */
-  readonly hasMoves?: boolean
+  readonly reportsAllChanges?: boolean
 }
 
 export interface StreamPartition {
@@ -67,7 +67,7 @@ export interface GroupPosition {
   /** The consumer that holds the lease, or null. */
   readonly holder: string | null
   /** The remaining time of the lease, on the store's clock. */
-  readonly heldMs: number | null
+  readonly leaseRemainingMs: number | null
   /** The text of the last `record` change. Consumers use it to count crashes; the store does not interpret it. */
   readonly crashRecord?: string
 }
@@ -99,7 +99,7 @@ export interface EventRead {
   readonly bytes?: number
 }
 
-export interface EventsRead extends StreamPartition {
+export interface EventPage extends StreamPartition {
   readonly events: readonly StoredEvent[]
 }
 
@@ -184,7 +184,7 @@ export interface StreamProtocol {
   /** An entry is null if the stream or partition does not exist. */
   'stream.read': {
     request: { readonly reads: readonly EventRead[] }
-    reply: { readonly pages: readonly (EventsRead | null)[] }
+    reply: { readonly pages: readonly (EventPage | null)[] }
   }
   /**
    * Applies the changes to one group in order, then returns its positions, which are empty if the group does not exist.

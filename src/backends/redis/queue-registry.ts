@@ -93,10 +93,10 @@ export class QueueRegistry {
   }
 
   /**
-   * Stores the feed settings that apply to queues registered from now on. An undefined `hasMoves` is left unchanged.
+   * Stores the feed settings that apply to queues registered from now on. An undefined `reportsAllChanges` is left unchanged.
    */
-  async setFeed(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
-    if (hasMoves !== undefined) await this.setFeedFlag(FEED_MOVES, hasMoves)
+  async setFeed(isOn: boolean, reportsAllChanges: boolean | undefined): Promise<void> {
+    if (reportsAllChanges !== undefined) await this.setFeedFlag(FEED_MOVES, reportsAllChanges)
     await this.setFeedFlag(FEED_ON, isOn)
   }
 

@@ -120,6 +120,6 @@ function leasePartition(
 export function positionOf(position: StoredPosition, now: number): GroupPosition {
   const { offset, epoch, holder, until, crashRecord } = position
   const leased = isLeased(position, now)
-  const fields = { offset, epoch, holder: leased ? holder : null, heldMs: leased ? until - now : null }
+  const fields = { offset, epoch, holder: leased ? holder : null, leaseRemainingMs: leased ? until - now : null }
   return crashRecord === null ? fields : { ...fields, crashRecord }
 }

@@ -20,9 +20,9 @@ export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs,
     ageMs: keepMs ?? storedRetention?.ageMs ?? DEFAULT_AGE_MS,
     events: max === null ? (storedRetention?.events ?? DEFAULT_MAX_EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
   }
-  const changeMode = changes === null ? {} : { hasMoves: changes === 'all' }
+  const changeMode = changes === null ? {} : { reportsAllChanges: changes === 'all' }
   await backend.ask('stream.describe', {
-    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFed: isOn, ...changeMode }],
+    changes: [{ stream: FEED, partitions: PARTITIONS, keep: isOn ? keep : null, isFeedEnabled: isOn, ...changeMode }],
     names: [],
   })
 }

@@ -2,7 +2,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readHolder } from '../../actors/streams/holder.ts'
 import type {
-  EventsRead,
+  EventPage,
   GroupChange,
   GroupOutcome,
   GroupPosition,
@@ -50,7 +50,7 @@ export const toGroupInfos = ({ partitions, groups }: Pick<Stream, 'partitions' |
 interface PartitionRead {
   readonly partition: number
   readonly after: number
-  readonly read: EventsRead
+  readonly read: EventPage
 }
 
 export class StreamGroups {

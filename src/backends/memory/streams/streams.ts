@@ -1,7 +1,7 @@
 /** The streams of the memory store: the events of each partition, and the positions of each consumer group. */
 import { toStored } from '../../../core/lane-aliases.ts'
 import {
-  type EventsRead,
+  type EventPage,
   FEED,
   type JobChange,
   type NewEvent,
@@ -63,7 +63,7 @@ export class Streams {
     }
   }
 
-  private change({ stream, partitions, keep, isFed, hasMoves }: StreamChange): void {
+  private change({ stream, partitions, keep, isFeedEnabled, reportsAllChanges }: StreamChange): void {
     const existing = this.logs.get(stream)
     if (existing !== undefined) existing.keep = keep ?? existing.keep
     else
@@ -73,9 +73,9 @@ export class Streams {
         groups: new Map(),
         recentPublishes: new Map(),
       })
-    if (isFed === undefined) return
-    this.feed = isFed ? (this.logs.get(stream) ?? null) : null
-    this.reportsAllChanges = isFed && (hasMoves ?? this.reportsAllChanges)
+    if (isFeedEnabled === undefined) return
+    this.feed = isFeedEnabled ? (this.logs.get(stream) ?? null) : null
+    this.reportsAllChanges = isFeedEnabled && (reportsAllChanges ?? this.reportsAllChanges)
   }
 
   /** Called for every new job and every non-terminal state change. */
@@ -111,7 +111,7 @@ export class Streams {
 
   read({ reads }: Request<'stream.read'>): Reply<'stream.read'> {
     return {
-      pages: reads.map(({ stream, partition, after, limit, bytes }): EventsRead | null => {
+      pages: reads.map(({ stream, partition, after, limit, bytes }): EventPage | null => {
         const part = this.logs.get(stream)?.partitions[partition]
         if (part === undefined) return null
         const first = firstOffsetOf(part)

@@ -58,13 +58,13 @@ export class Feed {
   }
 
   /**
-   * Enables or disables the feed, and resolves when the setting applies to every queue. `hasMoves` controls
+   * Enables or disables the feed, and resolves when the setting applies to every queue. `reportsAllChanges` controls
    * non-terminal state changes, and is left unchanged if undefined.
    */
-  async setEnabled(isOn: boolean, hasMoves: boolean | undefined): Promise<void> {
+  async setEnabled(isOn: boolean, reportsAllChanges: boolean | undefined): Promise<void> {
     const { session, registry } = this.options
-    await registry.setFeed(isOn, hasMoves)
-    const moves = hasMoves === undefined ? '-' : Number(hasMoves)
+    await registry.setFeed(isOn, reportsAllChanges)
+    const moves = reportsAllChanges === undefined ? '-' : Number(reportsAllChanges)
     const queues = await registry.list()
     await Promise.all(queues.map((queue) => session.run('queue_feed', queue, [isOn ? 1 : 0, moves])))
     if (!isOn) await this.relay()

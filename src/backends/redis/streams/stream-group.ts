@@ -141,7 +141,8 @@ export class GroupCall {
     partition: number,
   ): Promise<GroupPosition | null> {
     const { member } = this
-    const initialPosition = member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, heldMs: null } : undefined
+    const initialPosition =
+      member?.from === 'start' ? { offset: 0, epoch: 0, holder: null, leaseRemainingMs: null } : undefined
     const lastPosition =
       this.context.lastPositions.get(`${this.groupPartitionKey(partition)} ${member?.join}`) ?? initialPosition
     if (lastPosition === undefined) return position

@@ -5,7 +5,7 @@
 
 import {
   type EventRead,
-  type EventsRead,
+  type EventPage,
   type GroupPosition,
   type NewEvent,
   type StoredEvent,
@@ -98,14 +98,14 @@ export function positionOf(
   const [, storedJoin, offset, epoch, leasedUntil, holder = ''] =
     /^(\d+) (\d+) (\d+) (\d+) (.*)$/s.exec(storedPosition ?? '') ?? []
   if (!(Number(storedJoin) >= join))
-    return { offset: from === 'start' ? first - 1 : end, epoch: 0, holder: null, heldMs: null }
-  const heldMs = Number(leasedUntil) - nowMs
-  const isLeased = holder !== '' && heldMs > 0
+    return { offset: from === 'start' ? first - 1 : end, epoch: 0, holder: null, leaseRemainingMs: null }
+  const leaseRemainingMs = Number(leasedUntil) - nowMs
+  const isLeased = holder !== '' && leaseRemainingMs > 0
   return {
     offset: Math.min(Number(offset), end),
     epoch: Number(epoch),
     holder: isLeased ? holder : null,
-    heldMs: isLeased ? heldMs : null,
+    leaseRemainingMs: isLeased ? leaseRemainingMs : null,
     // Release 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
     ...(crashRecord?.startsWith(`${storedJoin} `) === true && {
       crashRecord: crashRecord.slice(`${storedJoin} `.length),
@@ -137,7 +137,7 @@ async function eventsWithinByteLimit(session: RedisSession, read: EventRead): Pr
   return events
 }
 
-export async function readPartition(session: RedisSession, read: EventRead): Promise<EventsRead> {
+export async function readPartition(session: RedisSession, read: EventRead): Promise<EventPage> {
   const describing = describePartition(session, partitionQueueName(read.stream, read.partition), [])
   const [{ first, end }, events] = await Promise.all([describing, eventsWithinByteLimit(session, read)])
   // Events may have been published or pruned between the two reads, or deleted manually.

@@ -62,7 +62,8 @@ export class Streams {
   async describe({ changes, names }: Request<'stream.describe'>): Promise<Reply<'stream.describe'>> {
     for (const change of changes) {
       await this.records.make(change)
-      if (change.isFed !== undefined) await this.feed.setEnabled(change.isFed, change.isFed && change.hasMoves)
+      if (change.isFeedEnabled !== undefined)
+        await this.feed.setEnabled(change.isFeedEnabled, change.isFeedEnabled && change.reportsAllChanges)
     }
     const recordsByName = await (names === null ? this.records.all() : this.records.readMany(names))
     if (recordsByName.has(FEED)) await this.feed.relay()

@@ -1,5 +1,5 @@
 /** Creates, describes and reads streams. Publishing, which assigns offsets, is implemented by each dialect. */
-import type { EventRead, EventsRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
+import type { EventRead, EventPage, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
 import { readPayload } from '../jobs/row.ts'
 import type { Fence } from '../limits/policy.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
@@ -12,7 +12,7 @@ export function* describeStreams(
 ): Plan<Reply<'stream.describe'>> {
   for (const streamChange of changes) {
     yield* createOrUpdate(streamChange)
-    if (streamChange.isFed !== undefined) yield* configureFeed(streamChange, fence)
+    if (streamChange.isFeedEnabled !== undefined) yield* configureFeed(streamChange, fence)
   }
   const parameters = names === null ? [{}] : names.map((stream) => ({ stream }))
   const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', parameters)
@@ -49,17 +49,17 @@ function* createOrUpdate({ stream, partitions, keep }: StreamChange): Plan<void>
  * Creating or dropping a trigger waits for the job table, whose writers may be waiting for the fence, so that happens
  * without the fence.
  */
-function* configureFeed({ stream, isFed = false, hasMoves }: StreamChange, fence: Fence): Plan<void> {
+function* configureFeed({ stream, isFeedEnabled = false, reportsAllChanges }: StreamChange, fence: Fence): Plan<void> {
   const [stored] = yield* read<{ has_moves: number }>('feed_find', [{}])
-  const hadMoves = stored?.has_moves === 1
-  const wantsMoves = isFed && (hasMoves ?? hadMoves)
-  if (hadMoves && !wantsMoves) yield* change('feed_set_all_changes', [{ stream, has_moves: 0 }])
-  if ((stored !== undefined) !== isFed)
+  const reportedAllChanges = stored?.has_moves === 1
+  const wantsAllChanges = isFeedEnabled && (reportsAllChanges ?? reportedAllChanges)
+  if (reportedAllChanges && !wantsAllChanges) yield* change('feed_set_all_changes', [{ stream, has_moves: 0 }])
+  if ((stored !== undefined) !== isFeedEnabled)
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
-      return yield* change('feed_set_enabled', [{ stream, is_fed: isFed ? 1 : 0 }])
+      return yield* change('feed_set_enabled', [{ stream, is_fed: isFeedEnabled ? 1 : 0 }])
     })
-  if (wantsMoves && !hadMoves) yield* change('feed_set_all_changes', [{ stream, has_moves: 1 }])
+  if (wantsAllChanges && !reportedAllChanges) yield* change('feed_set_all_changes', [{ stream, has_moves: 1 }])
 }
 
 /** The columns of `event_list`. The first row of each read has no event and carries the partition's bounds. */
@@ -90,8 +90,8 @@ export function* readEvents({ reads }: Request<'stream.read'>): Plan<Reply<'stre
   return { pages: groupByRead(reads, yield* read<EventRow>('event_list', parameters)) }
 }
 
-function groupByRead(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventsRead | null)[] {
-  const parts: ((EventsRead & { readonly events: StoredEvent[] }) | null)[] = reads.map(() => null)
+function groupByRead(reads: readonly EventRead[], rows: readonly EventRow[]): readonly (EventPage | null)[] {
+  const parts: ((EventPage & { readonly events: StoredEvent[] }) | null)[] = reads.map(() => null)
   for (const [readIndex, offset, at, type, key, payload, first, last, , trace] of rows) {
     if (offset === null) parts[readIndex] = { events: [], first, end: last }
     else {
