@@ -70,9 +70,9 @@ const ackAndClaim = (limit, [unretained, retainedGroups, others], args) => [
   'job_ack_and_claim',
   [limit, WORKER, 'n2', HOUR, 0, 0, unretained, retainedGroups, others, ...args],
 ]
-const retainedAckArguments = (leased, keepMs) => [
-  keepMs,
-  keepMs,
+const retainedAckArguments = (leased, retentionMs) => [
+  retentionMs,
+  retentionMs,
   leased.length,
   ...leased.flatMap(([id, token]) => [id, token, 5, `=j"${'x'.repeat(bytes)}"`]),
 ]

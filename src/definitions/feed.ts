@@ -21,7 +21,7 @@ export interface ParsedFeed {
   readonly isOn: boolean
   /** Null keeps the stored setting, here and in the fields below. */
   readonly changes: 'all' | 'ends' | null
-  readonly keepMs: number | null
+  readonly retentionMs: number | null
   readonly max: number | null
 }
 
@@ -31,7 +31,7 @@ const EVENTS_MAX = 1_000_000_000
 /** Returns null if the option is omitted, which keeps the stored settings. */
 export function parseFeed(feed: boolean | FeedOptions | undefined): ParsedFeed | null {
   if (feed === undefined) return null
-  if (typeof feed === 'boolean') return { isOn: feed, changes: null, keepMs: null, max: null }
+  if (typeof feed === 'boolean') return { isOn: feed, changes: null, retentionMs: null, max: null }
   if (typeof feed !== 'object' || feed === null || Array.isArray(feed))
     throw invalidArgument('feed', "expected true, false, or an object such as { keep: '1d', max: 1_000_000 }")
   refuseUnknown(feed, OPTIONS, 'feed')
@@ -41,7 +41,7 @@ export function parseFeed(feed: boolean | FeedOptions | undefined): ParsedFeed |
   return {
     isOn: true,
     changes: changes ?? null,
-    keepMs: keep === undefined ? null : parseDuration(keep, 'feed.keep'),
+    retentionMs: keep === undefined ? null : parseDuration(keep, 'feed.keep'),
     max: max === undefined ? null : parseInteger(max, 'feed.max', 1, EVENTS_MAX),
   }
 }

@@ -85,7 +85,7 @@ export function retentionOf(
 
 const DEFAULT_RETENTION: QueueRetention = {
   completedMs: DEFAULTS.keepCompletedMs,
-  cancelledMs: DEFAULTS.keepCancelledMs,
+  cancelledMs: DEFAULTS.cancelledRetentionMs,
   deadMs: null,
   completedCount: null,
   cancelledCount: null,

@@ -144,7 +144,7 @@ export class Pass implements RunWatcher {
       id,
       token,
       durationMs,
-      keepMs: null,
+      retentionMs: null,
       started: true,
     })
     return { ...ackAndClaim, acks: ackAndClaim.acks.map(released) }

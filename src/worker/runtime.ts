@@ -76,7 +76,7 @@ export class Runtime {
     this.unattended = new UnattendedEvents(engine, this.events, settings.id)
     const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
     const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
-    this.updates = new UpdateWriter({ backend, clock, timers, warn, keepLines: keepLogs.lines })
+    this.updates = new UpdateWriter({ backend, clock, timers, warn, maxLogLines: keepLogs.lines })
     this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.onEscalated(error) })
     this.pool = newPool(engine, settings, { lost: this.lostSlotTracker, onRetry: () => this.dispatcher.wake() })
     const { keeper, keepers } = makeKeepers({

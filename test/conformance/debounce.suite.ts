@@ -122,7 +122,7 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
 
     it('never replaces a unique job, a suspended job or a job that was claimed and released', async () => {
       const raw = await harness().raw()
-      const base = { durationMs: 0, keepMs: null }
+      const base = { durationMs: 0, retentionMs: null }
       await create(raw, debounced(1, { key: 'suspended' }))
       const { id, token } = await claimOne(raw)
       await settle(raw, { ...base, id, token, kind: 'wait', delayMs: HOUR, awaits: [], signalsSeen: 0 })
@@ -159,13 +159,13 @@ export function debounceSuite({ harness, capabilities }: SuiteContext): void {
     it('frees the key when one operation ends both of its jobs', async () => {
       const raw = await harness().raw()
       const ends: readonly ((ids: string[]) => Promise<unknown>)[] = [
-        (ids) => raw.call('job.cancel', { ids, force: false, keepMs: null }),
-        (ids) => raw.call('job.cancel', { ids: ids.reverse(), force: false, keepMs: 0 }),
+        (ids) => raw.call('job.cancel', { ids, force: false, retentionMs: null }),
+        (ids) => raw.call('job.cancel', { ids: ids.reverse(), force: false, retentionMs: 0 }),
         (ids) => raw.call('job.remove', { ids }),
         async () => {
           await harness().advance(2 * MINUTE)
-          await raw.call('store.maintain', { limit: 100, keepDeadMs: null })
-          await raw.call('store.maintain', { limit: 100, keepDeadMs: null })
+          await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
+          await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
         },
       ]
       for (const end of ends) {

@@ -49,7 +49,7 @@ async function endNext(raw: Backend, make: typeof complete, changes: object = {}
 }
 
 const maintain = (raw: Backend, overrides: Partial<Request<'store.maintain'>> = {}): Promise<unknown> =>
-  raw.call('store.maintain', { limit: 500, keepDeadMs: null, ...overrides })
+  raw.call('store.maintain', { limit: 500, deadRetentionMs: null, ...overrides })
 
 const dependenciesDue = async (raw: Backend): Promise<boolean> =>
   (await raw.call('lease.reap', { decisions: [], limit: 10 })).dependenciesDue === true
@@ -122,7 +122,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const turn = async (make: typeof dead): Promise<unknown> =>
         raw.call('job.ackAndClaim', { acks: [make(await claimOne(raw, parents))], claims: [], resend: false })
       const cancel = ({ id }: JobDefinition, force = false): Promise<unknown> =>
-        raw.call('job.cancel', { ids: [id], force, keepMs: null })
+        raw.call('job.cancel', { ids: [id], force, retentionMs: null })
       expect(await endedBy(() => turn(dead))).toBe('dlq')
       expect(await endedBy(() => turn(cancelled))).toBe('cancelled')
       expect(await endedBy((parent) => cancel(parent))).toBe('cancelled')
@@ -193,7 +193,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const news = [newsOf(parent.id, child.id, 'failed'), newsOf(parent.id, brief.id, 'failed')]
       const { outcomes, finishedParents } = await tellAll(
         raw,
-        news.map((each, index) => ({ ...each, keepCancelledMs: index === 0 ? null : 0 })),
+        news.map((each, index) => ({ ...each, cancelledRetentionMs: index === 0 ? null : 0 })),
       )
       expect(outcomes).toEqual(['cancelled', 'cancelled'])
       const ended = { parent: child.id, state: 'cancelled', isResolvedByReplay: false, children: [grandchild.id] }
@@ -300,7 +300,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const parent = await put(raw, { queue: 'a' })
       const [first, second] = [await putAfter(raw, [parent]), await putAfter(raw, [parent])]
       const late = await putAfter(raw, [parent], { deadlineAt: harness().now() + HOUR })
-      expect((await raw.call('job.cancel', { ids: [first.id], force: false, keepMs: null })).outcomes[0]).toBe(
+      expect((await raw.call('job.cancel', { ids: [first.id], force: false, retentionMs: null })).outcomes[0]).toBe(
         'cancelled',
       )
       expect((await raw.call('job.remove', { ids: [second.id] })).outcomes).toEqual(['removed'])
@@ -313,15 +313,15 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect([await stateOf(raw, first), await stateOf(raw, second)]).toEqual(['cancelled', null])
     })
 
-    for (const { why, changes, keepCounts } of [
-      { why: 'its retention is zero', changes: { keepMs: 0 } },
-      { why: 'its retention has expired', changes: { keepMs: 1_000 } },
-      { why: 'its output retention has expired', changes: { keepOutputMs: 1_000 } },
-      { why: 'it exceeds the count limit', changes: {}, keepCounts: { completed: 0, cancelled: 0, dlq: 0 } },
+    for (const { why, changes, retentionCounts } of [
+      { why: 'its retention is zero', changes: { retentionMs: 0 } },
+      { why: 'its retention has expired', changes: { retentionMs: 1_000 } },
+      { why: 'its output retention has expired', changes: { outputRetentionMs: 1_000 } },
+      { why: 'it exceeds the count limit', changes: {}, retentionCounts: { completed: 0, cancelled: 0, dlq: 0 } },
     ]) {
       it(`retains a finished parent and its output while a child waits, although ${why}`, async () => {
         const raw = await harness().raw()
-        const retention = keepCounts === undefined ? {} : { keepCounts: { all: keepCounts, queues: {} } }
+        const retention = retentionCounts === undefined ? {} : { retentionCounts: { all: retentionCounts, queues: {} } }
         const parent = await put(raw)
         const child = await putAfter(raw, [parent])
         const { finishedParents = [] } = await endNext(raw, complete, changes)
@@ -342,7 +342,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         await maintain(raw, retention)
         const [left = null] = (await raw.call('job.get', { ids: [parent.id] })).jobs
         expect(left?.output ?? null).toBe(null)
-        if (changes.keepOutputMs === undefined) expect(left).toBe(null)
+        if (changes.outputRetentionMs === undefined) expect(left).toBe(null)
         expect(await dependenciesDue(raw)).toBe(false)
       })
     }
@@ -351,7 +351,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const raw = await harness().raw()
       const parent = await put(raw)
       await putAfter(raw, [parent])
-      await due(raw, { notified: (await endNext(raw, complete, { keepMs: 0 })).finishedParents ?? [] })
+      await due(raw, { notified: (await endNext(raw, complete, { retentionMs: 0 })).finishedParents ?? [] })
       await harness().advance(2_500)
       await maintain(raw)
       expect((await due(raw)).expiring).toMatchObject([{ parent: parent.id }])

@@ -242,9 +242,9 @@ export function fairSuite({ harness }: SuiteContext): void {
       const unknown = [{ queue: QUEUE, type: 'unknown' }]
       expect(await maintain(raw)).toMatchObject({ deferred: unknown })
       const types = { known: [], unknown, maxReportGapMs: 9 * HOUR, deadAfterMs: HOUR }
-      await raw.call('store.maintain', { limit: 100, keepDeadMs: null, types })
+      await raw.call('store.maintain', { limit: 100, deadRetentionMs: null, types })
       await harness().advance(HOUR + 1)
-      await raw.call('store.maintain', { limit: 100, keepDeadMs: null, types })
+      await raw.call('store.maintain', { limit: 100, deadRetentionMs: null, types })
       expect(await stored(raw, id)).toMatchObject({ state: 'dlq', dlqCode: 'UNKNOWN_JOB_TYPE' })
       expect(await listKeys(raw)).toEqual([])
     })
@@ -259,7 +259,7 @@ export function fairSuite({ harness }: SuiteContext): void {
       expect(stats).toMatchObject({ counts: { queued: 8 }, oldestReadyMs: expect.any(Number) })
       const query = { queue: QUEUE, states: ['queued'], type: null, limit: 20, cursor: null } as const
       expect((await raw.call('job.list', query)).jobs).toHaveLength(8)
-      await raw.call('job.cancel', { ids: cancelled, force: false, keepMs: 0 })
+      await raw.call('job.cancel', { ids: cancelled, force: false, retentionMs: 0 })
       await raw.call('job.remove', { ids: removed })
       await harness().advance(HOUR + 1)
       expect(idsOf((await claimUpTo(raw, 20)).jobs)).toEqual(kept)

@@ -75,8 +75,8 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
       await put(raw, { id: 'default/crashed', maxCrashes: 1 })
       const crashed = await claimOne(raw, { leaseMs: 1_000 })
       await harness().advance(60_001)
-      const keepMs = keep === 0 ? 0 : null
-      const decisions = [{ ...dead(crashed), code: 'CRASH_LIMIT', keepMs } as const]
+      const retentionMs = keep === 0 ? 0 : null
+      const decisions = [{ ...dead(crashed), code: 'CRASH_LIMIT', retentionMs } as const]
       await raw.call('lease.reap', { decisions, limit: 10 })
       expected.set('default/crashed', 'dlq default task 1 CRASH_LIMIT')
       await hf.maintain()
@@ -91,13 +91,21 @@ export function feedSuite({ capabilities, harness }: SuiteContext): void {
     await raw.call('job.ackAndClaim', {
       acks: [],
       claims: [
-        { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null, types: ['task'] },
+        {
+          workerId: 'w',
+          nonce: 'n',
+          queues: ['default'],
+          limit: 1,
+          leaseMs: 1_000,
+          deadRetentionMs: null,
+          types: ['task'],
+        },
       ],
       resend: false,
     })
     const unknown = [{ queue: 'default', type: 'nobody' }]
     const types = { known: [], unknown, maxReportGapMs: 60_000, deadAfterMs: 0 }
-    await raw.call('store.maintain', { limit: 10, keepDeadMs: null, types })
+    await raw.call('store.maintain', { limit: 10, deadRetentionMs: null, types })
     expect(await news(hf)).toEqual(new Map([[id, 'dlq default nobody 0 UNKNOWN_JOB_TYPE']]))
   })
 

@@ -92,7 +92,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
 
     it("detects a parent that finishes during the child's enqueue, without a worker", async () => {
       const raw = await harness().raw()
-      const end = (ids: readonly string[]) => raw.call('job.cancel', { ids, force: false, keepMs: null })
+      const end = (ids: readonly string[]) => raw.call('job.cancel', { ids, force: false, retentionMs: null })
       const slow = (backend: Backend): Backend =>
         over(backend, {
           call: async (type, request) => {

@@ -255,7 +255,7 @@ function keyPauseTests({ harness }: SuiteContext, open: () => Promise<Backend>):
     const [cancelled = '', removed = '', kept] = await fill(raw, { a: 3 })
     const [expired = ''] = await fill(raw, { a: 1 }, { deadlineAt: harness().now() + HOUR })
     expect(await startAll(raw)).toEqual({})
-    await raw.call('job.cancel', { ids: [cancelled], force: false, keepMs: null })
+    await raw.call('job.cancel', { ids: [cancelled], force: false, retentionMs: null })
     await raw.call('job.remove', { ids: [removed] })
     await harness().advance(HOUR + 1)
     await maintain(raw)

@@ -157,17 +157,17 @@ export function leaseSuite({ harness }: SuiteContext): void {
     // A store may take a fast path for a job with no history and zero retention. That path must still check the token.
     it('rejects the token of a claim that was released unstarted, with any retention', async () => {
       const raw = await harness().raw()
-      for (const keepMs of [null, 60_000, 0]) {
+      for (const retentionMs of [null, 60_000, 0]) {
         for (const claims of [[], [claimOf({ queues: ['none'] })]]) {
           const { id } = await put(raw)
           const first = await claimOne(raw)
           expect(await settle(raw, { ...release(first), started: false } as Ack)).toBe('applied')
           const second = await claimOne(raw)
-          const acks = [{ ...complete(first), keepMs }]
+          const acks = [{ ...complete(first), retentionMs }]
           const { ackResults } = await raw.call('job.ackAndClaim', { acks, claims, resend: false })
-          expect([keepMs, claims.length, ackResults]).toEqual([keepMs, claims.length, ['leaseLost']])
+          expect([retentionMs, claims.length, ackResults]).toEqual([retentionMs, claims.length, ['leaseLost']])
           expect((await stored(raw, id)).state).toBe('running')
-          expect(await settle(raw, { ...complete(second), keepMs })).toBe('applied')
+          expect(await settle(raw, { ...complete(second), retentionMs })).toBe('applied')
         }
       }
     })

@@ -83,7 +83,7 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
   cancelled: [
     (raw, ref) => settle(raw, cancelled(ref)),
     async (raw, { id }) =>
-      (await raw.call('job.cancel', { ids: [id], force: true, keepMs: null })).outcomes[0] ?? 'none',
+      (await raw.call('job.cancel', { ids: [id], force: true, retentionMs: null })).outcomes[0] ?? 'none',
   ],
   dlq: [(raw, ref) => settle(raw, dead(ref))],
 }

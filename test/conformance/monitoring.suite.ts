@@ -151,11 +151,11 @@ function series({ harness }: SuiteContext): void {
     await beat(raw, [point('mail', 'send', 1)])
     await beat(other, [point('mail', 'send', 2)])
     expect(toldOf((await read(other)).buckets)).toEqual([[point('mail', 'send', 2)]])
-    await harness().advance(MINUTES.keepMs + 2 * MINUTES.everyMs)
+    await harness().advance(MINUTES.retentionMs + 2 * MINUTES.everyMs)
     await beat(raw, [point('mail', 'send', 4)])
     expect(toldOf((await read(raw)).buckets)).toEqual([[point('mail', 'send', 4)]])
     expect(toldOf((await read(raw, TENS)).buckets)).toHaveLength(2)
-    await harness().advance(TENS.keepMs + 2 * TENS.everyMs)
+    await harness().advance(TENS.retentionMs + 2 * TENS.everyMs)
     // A store may remove only one bucket per heartbeat.
     for (let beats = 0; beats < 3; beats += 1) await beat(raw, [point('mail', 'send', 8)])
     expect(toldOf((await read(raw, TENS)).buckets)).toEqual([[point('mail', 'send', 24)]])

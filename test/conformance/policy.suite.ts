@@ -80,7 +80,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
         ).jobs
         expect(running.length).toBe(4)
         const leases = running.slice(0, 2).map(({ id }) => id)
-        expect((await raw.call('job.cancel', { ids: leases, force: true, keepMs: null })).outcomes).toEqual(
+        expect((await raw.call('job.cancel', { ids: leases, force: true, retentionMs: null })).outcomes).toEqual(
           leases.map(() => 'cancelled'),
         )
       }
@@ -129,7 +129,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
       expect(ackResults).toEqual(['applied'])
       expect((await usageOf(raw)).inFlight).toBe(0)
       const again = await claimOne(raw)
-      await raw.call('job.cancel', { ids: [again.id], force: true, keepMs: 0 })
+      await raw.call('job.cancel', { ids: [again.id], force: true, retentionMs: 0 })
       expect(await usageOf(raw)).toMatchObject({ inFlight: 0, fullKeys: [] })
     })
 
@@ -251,7 +251,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
         [...jobs.slice(1), late].map(({ id }) => id).reverse(),
       )
       const gone = jobs[1]?.id ?? ''
-      expect((await raw.call('job.cancel', { ids: [gone], force: false, keepMs: null })).outcomes).toEqual([
+      expect((await raw.call('job.cancel', { ids: [gone], force: false, retentionMs: null })).outcomes).toEqual([
         'cancelled',
       ])
       expect((await raw.call('job.promote', { ids: [urgent.id] })).outcomes).toEqual(['promoted'])
@@ -303,7 +303,7 @@ export function policySuite({ harness, capabilities }: SuiteContext): void {
         for (const key of new Set(keys)) expect(keys.filter((each) => each === key).length).toBeLessThanOrEqual(2)
         expect(running.length).toBe(7)
         const ids = running.slice(0, 3).map(({ id }) => id)
-        await raw.call('job.cancel', { ids, force: true, keepMs: 0 })
+        await raw.call('job.cancel', { ids, force: true, retentionMs: 0 })
       }
     })
 

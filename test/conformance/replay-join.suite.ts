@@ -162,7 +162,7 @@ export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
       const graph = new Graph(await harness().connect(), [])
       await graph.enqueue(DEEP)
       const raw = await harness().raw()
-      await raw.call('job.cancel', { ids: ['a', 'b'].map((name) => graph.id(name)), force: false, keepMs: null })
+      await raw.call('job.cancel', { ids: ['a', 'b'].map((name) => graph.id(name)), force: false, retentionMs: null })
       await Promise.all([graph.replay('a'), graph.replay('b')])
       expect(await graph.run()).toEqual(DEEP_RUNS)
     })

@@ -81,7 +81,7 @@ export function restartSuite(context: SuiteContext): void {
         id: lease.id,
         token: lease.token,
         durationMs: 0,
-        keepMs: null,
+        retentionMs: null,
         started: true,
       })
       const second = await put(raw)

@@ -105,7 +105,7 @@ export function scheduleSuite({ capabilities, harness }: SuiteContext): void {
       const first = { id: 'a', from: null, to: recordOf('r1', harness().now()), jobs }
       expect(await change(raw, first)).toEqual(['applied'])
       const job = await claimOne(raw)
-      expect(await settle(raw, { ...complete(job), keepMs: HOUR })).toBe('applied')
+      expect(await settle(raw, { ...complete(job), retentionMs: HOUR })).toBe('applied')
       expect(await change(raw, first)).toEqual(['applied'])
       expect(await jobsIn(raw)).toBe(2)
       // Another client enqueues the same jobs without knowing that they exist.

@@ -28,7 +28,7 @@ import type { SuiteContext } from './harness.ts'
 
 const HOUR = 3_600_000
 const RACES = Number(process.env.HOLDFAST_SIGNAL_RACES ?? 100)
-const NOTE = { progress: null, lines: [], keepLines: 0 }
+const NOTE = { progress: null, lines: [], maxLogLines: 0 }
 
 const entry = (number: number, more: Partial<Checkpoint> = {}): Checkpoint => ({
   number,
@@ -54,7 +54,7 @@ async function read(raw: Backend, id: string, after = 0): Promise<JobSteps> {
 const numbersOf = ({ steps }: JobSteps): readonly number[] => steps.map(({ number }) => number)
 
 const wait = ({ id, token }: LeaseRef, more: Partial<Extract<Ack, { kind: 'wait' }>> = {}): Ack => ({
-  ...{ id, token, kind: 'wait', durationMs: 5, keepMs: null, delayMs: HOUR, awaits: [], signalsSeen: 0 },
+  ...{ id, token, kind: 'wait', durationMs: 5, retentionMs: null, delayMs: HOUR, awaits: [], signalsSeen: 0 },
   ...more,
 })
 
@@ -255,7 +255,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
     it('cancels a suspended job immediately, and does not suspend a job with a cancel request', async () => {
       const { raw, job } = await claimed()
       await settle(raw, wait(job))
-      const cancel = { ids: [job.id], force: false, keepMs: null }
+      const cancel = { ids: [job.id], force: false, retentionMs: null }
       expect((await raw.call('job.cancel', cancel)).outcomes).toEqual(['cancelled'])
       await put(raw)
       const second = await claimOne(raw)
@@ -270,7 +270,7 @@ export function stepSuite({ capabilities, harness }: SuiteContext): void {
       const { raw, job } = await claimed({ deadlineAt: harness().now() + HOUR })
       await settle(raw, wait(job, { delayMs: 5 * HOUR }))
       await harness().advance(2 * HOUR)
-      await raw.call('store.maintain', { limit: 500, keepDeadMs: null })
+      await raw.call('store.maintain', { limit: 500, deadRetentionMs: null })
       expect(await stored(raw, job.id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
     })
 

@@ -141,7 +141,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       await harness().advance(HOUR + 1)
       const pruned: number[] = []
       for (;;) {
-        const reply = await raw.call('store.maintain', { limit: 25, keepDeadMs: null })
+        const reply = await raw.call('store.maintain', { limit: 25, deadRetentionMs: null })
         pruned.push(reply.pruned)
         if (!reply.more) break
         expect(pruned.length).toBeLessThan(10)
@@ -270,7 +270,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const all = { completed: 5, cancelled: null, dlq: 0 }
       const pruned: number[] = []
       for (;;) {
-        const request = { limit: 20, keepDeadMs: null, keepCounts: { all, queues: {} } }
+        const request = { limit: 20, deadRetentionMs: null, retentionCounts: { all, queues: {} } }
         const reply = await raw.call('store.maintain', request)
         pruned.push(reply.pruned)
         if (!reply.more) break

@@ -228,7 +228,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const roll = { known: [], unknown: [one], maxReportGapMs: 2 * HOUR, deadAfterMs: HOUR }
       await harness().advance(HOUR)
       expect(await heads(raw, types)).toEqual([])
-      const maintain = () => raw.call('store.maintain', { limit: 10, keepDeadMs: null, types: roll })
+      const maintain = () => raw.call('store.maintain', { limit: 10, deadRetentionMs: null, types: roll })
       expect((await maintain()).deferred).toEqual([one])
       await harness().advance(HOUR)
       expect((await maintain()).unknownDead).toEqual([head.id])

@@ -34,7 +34,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
         awaits: [],
         signalsSeen: 0,
         durationMs: 1,
-        keepMs: null,
+        retentionMs: null,
       })
       await expectDuplicate('scheduled')
       expect(await stored(raw, id)).toMatchObject({ payload: '{"n":1}', deduplication: { kind: 'unique', key: 'k' } })
@@ -99,7 +99,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
     it('does not free the key of a newer job when an older job is acknowledged again, pruned or removed', async () => {
       const raw = await harness().raw()
       await create(raw, unique())
-      await settle(raw, { ...complete(await claimOne(raw)), keepMs: MINUTE })
+      await settle(raw, { ...complete(await claimOne(raw)), retentionMs: MINUTE })
       const removed = await create(raw, unique())
       const ack = complete(await claimOne(raw))
       await settle(raw, ack)
@@ -107,7 +107,7 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       expect(await settle(raw, ack)).toBe('alreadyApplied')
       await raw.call('job.remove', { ids: [removed] })
       await harness().advance(HOUR)
-      expect(await raw.call('store.maintain', { limit: 100, keepDeadMs: null })).toMatchObject({ pruned: 1 })
+      expect(await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })).toMatchObject({ pruned: 1 })
       expect(await holders(raw)).toEqual([owner])
     })
 
@@ -127,12 +127,12 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       const raw = await harness().raw()
       const id = await create(raw, throttled(HOUR))
       expect(await send(raw, throttled(1))).toEqual({ outcome: 'deduplicated', id, state: 'queued' })
-      await raw.call('job.cancel', { ids: [id], force: false, keepMs: null })
+      await raw.call('job.cancel', { ids: [id], force: false, retentionMs: null })
       await harness().advance(30 * MINUTE)
       expect(await send(raw, throttled(9 * HOUR))).toEqual({ outcome: 'deduplicated', id, state: 'cancelled' })
       expect((await stored(raw, id)).deduplication).toEqual({ kind: 'throttle', key: 'k' })
       await raw.call('job.remove', { ids: [id] })
-      await raw.call('store.maintain', { limit: 100, keepDeadMs: null })
+      await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
       expect(await send(raw, throttled(HOUR))).toEqual({ outcome: 'deduplicated', id, state: 'completed' })
       expect(await holders(raw)).toEqual([id])
       await harness().advance(31 * MINUTE)
@@ -145,8 +145,8 @@ export function uniqueSuite({ harness, capabilities }: SuiteContext): void {
       await create(raw, throttled(MINUTE))
       await harness().advance(2 * MINUTE)
       const second = await create(raw, throttled(HOUR))
-      await settle(raw, { ...complete(await claimOne(raw)), keepMs: 0 })
-      await raw.call('store.maintain', { limit: 100, keepDeadMs: null })
+      await settle(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
+      await raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
       expect(await holders(raw)).toEqual([second])
     })
 

@@ -101,7 +101,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     const [own] = await claim(raw, { types: ['a'], limit: 5 })
     expect(own?.id).toBe(third.id)
     expect(await stored(raw, first.id)).toMatchObject({ state: 'queued', concurrencyKey: 'k' })
-    await raw.call('job.cancel', { ids: [unwanted.id], force: false, keepMs: null })
+    await raw.call('job.cancel', { ids: [unwanted.id], force: false, retentionMs: null })
     expect(await stored(raw, unwanted.id)).toMatchObject({ state: 'cancelled', concurrencyKey: 'k' })
     // A running job of another type occupies the key.
     expect(await claim(raw, { types: ['b'], limit: 5 })).toEqual([])
@@ -144,7 +144,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     const maintain = (unknown: readonly string[]) =>
       raw.call('store.maintain', {
         limit: 100,
-        keepDeadMs: null,
+        deadRetentionMs: null,
         types: {
           known: ['b', 'c'].filter((type) => !unknown.includes(type)).map((type) => ({ queue, type })),
           unknown: unknown.map((type) => ({ queue, type })),

@@ -76,7 +76,7 @@ export function updateSuite({ harness }: SuiteContext): void {
       const [hf, raw] = [await harness().connect(), await harness().raw()]
       const { id } = await hf.enqueue(task, 1)
       const { token } = await claimOne(raw)
-      await settle(raw, { id, token, kind: 'release', started: false, durationMs: 0, keepMs: null })
+      await settle(raw, { id, token, kind: 'release', started: false, durationMs: 0, retentionMs: null })
       await hf.update(id, { input: 2 })
       expect(await claimOne(raw)).toMatchObject({ payload: '2', attempt: 1 })
     })

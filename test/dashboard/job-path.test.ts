@@ -74,7 +74,8 @@ async function reconstruct(trail: Trail): Promise<readonly Transition[]> {
     } else if (lease !== null && isEnd(event)) {
       expect(await protocol.settle(store, ATTEMPT_ENDS[event](lease))).toBe('applied')
       lease = null
-    } else await store.call('job.cancel', { ids: [id], force: false, keepMs: null, ...(event === 'die' && { dead }) })
+    } else
+      await store.call('job.cancel', { ids: [id], force: false, retentionMs: null, ...(event === 'die' && { dead }) })
   }
   const job = await protocol.stored(store, id)
   const relatives = await Promise.all(parents.map(async (parent) => await protocol.stored(store, parent.id)))

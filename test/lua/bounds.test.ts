@@ -156,7 +156,7 @@ describe('exact times', () => {
     await fill()
     await queue.ackAndClaim({
       kept: [5000, 1000, 1, 'r1', of('r1'), 7, '=j1'],
-      others: [other('dead', 'r2', of('r2'), { extra: 'X', keepMs: '3000' })],
+      others: [other('dead', 'r2', of('r2'), { extra: 'X', retentionMs: '3000' })],
     })
     const maintenance = async (ms: number) => {
       at(ms)

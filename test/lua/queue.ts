@@ -255,11 +255,11 @@ export function other(
   kind: string,
   id: string,
   token: string,
-  { extra = '', crashes = 0, keepMs = '' }: { extra?: Argument; crashes?: Argument; keepMs?: Argument } = {},
+  { extra = '', crashes = 0, retentionMs = '' }: { extra?: Argument; crashes?: Argument; retentionMs?: Argument } = {},
 ): Argument[] {
   const [outcome, terms] =
     kind === 'retry' ? ['failed', '{"maxAttempts":3}'] : [kind === 'cancel' ? 'cancelled' : 'failed', '']
-  return [kind, id, token, keepMs, 5, outcome, crashes, '{"code":"X"}', terms, extra]
+  return [kind, id, token, retentionMs, 5, outcome, crashes, '{"code":"X"}', terms, extra]
 }
 
 /** Returns arguments with which the script touches as much of a filled queue as possible. */

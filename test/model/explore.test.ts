@@ -66,11 +66,11 @@ const definition = (job: number): JobDefinition => ({
 const POLICY = { kind: 'fixed', attempts: 100, baseMs: 10, capMs: 10, jitter: 0 } as const
 
 function ack(message: spec.Message, token: string): Ack {
-  const base = { id: idOf(message.job), token, durationMs: 0, keepMs: null }
+  const base = { id: idOf(message.job), token, durationMs: 0, retentionMs: null }
   const failure = { code: 'X', message: 'x' }
   switch (message.kind) {
     case 'complete':
-      return { ...base, kind: 'complete', output: null, keepOutputMs: null }
+      return { ...base, kind: 'complete', output: null, outputRetentionMs: null }
     case 'release':
       return { ...base, kind: 'release', started: true }
     case 'requeue':
@@ -237,7 +237,7 @@ function claimMove(next: spec.Spec, worker: number): Move {
     queues: [QUEUE],
     limit: 1,
     leaseMs: spec.LEASE_MS,
-    keepDeadMs: null,
+    deadRetentionMs: null,
   }
   const given = (reply: unknown) => (reply as Reply<'job.ackAndClaim'>).claimResults[0]?.jobs ?? []
   return {
@@ -309,7 +309,7 @@ function cancelMove(next: spec.Spec, job: number, force: boolean): Move {
   const want = spec.cancel(next, job, force)
   return {
     step: `cancel ${job}${force ? ' by force' : ''}`,
-    call: { type: 'job.cancel', ids: [idOf(job)], force, keepMs: null },
+    call: { type: 'job.cancel', ids: [idOf(job)], force, retentionMs: null },
     expect: (reply) => differ([want], (reply as Reply<'job.cancel'>).outcomes),
   }
 }

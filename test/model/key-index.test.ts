@@ -22,7 +22,7 @@ function open() {
 
 test('maintenance removes all state of idle keys', () => {
   const { clock, handlers, claim, finish, limiter } = open()
-  const maintain = () => handlers['store.maintain']({ limit: 1_000, keepDeadMs: null })
+  const maintain = () => handlers['store.maintain']({ limit: 1_000, deadRetentionMs: null })
   handlers['queue.policy']({ changes: [{ queue: QUEUE, fair: true, ratePerKey: perHour(1) }] })
   handlers['key.change']({ queue: QUEUE, changes: [{ key: 'paused', ...pauseFor(HOUR) }] })
   const jobs = Array.from({ length: 200 }, (_, n) => definition({ concurrencyKey: `key-${n % 100}` }))
@@ -30,7 +30,7 @@ test('maintenance removes all state of idle keys', () => {
   finish(claim({ limit: 200 }))
   maintain()
   expect([limiter()?.index.keyCount, limiter()?.keys.size]).toEqual([100, 101])
-  handlers['job.cancel']({ ids: jobs.map(({ id }) => id), force: false, keepMs: 0 })
+  handlers['job.cancel']({ ids: jobs.map(({ id }) => id), force: false, retentionMs: 0 })
   clock.ms += HOUR
   maintain()
   expect([limiter()?.index.keyCount, limiter()?.keys.size]).toEqual([0, 0])
@@ -93,8 +93,8 @@ test('a claim takes every job that may start, in order within its key, and in qu
         handlers['queue.policy']({ changes: [{ queue: QUEUE, ...policy }] })
       } else if (each.kind === 'finish') finish(running.splice(0, 2).map(({ job }) => job))
       else if (each.kind === 'cancel')
-        handlers['job.cancel']({ ids: waiting.splice(0, 1).map(({ id }) => id), force: false, keepMs: 0 })
-      else handlers['store.maintain']({ limit: 100, keepDeadMs: null })
+        handlers['job.cancel']({ ids: waiting.splice(0, 1).map(({ id }) => id), force: false, retentionMs: 0 })
+      else handlers['store.maintain']({ limit: 100, deadRetentionMs: null })
     }
   })
   fc.assert(property, { numRuns: 200 })

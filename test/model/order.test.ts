@@ -95,7 +95,14 @@ class Pair {
   }
 
   private turn(acks: readonly Ack[], limit: number): Reply<'job.ackAndClaim'> {
-    const claim = { workerId: 'w', nonce: `n${this.claims}`, queues: [QUEUE], limit, leaseMs: 1e9, keepDeadMs: null }
+    const claim = {
+      workerId: 'w',
+      nonce: `n${this.claims}`,
+      queues: [QUEUE],
+      limit,
+      leaseMs: 1e9,
+      deadRetentionMs: null,
+    }
     return this.store.handlers['job.ackAndClaim']({ acks, claims: limit === 0 ? [] : [claim], resend: false })
   }
 
@@ -104,7 +111,7 @@ class Pair {
     const id = ids[next.which % Math.max(1, ids.length)]
     const job = this.jobs.find((candidate) => candidate.id === id)
     if (id === undefined || job === undefined) return
-    const base = { id, token: this.held.get(id) ?? '', durationMs: 0, keepMs: null }
+    const base = { id, token: this.held.get(id) ?? '', durationMs: 0, retentionMs: null }
     const ack: Ack =
       next.kind === 'release'
         ? { ...base, kind: 'release', started: false }
@@ -123,7 +130,7 @@ class Pair {
     const job = waiting[number % Math.max(1, waiting.length)]
     if (job === undefined) return
     if (kind === 'cancel') {
-      this.store.handlers['job.cancel']({ ids: [job.id], force: false, keepMs: null })
+      this.store.handlers['job.cancel']({ ids: [job.id], force: false, retentionMs: null })
       job.isWaiting = false
       return
     }

@@ -18,7 +18,7 @@ const usual = {
 describe('retention', () => {
   test('defaults to a week, and to forever for dead letters', () => {
     expect(parseRetention({})).toEqual({ ...usual, queues: new Map(), lanes: new Map() })
-    expect(deadRetentionOf(parseRetention({}))).toEqual({ keepDeadMs: null })
+    expect(deadRetentionOf(parseRetention({}))).toEqual({ deadRetentionMs: null })
     expect(retentionCountsOf(parseRetention({}))).toBeUndefined()
   })
 
@@ -47,7 +47,7 @@ describe('retention', () => {
     expect(retentionIn(parsed, 'other')).toMatchObject({ completedMs: 7 * DAY, completedCount: 10, deadMs: DAY })
     expect(retentionIn(parsed, 'mail')).toEqual({ ...usual, completedMs: 3_600_000, deadMs: null })
     expect(retentionIn(parsed, 'b')).toEqual({ ...usual, completedCount: 10, deadMs: DAY })
-    expect(deadRetentionOf(parsed)).toEqual({ keepDeadMs: DAY, keepDeadMsOf: { mail: null } })
+    expect(deadRetentionOf(parsed)).toEqual({ deadRetentionMs: DAY, deadRetentionMsByQueue: { mail: null } })
     expect(retentionCountsOf(parsed)).toEqual({
       all: { completed: 10, cancelled: null, dlq: null },
       queues: {

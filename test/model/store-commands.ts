@@ -11,7 +11,7 @@ import { topicCommands } from './topic-commands.ts'
 export type Command = (pair: Pair) => Promise<void>
 
 const pick = <T>(items: readonly T[], index: number): T | undefined => items[index % Math.max(1, items.length)]
-const keepMs = fc.constantFrom<(number | null)[]>(null, null, 0, 100)
+const retentionMs = fc.constantFrom<(number | null)[]>(null, null, 0, 100)
 const index = fc.nat(1_000)
 const failure = (code: string) => ({ code, message: `failed with ${code}`, name: 'Error' })
 const retry = { kind: 'fixed', attempts: 4, baseMs: 50, capMs: 50, jitter: 0 } as const
@@ -71,8 +71,8 @@ const enqueue = fc.array(definition, { minLength: 1, maxLength: 4 }).map(
 )
 
 /** Enqueues many plain jobs and cancels some of the first, which leaves gaps at the front of the queue. */
-const burst = fc.record({ queue: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), keepMs }).map(
-  ({ queue, count, keepMs }): Command =>
+const burst = fc.record({ queue: fc.constantFrom('a', 'b'), count: fc.integer({ min: 3, max: 8 }), retentionMs }).map(
+  ({ queue, count, retentionMs }): Command =>
     async (pair) => {
       const jobs = Array.from({ length: count }, (_, index): JobDefinition => {
         const id = `${queue}/${pair.ids.length + index}`
@@ -81,7 +81,7 @@ const burst = fc.record({ queue: fc.constantFrom('a', 'b'), count: fc.integer({ 
       const ids = jobs.map(({ id }) => id)
       pair.ids.push(...ids)
       await pair.send('job.enqueue', { jobs })
-      await pair.send('job.cancel', { ids: ids.slice(0, count / 3), force: false, keepMs: pair.keep(keepMs) })
+      await pair.send('job.cancel', { ids: ids.slice(0, count / 3), force: false, retentionMs: pair.keep(retentionMs) })
     },
 )
 
@@ -111,7 +111,7 @@ function noteOf(
   return {
     progress,
     lines: lines.map((number) => ({ number, text: `{"msg":"\u2028 ${number}"}` })),
-    keepLines: KEEP_LINES,
+    maxLogLines: KEEP_LINES,
   }
 }
 
@@ -119,9 +119,9 @@ const ack = fc
   .record({
     kind: fc.constantFrom('complete', 'complete', 'retry', 'dead', 'cancel', 'release', 'requeue'),
     target: index,
-    keepMs,
+    retentionMs,
     output: fc.constantFrom<(string | Uint8Array | null)[]>(null, '"out"', new Uint8Array([1, 0])),
-    keepOutputMs: keepMs,
+    outputRetentionMs: retentionMs,
     durationMs: fc.constantFrom(0, 12.5),
     delayMs: fc.constantFrom(0, 50),
     code: fc.constantFrom('HANDLER_ERROR', 'PANIC', 'LEASE_EXPIRED'),
@@ -134,11 +134,11 @@ const ack = fc
     const lease = wish.isRecent ? pair.leases.at(-1 - (wish.target % 4)) : pick(pair.leases, wish.target)
     if (lease === undefined) return null
     const update = wish.last === null ? {} : { update: noteOf(pair, lease.token, wish.last) }
-    const base = { ...lease, ...update, durationMs: wish.durationMs, keepMs: pair.keep(wish.keepMs) }
+    const base = { ...lease, ...update, durationMs: wish.durationMs, retentionMs: pair.keep(wish.retentionMs) }
     const { crashes, code } = wish
     switch (wish.kind) {
       case 'complete':
-        return { ...base, kind: 'complete', output: wish.output, keepOutputMs: wish.keepOutputMs }
+        return { ...base, kind: 'complete', output: wish.output, outputRetentionMs: wish.outputRetentionMs }
       case 'retry':
         return { ...base, kind: 'retry', delayMs: wish.delayMs, failure: failure(code), crashes, retry, maxAttempts: 4 }
       case 'dead':
@@ -168,18 +168,25 @@ const turn = fc
     limit: fc.constantFrom(1, 1, 2, 3, 5),
     workerId: fc.constantFrom('w1', 'w2'),
     leaseMs: fc.constantFrom(20, 1_000),
-    keepDeadMs: keepMs,
+    deadRetentionMs: retentionMs,
     isResent: fc.nat(5),
   })
   .map(
     (wish): Command =>
       async (pair) => {
-        const { workerId, queues, limit, leaseMs, keepDeadMs } = wish
+        const { workerId, queues, limit, leaseMs, deadRetentionMs } = wish
         const resend = wish.isResent === 0 && pair.lastClaim !== null
         const claims = Array.from({ length: wish.claims }, (): Claim => {
           if (resend && pair.lastClaim !== null) return pair.lastClaim
           pair.claims += 1
-          return { workerId, nonce: `n${pair.claims}`, queues, limit, leaseMs, keepDeadMs: pair.keep(keepDeadMs) }
+          return {
+            workerId,
+            nonce: `n${pair.claims}`,
+            queues,
+            limit,
+            leaseMs,
+            deadRetentionMs: pair.keep(deadRetentionMs),
+          }
         })
         pair.lastClaim = claims.at(-1) ?? pair.lastClaim
         const acks = wish.acks.flatMap((make) => make(pair) ?? [])
@@ -224,7 +231,7 @@ const reap = fc.record({ acks: fc.array(ack, { maxLength: 3 }), isHonest: fc.boo
       const { expired } = await pair.send('lease.reap', { decisions, limit: 1_000 })
       if (!isHonest) return
       const requeued = expired.map(({ id, token, crashes, cancelRequested }): ReapDecision => {
-        const base = { id, token, durationMs: 0, keepMs: pair.keep(null), failure: failure('LEASE_EXPIRED') }
+        const base = { id, token, durationMs: 0, retentionMs: pair.keep(null), failure: failure('LEASE_EXPIRED') }
         return cancelRequested ? { ...base, kind: 'cancel' } : { ...base, kind: 'requeue', crashes: crashes + 1 }
       })
       await pair.send('lease.reap', { decisions: requeued, limit: 1_000 })
@@ -235,10 +242,10 @@ const idsOf = (pair: Pair, targets: readonly number[]): string[] =>
   // Most old jobs are removed or running, so every second target is a recent job.
   targets.map((target) => pick(target % 2 === 0 ? pair.ids : pair.ids.slice(-5), target >> 1) ?? 'a/none')
 
-const cancel = fc.record({ targets, force: fc.boolean(), keepMs }).map(
-  ({ targets, force, keepMs }): Command =>
+const cancel = fc.record({ targets, force: fc.boolean(), retentionMs }).map(
+  ({ targets, force, retentionMs }): Command =>
     async (pair) => {
-      await pair.send('job.cancel', { ids: idsOf(pair, targets), force, keepMs: pair.keep(keepMs) })
+      await pair.send('job.cancel', { ids: idsOf(pair, targets), force, retentionMs: pair.keep(retentionMs) })
     },
 )
 
@@ -321,14 +328,15 @@ const flood = fc
 
 const count = fc.constantFrom(null, null, 0, 1, 3)
 const counts = fc.record({ completed: count, cancelled: count, dlq: count })
-const keepCounts = fc.record({ all: counts, queues: fc.record({ a: counts, none: counts }, { requiredKeys: [] }) })
+const retentionCounts = fc.record({ all: counts, queues: fc.record({ a: counts, none: counts }, { requiredKeys: [] }) })
 
-const maintain = fc.record({ keepDeadMs: keepMs, ofA: keepMs, keepCounts, wants: fc.nat(5) }).map(
-  ({ keepDeadMs, ofA, keepCounts, wants }): Command =>
+const maintain = fc.record({ deadRetentionMs: retentionMs, ofA: retentionMs, retentionCounts, wants: fc.nat(5) }).map(
+  ({ deadRetentionMs, ofA, retentionCounts, wants }): Command =>
     async (pair) => {
-      const request = { limit: 1_000, keepDeadMs: pair.keep(keepDeadMs) }
-      if (wants === 0) await pair.send('store.maintain', { ...request, keepCounts })
-      else if (wants === 1) await pair.send('store.maintain', { ...request, keepDeadMsOf: { a: pair.keep(ofA) } })
+      const request = { limit: 1_000, deadRetentionMs: pair.keep(deadRetentionMs) }
+      if (wants === 0) await pair.send('store.maintain', { ...request, retentionCounts })
+      else if (wants === 1)
+        await pair.send('store.maintain', { ...request, deadRetentionMsByQueue: { a: pair.keep(ofA) } })
       else await pair.send('store.maintain', request)
     },
 )

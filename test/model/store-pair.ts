@@ -86,8 +86,8 @@ export class Pair {
     return this.subject.clock
   }
 
-  keep(keepMs: number | null): number | null {
-    return keepMs === null && this.isForgetful ? 100 : keepMs
+  keep(retentionMs: number | null): number | null {
+    return retentionMs === null && this.isForgetful ? 100 : retentionMs
   }
 
   async send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
@@ -116,7 +116,7 @@ export class Pair {
 
   /** Promotes due jobs and applies missed deadlines in both stores. */
   private async catchUp({ claims }: Request<'job.ackAndClaim'>): Promise<void> {
-    const request = { limit: 1_000, keepDeadMs: claims[0]?.keepDeadMs ?? null }
+    const request = { limit: 1_000, deadRetentionMs: claims[0]?.deadRetentionMs ?? null }
     const { pruned, outputsDropped, more } = this.ask('store.maintain', request)
     expect(await this.subject.call('store.maintain', request), this.story).toMatchObject({
       pruned,

@@ -72,7 +72,13 @@ const claimWith = (ack: fc.Arbitrary<(pair: Pair) => Ack | null>) =>
       whereThereAreTopics(async (pair) => {
         pair.claims += 1
         const nonce = `n${pair.claims}`
-        const claim: Claim = { ...wish, workerId: 'w1', nonce, keepDeadMs: 100, partitions: { [TOPIC]: partitions } }
+        const claim: Claim = {
+          ...wish,
+          workerId: 'w1',
+          nonce,
+          deadRetentionMs: 100,
+          partitions: { [TOPIC]: partitions },
+        }
         const acks = makers.flatMap((make) => make(pair) ?? [])
         const { claimResults } = await pair.send('job.ackAndClaim', { acks, claims: [claim], resend: false })
         for (const { id, token } of claimResults.flatMap(({ jobs }) => jobs)) pair.leases.push({ id, token })

@@ -295,7 +295,7 @@ describe('retention', () => {
     stage.defer(() => store.close())
     const pruned: number[] = []
     for (let more = true; more; ) {
-      const reply = await store.call('store.maintain', { limit: 3_000, keepDeadMs: null })
+      const reply = await store.call('store.maintain', { limit: 3_000, deadRetentionMs: null })
       pruned.push(reply.pruned)
       more = reply.more
     }

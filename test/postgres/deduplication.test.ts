@@ -46,7 +46,7 @@ const enqueueIn = (job: JobDefinition): Promise<EnqueueResult> =>
   awaitSteps(backend.transactional.enqueue(job), async (text, values) => (await tx.query(text, values)).rows)
 const enqueue = async (job: JobDefinition): Promise<EnqueueResult | undefined> =>
   (await backend.call('job.enqueue', { jobs: [job], resend: false })).results[0]
-const maintain = () => backend.call('store.maintain', { limit: 100, keepDeadMs: null })
+const maintain = () => backend.call('store.maintain', { limit: 100, deadRetentionMs: null })
 const inputsOf = (jobs: readonly ClaimedJob[]): readonly number[] => jobs.map(({ payload }) => Number(payload))
 const claimAll = (): Promise<readonly ClaimedJob[]> => claim(backend, { limit: 10 })
 

@@ -33,7 +33,7 @@ it.each([null, 'k'])(
     const ending = await server.connect()
     const { rows } = await ending.query("SELECT ns FROM holdfast.namespace WHERE name = 'again'")
     const end = new Statements('holdfast').get('job_finish')
-    const row = finishRow({ ...FINISH_DEFAULTS, id, from: 'running', token, to: 'completed', keepMs: null })
+    const row = finishRow({ ...FINISH_DEFAULTS, id, from: 'running', token, to: 'completed', retentionMs: null })
     await ending.query('BEGIN')
     await ending.query(end.text, valuesFor(end, rows[0].ns, { rows: [row] }) as unknown[])
     const again = backend.call('job.enqueue', { jobs: [sent], resend: true })

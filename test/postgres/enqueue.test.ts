@@ -104,7 +104,9 @@ it('preserves the order of the batch', async () => {
   for (let n = 0; n < jobs.length; n += 50) {
     const { claimResults } = await backend.call('job.ackAndClaim', {
       acks: [],
-      claims: [{ workerId: 'w', nonce: `nonce-${n}`, queues: ['order'], limit: 50, leaseMs: 60_000, keepDeadMs: null }],
+      claims: [
+        { workerId: 'w', nonce: `nonce-${n}`, queues: ['order'], limit: 50, leaseMs: 60_000, deadRetentionMs: null },
+      ],
       resend: false,
     })
     order.push(...(claimResults[0]?.jobs.map(({ id }) => id) ?? []))

@@ -194,9 +194,9 @@ it('warns once after ten runs without progress', async () => {
 it('runs table maintenance once, after the last batch', async () => {
   await fill(0, 10)
   await admin.query('UPDATE holdfast.archive SET keep_until = 1, expiry_day = 0')
-  const { more } = await store.call('store.maintain', { limit: 5, keepDeadMs: null })
+  const { more } = await store.call('store.maintain', { limit: 5, deadRetentionMs: null })
   expect([more, await isThere()]).toEqual([true, true])
-  await store.call('store.maintain', { limit: 6, keepDeadMs: null })
+  await store.call('store.maintain', { limit: 6, deadRetentionMs: null })
   expect([await isThere(), await completed()]).toEqual([false, 0])
 })
 
@@ -214,17 +214,17 @@ it('validates a large archive from an earlier release without blocking before it
   await admin.query('SELECT pg_reload_conf()')
   // An open reading transaction blocks the change, but is not blocked itself.
   await admin.query('BEGIN; SELECT FROM holdfast.archive_rest LIMIT 1')
-  await store.call('store.maintain', { limit: 1, keepDeadMs: null })
+  await store.call('store.maintain', { limit: 1, deadRetentionMs: null })
   await admin.query('ROLLBACK')
   expect(await isMade()).toBe(0)
-  await store.call('store.maintain', { limit: 1, keepDeadMs: null })
+  await store.call('store.maintain', { limit: 1, deadRetentionMs: null })
   expect(await isMade()).toBe(1)
   // The server logs this when it skips scanning the table under the lock.
   expect(await server.log()).toContain('partition "archive_rest" is implied by existing constraints')
   await admin.query('ALTER SYSTEM RESET log_min_messages')
   await admin.query('SELECT pg_reload_conf()')
   for (let runs = 0; runs < 30 && (await rows('archive_rest')) > 0; runs += 1)
-    await store.call('store.maintain', { limit: 1, keepDeadMs: null })
+    await store.call('store.maintain', { limit: 1, deadRetentionMs: null })
   expect([await rows('archive_rest'), await rows('archive_undated')]).toEqual([0, RECORDS])
   expect((await store.call('job.get', { ids: ['mail/u7'] })).jobs[0]?.state).toBe('completed')
   expect([await completed(), await miscounts(server)]).toEqual([RECORDS, []])

@@ -35,7 +35,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     const jobs = [await put(raw), await put(raw)]
     const [first, second] = [await claimOne(raw), await claimOne(raw)]
     const { id, token } = first
-    const ending = { ...FINISH_DEFAULTS, id, token, from: 'running', to: 'completed', keepMs: null } as const
+    const ending = { ...FINISH_DEFAULTS, id, token, from: 'running', to: 'completed', retentionMs: null } as const
     const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
     const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
     const row = {

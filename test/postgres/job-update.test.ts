@@ -35,7 +35,7 @@ it.each([true, false])(
     const { id } = await put(backend)
     const [job] = await claim(backend)
     if (job === undefined) throw new Error('no job')
-    const update = { progress: '99', lines: [], keepLines: 10 }
+    const update = { progress: '99', lines: [], maxLogLines: 10 }
     await other.query('BEGIN')
     await other.query('SELECT 1 FROM holdfast.job WHERE id = $1 FOR UPDATE', [id])
     const acks = [{ ...complete(job), update }]

@@ -13,7 +13,7 @@ let other: Client
 let backend: PostgresBackend
 
 const setFair = (fair: boolean) => backend.call('queue.policy', { changes: [{ queue: 'default', fair }] })
-const maintain = () => backend.call('store.maintain', { limit: 1_000, keepDeadMs: null })
+const maintain = () => backend.call('store.maintain', { limit: 1_000, deadRetentionMs: null })
 
 beforeAll(async () => {
   server = await PostgresServer.start({ settings: { fsync: 'off' } })

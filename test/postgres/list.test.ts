@@ -24,7 +24,7 @@ beforeAll(async () => {
     await backend.call('job.enqueue', { jobs: jobs.slice(from, from + 1_000) })
   // Cancel the older half, which moves it to the archive.
   for (let from = 0; from < COUNT / 2; from += 1_000)
-    await backend.call('job.cancel', { ids: ids.slice(from, from + 1_000), force: false, keepMs: null })
+    await backend.call('job.cancel', { ids: ids.slice(from, from + 1_000), force: false, retentionMs: null })
 })
 afterAll(async () => {
   await backend.close()

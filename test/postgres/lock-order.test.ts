@@ -31,13 +31,13 @@ const ack =
   }
 const renew: Send = async (backend, leases) => (await backend.call('lease.renew', { leases, leaseMs: 30_000 })).outcomes
 const update: Send = async (backend, leases) => {
-  const updates = leases.map((lease) => ({ ...lease, progress: '1', lines: [], keepLines: 10 }))
+  const updates = leases.map((lease) => ({ ...lease, progress: '1', lines: [], maxLogLines: 10 }))
   return (await backend.call('job.update', { updates })).ackResults
 }
 
 it.each<readonly [string, Send, string]>([
   ['an ack-and-claim', ack(complete, 1), 'applied'],
-  ['an ack with zero retention', ack((lease) => ({ ...complete(lease), keepMs: 0 })), 'applied'],
+  ['an ack with zero retention', ack((lease) => ({ ...complete(lease), retentionMs: 0 })), 'applied'],
   ...Object.entries(SETTLEMENTS).map(([kind, of]) => [`an ack (${kind})`, ack(of), 'applied'] as const),
   ['a lease renewal', renew, 'renewed'],
   ['a progress update', update, 'applied'],

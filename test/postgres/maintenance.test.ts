@@ -44,12 +44,12 @@ const days = async (): Promise<readonly number[]> =>
     .map(({ relname }) => Number(String(relname).slice('archive_d'.length)))
     .sort((a, b) => a - b)
 
-const maintain = () => backend.call('store.maintain', { limit: 1000, keepDeadMs: null })
+const maintain = () => backend.call('store.maintain', { limit: 1000, deadRetentionMs: null })
 
-async function complete(id: string, keepMs: number | null, key: string | null = null): Promise<void> {
+async function complete(id: string, retentionMs: number | null, key: string | null = null): Promise<void> {
   await put(backend, { id, queue: 'mail', idempotencyKey: key })
   const job = await claimOne(backend, { queues: ['mail'] })
-  const ending = { keepMs, durationMs: 1, output: null, keepOutputMs: null }
+  const ending = { retentionMs, durationMs: 1, output: null, outputRetentionMs: null }
   expect(await settle(backend, { kind: 'complete', id: job.id, token: job.token, ...ending })).toBe('applied')
 }
 
@@ -126,14 +126,14 @@ it('a non-owner role archives jobs even if their day has no partition', async ()
 it("deletes log lines with their job's record, and deletes orphaned lines", async () => {
   const sendProbe = async (id: string, token: string) =>
     backend.call('job.update', {
-      updates: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 9 }],
+      updates: [{ id, token, progress: null, lines: [{ number: 1, text: '{}' }], maxLogLines: 9 }],
     })
   await put(backend, { id: 'mail/1', queue: 'mail' })
   await put(backend, { id: 'mail/2', queue: 'mail' })
   const ended = await claimOne(backend, { queues: ['mail'] })
   const live = await claimOne(backend, { queues: ['mail'] })
   for (const { id, token } of [ended, live]) await sendProbe(id, token)
-  const ending = { keepMs: 3 * DAY_MS, durationMs: 1, output: null, keepOutputMs: null }
+  const ending = { retentionMs: 3 * DAY_MS, durationMs: 1, output: null, outputRetentionMs: null }
   await settle(backend, { kind: 'complete', id: ended.id, token: ended.token, ...ending })
   const linesOf = async (id: string) =>
     (await backend.call('job.logs', { queries: [{ id, after: null, limit: 9 }] })).logs[0]?.length

@@ -62,7 +62,7 @@ async function take(limit: number) {
   return claimResults[0]?.jobs ?? []
 }
 
-const ENDING = { kind: 'complete', durationMs: 1, keepMs: 0, output: null, keepOutputMs: null } as const
+const ENDING = { kind: 'complete', durationMs: 1, retentionMs: 0, output: null, outputRetentionMs: null } as const
 
 /** Enqueues and finishes jobs to produce dead rows. */
 async function churn(): Promise<void> {

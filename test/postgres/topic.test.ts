@@ -99,7 +99,7 @@ it.each([true, false])(
     await put(backend, moved)
     const [second] = (await heads()) as [ClaimedJob]
     await late.query('COMMIT')
-    await backend.call('store.maintain', { limit: 10, keepDeadMs: null })
+    await backend.call('store.maintain', { limit: 10, deadRetentionMs: null })
     expect(await heads()).toEqual([])
     await settle(backend, complete(second))
     await expectNext(first)

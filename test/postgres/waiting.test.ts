@@ -116,7 +116,7 @@ it("a parent's record leaves its daily partition while it has children, and expi
   const [raw] = backends
   const week = 7 * 86_400_000
   const parent = await put(raw)
-  const acks = [{ ...complete(await claimOne(raw)), keepMs: week }]
+  const acks = [{ ...complete(await claimOne(raw)), retentionMs: week }]
   await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const dayOf = async (): Promise<readonly unknown[]> => {
     const { rows } = await admin.query('SELECT expiry_day, keep_until FROM holdfast.archive WHERE id = $1', [parent.id])

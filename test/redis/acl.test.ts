@@ -76,7 +76,7 @@ async function everything(): Promise<void> {
       await wholeLife(backend, 'one')
       // Cancelling the last waiting job deletes the emptied queue index.
       await backend.call('job.enqueue', { jobs: [{ ...job('z'), id: 'z/1', queue: 'z' }] })
-      await backend.call('job.cancel', { ids: ['z/1'], force: false, keepMs: 0 })
+      await backend.call('job.cancel', { ids: ['z/1'], force: false, retentionMs: 0 })
       await wakeUps(backend, other, 'one')
       await ends(backend, other, 'one')
     } finally {

@@ -162,7 +162,7 @@ describe('the order of calls', () => {
     const claiming = store.handlers['job.ackAndClaim']({ acks: [], claims: [claim()], resend: false })
     const done = { kind: 'complete', id: 'mail/1', token: '1:w:n.0', durationMs: 1, output: null } as const
     const { ackResults } = await store.handlers['job.ackAndClaim']({
-      acks: [{ ...done, keepMs: 0, keepOutputMs: null }],
+      acks: [{ ...done, retentionMs: 0, outputRetentionMs: null }],
       claims: [],
       resend: false,
     })
@@ -212,10 +212,10 @@ describe("the server's clock", () => {
     const { servers, store } = await faulty(fresh())
     await store.handlers['queue.policy']({ changes: [{ queue: 'a', paused: false }] })
     const listed = () => store.registry.list()
-    await store.handlers['store.maintain']({ limit: 10, keepDeadMs: null })
+    await store.handlers['store.maintain']({ limit: 10, deadRetentionMs: null })
     expect(await listed()).toEqual(['a'])
     clock.set(49 * 3_600_000)
-    await store.handlers['store.maintain']({ limit: 10, keepDeadMs: null })
+    await store.handlers['store.maintain']({ limit: 10, deadRetentionMs: null })
     expect(await listed()).toEqual([])
     expect(servers.count('queue_drop')).toBe(1)
   })

@@ -50,7 +50,7 @@ const keyOf = (role: string): string => new QueueKeys(namespace, 'mail').key(rol
 const enqueue = async (...jobs: JobDefinition[]) => (await backend.call('job.enqueue', { jobs, resend: false })).results
 const get = async (id: string) => (await backend.call('job.get', { ids: [`mail/${id}`] })).jobs[0]
 const edit = (id: string, fields: Omit<JobEdit, 'id'>) => backend.call('job.edit', { id: `mail/${id}`, ...fields })
-const maintain = () => backend.call('store.maintain', { limit: 100, keepDeadMs: null })
+const maintain = () => backend.call('store.maintain', { limit: 100, deadRetentionMs: null })
 const holders = async () => (await backend.call('job.keyHolders', { queue: 'mail', type: 'send', key: UNIQUE.key })).ids
 const expectConsistent = async () => expect(await miscounts(server, namespace)).toEqual([])
 
@@ -60,14 +60,14 @@ async function claimJobs(limit = 1, types?: readonly string[]): Promise<readonly
 }
 
 /** Claims the next job, and returns the fields that every ack for it has. */
-async function start(keepMs: number | null = null) {
+async function start(retentionMs: number | null = null) {
   const [{ id = '', token = '' } = {}] = await claimJobs()
-  return { id, token, durationMs: 1, keepMs }
+  return { id, token, durationMs: 1, retentionMs }
 }
 
 const ack = (each: Ack) => backend.call('job.ackAndClaim', { acks: [each], claims: [], resend: false })
-const complete = async (keepMs: number | null) =>
-  ack({ ...(await start(keepMs)), kind: 'complete', output: '1', keepOutputMs: null })
+const complete = async (retentionMs: number | null) =>
+  ack({ ...(await start(retentionMs)), kind: 'complete', output: '1', outputRetentionMs: null })
 
 describe('the owner of a key passes it to its follow-up, and a worker is woken', () => {
   const purge = (cursor: string | null) =>
@@ -81,7 +81,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
       clock.set(2 * HOUR_MS)
       await backend.call('lease.reap', { decisions: [decision], limit: 0 })
     },
-    'is cancelled': () => backend.call('job.cancel', { ids: ['mail/a'], force: false, keepMs: null }),
+    'is cancelled': () => backend.call('job.cancel', { ids: ['mail/a'], force: false, retentionMs: null }),
     'is removed': () => backend.call('job.remove', { ids: ['mail/a'] }),
     'is purged': () => purge(null),
     'passes its deadline': () => {
@@ -120,7 +120,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
     await enqueue(job('a', { deduplication: UNIQUE, after }), job('b', { deduplication: debounce() }))
     await expectConsistent()
     await server.command('DEL', wakeKey(namespace, 'mail'))
-    const keep = { keepCancelledMs: null, keepDeadMs: null }
+    const keep = { cancelledRetentionMs: null, deadRetentionMs: null }
     const notifications = [{ child: 'mail/a', parent: 'other/p', parentOutcome: 'failed', failure, ...keep } as const]
     await backend.call('dependency.notify', { notifications, lostAfterMs: 0 })
     expect(await get('b')).toMatchObject({ state: 'queued' })
@@ -136,7 +136,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
     const running = await start(0)
     await enqueue(job('b', { deduplication: debounce() }), job('c', { deduplication: debounce(), payload: '3' }))
     expect(await claimJobs()).toEqual([])
-    const acks = [{ ...running, kind: 'complete', output: null, keepOutputMs: null } as const]
+    const acks = [{ ...running, kind: 'complete', output: null, outputRetentionMs: null } as const]
     const { claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim(5)], resend: false })
     expect(claimResults[0]?.jobs).toMatchObject([{ id: 'mail/b', payload: '3' }])
     await expectConsistent()

@@ -39,7 +39,7 @@ async function open(): Promise<RedisBackend> {
 
 const key = (role: string, queue = 'default'): string => new QueueKeys(namespace, queue).key(role)
 const local = ({ id }: JobDefinition): string => id.slice(id.indexOf('/') + 1)
-const completeUnkept = (job: Parameters<typeof complete>[0]) => ({ ...complete(job), keepMs: 0 })
+const completeUnkept = (job: Parameters<typeof complete>[0]) => ({ ...complete(job), retentionMs: 0 })
 const sound = async (): Promise<void> => expect(await miscounts(server, namespace)).toEqual([])
 
 it('discovers a dependency from another process before finishing the parent, and retains its output', async () => {
@@ -65,7 +65,7 @@ it('removes all dependency keys from a queue when its last dependency is gone', 
   await tellAll(backend, finishedParents.flatMap(newsFrom))
   await settle(backend, completeUnkept(await claimOne(backend)))
   await due(backend, { notified: finishedParents, forget: [parent.id] })
-  await backend.call('store.maintain', { limit: 10, keepDeadMs: null })
+  await backend.call('store.maintain', { limit: 10, deadRetentionMs: null })
   expect(await server.command('HEXISTS', key('meta'), 'linked')).toBe(0)
   expect(await server.command('EXISTS', ...['defs', 'parents', 'children', 'waits'].map((role) => key(role)))).toBe(0)
   expect((await backend.call('job.states', { ids: [parent.id, child.id] })).states).toEqual([null, null])
@@ -84,7 +84,7 @@ it('removes parents that were retained only for their children when the last chi
   expect(await statesOf(children)).toEqual(['queued', 'queued'])
   await settle(backend, completeUnkept(await claimOne(backend)))
   expect(await statesOf(parents)).toEqual(['completed', 'completed'])
-  await backend.call('job.cancel', { ids: children.map(({ id }) => id), force: false, keepMs: null })
+  await backend.call('job.cancel', { ids: children.map(({ id }) => id), force: false, retentionMs: null })
   expect(await statesOf(parents)).toEqual([null, null])
   await due(backend, { notified: finishedParents })
   expect(await server.command('EXISTS', ...['parents', 'children', 'released'].map((role) => key(role)))).toBe(0)
@@ -184,8 +184,8 @@ it('does not let retained parents block the retention count for other jobs', asy
   const others = await Promise.all(Array.from({ length: 30 }, () => put(backend)))
   const leases = await claim(backend, { limit: 60 })
   await backend.call('job.ackAndClaim', { acks: leases.map((each) => complete(each)), claims: [], resend: false })
-  const keepCounts = { all: { completed: 0, cancelled: null, dlq: null }, queues: {} }
-  const request = { limit: 10, keepDeadMs: null, keepCounts }
+  const retentionCounts = { all: { completed: 0, cancelled: null, dlq: null }, queues: {} }
+  const request = { limit: 10, deadRetentionMs: null, retentionCounts }
   const replies = []
   for (let round = 0; round < 4; round += 1) replies.push(await backend.call('store.maintain', request))
   expect(replies.map(({ pruned, more }) => [pruned, more])).toEqual([10, 10, 10, 0].map((count) => [count, count > 0]))

@@ -71,7 +71,7 @@ it('relays each event exactly once when any step of the relay fails', async () =
     const some = Array.from({ length: 60 }, (_, index) => job(`${ids.length + index}`))
     await other.handlers['job.enqueue']({ jobs: some })
     // Cancel one job per call, so that there are enough entries for several relay rounds.
-    for (const { id } of some) await other.handlers['job.cancel']({ ids: [id], force: false, keepMs: 0 })
+    for (const { id } of some) await other.handlers['job.cancel']({ ids: [id], force: false, retentionMs: 0 })
     ids.push(...some.map(({ id }) => id))
     broken.name = name
     await expect(keysIn(one)).rejects.toThrow('away')
@@ -86,7 +86,7 @@ it('relays an event once when a process reads and describes the feed concurrentl
   await one.handlers['stream.describe'](look)
   const ended = job('1')
   await one.handlers['job.enqueue']({ jobs: [ended] })
-  await one.handlers['job.cancel']({ ids: [ended.id], force: false, keepMs: 0 })
+  await one.handlers['job.cancel']({ ids: [ended.id], force: false, retentionMs: 0 })
   const run = vi.spyOn(real, 'run')
   const command = real.command.bind(real)
   // Delay XTRIM as a busy server would, so that the describe reaches the queue before the read has trimmed it.
@@ -105,7 +105,7 @@ it('keeps writing events for a queue that was dropped and recreated', async () =
   const end = async ({ handlers }: RedisStore, id: string) => {
     const again = job(id, { id: `again/${id}`, queue: 'again' })
     await handlers['job.enqueue']({ jobs: [again] })
-    await handlers['job.cancel']({ ids: [again.id], force: false, keepMs: 0 })
+    await handlers['job.cancel']({ ids: [again.id], force: false, retentionMs: 0 })
   }
   await end(one, '1')
   expect(await one.session.run('queue_drop', 'again', [])).toBe(0)

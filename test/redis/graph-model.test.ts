@@ -166,14 +166,15 @@ const step = fc.oneof(
 function settlementOf(id: JobId, token: string, how: string | undefined): Ack | null {
   if (how === 'later' || how === undefined) return null
   const failure = { code: 'NO', message: 'no' }
-  if (how === 'dead') return { kind: 'dead', id, token, durationMs: 1, keepMs: null, code: 'NO', failure, crashes: 0 }
+  if (how === 'dead')
+    return { kind: 'dead', id, token, durationMs: 1, retentionMs: null, code: 'NO', failure, crashes: 0 }
   return {
     kind: 'complete',
     id,
     token,
     durationMs: 1,
-    keepMs: how === 'gone' ? 0 : null,
-    keepOutputMs: null,
+    retentionMs: how === 'gone' ? 0 : null,
+    outputRetentionMs: null,
     output: '"done"',
   }
 }
@@ -211,7 +212,7 @@ async function take(asked: Step, sides: readonly Side[], known: JobDefinition[])
     if (id === undefined) return
     for (const side of sides) {
       if ('cancel' in asked)
-        await side.tell((await side.call('job.cancel', { ids: [id], force: true, keepMs: null })).finishedParents)
+        await side.tell((await side.call('job.cancel', { ids: [id], force: true, retentionMs: null })).finishedParents)
       else await side.call('job.remove', { ids: [id] })
       await side.look()
     }

@@ -28,7 +28,7 @@ async function fail(times: number): Promise<void> {
     const { id, token } = await claimOne(backend, { queues: ['mail'] })
     const failure = { code: 'BUSY', message: 'm', stack: 'at f\n'.repeat(200) }
     const ack = { kind: 'retry', id, token, failure, crashes: 0, retry, maxAttempts: 1_000 } as const
-    expect(await settle(backend, { ...ack, durationMs: 1, keepMs: null, delayMs: 0 })).toBe('applied')
+    expect(await settle(backend, { ...ack, durationMs: 1, retentionMs: null, delayMs: 0 })).toBe('applied')
   }
 }
 
@@ -58,7 +58,7 @@ test('retains the first 10 and the latest 50 attempts without rewriting them', a
   expect(largest).toBe(first)
   expect(rest.length).toBe(others.length)
   expect(rest[0]).toBeLessThan(largest / 9)
-  await backend.call('job.cancel', { ids: ['mail/long'], force: true, keepMs: 0 })
+  await backend.call('job.cancel', { ids: ['mail/long'], force: true, retentionMs: 0 })
   expect(await server.command('EXISTS', history)).toBe(0)
 })
 

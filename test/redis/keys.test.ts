@@ -38,7 +38,7 @@ const HOUR = 3_600_000
 const keyNamed = (role: string): string => `hf:{${store.namespace}:mail}:${role}`
 const faults = async (): Promise<readonly string[]> => recount(await dumper.dump(store.namespace), store.namespace)
 const changeKeys = (...changes: KeyChange[]) => store.call('key.change', { queue: 'mail', changes })
-const maintain = () => store.call('store.maintain', { limit: 1_000, keepDeadMs: 0 })
+const maintain = () => store.call('store.maintain', { limit: 1_000, deadRetentionMs: 0 })
 const keyOf = ({ id }: { readonly id: string }): string => id.slice('mail/'.length, id.indexOf('-'))
 const listed = async (keys: readonly string[] | null) =>
   (await store.call('key.list', { queue: 'mail', keys, limit: 1_000, cursor: null })).keys
@@ -68,7 +68,7 @@ async function take(limit: number, types?: readonly string[]) {
 const takeKeys = async (limit: number, types?: readonly string[]) => (await take(limit, types)).jobs.map(keyOf)
 
 function finish(jobs: readonly ClaimedJob[], kind: 'complete' | 'release' = 'complete') {
-  const rest = { durationMs: 0, keepMs: 0, output: null, keepOutputMs: null, started: false }
+  const rest = { durationMs: 0, retentionMs: 0, output: null, outputRetentionMs: null, started: false }
   const acks = jobs.map(({ id, token }) => ({ id, token, kind, ...rest }))
   return store.call('job.ackAndClaim', { acks, claims: [], resend: false })
 }
@@ -132,7 +132,7 @@ function randomSteps(model: Model, below: (count: number) => number): readonly (
     },
     () => {
       const ids = model.waiting.splice(below(model.waiting.length + 1), 3).map(({ id }) => id)
-      return store.call('job.cancel', { ids, force: false, keepMs: 0 })
+      return store.call('job.cancel', { ids, force: false, retentionMs: 0 })
     },
     () => {
       const [key, paused, hours] = [anyKey(), below(2) === 0, below(2)]

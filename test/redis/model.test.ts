@@ -29,9 +29,9 @@ afterAll(async () => {
 
 /** Cancels every job and lets its retention expire. */
 async function empty(pair: Pair): Promise<void> {
-  await pair.send('job.cancel', { ids: pair.ids, force: true, keepMs: 0 })
+  await pair.send('job.cancel', { ids: pair.ids, force: true, retentionMs: 0 })
   pair.clock.advance(1_000)
-  await pair.send('store.maintain', { limit: 1_000, keepDeadMs: 0 })
+  await pair.send('store.maintain', { limit: 1_000, deadRetentionMs: 0 })
   expect(
     (await pair.send('job.list', { queue: null, states: null, type: null, limit: 10, cursor: null })).jobs,
   ).toEqual([])

@@ -62,9 +62,17 @@ async function fill(backend: RedisBackend): Promise<void> {
     if (!done || !dead) throw new Error('nothing was claimed')
     await backend.call('job.ackAndClaim', {
       acks: [
-        { kind: 'complete', id: done.id, token: done.token, durationMs: 1, keepMs: 1, output: '1', keepOutputMs: 1 },
         {
-          ...{ kind: 'dead', id: dead.id, token: dead.token, durationMs: 1, keepMs: null, crashes: 0 },
+          kind: 'complete',
+          id: done.id,
+          token: done.token,
+          durationMs: 1,
+          retentionMs: 1,
+          output: '1',
+          outputRetentionMs: 1,
+        },
+        {
+          ...{ kind: 'dead', id: dead.id, token: dead.token, durationMs: 1, retentionMs: null, crashes: 0 },
           ...{ code: 'X', failure: { code: 'X', message: 'x' } },
         },
       ],
@@ -98,8 +106,8 @@ test.each(NAMESPACES)('leaves all other namespaces unchanged by operations in %s
   await backend.call('queue.policy', { changes: QUEUES.map((queue) => ({ queue, paused: true })) })
   await backend.call('queue.policy', { changes: QUEUES.map((queue) => ({ queue, paused: false })) })
   await wholeLife(backend, 'more')
-  await backend.call('job.cancel', { ids, force: true, keepMs: 0 })
-  await backend.call('store.maintain', { limit: 1000, keepDeadMs: 0 })
+  await backend.call('job.cancel', { ids, force: true, retentionMs: 0 })
+  await backend.call('store.maintain', { limit: 1000, deadRetentionMs: 0 })
   await backend.call('job.list', { queue: null, states: null, type: null, limit: 100, cursor: null })
   for (const other of others) expect([other, await contents(other)]).toEqual([other, before.get(other)])
   const left = (await contents(namespace)).get(`hf:{${namespace}:lanes}:defs`)

@@ -44,7 +44,7 @@ test('reports no due time for a paused queue, alone or among other queues', () =
 test('leaves no trace of cancelled jobs behind the last claimed job', () =>
   withStore(async (store, namespace) => {
     await store.call('job.enqueue', { jobs: [job('first'), job('second'), job('third')] })
-    await store.call('job.cancel', { ids: ['mail/second', 'mail/third'], force: false, keepMs: 0 })
+    await store.call('job.cancel', { ids: ['mail/second', 'mail/third'], force: false, retentionMs: 0 })
     const { claimResults } = await store.call('job.ackAndClaim', {
       acks: [],
       claims: [claim({ limit: 1 })],
@@ -62,15 +62,20 @@ test('keeps cancelRequested after the job has finished', () =>
     const ends = ['complete', 'dead', 'cancel', 'force'] as const
     await store.call('job.enqueue', { jobs: ends.map((id) => job(id)) })
     const { claimResults } = await store.call('job.ackAndClaim', { acks: [], claims: [claim()], resend: false })
-    const leases = (claimResults[0]?.jobs ?? []).map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
+    const leases = (claimResults[0]?.jobs ?? []).map(({ id, token }) => ({
+      id,
+      token,
+      durationMs: 1,
+      retentionMs: null,
+    }))
     const ids = leases.map(({ id }) => id)
-    await store.call('job.cancel', { ids, force: false, keepMs: null })
+    await store.call('job.cancel', { ids, force: false, retentionMs: null })
     const failure = { code: 'X', message: 'x' }
     const [complete, dead, cancel] = leases
     if (complete === undefined || dead === undefined || cancel === undefined) throw new Error('not all were granted')
     const { ackResults } = await store.call('job.ackAndClaim', {
       acks: [
-        { ...complete, kind: 'complete', output: null, keepOutputMs: null },
+        { ...complete, kind: 'complete', output: null, outputRetentionMs: null },
         { ...dead, kind: 'dead', code: 'X', failure, crashes: 0 },
         { ...cancel, kind: 'cancel', failure },
       ],
@@ -78,7 +83,7 @@ test('keeps cancelRequested after the job has finished', () =>
       resend: false,
     })
     expect(ackResults).toEqual(['applied', 'applied', 'applied'])
-    await store.call('job.cancel', { ids: ['mail/force'], force: true, keepMs: null })
+    await store.call('job.cancel', { ids: ['mail/force'], force: true, retentionMs: null })
     const { jobs } = await store.call('job.get', { ids })
     expect(jobs.map((each) => [each?.state, each?.cancelRequested, Number.isInteger(each?.finishedAt)])).toEqual([
       ['completed', true, true],
@@ -108,7 +113,7 @@ test('frees the idempotency key and capacity of jobs that were deleted by hand',
     expect(await enqueue(keyed('second'))).toEqual(['created'])
     expect(await claimed(60_000)).toEqual([])
     // First case: the worker acknowledges the deleted job.
-    const end = { kind: 'complete', durationMs: 1, keepMs: null, output: null, keepOutputMs: null } as const
+    const end = { kind: 'complete', durationMs: 1, retentionMs: null, output: null, outputRetentionMs: null } as const
     const acks = [{ ...end, id: lease?.id ?? '', token: lease?.token ?? '' }]
     expect((await store.call('job.ackAndClaim', { acks, claims: [], resend: false })).ackResults).toEqual(['gone'])
     expect((await claimed(1)).map(({ id }) => id)).toEqual(['mail/second'])

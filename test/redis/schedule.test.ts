@@ -101,7 +101,7 @@ it('enqueues pending jobs immediately when the change is resent, and not again a
   await fireAndDie('change', 'reply')
   expect(await changeSchedules(raw, tick)).toEqual(['applied'])
   expect(await stateOf()).toBe('queued')
-  await settle(raw, { ...complete(await claimOne(raw)), keepMs: 0 })
+  await settle(raw, { ...complete(await claimOne(raw)), retentionMs: 0 })
   expect(await changeSchedules(raw, tick)).toEqual(['applied'])
   expect([await stateOf(), await nextInMs()]).toEqual([null, undefined])
 })

@@ -34,15 +34,24 @@ const localOf = (id: string): string => id.slice('default/'.length)
 const records = (count: number, value = '1'): Checkpoint[] =>
   Array.from({ length: count }, (_, index) => ({ number: index + 1, head: '{}', value }))
 const write = ({ id, token }: LeaseRef, steps: readonly Checkpoint[]) =>
-  raw.call('job.update', { updates: [{ id, token, progress: null, lines: [], keepLines: 0, steps }] })
+  raw.call('job.update', { updates: [{ id, token, progress: null, lines: [], maxLogLines: 0, steps }] })
 const read = async (...ids: string[]) =>
   (await raw.call('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })).jobs
 const send = async (id: string, ...names: string[]) =>
   (await raw.call('job.signal', { signals: names.map((name) => ({ id, name, key: name, value: '1' })) })).outcomes
 const wait = ({ id, token }: LeaseRef, seen = 0): Ack => ({
-  ...{ id, token, kind: 'wait', durationMs: 1, keepMs: null, delayMs: HOUR, awaits: ['go\n"on"'], signalsSeen: seen },
+  ...{
+    id,
+    token,
+    kind: 'wait',
+    durationMs: 1,
+    retentionMs: null,
+    delayMs: HOUR,
+    awaits: ['go\n"on"'],
+    signalsSeen: seen,
+  },
 })
-const maintain = () => raw.call('store.maintain', { limit: 100, keepDeadMs: null })
+const maintain = () => raw.call('store.maintain', { limit: 100, deadRetentionMs: null })
 const makeTopic = () =>
   raw.call('topic.describe', { changes: [{ kind: 'register', topic: 'default', partitions: 1 }], backlogs: [] })
 const stepKeys = () => server.command('KEYS', '*:step*')
@@ -109,7 +118,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
         'has zero retention',
         (job) =>
           raw.call('job.ackAndClaim', {
-            acks: [{ ...complete(job), keepMs: 0 }],
+            acks: [{ ...complete(job), retentionMs: 0 }],
             claims: [claimOf(wanted)],
             resend: false,
           }),
@@ -117,7 +126,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
       [
         'has outlived its retention',
         (job) =>
-          settle(raw, { ...complete(job), keepMs: 1 })
+          settle(raw, { ...complete(job), retentionMs: 1 })
             .then(() => clock.advance(1_000))
             .then(maintain),
       ],
@@ -138,7 +147,7 @@ describe.each(['a queue', 'a queue with limits', 'a queue with dependencies', 'a
             }),
           ),
       ],
-      ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, keepMs: 0 })],
+      ['is cancelled by force', ({ id }) => raw.call('job.cancel', { ids: [id], force: true, retentionMs: 0 })],
     ])('leaves no step data of a job that %s', async (_how, end) => {
       await end(await running())
       expect(await stepKeys()).toEqual([])

@@ -48,7 +48,7 @@ export const claim = (limit: number, leaseMs = 60_000, queues: readonly string[]
   queues,
   limit,
   leaseMs,
-  keepDeadMs: null,
+  deadRetentionMs: null,
 })
 
 /** Takes jobs of every kind from enqueue to finish, and makes every operator request. Rejects on the first failure. */
@@ -63,26 +63,26 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
     ],
   })
   await backend.call('job.enqueue', { jobs: [job(of('g')), job(of('h'))] })
-  await backend.call('job.cancel', { ids: [`mail/${of('h')}`], force: false, keepMs: 1 })
+  await backend.call('job.cancel', { ids: [`mail/${of('h')}`], force: false, retentionMs: 1 })
   const first = await backend.call('job.ackAndClaim', { acks: [], claims: [claim(6)], resend: false })
   const held = first.claimResults[0]?.jobs ?? []
-  const base = held.map(({ id, token }) => ({ id, token, durationMs: 1, keepMs: null }))
+  const base = held.map(({ id, token }) => ({ id, token, durationMs: 1, retentionMs: null }))
   const [high, a, b, c, d, e] = base
   if (!high || !a || !b || !c || !d || !e) throw new Error(`claimed ${held.length} of 6 jobs`)
   await backend.call('lease.renew', { leases: [a, { id: 'mail/none', token: '1:w:n.0' }], leaseMs: 60_000 })
   await backend.call('job.signal', { signals: [{ id: a.id, name: 'go', key: 'k', value: '1' }] })
   const steps = [{ number: 1, head: '{}', value: '1', takes: 1 }]
   await backend.call('job.update', {
-    updates: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], keepLines: 9, steps }],
+    updates: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], maxLogLines: 9, steps }],
   })
   await backend.call('job.steps', { queries: [{ id: a.id, after: 0 }] })
   await backend.call('job.logs', { queries: [{ id: a.id, after: null, limit: 9 }] })
   await backend.call('job.states', { ids: [a.id] })
-  await backend.call('job.cancel', { ids: [e.id], force: false, keepMs: null })
+  await backend.call('job.cancel', { ids: [e.id], force: false, retentionMs: null })
   await backend.call('job.ackAndClaim', {
     acks: [
-      { ...high, kind: 'complete', output: null, keepMs: 0, keepOutputMs: null },
-      { ...a, kind: 'complete', output: '1', keepMs: 1, keepOutputMs: 1 },
+      { ...high, kind: 'complete', output: null, retentionMs: 0, outputRetentionMs: null },
+      { ...a, kind: 'complete', output: '1', retentionMs: 1, outputRetentionMs: 1 },
       { ...b, kind: 'retry', delayMs: 60_000, failure, crashes: 0, retry: POLICY, maxAttempts: 7 },
       { ...c, kind: 'dead', code: 'X', failure, crashes: 0 },
       { ...d, kind: 'release', started: true },
@@ -108,11 +108,11 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('job.enqueue', { jobs: [shared('j'), shared('k'), shared('l')] })
   await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
   await backend.call('job.ackAndClaim', { acks: [], claims: [claim(3, 60_000, ['shared'])], resend: false })
-  await backend.call('job.cancel', { ids: [shared('k').id], force: false, keepMs: null })
+  await backend.call('job.cancel', { ids: [shared('k').id], force: false, retentionMs: null })
   const none = { maxInFlight: null, maxPerKey: null, enqueueRate: null }
   await backend.call('queue.policy', { changes: [{ queue: 'shared', ...none }], usage: ['shared'] })
   await backend.call('queue.stats', { queues: null })
-  await backend.call('store.maintain', { limit: 100, keepDeadMs: null })
+  await backend.call('store.maintain', { limit: 100, deadRetentionMs: null })
   await backend.call('store.health', { rights: true })
   await announce(backend, [beatOf(of('worker'))])
   await announce(backend, [], [of('worker')])

@@ -285,7 +285,7 @@ describe('aborts', () => {
     worker.on('lost', ({ jobId }) => lost.push(jobId))
     await pass(100)
     await client.cancel(ids[0] as string)
-    await store.call('job.cancel', { ids: [ids[1] as string], force: true, keepMs: null })
+    await store.call('job.cancel', { ids: [ids[1] as string], force: true, retentionMs: null })
     await pass(15_000)
     expect(await states(ids)).toEqual(['cancelled', 'cancelled', 'running', 'dlq'])
     expect([calls[0]?.signal.aborted, lost, worker.activeJobs, worker.lostSlots]).toEqual([false, [ids[1]], 1, 0])

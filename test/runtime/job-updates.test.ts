@@ -96,7 +96,7 @@ describe('job updates', () => {
   })
 
   it('buffer at most twice the retained number of log lines', () => {
-    const owner = { keepLines: 10, onBufferChanged: () => {}, onBufferClosed: () => {}, mayWrite: () => false }
+    const owner = { maxLogLines: 10, onBufferChanged: () => {}, onBufferClosed: () => {}, mayWrite: () => false }
     const updates = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
     for (let line = 0; line < 1_000; line += 1) {
       updates.log(String(line))

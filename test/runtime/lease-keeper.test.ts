@@ -256,7 +256,7 @@ describe('while the event loop is blocked', () => {
     const here = await scene({ hasThread: true })
     const [job] = (await here.client.list()).jobs
     here.process.pause()
-    await here.store.call('job.cancel', { ids: [job?.id ?? ''], force: true, keepMs: null })
+    await here.store.call('job.cancel', { ids: [job?.id ?? ''], force: true, retentionMs: null })
     await pass(here, 4 * LEASE_MS)
     expect(here.backgroundRenewals.length).toBe(1)
   })

@@ -68,7 +68,14 @@ function stage(options: ConnectOptions = {}, overlapsAcks = false) {
   async function crashed(inputs: readonly string[]): Promise<readonly JobHandle<unknown>[]> {
     const jobs = await client.enqueueMany(inputs.map((input) => ({ job: task, input, options: OPTIONS })))
     for (const nonce of ['a', 'b']) {
-      const claim = { workerId: 'dead', nonce, queues: ['default'], limit: jobs.length, leaseMs: 1, keepDeadMs: null }
+      const claim = {
+        workerId: 'dead',
+        nonce,
+        queues: ['default'],
+        limit: jobs.length,
+        leaseMs: 1,
+        deadRetentionMs: null,
+      }
       const ackAndClaim = { acks: [], claims: [claim], resend: false }
       const { claimResults } = (await store.call('job.ackAndClaim', ackAndClaim)) as Reply<'job.ackAndClaim'>
       expect(claimResults[0]?.jobs).toHaveLength(jobs.length)

@@ -39,12 +39,12 @@ function watched() {
 
 /** Completes a job directly in the store, as another process would. */
 async function complete({ store }: VirtualClient): Promise<void> {
-  const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, keepDeadMs: null }
+  const claim = { workerId: 'w', nonce: 'n', queues: ['default'], limit: 1, leaseMs: 1_000, deadRetentionMs: null }
   const ackAndClaim = (request: Partial<Request<'job.ackAndClaim'>>): Promise<Reply<'job.ackAndClaim'>> =>
     store.call('job.ackAndClaim', { acks: [], claims: [], resend: false, ...request })
   const [job] = (await ackAndClaim({ claims: [claim] })).claimResults[0]?.jobs ?? []
   if (job === undefined) throw new Error('no job')
-  const ending = { durationMs: 1, keepMs: null, output: '7', keepOutputMs: null }
+  const ending = { durationMs: 1, retentionMs: null, output: '7', outputRetentionMs: null }
   await ackAndClaim({ acks: [{ kind: 'complete', id: job.id, token: job.token, ...ending }] })
 }
 

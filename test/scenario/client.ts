@@ -99,7 +99,7 @@ export class ScenarioClient {
       queues,
       limit: isWhole ? 50 : random.integer(1, 3),
       leaseMs: LEASE_MS,
-      keepDeadMs: null,
+      deadRetentionMs: null,
     }
     return { acks, claims: isWhole || random.chance(0.8) ? [claim] : [], resend: false }
   }
@@ -108,12 +108,12 @@ export class ScenarioClient {
     const { random, board } = this
     const { id, token, attempt, crashes } = held
     this.held.delete(id)
-    const keepMs = board.heard.has(id) && random.chance(0.2) ? 0 : null
-    const base = { id, token, durationMs: 1, keepMs }
+    const retentionMs = board.heard.has(id) && random.chance(0.2) ? 0 : null
+    const base = { id, token, durationMs: 1, retentionMs }
     const point = random.next()
     if (held.isCancelled && point < 0.5)
       return { ...base, kind: 'cancel', failure: { code: 'CANCELLED', message: 'cancelled' } }
-    if (isWhole || point < 0.5) return { ...base, kind: 'complete', output: '"out"', keepOutputMs: null }
+    if (isWhole || point < 0.5) return { ...base, kind: 'complete', output: '"out"', outputRetentionMs: null }
     if (point < 0.75 && attempt < MAX_ATTEMPTS) {
       const terms = { retry: RETRY, maxAttempts: MAX_ATTEMPTS, crashes: 0 }
       return { ...base, kind: 'retry', delayMs: random.pick([0, 20, 150]), failure: FAILURE, ...terms }
@@ -133,7 +133,7 @@ export class ScenarioClient {
     if (lease === undefined) return { updates: [] }
     this.lines += 1
     const lines = [{ number: this.lines, text: '{}' }]
-    return { updates: [{ id: lease.id, token: lease.token, progress: '0.5', lines, keepLines: 3 }] }
+    return { updates: [{ id: lease.id, token: lease.token, progress: '0.5', lines, maxLogLines: 3 }] }
   }
 
   /** Reaps the leases found earlier, then scans for more expired ones. */
@@ -141,7 +141,7 @@ export class ScenarioClient {
     const decisions = this.expired.map((lease): ReapDecision => {
       // A client without leases acts as if the worker were known to be alive.
       const decision = decideExpiry(lease, lease.cancelRequested, this.held.size > 0)
-      const base = { id: lease.id, token: lease.token, durationMs: 0, keepMs: null }
+      const base = { id: lease.id, token: lease.token, durationMs: 0, retentionMs: null }
       const failure = expiryFailure(lease.workerId)
       if (decision.next === 'cancel') return { ...base, kind: 'cancel', failure }
       if (decision.next === 'release') return { ...base, kind: 'release', started: true }
@@ -153,7 +153,7 @@ export class ScenarioClient {
   }
 
   cancel(): Request<'job.cancel'> {
-    return { ids: [this.anyId()], force: this.random.chance(0.3), keepMs: null }
+    return { ids: [this.anyId()], force: this.random.chance(0.3), retentionMs: null }
   }
 
   promote(): Request<'job.promote'> {

@@ -170,7 +170,7 @@ export class ScenarioRun {
     else if (point < 0.96) {
       const change = { queue: this.random.pick(QUEUES), paused: this.random.chance(0.4) }
       await this.send(party, 'queue.policy', { changes: [change] })
-    } else if (point < 0.98) await this.send(party, 'store.maintain', { limit: 100, keepDeadMs: null })
+    } else if (point < 0.98) await this.send(party, 'store.maintain', { limit: 100, deadRetentionMs: null })
     else await this.send(party, 'job.list', { queue: null, states: null, type: null, limit: 5, cursor: null })
   }
 
@@ -267,9 +267,9 @@ export class ScenarioRun {
   private prune(facts: readonly Fact[], acks: readonly Ack[]): void {
     for (const fact of facts) {
       if (fact.kind !== 'settle' || (fact.ackResult !== 'applied' && fact.ackResult !== 'cancelled')) continue
-      const { keepMs } = acks.find(({ token }) => token === fact.token) ?? { keepMs: null }
+      const { retentionMs } = acks.find(({ token }) => token === fact.token) ?? { retentionMs: null }
       const isEnd = fact.ackResult === 'cancelled' || ['complete', 'dead', 'cancel'].includes(fact.how)
-      if (keepMs === 0 && isEnd) this.pruned.add(fact.job)
+      if (retentionMs === 0 && isEnd) this.pruned.add(fact.job)
     }
   }
 
@@ -371,7 +371,7 @@ export class ScenarioRun {
     for (let round = 0; round < DRAIN_ROUNDS; round += 1) {
       const party = this.parties[round % this.parties.length] ?? this.faulty
       this.store.clock.advance(2 * LEASE_MS)
-      await this.send(party, 'store.maintain', { limit: 1_000, keepDeadMs: null })
+      await this.send(party, 'store.maintain', { limit: 1_000, deadRetentionMs: null })
       for (let more = true; more; more = party.client.expired.length > 0)
         await this.send(party, 'lease.reap', party.client.reap(true))
       await this.turn(party, party.client.turn(true))

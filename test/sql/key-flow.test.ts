@@ -81,7 +81,7 @@ describe.each([
   }
 
   async function maintain(): Promise<void> {
-    while ((await store.backend.call('store.maintain', { limit: 1_000, keepDeadMs: null })).more);
+    while ((await store.backend.call('store.maintain', { limit: 1_000, deadRetentionMs: null })).more);
   }
 
   it('serves each of 600 keys once per round', async () => {
@@ -171,7 +171,7 @@ describe.each([
     const ids = (await add(names(300))).map(({ id }) => id)
     await maintain()
     expect(await store.count('key_state')).toBe(300)
-    await store.backend.call('job.cancel', { ids, force: false, keepMs: 0 })
+    await store.backend.call('job.cancel', { ids, force: false, retentionMs: 0 })
     for (let run = 0; run < 3; run += 1) await maintain()
     expect(await store.count('key_state')).toBe(0)
   })

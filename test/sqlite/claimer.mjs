@@ -12,7 +12,14 @@ const backend = await SqliteBackend.open({ ...platform, path, namespace: 'test' 
 const claimed = []
 let acks = []
 for (;;) {
-  const claim = { workerId, nonce: nonce(systemRandom), queues: ['mail'], limit: 7, leaseMs: 60_000, keepDeadMs: null }
+  const claim = {
+    workerId,
+    nonce: nonce(systemRandom),
+    queues: ['mail'],
+    limit: 7,
+    leaseMs: 60_000,
+    deadRetentionMs: null,
+  }
   const { ackResults, claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim], resend: false })
   if (ackResults.some((ackResult) => ackResult !== 'applied')) throw new Error(`ack results: ${ackResults.join()}`)
   const jobs = claimResults[0]?.jobs ?? []
@@ -23,9 +30,9 @@ for (;;) {
     id,
     token,
     durationMs: 0,
-    keepMs: null,
+    retentionMs: null,
     output: null,
-    keepOutputMs: null,
+    outputRetentionMs: null,
   }))
 }
 await backend.close()

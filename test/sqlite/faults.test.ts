@@ -165,7 +165,7 @@ describe('when a reader never finishes', () => {
     const payload = 'x'.repeat(1_000_000)
     for (let n = 0; n < 52; n += 1) await store.call('job.enqueue', { jobs: [job(String(n), { payload })] })
     const log = (): number => statSync(`${path}-wal`).size
-    const maintain = () => store.call('store.maintain', { limit: 100, keepDeadMs: null })
+    const maintain = () => store.call('store.maintain', { limit: 100, deadRetentionMs: null })
     await maintain()
     await maintain()
     expect((await store.call('store.health', {})).details.logBytes).toBe(log())

@@ -63,7 +63,7 @@ test('finds a few retrying jobs among many scheduled ones without a scan', () =>
   store.call('job.enqueue', { jobs: later })
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
-  const ack = { kind: 'retry', id, token, durationMs: 1, keepMs: null, delayMs: 1_000_000_000 } as const
+  const ack = { kind: 'retry', id, token, durationMs: 1, retentionMs: null, delayMs: 1_000_000_000 } as const
   const acks = [{ ...ack, failure, crashes: 0, retry, maxAttempts: 3 }]
   expect(store.call('job.ackAndClaim', { acks, claims: [], resend: false }).ackResults).toEqual(['applied'])
   expect(pagesOf(store, { states: ['retry_wait'], budgetMs: 0 })).toEqual([{ ids: ['mail/0'], looked: undefined }])

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { SERIES_BUCKETS } from '#dist/src/backends/protocol/index.js'
 import { ManualClock, openStore } from './support.ts'
 
-test.each(SERIES_BUCKETS)('retains buckets of $everyMs ms for $keepMs ms and then deletes them', (kind) => {
-  const { everyMs, keepMs } = kind
+test.each(SERIES_BUCKETS)('retains buckets of $everyMs ms for $retentionMs ms and then deletes them', (kind) => {
+  const { everyMs, retentionMs } = kind
   const clock = new ManualClock()
   const store = openStore({}, clock)
   const heartbeat = (): unknown =>
@@ -16,10 +16,10 @@ test.each(SERIES_BUCKETS)('retains buckets of $everyMs ms for $keepMs ms and the
     })
   const first = clock.now()
   const isThere = (): boolean => store.call('store.series', { everyMs, since: 0 }).buckets[0]?.at === first
-  for (let at = 0; at <= keepMs; at += everyMs, clock.advance(everyMs)) heartbeat()
+  for (let at = 0; at <= retentionMs; at += everyMs, clock.advance(everyMs)) heartbeat()
   expect(isThere()).toBe(true)
   heartbeat()
   expect(isThere()).toBe(false)
-  expect(store.call('store.series', { everyMs, since: 0 }).buckets).toHaveLength(keepMs / everyMs + 1)
+  expect(store.call('store.series', { everyMs, since: 0 }).buckets).toHaveLength(retentionMs / everyMs + 1)
   store.close()
 })

@@ -34,17 +34,17 @@ test.each([true, false])('rejects every ack with a stale token (attempt recorded
   store.call('job.enqueue', { jobs: [job('1')] })
   const id = 'mail/1'
   const stale = take(store).jobs[0]?.token ?? ''
-  const release = { kind: 'release', id, token: stale, durationMs: 0, keepMs: null, started } as const
+  const release = { kind: 'release', id, token: stale, durationMs: 0, retentionMs: null, started } as const
   store.call('job.ackAndClaim', { acks: [release], claims: [], resend: false })
   const token = take(store, { nonce: 'n2' }).jobs[0]?.token ?? ''
   const dump = () => [store.call('job.get', { ids: [id] }), store.call('job.history', { ids: [id] })]
   const before = dump()
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
-  const acks = [null, 0, 100].flatMap((keepMs) => {
-    const base = { id, token: stale, durationMs: 1, keepMs, failure, crashes: 0 }
+  const acks = [null, 0, 100].flatMap((retentionMs) => {
+    const base = { id, token: stale, durationMs: 1, retentionMs, failure, crashes: 0 }
     return [
-      { ...base, kind: 'complete' as const, output: '1', keepOutputMs: null },
+      { ...base, kind: 'complete' as const, output: '1', outputRetentionMs: null },
       { ...base, kind: 'retry' as const, delayMs: 0, retry, maxAttempts: 3 },
       { ...base, kind: 'dead' as const, code: 'PERMANENT' },
       { ...base, kind: 'cancel' as const },
@@ -128,13 +128,13 @@ test('isolates two namespaces in one file', () => {
   expect(b.call('job.enqueue', { jobs: [{ ...same, idempotencyKey: null }] }).results[0]?.outcome).toBe('created')
   a.call('queue.policy', { changes: [{ queue: 'mail', paused: true }] })
   expect(b.call('queue.policy', { changes: [] }).policies).toEqual([])
-  const claimed = take(b, { keepDeadMs: null })
+  const claimed = take(b, { deadRetentionMs: null })
   expect([claimed.jobs.map(({ id }) => id), claimed.deadlined]).toEqual([['mail/2'], ['mail/1']])
   expect(a.call('job.get', { ids: ['mail/1', 'mail/2'] }).jobs.map((found) => found?.state)).toEqual([
     'queued',
     undefined,
   ])
-  expect(a.call('job.cancel', { ids: ['mail/2'], force: true, keepMs: null }).outcomes).toEqual(['not_found'])
+  expect(a.call('job.cancel', { ids: ['mail/2'], force: true, retentionMs: null }).outcomes).toEqual(['not_found'])
   const [held] = claimed.jobs
   const lease = { id: held?.id ?? '', token: held?.token ?? '' }
   expect(a.call('lease.renew', { leases: [lease], leaseMs: 1 }).outcomes).toEqual(['gone'])
@@ -161,7 +161,7 @@ test('preserves jobs, leases, keys, attempts and pauses across a restart', () =>
   before.call('queue.policy', { changes: [{ queue: 'held', paused: true }] })
   const [first, third] = take(before).jobs
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
-  const base = { durationMs: 3, keepMs: null }
+  const base = { durationMs: 3, retentionMs: null }
   const retry = { kind: 'fixed', attempts: 3, baseMs: 10, capMs: 10, jitter: 0 } as const
   before.call('job.ackAndClaim', {
     acks: [
@@ -176,7 +176,14 @@ test('preserves jobs, leases, keys, attempts and pauses across a restart', () =>
         retry,
         maxAttempts: 3,
       },
-      { ...base, kind: 'complete', id: third?.id ?? '', token: third?.token ?? '', output: '1', keepOutputMs: null },
+      {
+        ...base,
+        kind: 'complete',
+        id: third?.id ?? '',
+        token: third?.token ?? '',
+        output: '1',
+        outputRetentionMs: null,
+      },
     ],
     claims: [],
     resend: false,
@@ -239,7 +246,9 @@ test('throws STORE_CORRUPT for an unknown state', () => {
   store.call('job.enqueue', { jobs: [job('1')] })
   store.connection.database.exec("UPDATE holdfast_job SET state = 'odd'")
   expect(codeOf(() => store.call('job.get', { ids: ['mail/1'] }))).toBe('STORE_CORRUPT')
-  expect(codeOf(() => store.call('job.cancel', { ids: ['mail/1'], force: true, keepMs: null }))).toBe('STORE_CORRUPT')
+  expect(codeOf(() => store.call('job.cancel', { ids: ['mail/1'], force: true, retentionMs: null }))).toBe(
+    'STORE_CORRUPT',
+  )
   store.close()
 })
 
@@ -248,13 +257,13 @@ test('runs maintenance in bounded batches and reports when work remains', () => 
   const store = openStore({}, clock)
   store.call('job.enqueue', { jobs: Array.from({ length: 7 }, (_, index) => job(`done${index}`)) })
   const ids = Array.from({ length: 7 }, (_, index) => `mail/done${index}`)
-  store.call('job.cancel', { ids, force: false, keepMs: 100 })
+  store.call('job.cancel', { ids, force: false, retentionMs: 100 })
   store.call('job.enqueue', { jobs: Array.from({ length: 5 }, (_, index) => job(`due${index}`, { delayMs: 50 })) })
   store.call('job.enqueue', {
     jobs: Array.from({ length: 5 }, (_, index) => job(`late${index}`, { queue: 'late', deadlineAt: clock.ms + 60 })),
   })
   clock.ms += 99
-  const maintenance = () => store.call('store.maintain', { limit: 4, keepDeadMs: null })
+  const maintenance = () => store.call('store.maintain', { limit: 4, deadRetentionMs: null })
   const lateIds = (...places: number[]) => places.map((place) => `mail/late${place}`)
   expect(maintenance()).toEqual({
     pruned: 0,
@@ -284,7 +293,7 @@ test('trims thousands of attempts stored by release 0.1.0 on the next attempt, a
   const { database } = store.connection
   database.exec(`WITH RECURSIVE past (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM past WHERE n < 2000)
     INSERT INTO holdfast_attempt SELECT 1, n, n, 'failed', 'w', n, n, 1, '{"code":"X","message":"m"}' FROM past`)
-  const ack = { kind: 'release', id, token, durationMs: 1, keepMs: null, started: true } as const
+  const ack = { kind: 'release', id, token, durationMs: 1, retentionMs: null, started: true } as const
   store.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
   expect(database.prepare('SELECT count(*) FROM holdfast_attempt').pluck().get()).toBe(60)
   expect(store.call('job.history', { ids: [id] }).attempts[0]?.[10]?.omittedBefore).toBe(1_941)
@@ -297,22 +306,31 @@ test('deletes attempts together with their job', () => {
   const failure = { code: 'HANDLER_ERROR', message: 'no' }
   const acks = take(store).jobs.map(
     ({ id, token }, index) =>
-      ({ kind: 'dead', id, token, durationMs: 1, keepMs: index * 10, code: 'PERMANENT', failure, crashes: 0 }) as const,
+      ({
+        kind: 'dead',
+        id,
+        token,
+        durationMs: 1,
+        retentionMs: index * 10,
+        code: 'PERMANENT',
+        failure,
+        crashes: 0,
+      }) as const,
   )
   store.call('job.ackAndClaim', { acks, claims: [], resend: false })
   const count = store.connection.database.prepare('SELECT count(*) FROM holdfast_attempt').pluck()
   expect(count.get()).toBe(1)
   clock.ms += 10
-  expect(store.call('store.maintain', { limit: 10, keepDeadMs: null }).pruned).toBe(1)
+  expect(store.call('store.maintain', { limit: 10, deadRetentionMs: null }).pruned).toBe(1)
   expect(count.get()).toBe(0)
 
   store.call('job.enqueue', { jobs: [job('3')] })
   const token = (): string => take(store, { nonce: `n${count.get()}` }).jobs[0]?.token ?? ''
-  const base = { id: 'mail/3', durationMs: 1, keepMs: 0 }
+  const base = { id: 'mail/3', durationMs: 1, retentionMs: 0 }
   const release = { ...base, kind: 'release', token: token(), started: true } as const
   store.call('job.ackAndClaim', { acks: [release], claims: [], resend: false })
   expect(count.get()).toBe(1)
-  const complete = { ...base, kind: 'complete', token: token(), output: null, keepOutputMs: null } as const
+  const complete = { ...base, kind: 'complete', token: token(), output: null, outputRetentionMs: null } as const
   store.call('job.ackAndClaim', { acks: [complete], claims: [], resend: false })
   expect(count.get()).toBe(0)
   store.close()
@@ -323,22 +341,22 @@ test('deletes log lines when their job finishes without retention or is pruned',
   const store = openStore({}, clock)
   const count = store.connection.database.prepare('SELECT count(*) FROM holdfast_job_log').pluck()
   store.call('job.enqueue', { jobs: [job('dropped'), job('kept'), job('live')] })
-  for (const [id, keepMs] of [
+  for (const [id, retentionMs] of [
     ['dropped', 0],
     ['kept', 50],
     ['live', null],
   ] as const) {
     const token = take(store, { nonce: id, limit: 1 }).jobs[0]?.token ?? ''
-    const note = { progress: null, lines: [{ number: 1, text: '{}' }], keepLines: 5 }
+    const note = { progress: null, lines: [{ number: 1, text: '{}' }], maxLogLines: 5 }
     const noted = store.call('job.update', { updates: [{ id: `mail/${id}`, token, ...note }] })
     expect(noted).toEqual({ ackResults: ['applied'] })
-    const base = { id: `mail/${id}`, token, durationMs: 0, keepMs }
-    const complete = { ...base, kind: 'complete', output: null, keepOutputMs: null } as const
+    const base = { id: `mail/${id}`, token, durationMs: 0, retentionMs }
+    const complete = { ...base, kind: 'complete', output: null, outputRetentionMs: null } as const
     if (id !== 'live') store.call('job.ackAndClaim', { acks: [complete], claims: [], resend: false })
   }
   expect(count.get()).toBe(2)
   clock.ms += 100
-  expect(store.call('store.maintain', { limit: 10, keepDeadMs: null })).toMatchObject({ pruned: 1 })
+  expect(store.call('store.maintain', { limit: 10, deadRetentionMs: null })).toMatchObject({ pruned: 1 })
   expect(count.get()).toBe(1)
   store.close()
 })
@@ -354,7 +372,7 @@ test('rejects writes with STORE_FULL when full, but keeps its data and accepts d
     request: { jobs: [job('big', { payload: 'x'.repeat(100_000) })] },
     nowMs: null,
   } as const
-  const stop = { type: 'job.cancel', request: { ids: ['mail/1'], force: false, keepMs: 0 }, nowMs: null } as const
+  const stop = { type: 'job.cancel', request: { ids: ['mail/1'], force: false, retentionMs: 0 }, nowMs: null } as const
   const [full, stopped] = runGroup(store, [big, stop])
   expect(full !== undefined && 'error' in full ? [full.error.code, full.error.details.outcome] : null).toEqual([
     'STORE_FULL',

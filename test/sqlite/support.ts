@@ -85,7 +85,7 @@ export const claim = (overrides: Partial<ClaimShape> = {}): ClaimShape => ({
   queues: ['mail'],
   limit: 10,
   leaseMs: 30_000,
-  keepDeadMs: null,
+  deadRetentionMs: null,
   ...overrides,
 })
 
@@ -95,5 +95,5 @@ interface ClaimShape {
   readonly queues: readonly string[]
   readonly limit: number
   readonly leaseMs: number
-  readonly keepDeadMs: number | null
+  readonly deadRetentionMs: number | null
 }

@@ -27,7 +27,7 @@ const register = (child: string) =>
   store.call('dependency.create', { dependencies: [{ parent: 'mail/parent', child }] }).parents[0] ?? null
 
 /** Finishes a job as release 0.1.0 did, without updating the dependency tables. */
-function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'keepMs'>): void {
+function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'retentionMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
   const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, true)])
@@ -43,7 +43,7 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   const children = ['mail/a', 'mail/b', 'mail/c']
   store.call('job.enqueue', { jobs: [job('parent', { children })] })
   store.call('job.enqueue', { jobs: ['a', 'b', 'c'].map((id) => job(id, { after })) })
-  endUnseen({ id: 'mail/parent', from: 'queued', to: 'completed', keepMs: 10_000 })
+  endUnseen({ id: 'mail/parent', from: 'queued', to: 'completed', retentionMs: 10_000 })
   expect(due()).toEqual({ pendingParents: [], polls: [], expiring: [] })
   clock.advance(2_000)
   expect(due().polls).toHaveLength(3)
@@ -59,16 +59,16 @@ test('notifies all children once one of them polls a parent that release 0.1.0 f
   due({ notified: ended })
   // From now on, the parent's record is pinned for its children.
   clock.advance(10_000)
-  store.call('store.maintain', { limit: 10, keepDeadMs: null })
+  store.call('store.maintain', { limit: 10, deadRetentionMs: null })
   expect(due().expiring).toEqual([{ parent: 'mail/parent', finishedAgoMs: 12_000, children }])
   due({ forget: ['mail/parent'] })
-  expect(store.call('store.maintain', { limit: 10, keepDeadMs: null }).pruned).toBe(1)
+  expect(store.call('store.maintain', { limit: 10, deadRetentionMs: null }).pruned).toBe(1)
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 
 test('cleans up a child that release 0.1.0 cancelled when its next poll is due', () => {
   store.call('job.enqueue', { jobs: [job('parent'), job('a', { after })] })
-  endUnseen({ id: 'mail/a', from: 'waiting', to: 'cancelled', keepMs: null })
+  endUnseen({ id: 'mail/a', from: 'waiting', to: 'cancelled', retentionMs: null })
   clock.advance(2_000)
   expect(due().polls).toEqual([])
   expect(rowsLeft()).toEqual([0, 0, 0])
@@ -79,11 +79,19 @@ test('leaves no dependency rows after jobs are removed and purged', () => {
   expect(store.call('job.remove', { ids: ['mail/a'] }).outcomes).toEqual(['removed'])
   const [lease] = store.call('job.ackAndClaim', {
     acks: [],
-    claims: [{ workerId: 'w', nonce: 'n', queues: ['mail'], limit: 1, leaseMs: 1_000, keepDeadMs: null }],
+    claims: [{ workerId: 'w', nonce: 'n', queues: ['mail'], limit: 1, leaseMs: 1_000, deadRetentionMs: null }],
     resend: false,
   }).claimResults[0]?.jobs ?? [{ id: '', token: '' }]
   const { id, token } = lease ?? { id: '', token: '' }
-  const end = { kind: 'complete', id, token, durationMs: 1, keepMs: null, output: '1', keepOutputMs: null } as const
+  const end = {
+    kind: 'complete',
+    id,
+    token,
+    durationMs: 1,
+    retentionMs: null,
+    output: '1',
+    outputRetentionMs: null,
+  } as const
   expect(store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false }).finishedParents).toBeUndefined()
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
@@ -105,7 +113,7 @@ test("stores the dependencies of jobs enqueued in a caller's transaction when it
   database.exec('COMMIT')
   const { jobs } = file.call('job.get', { ids: ['mail/parent', 'mail/a'] })
   expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { openParents: ['mail/parent'] }])
-  file.call('job.cancel', { ids: ['mail/parent'], force: false, keepMs: null })
+  file.call('job.cancel', { ids: ['mail/parent'], force: false, retentionMs: null })
   expect(file.call('dependency.due', { notified: [], forget: [], limit: 1 }).pendingParents).toHaveLength(1)
   database.close()
   file.close()

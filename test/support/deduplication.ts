@@ -60,14 +60,14 @@ const afterRetry =
   }
 
 const cancel = ({ backend, job }: Ending, force: boolean): Promise<unknown> =>
-  backend.call('job.cancel', { ids: [job.id], force, keepMs: null })
+  backend.call('job.cancel', { ids: [job.id], force, retentionMs: null })
 
 /** Every way in which a claimed job can finish or disappear. The job must have a deadline within ten hours. */
 export const ENDINGS: Readonly<Record<string, (ending: Ending) => Promise<unknown>>> = {
   completes: acked(complete),
-  'completes with zero retention': acked((job) => ({ ...complete(job), keepMs: 0 })),
+  'completes with zero retention': acked((job) => ({ ...complete(job), retentionMs: 0 })),
   'is dead-lettered': acked(dead),
-  'is dead-lettered with zero retention': acked((job) => ({ ...dead(job), keepMs: 0 })),
+  'is dead-lettered with zero retention': acked((job) => ({ ...dead(job), retentionMs: 0 })),
   'is cancelled by its worker': acked(cancelled),
   'is cancelled by force': (ending) => cancel(ending, true),
   'is cancelled instead of retried': async (ending) => {
@@ -85,6 +85,6 @@ export const ENDINGS: Readonly<Record<string, (ending: Ending) => Promise<unknow
   ),
   'misses its deadline': afterRetry(async ({ backend, advance }) => {
     await advance(11 * HOUR)
-    return backend.call('store.maintain', { limit: 100, keepDeadMs: null })
+    return backend.call('store.maintain', { limit: 100, deadRetentionMs: null })
   }),
 }

@@ -25,7 +25,7 @@ export const newsOf = (
   ...{ parent, child },
   ...(parentOutcome === 'completed'
     ? { parentOutcome }
-    : { parentOutcome, failure: FAILURES[parentOutcome], keepCancelledMs: null, keepDeadMs: null }),
+    : { parentOutcome, failure: FAILURES[parentOutcome], cancelledRetentionMs: null, deadRetentionMs: null }),
 })
 
 export const newsFrom = ({

@@ -103,4 +103,4 @@ export async function listKeys(raw: Backend, limit = 100): Promise<readonly KeyU
 }
 
 export const maintain = (raw: Backend): Promise<unknown> =>
-  raw.call('store.maintain', { limit: 1_000, keepDeadMs: null })
+  raw.call('store.maintain', { limit: 1_000, deadRetentionMs: null })

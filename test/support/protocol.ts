@@ -62,7 +62,7 @@ export const claimOf = (overrides: Partial<Claim> = {}): Claim => ({
   queues: ['default'],
   limit: 1,
   leaseMs: 30_000,
-  keepDeadMs: null,
+  deadRetentionMs: null,
   ...overrides,
 })
 
@@ -95,14 +95,14 @@ export async function settle(backend: Backend, ack: Ack): Promise<AckResult> {
   return ackResult
 }
 
-const base = ({ id, token }: LeaseRef) => ({ id, token, durationMs: 5, keepMs: null })
+const base = ({ id, token }: LeaseRef) => ({ id, token, durationMs: 5, retentionMs: null })
 const FAILURE = { code: 'HANDLER_ERROR', message: 'it failed' }
 
 export const complete = (job: LeaseRef, output = '"done"'): Ack => ({
   ...base(job),
   kind: 'complete',
   output,
-  keepOutputMs: null,
+  outputRetentionMs: null,
 })
 export const retryIn = (job: LeaseRef, delayMs: number): Ack => ({
   ...base(job),
@@ -157,7 +157,7 @@ export async function renew(backend: Backend, job: LeaseRef, leaseMs = 30_000): 
 }
 
 export async function progress(backend: Backend, job: LeaseRef): Promise<AckResult | undefined> {
-  const updates = [{ id: job.id, token: job.token, progress: '0.5', lines: [], keepLines: 0 }]
+  const updates = [{ id: job.id, token: job.token, progress: '0.5', lines: [], maxLogLines: 0 }]
   return (await backend.call('job.update', { updates })).ackResults[0]
 }
 

@@ -73,7 +73,7 @@ const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], whenStored: n
 
 /** The `UpdateWriter`, as a buffer sees it. */
 export interface UpdateOwner {
-  readonly keepLines: number
+  readonly maxLogLines: number
   /** Called when the buffer has something to write. */
   onBufferChanged(updates: AttemptUpdates): void
   onBufferClosed(updates: AttemptUpdates): void
@@ -138,19 +138,19 @@ export class AttemptUpdates {
     return this.whenStored !== null || (!this.hasLastWriteFailed && this.checkpoints.some(({ isUrgent }) => isUrgent))
   }
 
-  /** Buffers a log line. Only the newest `keepLines` lines are retained. */
+  /** Buffers a log line. Only the newest `maxLogLines` lines are retained. */
   log(text: string): void {
     if (this.leaseLostError !== null || this.hasEnded) return
     this.lastLineNumber += 1
     this.lines.push({ number: this.lastLineNumber, text })
     // Trimming copies the array, so it is not done for every line.
-    if (this.lines.length >= this.owner.keepLines * 2) this.trimLines()
+    if (this.lines.length >= this.owner.maxLogLines * 2) this.trimLines()
     this.owner.onBufferChanged(this)
   }
 
   private trimLines(): void {
-    const { keepLines } = this.owner
-    if (this.lines.length > keepLines) this.lines = this.lines.slice(-keepLines)
+    const { maxLogLines } = this.owner
+    if (this.lines.length > maxLogLines) this.lines = this.lines.slice(-maxLogLines)
   }
 
   /**
@@ -169,7 +169,7 @@ export class AttemptUpdates {
     this.lines = []
     this.whenStored = null
     const { id, token } = this.lease
-    return { id, token, progress, lines, keepLines: this.owner.keepLines, ...checkpointFields(steps) }
+    return { id, token, progress, lines, maxLogLines: this.owner.maxLogLines, ...checkpointFields(steps) }
   }
 
   private takeCheckpoints(): readonly PendingCheckpoint[] {
@@ -237,11 +237,11 @@ export class AttemptUpdates {
     this.whenStored = null
     if (this.leaseLostError !== null) return null
     const steps = [...this.inFlight.steps, ...this.checkpoints]
-    const { keepLines } = this.owner
+    const { maxLogLines } = this.owner
     const progress = this.progress ?? this.inFlight.progress
-    const lines = [...this.inFlight.lines, ...this.lines].slice(-keepLines)
+    const lines = [...this.inFlight.lines, ...this.lines].slice(-maxLogLines)
     if (progress === null && lines.length === 0 && steps.length === 0) return null
-    return { progress, lines, keepLines, ...checkpointFields(steps) }
+    return { progress, lines, maxLogLines, ...checkpointFields(steps) }
   }
 }
 

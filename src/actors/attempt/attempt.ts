@@ -71,7 +71,7 @@ export interface AttemptEnvironment {
 
 /** Returns the lowest level of log lines that are stored with a job, or null if logs are not stored. */
 export const storedLogLevel = ({ updates, logLevel }: AttemptEnvironment): LogLevel | null =>
-  updates.keepLines === 0 ? null : logLevel
+  updates.maxLogLines === 0 ? null : logLevel
 
 /**
  * Returns the retry policy for a job that has none of its own: that of its job definition, else of its queue, else of
@@ -139,8 +139,8 @@ export function ackSuccess(
   { output, durationMs }: { readonly output: Payload | null; readonly durationMs: number },
 ): Ack {
   const { id, token, keepResultMs } = job
-  const keepMs = retentionOf(retention, job).completedMs
-  return { kind: 'complete', id, token, durationMs, keepMs, output, keepOutputMs: keepResultMs }
+  const retentionMs = retentionOf(retention, job).completedMs
+  return { kind: 'complete', id, token, durationMs, retentionMs, output, outputRetentionMs: keepResultMs }
 }
 
 /** Builds the ack that releases a job without using an attempt. `durationMs` is null if the job never started. */
@@ -151,8 +151,8 @@ export function ackRelease(
 ): Extract<Ack, { readonly kind: 'release' }> {
   const { id, token } = job
   // If cancellation was requested in the meantime, the store cancels the job instead of releasing it.
-  const keepMs = retentionOf(retention, job).cancelledMs
-  return { kind: 'release', id, token, durationMs: durationMs ?? 0, keepMs, started: durationMs !== null }
+  const retentionMs = retentionOf(retention, job).cancelledMs
+  return { kind: 'release', id, token, durationMs: durationMs ?? 0, retentionMs, started: durationMs !== null }
 }
 
 /**
@@ -175,13 +175,13 @@ export function ackSuspension(
   durationMs: number,
 ): Ack {
   const releaseAck = ackRelease(env, job, durationMs)
-  const { id, token, keepMs } = releaseAck
-  return suspension.kind === 'release' ? releaseAck : { ...suspension, id, token, durationMs, keepMs }
+  const { id, token, retentionMs } = releaseAck
+  return suspension.kind === 'release' ? releaseAck : { ...suspension, id, token, durationMs, retentionMs }
 }
 
 /** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */
 export function withUpdate(ack: Ack | null, update: JobUpdate | null): Ack | null {
-  const isRetained = ack?.keepMs !== 0 || isUnfinished(ack)
+  const isRetained = ack?.retentionMs !== 0 || isUnfinished(ack)
   return ack === null || update === null || !isRetained ? ack : { ...ack, update }
 }
 
@@ -237,13 +237,13 @@ export async function ackFailure(
   const failed = { id, token, durationMs, failure }
   switch (decision.next) {
     case 'cancel':
-      return { kind: 'cancel', ...failed, keepMs: cancelledMs }
+      return { kind: 'cancel', ...failed, retentionMs: cancelledMs }
     case 'dead':
-      return { kind: 'dead', ...failed, code: decision.code, crashes: decision.crashes, keepMs: deadMs }
+      return { kind: 'dead', ...failed, code: decision.code, crashes: decision.crashes, retentionMs: deadMs }
     case 'retry': {
       const { delayMs, crashes } = decision
       // If cancellation was requested in the meantime, the store cancels the job instead of retrying it.
-      return { kind: 'retry', ...failed, delayMs, crashes, retry: policy, maxAttempts, keepMs: cancelledMs }
+      return { kind: 'retry', ...failed, delayMs, crashes, retry: policy, maxAttempts, retentionMs: cancelledMs }
     }
     default:
       return decision satisfies never

@@ -65,7 +65,7 @@ const unstorableOutput = (error: unknown): StoredOutput => ({
 export function warnLeftOut(attempt: AttemptOwner, { why, isAll }: OmittedOutput): void {
   const { env, job } = attempt
   const message = isAll ? "the handler's output was not stored" : "part of the handler's output was not stored"
-  if (env.updates.keepLines > 0) {
+  if (env.updates.maxLogLines > 0) {
     const line = { at: env.clock.now(), level: 'warn', attempt: job.attempt, fields: { why }, message } as const
     attempt.updates.log(lineText(line))
   }

@@ -24,11 +24,11 @@ export interface UpdateWriterOptions {
   readonly timers: Timers
   readonly warn: Warn
   /** The number of log lines retained per job. 0 turns stored logs off. */
-  readonly keepLines: number
+  readonly maxLogLines: number
 }
 
 export class UpdateWriter implements UpdateOwner {
-  readonly keepLines: number
+  readonly maxLogLines: number
   private readonly changedBuffers = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
   private isArmed = false
@@ -36,7 +36,7 @@ export class UpdateWriter implements UpdateOwner {
   private isWriting = false
 
   constructor(private readonly options: UpdateWriterOptions) {
-    this.keepLines = options.keepLines
+    this.maxLogLines = options.maxLogLines
   }
 
   /** Creates the buffer of one attempt. `onLost` is called if the store reports that the lease is lost. */

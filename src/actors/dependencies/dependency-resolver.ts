@@ -196,9 +196,19 @@ export class DependencyResolver {
   ): ParentNotification {
     const { state, isResolvedByReplay } = status
     if (state === 'completed' || isResolvedByReplay === true) return { parent, child, parentOutcome: 'completed' }
-    const { cancelledMs: keepCancelledMs, deadMs: keepDeadMs } = retentionIn(this.#options.retention, queueOf(child))
+    const { cancelledMs: cancelledRetentionMs, deadMs: deadRetentionMs } = retentionIn(
+      this.#options.retention,
+      queueOf(child),
+    )
     const parentOutcome = state === undefined ? 'missing' : 'failed'
-    return { parent, child, parentOutcome, failure: parentFailure(parent, state), keepCancelledMs, keepDeadMs }
+    return {
+      parent,
+      child,
+      parentOutcome,
+      failure: parentFailure(parent, state),
+      cancelledRetentionMs,
+      deadRetentionMs,
+    }
   }
 
   async #sendNotifications(notifications: readonly ParentNotification[]): Promise<void> {

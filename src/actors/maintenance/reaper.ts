@@ -147,9 +147,9 @@ function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly R
   if (ackResult === 'applied') return [reaped]
   const { lease, ack } = reaped
   if (ackResult !== 'cancelled') return []
-  const { id, token, durationMs, keepMs } = ack
+  const { id, token, durationMs, retentionMs } = ack
   const failure = expiryFailure(lease.workerId)
-  return [{ lease, ack: { kind: 'cancel', id, token, durationMs, failure, keepMs } }]
+  return [{ lease, ack: { kind: 'cancel', id, token, durationMs, failure, retentionMs } }]
 }
 
 function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention): ReapDecision {
@@ -159,13 +159,13 @@ function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention
   const { deadMs, cancelledMs } = retentionIn(retention, queueOf(id))
   switch (decision.next) {
     case 'release':
-      return { id, token, durationMs: 0, kind: 'release', started: true, keepMs: cancelledMs }
+      return { id, token, durationMs: 0, kind: 'release', started: true, retentionMs: cancelledMs }
     case 'requeue':
-      return { ...base, kind: 'requeue', crashes: decision.crashes, keepMs: null }
+      return { ...base, kind: 'requeue', crashes: decision.crashes, retentionMs: null }
     case 'dead':
-      return { ...base, kind: 'dead', code: decision.code, crashes: decision.crashes, keepMs: deadMs }
+      return { ...base, kind: 'dead', code: decision.code, crashes: decision.crashes, retentionMs: deadMs }
     case 'cancel':
-      return { ...base, kind: 'cancel', keepMs: cancelledMs }
+      return { ...base, kind: 'cancel', retentionMs: cancelledMs }
     default:
       return decision satisfies never
   }
@@ -190,8 +190,12 @@ type MaintainOptions = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTyp
 export async function maintainStore(options: MaintainOptions): Promise<MaintainResult> {
   const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
-  const keepCounts = retentionCountsOf(retention)
-  const request = { limit: MAINTAIN_BATCH_SIZE, ...deadRetentionOf(retention), ...(keepCounts && { keepCounts }) }
+  const retentionCounts = retentionCountsOf(retention)
+  const request = {
+    limit: MAINTAIN_BATCH_SIZE,
+    ...deadRetentionOf(retention),
+    ...(retentionCounts && { retentionCounts }),
+  }
   let typeReport: TypeReport | undefined
   for (let isContinuation = false; ; isContinuation = true) {
     const reply = await backend.ask('store.maintain', {

@@ -4,9 +4,9 @@ import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
 export function deadRetentionOf({ deadMs, queues }: Retention): DeadRetention {
   const overrides = [...queues].filter(([, queue]) => queue.deadMs !== deadMs)
-  if (overrides.length === 0) return { keepDeadMs: deadMs }
-  const keepDeadMsOf = Object.fromEntries(overrides.map(([name, queue]) => [name, queue.deadMs]))
-  return { keepDeadMs: deadMs, keepDeadMsOf }
+  if (overrides.length === 0) return { deadRetentionMs: deadMs }
+  const deadRetentionMsByQueue = Object.fromEntries(overrides.map(([name, queue]) => [name, queue.deadMs]))
+  return { deadRetentionMs: deadMs, deadRetentionMsByQueue }
 }
 
 /** Returns undefined if no count limit is set, so that the store can skip the check. */

@@ -60,7 +60,7 @@ export class CheckpointReader {
    * after any open transaction that has written a checkpoint has ended.
    */
   async isLeaseValid({ id, token }: LeaseRef): Promise<boolean> {
-    const updates = [{ id, token, progress: null, lines: [], keepLines: 0 }]
+    const updates = [{ id, token, progress: null, lines: [], maxLogLines: 0 }]
     const { ackResults } = await this.#options.backend.ask('job.update', { updates })
     return ackResults[0] === 'applied'
   }

@@ -70,7 +70,8 @@ export class MemoryStore {
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
     onFinished: (row: JobRow) => this.onFinished(row),
-    deadLetterExpired: (queue: Queue, now: number, keepMs: number | null) => this.deadLetterExpired(queue, now, keepMs),
+    deadLetterExpired: (queue: Queue, now: number, retentionMs: number | null) =>
+      this.deadLetterExpired(queue, now, retentionMs),
   }
 
   readonly jobKeys = new JobKeys(this.context)
@@ -310,9 +311,9 @@ export class MemoryStore {
     this.streams.onStateChanged(row)
   }
 
-  private deadLetterExpired(queue: Queue, now: number, keepMs: number | null): JobId[] {
+  private deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): JobId[] {
     return Array.from(queue.takeDeadlined(now), (row) => {
-      deadLetter(row, DEADLINE_FAILURE, { now, keepMs })
+      deadLetter(row, DEADLINE_FAILURE, { now, retentionMs })
       queue.markStale()
       this.onFinished(row)
       return row.definition.id

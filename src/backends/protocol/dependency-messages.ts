@@ -70,8 +70,8 @@ export interface ParentFailed {
   readonly parentOutcome: 'failed' | 'missing'
   /** The failure to record if this notification finishes the child. */
   readonly failure: Failure
-  readonly keepCancelledMs: number | null
-  readonly keepDeadMs: number | null
+  readonly cancelledRetentionMs: number | null
+  readonly deadRetentionMs: number | null
 }
 
 /**

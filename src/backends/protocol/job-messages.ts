@@ -55,7 +55,7 @@ export interface JobUpdate {
   /** New log lines in ascending order. The numbers may have gaps. */
   readonly lines: readonly UpdateLine[]
   /** The maximum number of log lines retained for the job. The oldest are dropped first. */
-  readonly keepLines: number
+  readonly maxLogLines: number
   /** New checkpoints in ascending order. Absent if there are none. Requires the `steps` capability. */
   readonly steps?: readonly Checkpoint[]
 }
@@ -83,7 +83,7 @@ interface AckBase {
   /** How long the handler ran. */
   readonly durationMs: number
   /** The retention period if this ack finishes the job. Null retains the job forever, and 0 deletes it immediately. */
-  readonly keepMs: number | null
+  readonly retentionMs: number | null
 }
 
 /** Acknowledges the result of an attempt. The fencing token proves that the sender holds the lease. */
@@ -92,7 +92,7 @@ export type Ack =
       readonly kind: 'complete'
       /** Null if the output is not retained. */
       readonly output: Payload | null
-      readonly keepOutputMs: number | null
+      readonly outputRetentionMs: number | null
     })
   | (AckBase & {
       readonly kind: 'retry'
@@ -322,7 +322,7 @@ export interface JobProtocol {
     request: {
       readonly ids: readonly JobId[]
       readonly force: boolean
-      readonly keepMs: number | null
+      readonly retentionMs: number | null
       readonly dead?: Failure
     }
     reply: WithFinishedParents & { readonly outcomes: readonly CancelOutcome[] }

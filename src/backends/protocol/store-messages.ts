@@ -94,9 +94,9 @@ export interface QueuePolicy extends QueueLimits {
 
 /** The retention period for jobs that are dead-lettered because their deadline passed. Null means forever. */
 export interface DeadRetention {
-  readonly keepDeadMs: number | null
+  readonly deadRetentionMs: number | null
   /** Overrides for individual queues. */
-  readonly keepDeadMsOf?: Readonly<Record<string, number | null>>
+  readonly deadRetentionMsByQueue?: Readonly<Record<string, number | null>>
 }
 
 /**
@@ -229,7 +229,7 @@ export interface StoreProtocol {
   'store.maintain': {
     request: DeadRetention & {
       readonly limit: number
-      readonly keepCounts?: RetentionCounts
+      readonly retentionCounts?: RetentionCounts
       readonly types?: TypeReport
       /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
       readonly isContinuation?: boolean

@@ -63,8 +63,8 @@ export interface SeriesPoint {
  * added to one bucket of each size.
  */
 export const SERIES_BUCKETS = [
-  { everyMs: 60_000, keepMs: 3 * 3_600_000 },
-  { everyMs: 600_000, keepMs: 8 * 86_400_000 },
+  { everyMs: 60_000, retentionMs: 3 * 3_600_000 },
+  { everyMs: 600_000, retentionMs: 8 * 86_400_000 },
 ] as const
 
 export type SeriesEveryMs = (typeof SERIES_BUCKETS)[number]['everyMs']

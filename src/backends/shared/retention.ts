@@ -4,9 +4,12 @@ import type { AttemptRecord } from '../../core/job.ts'
 import type { DeadRetention, RetentionCounts, StateCounts } from '../protocol/index.ts'
 
 /** Returns the retention period for the queue's dead-lettered jobs. */
-export function deadRetentionIn({ keepDeadMs, keepDeadMsOf }: DeadRetention, queue: string): number | null {
-  if (keepDeadMsOf === undefined || !Object.hasOwn(keepDeadMsOf, queue)) return keepDeadMs
-  return keepDeadMsOf[queue] ?? null
+export function deadRetentionIn(
+  { deadRetentionMs, deadRetentionMsByQueue }: DeadRetention,
+  queue: string,
+): number | null {
+  if (deadRetentionMsByQueue === undefined || !Object.hasOwn(deadRetentionMsByQueue, queue)) return deadRetentionMs
+  return deadRetentionMsByQueue[queue] ?? null
 }
 
 /** Returns the queue's maximum job count for each terminal state, or null if there is no limit. */

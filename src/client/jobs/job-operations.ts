@@ -173,7 +173,7 @@ export class JobOperations {
     const { outcomes } = await backend.ask('job.cancel', {
       ids: [id],
       force,
-      keepMs: retentionOf(retention, job).cancelledMs,
+      retentionMs: retentionOf(retention, job).cancelledMs,
     })
     const outcome = outcomes[0] ?? 'not_found'
     if (outcome === 'not_found') throw this.#notFound(id)

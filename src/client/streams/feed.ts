@@ -10,14 +10,17 @@ const DEFAULT_AGE_MS = 86_400_000
 const DEFAULT_MAX_EVENTS = 1_000_000
 
 /** After this resolves, the new settings apply to every job. */
-export async function switchFeed(backend: BackendActor, { isOn, changes, keepMs, max }: ParsedFeed): Promise<void> {
+export async function switchFeed(
+  backend: BackendActor,
+  { isOn, changes, retentionMs, max }: ParsedFeed,
+): Promise<void> {
   if (isOn) requireFeature('streams', backend.backend, 'streams')
   else if (!backend.backend.capabilities.streams) return
   const { streams } = await backend.ask('stream.describe', { changes: [], names: [FEED] })
   const storedRetention = streams[0]?.keep
   if (!isOn && storedRetention === undefined) return
   const keep = {
-    ageMs: keepMs ?? storedRetention?.ageMs ?? DEFAULT_AGE_MS,
+    ageMs: retentionMs ?? storedRetention?.ageMs ?? DEFAULT_AGE_MS,
     events: max === null ? (storedRetention?.events ?? DEFAULT_MAX_EVENTS / PARTITIONS) : Math.ceil(max / PARTITIONS),
   }
   const changeMode = changes === null ? {} : { reportsAllChanges: changes === 'all' }

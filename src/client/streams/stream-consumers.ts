@@ -175,8 +175,8 @@ async function deadLetterEvent(
   const [result] = results.map(accepted)
   const id = result?.id ?? job.id
   if (result !== undefined && isTerminal(result.state)) return id
-  const keepMs = retentionIn(retention, contract.queue).deadMs
-  await backend.ask('job.cancel', { ids: [id], force: true, keepMs, dead: failure.failure })
+  const retentionMs = retentionIn(retention, contract.queue).deadMs
+  await backend.ask('job.cancel', { ids: [id], force: true, retentionMs, dead: failure.failure })
   return id
 }
 

@@ -163,9 +163,9 @@ export class TopicOperations {
   /** Returns false if the job finished by itself first. */
   async #deadLetter(id: JobId, message: string): Promise<boolean> {
     const { backend, retention, cancelRunning, onFinished } = this.#context
-    const keepMs = retentionIn(retention, queueOf(id)).deadMs
+    const retentionMs = retentionIn(retention, queueOf(id)).deadMs
     const dead = { code: 'HEAD_FAILED', message }
-    const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, keepMs, dead })
+    const { outcomes } = await backend.ask('job.cancel', { ids: [id], force: true, retentionMs, dead })
     // The call may be a resend after a lost reply. If the job has our code or is no longer stored, the call counts as
     // successful, so that the next head is not failed as well.
     if (outcomes[0] !== 'cancelled') {

@@ -47,7 +47,7 @@ export const DEFAULTS = {
   retryJitter: 0.2,
   maxCrashes: 3,
   keepCompletedMs: 7 * 86_400_000,
-  keepCancelledMs: 7 * 86_400_000,
+  cancelledRetentionMs: 7 * 86_400_000,
   pollMs: 1_000,
   reapMs: 5_000,
   /** The reap interval of a topic worker. With `topicLeaseMs`, it keeps recovery from a crash under 15 s. */

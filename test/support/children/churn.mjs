@@ -9,7 +9,7 @@ for (let turn = 0; ; turn += 1) {
     id,
     token,
     durationMs: 1,
-    keepMs: null,
+    retentionMs: null,
     started: false,
   }))
   const claim = {
@@ -18,7 +18,7 @@ for (let turn = 0; ; turn += 1) {
     queues: ['default'],
     limit: 7,
     leaseMs: Number(args[0]),
-    keepDeadMs: null,
+    deadRetentionMs: null,
   }
   const { claimResults } = await backend.call('job.ackAndClaim', { acks, claims: [claim], resend: false })
   held = claimResults[0].jobs

@@ -8,15 +8,15 @@ const claim = {
   queues: ['default'],
   limit: 1,
   leaseMs: Number(args[0]),
-  keepDeadMs: null,
+  deadRetentionMs: null,
 }
 const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
 const { id, token } = claimResults[0].jobs[0]
 say('claimed', id)
 await told('settle')
-const base = { id, token, durationMs: 1, keepMs: null }
+const base = { id, token, durationMs: 1, retentionMs: null }
 const acks = [
-  { ...base, kind: 'complete', output: '"of the child"', keepOutputMs: null },
+  { ...base, kind: 'complete', output: '"of the child"', outputRetentionMs: null },
   { ...base, kind: 'dead', code: 'PERMANENT_ERROR', failure: { code: 'PERMANENT_ERROR', message: 'no' }, crashes: 0 },
 ]
 const { ackResults } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })

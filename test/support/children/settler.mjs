@@ -3,7 +3,7 @@ import { args, openRaw, say } from './store.mjs'
 
 const backend = await openRaw()
 const [name] = args
-const keep = { durationMs: 1, keepMs: null }
+const keep = { durationMs: 1, retentionMs: null }
 say('ready')
 for (let n = 0; ; n += 1) {
   const id = `default/01${name}${String(n).padStart(23, '0')}`
@@ -20,14 +20,14 @@ for (let n = 0; ; n += 1) {
     queues: ['default'],
     limit: 1,
     leaseMs: 60_000,
-    keepDeadMs: null,
+    deadRetentionMs: null,
   }
   const { claimResults } = await backend.call('job.ackAndClaim', { acks: [], claims: [claim], resend: false })
   for (const held of claimResults[0].jobs) {
     say('granted', held.id, held.token)
     // Every fifth job stays leased.
     if (n % 5 === 4) continue
-    const ack = { id: held.id, token: held.token, ...keep, kind: 'complete', output: '1', keepOutputMs: null }
+    const ack = { id: held.id, token: held.token, ...keep, kind: 'complete', output: '1', outputRetentionMs: null }
     const { ackResults } = await backend.call('job.ackAndClaim', { acks: [ack], claims: [], resend: false })
     say('settled', held.id, ackResults[0])
   }

@@ -48,13 +48,13 @@ export class BlockedJobs {
     if (notification.parentOutcome === 'missing') {
       blocked.parentMissingSince ??= now
       if (now - blocked.parentMissingSince < lostAfterMs) return 'blocked'
-      deadLetter(row, notification.failure, { now, keepMs: notification.keepDeadMs })
+      deadLetter(row, notification.failure, { now, retentionMs: notification.deadRetentionMs })
       this.onMoved(row)
       return 'dead'
     }
     if (notification.parentOutcome === 'failed' && policy === 'wait') return 'blocked'
     if (notification.parentOutcome === 'failed' && policy === 'cancel') {
-      this.cancel(row, notification.failure, { now, keepMs: notification.keepCancelledMs })
+      this.cancel(row, notification.failure, { now, retentionMs: notification.cancelledRetentionMs })
       return 'cancelled'
     }
     openParents.delete(notification.parent)
@@ -68,10 +68,14 @@ export class BlockedJobs {
     return 'released'
   }
 
-  private cancel(row: JobRow, failure: Failure, { now, keepMs }: { now: number; keepMs: number | null }): void {
+  private cancel(
+    row: JobRow,
+    failure: Failure,
+    { now, retentionMs }: { now: number; retentionMs: number | null },
+  ): void {
     row.move('cancel', now)
     row.run.lastFailure = failure
-    row.markFinished(now, keepMs)
+    row.markFinished(now, retentionMs)
     this.onMoved(row)
   }
 

@@ -11,7 +11,7 @@ function storeCheckpoints({ run }: JobRow, steps: readonly Checkpoint[], now: nu
 }
 
 /** Stores an update from the lease holder. Line numbers identify the log lines that were already stored. */
-function applyUpdate(row: JobRow, { progress, lines, keepLines, steps }: JobUpdate, now: number): void {
+function applyUpdate(row: JobRow, { progress, lines, maxLogLines, steps }: JobUpdate, now: number): void {
   const { run } = row
   if (steps !== undefined) storeCheckpoints(row, steps, now)
   if (progress !== null) run.progress = progress
@@ -20,7 +20,7 @@ function applyUpdate(row: JobRow, { progress, lines, keepLines, steps }: JobUpda
   const lastLine = run.log?.at(-1)
   const lastStoredNumber = lastLine?.leaseEpoch === leaseEpoch ? lastLine.number : 0
   const newLines = lines.filter(({ number }) => number > lastStoredNumber).map((line) => ({ leaseEpoch, ...line }))
-  run.log = keepLines === 0 ? null : [...(run.log ?? []), ...newLines].slice(-keepLines)
+  run.log = maxLogLines === 0 ? null : [...(run.log ?? []), ...newLines].slice(-maxLogLines)
 }
 
 export function updateJobs(
@@ -112,7 +112,7 @@ function finish(row: JobRow, ack: AckOfKind<'complete' | 'dead' | 'cancel'>, now
     row.move('complete', now)
     row.run.output = ack.output
     row.run.durationMs = ack.durationMs
-    row.run.outputUntil = ack.output === null || ack.keepOutputMs === null ? null : now + ack.keepOutputMs
+    row.run.outputUntil = ack.output === null || ack.outputRetentionMs === null ? null : now + ack.outputRetentionMs
   } else {
     const isDead = ack.kind === 'dead'
     const { failure } = ack
@@ -126,17 +126,17 @@ function finish(row: JobRow, ack: AckOfKind<'complete' | 'dead' | 'cancel'>, now
       row.run.crashes = ack.crashes
     }
   }
-  row.markFinished(now, ack.keepMs)
+  row.markFinished(now, ack.retentionMs)
 }
 
 /** Dead-letters a job without an ack. If the job failed before, that failure remains its `lastFailure`. */
 export function deadLetter(
   row: JobRow,
   failure: Failure,
-  { now, keepMs }: { now: number; keepMs: number | null },
+  { now, retentionMs }: { now: number; retentionMs: number | null },
 ): void {
   row.move('die', now)
   row.run.dlqCode = failure.code
   row.run.lastFailure ??= failure
-  row.markFinished(now, keepMs)
+  row.markFinished(now, retentionMs)
 }

@@ -22,14 +22,14 @@ export interface JobAccess {
 
 interface FinishDetails {
   readonly now: number
-  readonly keepMs: number | null
+  readonly retentionMs: number | null
   /** The failure to dead-letter the job with. If absent, the job is cancelled. */
   readonly dead?: Failure | undefined
 }
 
 export function cancel(
   store: JobAccess,
-  { ids, force, keepMs, dead }: Request<'job.cancel'>,
+  { ids, force, retentionMs, dead }: Request<'job.cancel'>,
   now: number,
 ): Reply<'job.cancel'> {
   const outcomes = ids.map((id) => {
@@ -41,13 +41,13 @@ export function cancel(
       row.run.cancelRequested = true
       return 'requested' as const
     }
-    finishWithoutAck(store, row, { now, keepMs, dead })
+    finishWithoutAck(store, row, { now, retentionMs, dead })
     return 'cancelled' as const
   })
   return { outcomes }
 }
 
-function finishWithoutAck(store: JobAccess, row: JobRow, { now, keepMs, dead }: FinishDetails): void {
+function finishWithoutAck(store: JobAccess, row: JobRow, { now, retentionMs, dead }: FinishDetails): void {
   const wasRunning = row.state === 'running'
   if (dead === undefined) {
     row.move('cancel', now)
@@ -57,10 +57,10 @@ function finishWithoutAck(store: JobAccess, row: JobRow, { now, keepMs, dead }: 
         durationMs: null,
         failure: { code: 'CANCELLED', message: 'cancelled by force while it ran' },
       })
-    row.markFinished(now, keepMs)
+    row.markFinished(now, retentionMs)
   } else {
     if (wasRunning) recordAttempt(row, now, { outcome: 'failed', durationMs: null, failure: dead })
-    deadLetter(row, dead, { now, keepMs })
+    deadLetter(row, dead, { now, retentionMs })
     row.run.lastFailure = dead
   }
   // @guard memory-force-cancel-clears-token
@@ -75,7 +75,7 @@ export function remove(store: JobAccess, row: JobRow | undefined, now: number): 
   if (row.state === 'running') return 'running'
   if (isTerminal(row.state)) store.forget(row)
   else {
-    finishWithoutAck(store, row, { now, keepMs: 0 })
+    finishWithoutAck(store, row, { now, retentionMs: 0 })
     // Children protect a parent from retention, but not from an explicit removal.
     if (store.jobs.has(row.definition.id)) store.forget(row)
   }

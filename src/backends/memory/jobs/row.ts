@@ -139,10 +139,10 @@ export class JobRow implements Member {
     this.version += 1
   }
 
-  /** Records the finish time and starts the retention period. A null `keepMs` retains the job forever. */
-  markFinished(now: number, keepMs: number | null): void {
+  /** Records the finish time and starts the retention period. A null `retentionMs` retains the job forever. */
+  markFinished(now: number, retentionMs: number | null): void {
     this.run.finishedAt = now
-    this.run.keepUntil = keepMs === null ? null : now + keepMs
+    this.run.keepUntil = retentionMs === null ? null : now + retentionMs
   }
 
   /** Sets the initial state of a new debounced row. A follow-up is `waiting` for the job `followUpOf`. */

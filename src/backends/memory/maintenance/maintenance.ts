@@ -28,7 +28,7 @@ export interface MaintainedStore {
   readonly queues: ReadonlyMap<string, Queue>
   forget(row: JobRow): void
   onFinished(row: JobRow): void
-  deadLetterExpired(queue: Queue, now: number, keepMs: number | null): readonly JobId[]
+  deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): readonly JobId[]
 }
 
 export function maintain(
@@ -61,7 +61,7 @@ const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
 
 function prune(
   { jobs, expiring, dependencies, forget }: MaintainedStore,
-  { limit, keepCounts }: Request<'store.maintain'>,
+  { limit, retentionCounts }: Request<'store.maintain'>,
   now: number,
 ) {
   let pruned = 0
@@ -80,7 +80,7 @@ function prune(
       outputsDropped += 1
     }
   }
-  for (const row of keepCounts === undefined ? [] : findExcessJobs(jobs.values(), keepCounts)) {
+  for (const row of retentionCounts === undefined ? [] : findExcessJobs(jobs.values(), retentionCounts)) {
     if (pruned + outputsDropped >= limit) break
     if (dependencies.isPinned(row, now)) continue
     forget(row)
@@ -105,7 +105,7 @@ function deadLetterUnknown(
     if (queue === undefined || !queue.deferred.reportUnhandled(type, types, now)) continue
     const overdue = queue.skippedRows(type).filter(({ updatedAt }) => now - updatedAt >= types.deadAfterMs)
     for (const row of overdue.slice(0, limit - dead.length)) {
-      deadLetter(row, unknownTypeFailure(type), { now, keepMs: deadRetentionIn(request, name) })
+      deadLetter(row, unknownTypeFailure(type), { now, retentionMs: deadRetentionIn(request, name) })
       onFinished(row)
       dead.push(row.definition.id)
     }

@@ -52,8 +52,8 @@ export class Series {
   private readonly resolutions = SERIES_BUCKETS.map((size) => ({ ...size, buckets: new Map<number, Bucket>() }))
 
   add(points: readonly SeriesPoint[], now: number): void {
-    for (const { everyMs, keepMs, buckets } of this.resolutions) {
-      for (const bucketStart of buckets.keys()) if (bucketStart < now - keepMs) buckets.delete(bucketStart)
+    for (const { everyMs, retentionMs, buckets } of this.resolutions) {
+      for (const bucketStart of buckets.keys()) if (bucketStart < now - retentionMs) buckets.delete(bucketStart)
       const bucketStart = now - (now % everyMs)
       const bucket = buckets.get(bucketStart) ?? new Map<string, PointTotal>()
       buckets.set(bucketStart, bucket)

@@ -69,8 +69,8 @@ const OUTCOME_CODES = { completed: 'w', failed: 'b', missing: 'u' } as const
 function notificationArguments(notification: ParentNotification): readonly RedisArgument[] {
   const letter = OUTCOME_CODES[notification.parentOutcome]
   if (notification.parentOutcome === 'completed') return [notification.parent, letter, '', '', '', '']
-  const { parent, keepCancelledMs, keepDeadMs, failure } = notification
-  return [parent, letter, keepCancelledMs ?? '', keepDeadMs ?? '', failure.code, JSON.stringify(failure)]
+  const { parent, cancelledRetentionMs, deadRetentionMs, failure } = notification
+  return [parent, letter, cancelledRetentionMs ?? '', deadRetentionMs ?? '', failure.code, JSON.stringify(failure)]
 }
 
 const bytesOf = (notification: ParentNotification): number =>

@@ -202,7 +202,7 @@ export class AckAndClaimCall {
   /** Dead-letters jobs whose records are corrupt, so that they do not block their queue. */
   private async deadLetterCorrupt(queue: string, corruptJobs: ClaimReply['corruptJobs']): Promise<void> {
     const failure = { code: 'STORE_CORRUPT', message: 'The stored record of the job is corrupt' }
-    const dead = { kind: 'dead', durationMs: 0, keepMs: null, code: failure.code, failure, crashes: 0 } as const
+    const dead = { kind: 'dead', durationMs: 0, retentionMs: null, code: failure.code, failure, crashes: 0 } as const
     const acks = corruptJobs.map(({ local, token }) => ({ ...dead, id: `${queue}/${local}`, token }))
     await sendOtherAcks(this.session, queue, acks)
   }

@@ -56,8 +56,8 @@ export function ackBytes({ item }: LocalAck): number {
 }
 
 interface RetainedGroup {
-  readonly keepMs: number | null
-  readonly keepOutputMs: number | null
+  readonly retentionMs: number | null
+  readonly outputRetentionMs: number | null
   readonly items: { readonly ack: Completion; readonly local: string; readonly index: number }[]
 }
 
@@ -79,7 +79,7 @@ export class AckSections {
     for (const { item, local, index } of acks) {
       if (item.update !== undefined) this.addUpdate(item, item.update, local)
       if (item.kind !== 'complete') this.addOther(item, local, index)
-      else if (item.keepMs === 0 && !hasDependencies) {
+      else if (item.retentionMs === 0 && !hasDependencies) {
         this.unretained.push(local, item.token)
         this.order.push(index)
       } else this.addRetained(item, local, index)
@@ -94,11 +94,11 @@ export class AckSections {
   }
 
   private addRetained(ack: Completion, local: string, index: number): void {
-    const { keepMs, keepOutputMs } = ack
-    const key = `${keepMs} ${keepOutputMs}`
+    const { retentionMs, outputRetentionMs } = ack
+    const key = `${retentionMs} ${outputRetentionMs}`
     let group = this.retained.get(key)
     if (group === undefined) {
-      group = { keepMs, keepOutputMs, items: [] }
+      group = { retentionMs, outputRetentionMs, items: [] }
       this.retained.set(key, group)
     }
     group.items.push({ ack, local, index })
@@ -116,15 +116,15 @@ export class AckSections {
 
   get arguments(): readonly RedisArgument[] {
     if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
-    const retained = [...this.retained.values()].flatMap(({ keepMs, keepOutputMs, items }) => [
-      numberOrEmpty(keepMs),
-      numberOrEmpty(keepOutputMs),
+    const retained = [...this.retained.values()].flatMap(({ retentionMs, outputRetentionMs, items }) => [
+      numberOrEmpty(retentionMs),
+      numberOrEmpty(outputRetentionMs),
       items.length,
       ...items.flatMap(({ ack: { token, durationMs, output }, local }) => [
         local,
         token,
         durationMs,
-        outputArgument(keepOutputMs === 0 && !this.hasDependencies ? null : output),
+        outputArgument(outputRetentionMs === 0 && !this.hasDependencies ? null : output),
       ]),
     ])
     return [...this.updates, ...this.unretained, ...retained, ...this.others]
@@ -160,8 +160,12 @@ export async function sendOtherAcks(session: RedisSession, queue: string, acks: 
 }
 
 /** Dead-letters one batch of jobs whose deadline has passed, and returns their ids. */
-export async function expireDeadlines(session: RedisSession, queue: string, keepMs: number | null): Promise<string[]> {
-  const args = [BATCH.deadLetters, numberOrEmpty(keepMs), DEADLINE_PASSED]
+export async function expireDeadlines(
+  session: RedisSession,
+  queue: string,
+  retentionMs: number | null,
+): Promise<string[]> {
+  const args = [BATCH.deadLetters, numberOrEmpty(retentionMs), DEADLINE_PASSED]
   const ids = await session.runFinishing('queue_expire_deadlines', queue, args)
   return listOf(ids).map((id) => `${queue}/${textOf(id)}`)
 }
@@ -187,7 +191,7 @@ export function otherAckArguments(item: OtherAck, local: string): readonly Redis
     item.kind,
     local,
     item.token,
-    numberOrEmpty(item.keepMs),
+    numberOrEmpty(item.retentionMs),
     item.durationMs,
     outcomeOf(item),
     'crashes' in item ? item.crashes : '',

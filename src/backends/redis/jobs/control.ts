@@ -48,21 +48,23 @@ export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobI
 }
 
 /** Builds the arguments that make `job_cancel.lua` dead-letter the jobs. `1=CODE` means by force, with that code. */
-const deadLetterArguments = (dead: Failure, keepMs: number | null): readonly RedisArgument[] => [
+const deadLetterArguments = (dead: Failure, retentionMs: number | null): readonly RedisArgument[] => [
   `1=${dead.code}`,
-  keepMs ?? '',
+  retentionMs ?? '',
   JSON.stringify(dead),
 ]
 
 /** Calls `onReady` if a cancellation freed a concurrency slot, topic partition or debounce key for another job. */
 export async function cancel(
   session: RedisSession,
-  { ids, force, keepMs, dead }: Request<'job.cancel'>,
+  { ids, force, retentionMs, dead }: Request<'job.cancel'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
   const cancelArguments =
-    dead === undefined ? [force ? 1 : 0, keepMs ?? '', FORCE_CANCEL_FAILURE] : deadLetterArguments(dead, keepMs)
+    dead === undefined
+      ? [force ? 1 : 0, retentionMs ?? '', FORCE_CANCEL_FAILURE]
+      : deadLetterArguments(dead, retentionMs)
   for (const { queue, chunk, locals } of moveBatches(ids)) {
     const letters = textOf(await session.runOnJobs('job_cancel', queue, [...cancelArguments, ...locals], hasMissing))
     if (((force || session.isTopic(queue)) && letters.includes('c')) || hasReleased(letters)) onReady(queue)
@@ -99,7 +101,7 @@ export async function maintain(
   { session, registry, onReady }: ControlContext,
   request: Request<'store.maintain'>,
 ): Promise<Reply<'store.maintain'>> {
-  const { limit, keepCounts } = request
+  const { limit, retentionCounts } = request
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
   const deferred: QueueType[] = []
   const unknownDead: JobId[] = []
@@ -120,7 +122,7 @@ export async function maintain(
     total.more ||= hasMore || promoted >= PROMOTED_MAX
     if (promoted > 0 || hasReleasedFollowUp) onReady(queue)
     const trimLimit = Math.min(remainingLimit - pruned - outputsDropped, BATCH.acks)
-    const trimmed = await trim(session, queue, { counts: countsIn(keepCounts, queue), limit: trimLimit })
+    const trimmed = await trim(session, queue, { counts: countsIn(retentionCounts, queue), limit: trimLimit })
     total.pruned += trimmed
     total.more ||= trimmed > 0 && trimmed >= trimLimit
     if (hasPassedDeadline) {

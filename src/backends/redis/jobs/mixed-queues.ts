@@ -52,7 +52,7 @@ export function unhandledIn(jobs: readonly ClaimedJob[], { types }: Claim): read
 
 /** Releases jobs to their previous position, without using an attempt. */
 export async function releaseJobs(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
-  const release = { kind: 'release', durationMs: 0, keepMs: null, started: false, isUnhandled: true } as const
+  const release = { kind: 'release', durationMs: 0, retentionMs: null, started: false, isUnhandled: true } as const
   for (const chunk of chunksOf(jobs, BATCH.otherAcks)) {
     const acks = chunk.map(({ id, token }) => ({ ...release, id, token }))
     await sendOtherAcks(session, queue, acks)

@@ -16,13 +16,13 @@ const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: '
  * Estimates how much an update adds to the cost of a call. Appending rewrites the stored log, so the estimate includes
  * the lines that this attempt has already logged, and an allowance for earlier attempts.
  */
-export function updateBytes({ progress, lines, keepLines, steps = [] }: JobUpdate): number {
+export function updateBytes({ progress, lines, maxLogLines, steps = [] }: JobUpdate): number {
   const valueBytes = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
   const lastLine = lines.at(-1)
   if (lastLine === undefined) return valueBytes
   const newLineBytes = lines.reduce((sum, { text }) => sum + text.length, 0)
-  const storedLineBytes = Math.min(keepLines, lastLine.number) * Math.max(LINE_BYTES_MIN, newLineBytes / lines.length)
-  return valueBytes + newLineBytes + storedLineBytes + keepLines * EARLIER_BYTES_PER_LINE
+  const storedLineBytes = Math.min(maxLogLines, lastLine.number) * Math.max(LINE_BYTES_MIN, newLineBytes / lines.length)
+  return valueBytes + newLineBytes + storedLineBytes + maxLogLines * EARLIER_BYTES_PER_LINE
 }
 
 const LINE_BYTES_MIN = 150
@@ -30,7 +30,7 @@ const EARLIER_BYTES_PER_LINE = 40
 
 /** Encodes one update as the arguments that `apply_updates.lua` decodes. */
 export function updateArguments(
-  { progress, lines, keepLines, steps = [] }: JobUpdate,
+  { progress, lines, maxLogLines, steps = [] }: JobUpdate,
   { local, token }: { readonly local: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
@@ -38,7 +38,7 @@ export function updateArguments(
     local,
     token,
     progress === null ? '' : valueArgument(progress),
-    keepLines,
+    maxLogLines,
     steps.length === 0 ? lines.length : `${lines.length}+${steps.length}`,
     ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
   ]

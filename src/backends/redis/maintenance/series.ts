@@ -12,9 +12,9 @@ export async function addSeries(session: RedisSession, points: readonly SeriesPo
   const { servers, scripts, namespace } = session
   const nowMs = await serverTimeMs(session)
   const args = points.flatMap(({ queue, type, numbers }) => [queue, type, numbers.join(' ')])
-  const added = SERIES_BUCKETS.map(({ everyMs, keepMs }) => {
+  const added = SERIES_BUCKETS.map(({ everyMs, retentionMs }) => {
     const keys = [seriesNamesKey(namespace), seriesKey(namespace, everyMs, nowMs - (nowMs % everyMs))]
-    return servers.run(scripts.series_add, keys, [keepMs + everyMs, ...args])
+    return servers.run(scripts.series_add, keys, [retentionMs + everyMs, ...args])
   })
   await Promise.all(added)
 }
@@ -28,8 +28,8 @@ export async function readSeries(
 ): Promise<Reply<'store.series'>> {
   const { servers, scripts, namespace } = session
   const nowMs = await serverTimeMs(session)
-  const keepMs = SERIES_BUCKETS.find((kind) => kind.everyMs === everyMs)?.keepMs ?? 0
-  const firstBucketAt = Math.ceil(Math.max(since, nowMs - keepMs) / everyMs) * everyMs
+  const retentionMs = SERIES_BUCKETS.find((kind) => kind.everyMs === everyMs)?.retentionMs ?? 0
+  const firstBucketAt = Math.ceil(Math.max(since, nowMs - retentionMs) / everyMs) * everyMs
   const bucketTimes = Array.from(
     { length: Math.max(0, Math.floor((nowMs - firstBucketAt) / everyMs) + 1) },
     (_, index) => firstBucketAt + index * everyMs,

@@ -112,13 +112,16 @@ class Child {
     if (now - unknownSince >= lostAfterMs) this.finishAs('dead', notification)
   }
 
-  private finishAs(outcome: 'cancelled' | 'dead', { failure, keepCancelledMs, keepDeadMs }: ParentFailed): void {
+  private finishAs(
+    outcome: 'cancelled' | 'dead',
+    { failure, cancelledRetentionMs, deadRetentionMs }: ParentFailed,
+  ): void {
     const { id, token } = this.row
     const finishFields = { ...FINISH_DEFAULTS, id, from: 'waiting', token, failure }
     this.outcome = outcome
     this.finish =
       outcome === 'dead'
-        ? { ...finishFields, to: 'dlq', keepMs: keepDeadMs, dlqCode: failure.code }
-        : { ...finishFields, to: 'cancelled', keepMs: keepCancelledMs }
+        ? { ...finishFields, to: 'dlq', retentionMs: deadRetentionMs, dlqCode: failure.code }
+        : { ...finishFields, to: 'cancelled', retentionMs: cancelledRetentionMs }
   }
 }

@@ -76,7 +76,7 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
     finishes.map((jobFinish) =>
-      finishRow(isPinned(jobFinish) ? { ...jobFinish, keepMs: null, keepOutputMs: null } : jobFinish, true),
+      finishRow(isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : jobFinish, true),
     ),
   )
   const appliedFinishes = finishes.filter((_, index) => outcome.written[index] === true)
@@ -134,16 +134,16 @@ export const inOrder = (a: Dependency, b: Dependency): number =>
  * children, and the shorter of the two times.
  */
 function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row {
-  const keepMs = isRemoval === true ? null : jobFinish.keepMs
-  const keepOutputMs = output === null ? null : jobFinish.keepOutputMs
-  const firstExpiryMs = Math.min(keepMs ?? Number.POSITIVE_INFINITY, keepOutputMs ?? Number.POSITIVE_INFINITY)
+  const retentionMs = isRemoval === true ? null : jobFinish.retentionMs
+  const outputRetentionMs = output === null ? null : jobFinish.outputRetentionMs
+  const firstExpiryMs = Math.min(retentionMs ?? Number.POSITIVE_INFINITY, outputRetentionMs ?? Number.POSITIVE_INFINITY)
   const willExpire = firstExpiryMs < Number.POSITIVE_INFINITY
   return {
     id,
     queue: queueOf(id),
     state: to,
-    keep_ms: keepMs,
-    keep_output_ms: keepOutputMs,
+    keep_ms: retentionMs,
+    keep_output_ms: outputRetentionMs,
     leave_ms: willExpire ? firstExpiryMs : null,
   }
 }

@@ -142,7 +142,7 @@ const isAlreadyApplied = (ack: Ack, { state }: FoundRow): boolean => statesAfter
 
 /** Completes jobs. In a queue that retains nothing, the first statement deletes most of them. */
 function* complete(acks: readonly Complete[]): Plan<GroupResult> {
-  const unretained = acks.filter(({ keepMs }) => keepMs === 0)
+  const unretained = acks.filter(({ retentionMs }) => retentionMs === 0)
   const deleted = yield* write('job_delete', unretained.map(deletionRow))
   const deletedAcks = new Set(applied(unretained, deleted))
   const undeleted = acks.filter((ack) => !deletedAcks.has(ack))
@@ -153,22 +153,49 @@ function* complete(acks: readonly Complete[]): Plan<GroupResult> {
 
 const deletionRow = ({ id, token }: Complete): Row => ({ id, from: 'running', token })
 
-function completedFinish({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): JobFinish {
-  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'completed', keepMs, durationMs, output, keepOutputMs }
+function completedFinish({ id, token, retentionMs, durationMs, output, outputRetentionMs }: Complete): JobFinish {
+  return {
+    ...FINISH_DEFAULTS,
+    id,
+    from: 'running',
+    token,
+    to: 'completed',
+    retentionMs,
+    durationMs,
+    output,
+    outputRetentionMs,
+  }
 }
 
-function deadLetterFinish({ id, token, keepMs, durationMs, failure, crashes, code }: AckOfKind<'dead'>): JobFinish {
+function deadLetterFinish({
+  id,
+  token,
+  retentionMs,
+  durationMs,
+  failure,
+  crashes,
+  code,
+}: AckOfKind<'dead'>): JobFinish {
   const hasCrashed = failure.code === 'PANIC' || failure.code === 'LEASE_EXPIRED'
   const attempt = { outcome: hasCrashed ? 'crashed' : 'failed', failure } as const
-  const jobFinish = { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'dlq', keepMs, durationMs, attempt } as const
+  const jobFinish = {
+    ...FINISH_DEFAULTS,
+    id,
+    from: 'running',
+    token,
+    to: 'dlq',
+    retentionMs,
+    durationMs,
+    attempt,
+  } as const
   return { ...jobFinish, failure, crashes, dlqCode: code }
 }
 
 function cancelledFinish(ack: Ack): JobFinish {
-  const { id, token, keepMs, durationMs } = ack
+  const { id, token, retentionMs, durationMs } = ack
   const failure = 'failure' in ack ? ack.failure : { code: 'CANCELLED', message: 'cancelled on request' }
   const attempt = { outcome: 'cancelled', failure } as const
-  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'cancelled', keepMs, durationMs, attempt, failure }
+  return { ...FINISH_DEFAULTS, id, from: 'running', token, to: 'cancelled', retentionMs, durationMs, attempt, failure }
 }
 
 const flag = (value: boolean): number => (value ? 1 : 0)

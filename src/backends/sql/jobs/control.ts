@@ -12,13 +12,13 @@ import { type FoundRow, readState } from './row.ts'
 /** How often an operation starts over because a job changed between the read and the write. */
 export const CONFLICT_RETRIES_MAX = 10
 
-export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
+export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: FinishedParent[] = []
   let pendingIds: readonly JobId[] = [...new Set(ids)]
   const hasDuplicates = pendingIds.length < ids.length
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
-    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, keepMs, dead, parents }))
+    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, retentionMs, dead, parents }))
       outcomes.set(id, outcome)
     pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
@@ -29,7 +29,7 @@ export function* cancel({ ids, force, keepMs, dead }: Request<'job.cancel'>): Pl
       const outcome = outcomes.get(id) ?? 'not_found'
       // A duplicate id gets the outcome that a second call would get.
       if (hasDuplicates && outcome === 'cancelled' && reportedIds.has(id))
-        return keepMs === 0 ? 'not_found' : 'already_terminal'
+        return retentionMs === 0 ? 'not_found' : 'already_terminal'
       reportedIds.add(id)
       return outcome
     }),
@@ -45,7 +45,7 @@ export const concurrentChangeError = (count: number, action: 'cancelled' | 'remo
 
 interface CancelOptions {
   readonly force: boolean
-  readonly keepMs: number | null
+  readonly retentionMs: number | null
   /** If set, the job is dead-lettered with this failure instead of being cancelled. */
   readonly dead: Failure | undefined
   /** Collects the parents that finish during this call. */
@@ -74,9 +74,9 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
   return outcomes
 }
 
-function cancellationFinish({ id, state, token }: FoundRow, { keepMs, dead }: CancelOptions): JobFinish {
+function cancellationFinish({ id, state, token }: FoundRow, { retentionMs, dead }: CancelOptions): JobFinish {
   const isRunning = state === 'running'
-  const jobFinish = { ...FINISH_DEFAULTS, id, from: state, token, keepMs, keepsToken: false } as const
+  const jobFinish = { ...FINISH_DEFAULTS, id, from: state, token, retentionMs, keepsToken: false } as const
   if (dead !== undefined) {
     const attempt = isRunning ? ({ outcome: 'failed', failure: dead } as const) : null
     return { ...jobFinish, to: 'dlq', attempt, failure: dead, dlqCode: dead.code }

@@ -14,5 +14,5 @@ export interface CorruptJob {
 export function* deadLetterCorrupt({ problem, ...row }: CorruptJob): Plan<void> {
   const dlqCode = 'STORE_CORRUPT'
   const failure = { code: dlqCode, message: problem }
-  yield* finishJobs([{ ...FINISH_DEFAULTS, ...row, to: 'dlq', keepMs: null, failure, dlqCode }])
+  yield* finishJobs([{ ...FINISH_DEFAULTS, ...row, to: 'dlq', retentionMs: null, failure, dlqCode }])
 }

@@ -39,7 +39,7 @@ function* finishExpired({ queues, limit, keepDead }: ExpiryScan): Plan<readonly 
       from: state,
       token,
       to: 'dlq',
-      keepMs: deadRetentionIn(keepDead, queueOf(id)),
+      retentionMs: deadRetentionIn(keepDead, queueOf(id)),
       failureIfNone: DEADLINE_FAILURE,
       dlqCode: DEADLINE_FAILURE.code,
     }),

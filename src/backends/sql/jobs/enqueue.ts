@@ -150,7 +150,7 @@ function* findFinished(jobs: readonly JobDefinition[]): Plan<Results> {
  */
 function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findFinished(created)
-  const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', keepMs: 0 } as const
+  const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', retentionMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
     ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, true)),
   )

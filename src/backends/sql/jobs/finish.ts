@@ -13,7 +13,7 @@ export interface JobFinish {
   readonly from: string
   readonly token: string | null
   readonly to: TerminalState
-  readonly keepMs: number | null
+  readonly retentionMs: number | null
   /** The attempt to record. Null if the attempt succeeded or the job was not running. */
   readonly attempt: { readonly outcome: AttemptOutcome; readonly failure: Failure } | null
   readonly durationMs: number | null
@@ -24,7 +24,7 @@ export interface JobFinish {
   readonly crashes: number | null
   readonly dlqCode: string | null
   readonly output: Payload | null
-  readonly keepOutputMs: number | null
+  readonly outputRetentionMs: number | null
   /** False clears the token, so that the worker that had the lease can no longer acknowledge the job. */
   readonly keepsToken: boolean
   /** If true, the job finishes only if its lease has expired. */
@@ -42,27 +42,28 @@ export const FINISH_DEFAULTS = {
   crashes: null,
   dlqCode: null,
   output: null,
-  keepOutputMs: null,
+  outputRetentionMs: null,
   keepsToken: true,
   ifExpired: false,
 } as const satisfies Partial<JobFinish>
 
 /** The output to write. A parent finishes without retention times (see `parent.ts`), so its output is written. */
-export const retainedOutput = (jobFinish: Pick<JobFinish, 'output' | 'keepMs' | 'keepOutputMs'>): Payload | null =>
-  jobFinish.keepMs === 0 || jobFinish.keepOutputMs === 0 ? null : jobFinish.output
+export const retainedOutput = (
+  jobFinish: Pick<JobFinish, 'output' | 'retentionMs' | 'outputRetentionMs'>,
+): Payload | null => (jobFinish.retentionMs === 0 || jobFinish.outputRetentionMs === 0 ? null : jobFinish.output)
 
 /**
  * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
  * jobs (see `parent.ts`).
  */
 export function finishRow({ attempt, ...jobFinish }: JobFinish, hasDependents = false): Row {
-  const isRetained = jobFinish.keepMs === null || jobFinish.keepMs > 0
+  const isRetained = jobFinish.retentionMs === null || jobFinish.retentionMs > 0
   return {
     id: jobFinish.id,
     from: jobFinish.from,
     token: jobFinish.token,
     to: jobFinish.to,
-    keep_ms: jobFinish.keepMs,
+    keep_ms: jobFinish.retentionMs,
     kept: isRetained ? 1 : 0,
     dropped: isRetained ? 0 : 1,
     outcome: attempt?.outcome ?? null,
@@ -73,7 +74,7 @@ export function finishRow({ attempt, ...jobFinish }: JobFinish, hasDependents = 
     crashes: jobFinish.crashes,
     dlq_code: jobFinish.dlqCode,
     output: retainedOutput(jobFinish),
-    keep_output_ms: jobFinish.keepOutputMs,
+    keep_output_ms: jobFinish.outputRetentionMs,
     keeps_token: jobFinish.keepsToken ? 1 : 0,
     if_expired: jobFinish.ifExpired ? 1 : 0,
     linked: hasDependents ? 1 : 0,

@@ -48,7 +48,7 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId
   const deletions = pending.map(({ id, state, token }) => ({ id, from: state, token }))
   const pendingRemoval = yield* write('job_delete', deletions)
   const undeleted = missed(pending, pendingRemoval)
-  const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', keepMs: 0, isRemoval: true } as const
+  const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', retentionMs: 0, isRemoval: true } as const
   const cancellation = yield* finishJobs(
     undeleted.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })),
   )

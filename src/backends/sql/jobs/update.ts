@@ -53,19 +53,19 @@ function* storeUpdates(updates: readonly LeasedUpdate[]): Plan<readonly boolean[
 }
 
 /** Returns the parameters of `job_update`. `room` is the number of old log lines that remain. */
-function updateRow({ id, token, progress, lines, keepLines, steps }: LeasedUpdate): Row {
+function updateRow({ id, token, progress, lines, maxLogLines, steps }: LeasedUpdate): Row {
   return {
     id,
     token,
     progress,
     has_lines: lines.length > 0 || steps !== undefined ? 1 : 0,
     first_number: lines[0]?.number ?? 0,
-    room: Math.max(0, keepLines - lines.length),
+    room: Math.max(0, maxLogLines - lines.length),
   }
 }
 
-const lineRows = ({ id, token, lines, keepLines }: LeasedUpdate): readonly Row[] =>
-  (keepLines === 0 ? [] : lines.slice(-keepLines)).map(({ number, text }) => ({ id, token, number, line: text }))
+const lineRows = ({ id, token, lines, maxLogLines }: LeasedUpdate): readonly Row[] =>
+  (maxLogLines === 0 ? [] : lines.slice(-maxLogLines)).map(({ number, text }) => ({ id, token, number, line: text }))
 
 interface LineRow {
   readonly id: string

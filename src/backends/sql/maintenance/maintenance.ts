@@ -21,12 +21,12 @@ import type { Trim } from './retention-by-count.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
 export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence: Fence): Plan<Reply<'store.maintain'>> {
-  const { limit, keepCounts } = request
+  const { limit, retentionCounts } = request
   if (request.isContinuation !== true) trim.forget()
   let pruned = yield* change('archive_prune', [{ limit }])
   const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
   const remaining = limit - pruned - outputsDropped
-  if (keepCounts !== undefined && remaining > 0) pruned += yield* trim.run(keepCounts, remaining)
+  if (retentionCounts !== undefined && remaining > 0) pruned += yield* trim.run(retentionCounts, remaining)
   let promoted = 0
   for (const { lane: queue } of yield* read<{ lane: string }>('due_queues', [{}])) {
     if (promoted < limit) promoted += yield* promoteDue([queue], limit - promoted)
@@ -144,7 +144,7 @@ function* deadLetterType(
   const finishFields = {
     from: 'queued',
     to: 'dlq',
-    keepMs: deadRetentionIn(request, queue),
+    retentionMs: deadRetentionIn(request, queue),
     failureIfNone,
     dlqCode: failureIfNone.code,
   } as const

@@ -47,10 +47,10 @@ export function* workers({ forgetAfterMs, limit }: Request<'worker.list'>): Plan
 /** Adds each point to the current bucket of every resolution, and deletes expired buckets. */
 function* addSeries(points: readonly SeriesPoint[]): Plan<void> {
   const sums = sumPoints(points)
-  const rows = SERIES_BUCKETS.flatMap(({ everyMs, keepMs }) =>
+  const rows = SERIES_BUCKETS.flatMap(({ everyMs, retentionMs }) =>
     sums.map(({ queue, type, numbers }, index) => ({
       every_ms: everyMs,
-      keep_ms: index === 0 ? keepMs : null,
+      keep_ms: index === 0 ? retentionMs : null,
       queue,
       type,
       numbers: JSON.stringify(numbers),

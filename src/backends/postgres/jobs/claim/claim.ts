@@ -101,13 +101,13 @@ function* ackAndClaimInOneStatement(
   }
 }
 
-const completionRow = ({ id, token, keepMs, durationMs, output, keepOutputMs }: Complete): Row => ({
+const completionRow = ({ id, token, retentionMs, durationMs, output, outputRetentionMs }: Complete): Row => ({
   id,
   token,
-  keep_ms: keepMs,
+  keep_ms: retentionMs,
   duration_ms: durationMs,
-  output: retainedOutput({ output, keepMs, keepOutputMs }),
-  keep_output_ms: keepOutputMs,
+  output: retainedOutput({ output, retentionMs, outputRetentionMs }),
+  keep_output_ms: outputRetentionMs,
 })
 
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
