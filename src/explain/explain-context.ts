@@ -26,8 +26,8 @@ export async function readExplainContext(
 ): Promise<ExplainContext> {
   const readState = async (id: JobId) => (await orNull(readStates([id], backend)))?.[0]
   const { nowMs } = await backend.ask('store.health', {})
-  const { openParents = [], children } = job
-  const parents = openParents.length === 0 ? null : await orNull(readStates(openParents, backend))
+  const { blockingParents = [], children } = job
+  const parents = blockingParents.length === 0 ? null : await orNull(readStates(blockingParents, backend))
   const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
   const relatives = {

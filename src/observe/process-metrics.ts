@@ -98,9 +98,9 @@ const CALL_COUNTERS: {
       if (decision.kind === 'dead') countDeadLetter(metrics, decision.id, decision.code)
     })
   },
-  'store.maintain': (metrics, _, { deadlinedIds = [], unknownDead = [] }) => {
+  'store.maintain': (metrics, _, { deadlinedIds = [], unknownTypeIds = [] }) => {
     for (const id of deadlinedIds) countDeadLetter(metrics, id, 'DEADLINE_EXCEEDED')
-    for (const id of unknownDead) countDeadLetter(metrics, id, 'UNKNOWN_JOB_TYPE')
+    for (const id of unknownTypeIds) countDeadLetter(metrics, id, 'UNKNOWN_JOB_TYPE')
   },
   'dependency.notify': (metrics, { notifications }, { outcomes }) => {
     notifications.forEach(({ child }, index) => {

@@ -62,7 +62,10 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })]
       const child = await putAfter(raw, parents)
-      expect(await stored(raw, child.id)).toMatchObject({ state: 'waiting', openParents: parents.map(({ id }) => id) })
+      expect(await stored(raw, child.id)).toMatchObject({
+        state: 'waiting',
+        blockingParents: parents.map(({ id }) => id),
+      })
       expect(await claim(raw)).toEqual([])
       expect((await raw.call('job.promote', { ids: [child.id] })).outcomes).toEqual(['invalid_state'])
       await harness().advance(HOUR)
@@ -226,12 +229,12 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       await harness().advance(HOUR / 2)
       expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
       expect(await tell(raw, parents[1].id, child.id, 'completed')).toBe('blocked')
-      expect((await stored(raw, child.id)).openParents).toEqual([parents[0].id])
+      expect((await stored(raw, child.id)).blockingParents).toEqual([parents[0].id])
       expect(await tell(raw, parents[0].id, child.id, 'completed')).toBe('released')
       expect(await tell(raw, parents[0].id, later.id, 'completed')).toBe('released')
       const [waits, hurries] = [await stored(raw, child.id), await stored(raw, later.id)]
       expect([waits.state, hurries.state]).toEqual(['scheduled', 'scheduled'])
-      expect(waits.openParents).toBeUndefined()
+      expect(waits.blockingParents).toBeUndefined()
       await harness().advance(HOUR / 2 + 1_000)
       expect((await claim(raw, { limit: 5 })).map(({ id }) => id)).toEqual([later.id])
       await harness().advance(HOUR / 2)

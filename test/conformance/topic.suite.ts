@@ -231,7 +231,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const maintain = () => raw.call('store.maintain', { limit: 10, deadRetentionMs: null, types: roll })
       expect((await maintain()).deferred).toEqual([one])
       await harness().advance(HOUR)
-      expect((await maintain()).unknownDead).toEqual([head.id])
+      expect((await maintain()).unknownTypeIds).toEqual([head.id])
       expect((await heads(raw, types)).map(inputOf)).toEqual([{ customer: a, n: 1 }])
     })
 

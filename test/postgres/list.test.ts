@@ -36,7 +36,7 @@ async function found(query: Partial<ListQuery>): Promise<{ readonly ids: readonl
   let looked = 0
   let cursor: string | null = null
   do {
-    const asked: ListQuery = { queue: null, states: null, type: null, limit: 2, budgetMs: 0, ...query, cursor }
+    const asked: ListQuery = { queue: null, states: null, type: null, limit: 2, timeLimitMs: 0, ...query, cursor }
     const page = await backend.call('job.list', asked)
     all.push(...page.jobs.map(({ id }) => id))
     looked += page.scannedCount ?? page.jobs.length

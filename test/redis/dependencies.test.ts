@@ -122,7 +122,7 @@ it('needs no polling for a graph stored in one batch, unless an earlier release 
   const child = definition({ after: { parents: [parent.id, other.id], onFailure: 'cancel' } })
   const jobs = [{ ...parent, children: [child.id] }, { ...other, children: [child.id] }, child]
   const { results } = await backend.call('job.enqueue', { jobs })
-  expect(results[2]).toEqual({ outcome: 'created', id: child.id, state: 'waiting', isWithParents: true })
+  expect(results[2]).toEqual({ outcome: 'created', id: child.id, state: 'waiting', isStoredWithParents: true })
   expect(await server.command('EXISTS', key('children'), key('open_parents'))).toBe(0)
   const leases = await claim(backend, { limit: 2 })
   const askNow = async () => {

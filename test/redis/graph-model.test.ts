@@ -130,8 +130,8 @@ class Side {
       const job = jobs[at] ?? null
       const isFree = all.every(({ after }, child) => after?.parents.includes(id) !== true || isOver(child))
       if (job === null || (job.state === 'completed' && isFree)) return isFree ? 'over' : null
-      const { state, output, openParents = [], children } = job
-      return { state, output, openParents: [...openParents].sort(), ...(!isOver(at) && { children }) }
+      const { state, output, blockingParents = [], children } = job
+      return { state, output, blockingParents: [...blockingParents].sort(), ...(!isOver(at) && { children }) }
     })
   }
 }

@@ -76,7 +76,7 @@ test('reports how many jobs a timed-out page scanned, and finds the match on lat
   const many = Array.from({ length: 3_000 }, (_, index) => inQueue(`lane-${index % 2}`, `usual-${index}`))
   await backend.call('job.enqueue', { jobs: [inQueue('lane-1', 'rare', { type: 'rare' })] })
   await backend.call('job.enqueue', { jobs: many })
-  const pages = await pagesOf(backend, { type: 'rare', budgetMs: 0 })
+  const pages = await pagesOf(backend, { type: 'rare', timeLimitMs: 0 })
   expect(pages[0]?.jobs).toEqual([])
   expect(pages[0]?.scannedCount).toBe(2_000)
   expect(idsOf(pages)).toEqual(['lane-1/rare'])

@@ -158,7 +158,12 @@ const translators: Translators = {
       return outcome === undefined ? [] : [{ kind: 'cancel', at, storeNow, job, force: request.force, outcome }]
     }),
   'store.maintain': ({ at, reply }, storeNow) =>
-    [...(reply.deadlinedIds ?? []), ...(reply.unknownDead ?? [])].map((job) => ({ kind: 'bury', at, storeNow, job })),
+    [...(reply.deadlinedIds ?? []), ...(reply.unknownTypeIds ?? [])].map((job) => ({
+      kind: 'bury',
+      at,
+      storeNow,
+      job,
+    })),
   'job.promote': ({ at, request, reply }, storeNow) =>
     request.ids.flatMap((job, index) => {
       const outcome = reply.outcomes[index]

@@ -42,12 +42,12 @@ function pagesOf(store: SqliteStore, query: Partial<ListQuery>) {
   return pages
 }
 
-test.each([0, 1_000_000])('finds every match and scans each job once with a budget of %s ms', (budgetMs) => {
+test.each([0, 1_000_000])('finds every match and scans each job once with a budget of %s ms', (timeLimitMs) => {
   const store = filled()
-  const pages = pagesOf(store, { type: 'rare', budgetMs })
+  const pages = pagesOf(store, { type: 'rare', timeLimitMs })
   expect(pages.flatMap(({ ids }) => ids)).toEqual(['mail/8007', 'mail/4007', 'mail/7'])
   expect(pages.reduce((sum, { looked = 0 }) => sum + looked, 0)).toBe(COUNT)
-  expect(pages.length).toBe(budgetMs === 0 ? 3 : 2)
+  expect(pages.length).toBe(timeLimitMs === 0 ? 3 : 2)
   store.close()
 })
 
@@ -66,15 +66,15 @@ test('finds a few retrying jobs among many scheduled ones without a scan', () =>
   const ack = { kind: 'retry', id, token, durationMs: 1, retentionMs: null, delayMs: 1_000_000_000 } as const
   const acks = [{ ...ack, failure, crashes: 0, retry, maxAttempts: 3 }]
   expect(store.call('job.ackAndClaim', { acks, claims: [], resend: false }).ackResults).toEqual(['applied'])
-  expect(pagesOf(store, { states: ['retry_wait'], budgetMs: 0 })).toEqual([{ ids: ['mail/0'], looked: undefined }])
-  expect(pagesOf(store, { states: ['scheduled'], budgetMs: 0, limit: 10_000 })[0]?.looked).toBe(5_000)
+  expect(pagesOf(store, { states: ['retry_wait'], timeLimitMs: 0 })).toEqual([{ ids: ['mail/0'], looked: undefined }])
+  expect(pagesOf(store, { states: ['scheduled'], timeLimitMs: 0, limit: 10_000 })[0]?.looked).toBe(5_000)
   store.close()
 })
 
 test('finds running jobs among many queued ones without a scan', () => {
   const store = filled()
   store.call('job.ackAndClaim', { acks: [], claims: [claim({ limit: 3 })], resend: false })
-  const pages = pagesOf(store, { states: ['running'], budgetMs: 0 })
+  const pages = pagesOf(store, { states: ['running'], timeLimitMs: 0 })
   expect(pages).toEqual([
     { ids: ['mail/2', 'mail/1'], looked: undefined },
     { ids: ['mail/0'], looked: undefined },
@@ -85,15 +85,17 @@ test('finds running jobs among many queued ones without a scan', () => {
 test('lists a queue or state with few or no jobs without scanning the others', () => {
   const store = filled()
   store.connection.database.exec("UPDATE holdfast_job SET lane = 'small', parked = seq % 2 WHERE seq <= 2")
-  expect(pagesOf(store, { queue: 'small', budgetMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
+  expect(pagesOf(store, { queue: 'small', timeLimitMs: 0 })).toEqual([{ ids: ['mail/1', 'mail/0'], looked: undefined }])
   for (const query of [{ queue: 'none' }, { states: ['waiting'] }] as const)
-    expect(pagesOf(store, { ...query, budgetMs: 0 })).toEqual([{ ids: [], looked: undefined }])
+    expect(pagesOf(store, { ...query, timeLimitMs: 0 })).toEqual([{ ids: [], looked: undefined }])
   store.close()
 })
 
 test('skips a gap in the sequence numbers in one step', () => {
   const store = filled()
   store.connection.database.exec(`UPDATE holdfast_job SET seq = 1000000 WHERE seq = ${COUNT}`)
-  expect(pagesOf(store, { type: 'none', budgetMs: 0 }).map(({ looked }) => looked)).toEqual([1, 0, 5_000, 5_000, 1_999])
+  expect(pagesOf(store, { type: 'none', timeLimitMs: 0 }).map(({ looked }) => looked)).toEqual([
+    1, 0, 5_000, 5_000, 1_999,
+  ])
   store.close()
 })

@@ -112,7 +112,7 @@ test("stores the dependencies of jobs enqueued in a caller's transaction when it
   expect(await enqueue(job('a', { after }))).toMatchObject({ state: 'waiting' })
   database.exec('COMMIT')
   const { jobs } = file.call('job.get', { ids: ['mail/parent', 'mail/a'] })
-  expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { openParents: ['mail/parent'] }])
+  expect(jobs).toMatchObject([{ children: { count: 1, ids: ['mail/a'] } }, { blockingParents: ['mail/parent'] }])
   file.call('job.cancel', { ids: ['mail/parent'], force: false, retentionMs: null })
   expect(file.call('dependency.due', { notified: [], forget: [], limit: 1 }).pendingParents).toHaveLength(1)
   database.close()

@@ -5,7 +5,7 @@
  *
  * A buffer starts open. It rejects updates once the lease is lost, and ignores them once the attempt has ended.
  */
-import type { Checkpoint, JobUpdate, LeaseRef, UpdateLine } from '../../backends/protocol/index.ts'
+import type { Checkpoint, JobUpdate, LeaseRef, NewLogLine } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 
@@ -62,7 +62,7 @@ export interface RunningSteps {
 interface Batch {
   readonly steps: readonly PendingCheckpoint[]
   readonly progress: Payload | null
-  readonly lines: readonly UpdateLine[]
+  readonly lines: readonly NewLogLine[]
   readonly whenStored: Deferred | null
 }
 
@@ -88,7 +88,7 @@ export class AttemptUpdates {
   /** Null until the handler uses a step. */
   steps: RunningSteps | null = null
   private progress: Payload | null = null
-  private lines: UpdateLine[] = []
+  private lines: NewLogLine[] = []
   /** The number of the last log line. The store uses these numbers to ignore resent lines. */
   private lastLineNumber = 0
   private whenStored: Deferred | null = null

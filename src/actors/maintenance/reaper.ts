@@ -203,15 +203,15 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
       ...(isContinuation && { isContinuation }),
       ...(typeReport && { types: typeReport }),
     })
-    const { deferred = [], unknownDead = [], deadlinedIds = [] } = reply
+    const { deferred = [], unknownTypeIds = [], deadlinedIds = [] } = reply
     total = {
       pruned: total.pruned + reply.pruned,
       outputsDropped: total.outputsDropped + reply.outputsDropped,
       promoted: total.promoted + reply.promoted,
       deadlined: total.deadlined + reply.deadlined,
-      unknown: total.unknown + unknownDead.length,
+      unknown: total.unknown + unknownTypeIds.length,
     }
-    if (unknownDead.length > 0) onUnknown(unknownDead)
+    if (unknownTypeIds.length > 0) onUnknown(unknownTypeIds)
     if (deadlinedIds.length > 0) onOverdue(deadlinedIds)
     if (reply.more) continue
     if (typeReport !== undefined || deferred.length === 0 || unknownTypeMs === null) return total

@@ -49,7 +49,7 @@ const SEARCHES: readonly { readonly states: readonly JobState[]; readonly pages:
   // Their descendants may be unfinished.
   { states: ['completed'], pages: 1 },
 ]
-const PAGE = { limit: 100, budgetMs: 200 }
+const PAGE = { limit: 100, timeLimitMs: 200 }
 
 /**
  * Searches the schedule's queue for its unfinished jobs. A schedule only tracks its jobs while overlap is forbidden, so

@@ -256,7 +256,7 @@ function queuesWithJobsLeft(request: object, reply: object): readonly string[] {
 /** Returns the queues in which a claim found jobs that only other workers have handlers for. */
 const queuesForOthers = (reply: object): readonly string[] =>
   'claimResults' in reply
-    ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ forOthers = [] }) => forOthers)
+    ? (reply as Reply<'job.ackAndClaim'>).claimResults.flatMap(({ queuesToWake = [] }) => queuesToWake)
     : []
 
 const HEALTH = {

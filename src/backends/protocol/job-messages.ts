@@ -34,13 +34,13 @@ export type EnqueueResult =
       /**
        * All parents were stored atomically with this job, so none can have finished earlier. Absent if that is unknown.
        */
-      readonly isWithParents?: true
+      readonly isStoredWithParents?: true
     }
   | { readonly outcome: 'refused'; readonly id: JobId; readonly retryAfterMs: number; readonly isLocked?: true }
   | { readonly outcome: 'misplaced'; readonly id: JobId; readonly isTopic: boolean }
 
 /** One line of a job's log. `number` counts from 1 in each attempt. `text` is JSON that stores do not parse. */
-export interface UpdateLine {
+export interface NewLogLine {
   readonly number: number
   readonly text: string
 }
@@ -53,7 +53,7 @@ export interface JobUpdate {
   /** Null leaves the progress unchanged. */
   readonly progress: Payload | null
   /** New log lines in ascending order. The numbers may have gaps. */
-  readonly lines: readonly UpdateLine[]
+  readonly lines: readonly NewLogLine[]
   /** The maximum number of log lines retained for the job. The oldest are dropped first. */
   readonly maxLogLines: number
   /** New checkpoints in ascending order. Absent if there are none. Requires the `steps` capability. */
@@ -63,17 +63,17 @@ export interface JobUpdate {
 export interface LogQuery {
   readonly id: JobId
   /** Returns only lines after this position. Null starts at the oldest retained line. */
-  readonly after: LinePosition | null
+  readonly after: LogPosition | null
   readonly limit: number
 }
 
 /** The position of a line in a job's log. Lines are ordered by lease epoch, then by number. */
-export interface LinePosition {
+export interface LogPosition {
   readonly leaseEpoch: number
   readonly number: number
 }
 
-export type StoredLine = LinePosition & UpdateLine
+export type StoredLogLine = LogPosition & NewLogLine
 
 interface AckBase {
   readonly id: JobId
@@ -214,7 +214,7 @@ export interface ClaimResult {
    * Queues in which this claim deferred jobs for other, possibly idle, workers that handle their types. Absent if there
    * are none, or if the store has already woken those workers.
    */
-  readonly forOthers?: readonly string[]
+  readonly queuesToWake?: readonly string[]
 }
 
 export interface LeaseRef {
@@ -242,7 +242,7 @@ export interface StoredJob
   extends ReadFields,
     Omit<JobRecord, keyof ReadFields | 'lane' | 'progress' | 'scheduleId' | 'scheduledFor'> {
   /** The parents that still block a `waiting` job. Set only by `job.get`. */
-  readonly openParents?: readonly JobId[]
+  readonly blockingParents?: readonly JobId[]
   /** The jobs that depend on this one, with the first 25 ids. Set only by `job.get`, and absent if there are none. */
   readonly children?: { readonly count: number; readonly ids: readonly JobId[] }
   readonly output: Payload | null
@@ -262,7 +262,7 @@ export interface ListQuery {
    * A time limit after which the store may return a short or empty page with a cursor. If absent, the store keeps
    * scanning until it finds jobs or reaches the end.
    */
-  readonly budgetMs?: number
+  readonly timeLimitMs?: number
 }
 
 export interface JobProtocol {
@@ -312,7 +312,7 @@ export interface JobProtocol {
   /** Returns the log lines for each query, in order. A job that does not exist has no lines. */
   'job.logs': {
     request: { readonly queries: readonly LogQuery[] }
-    reply: { readonly logs: readonly (readonly StoredLine[])[] }
+    reply: { readonly logs: readonly (readonly StoredLogLine[])[] }
   }
   /**
    * `force` takes a running job from its worker immediately. With `dead`, the job is dead-lettered with that failure

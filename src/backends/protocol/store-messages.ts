@@ -251,7 +251,7 @@ export interface StoreProtocol {
        */
       readonly deferred?: readonly QueueType[]
       /** The jobs that were dead-lettered because of `types`. Absent if there are none. */
-      readonly unknownDead?: readonly JobId[]
+      readonly unknownTypeIds?: readonly JobId[]
     }
   }
   /**

@@ -180,7 +180,7 @@ class ReplayPlan {
   async #read(ids: readonly JobId[], matches: (job: StoredJob) => boolean): Promise<readonly Planned[]> {
     const found: Planned[] = []
     for await (const job of eachJob(ids, this.#context.backend)) {
-      if (job.state === 'waiting' && awaitsReplays(job)) this.#requireSameQueue(job.id, job.openParents ?? [])
+      if (job.state === 'waiting' && awaitsReplays(job)) this.#requireSameQueue(job.id, job.blockingParents ?? [])
       if (!matches(job)) continue
       this.#sizeGuard.take(job.payload)
       this.#failed.set(job.id, job.replayOf)

@@ -116,7 +116,7 @@ async function storeGraph(
     for (const result of await storeStage(jobs, results, debounced, context)) results.set(result[0], result[1])
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveFinished = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
-    const separate = jobs.filter(({ id }) => !isWithParents(results.get(id)))
+    const separate = jobs.filter(({ id }) => !isStoredWithParents(results.get(id)))
     context.dependencyResolver.checkParents(dependenciesOf(separate).filter(({ parent }) => mayHaveFinished(parent)))
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
@@ -125,7 +125,8 @@ async function storeGraph(
 const stateOf = (result: EnqueueResult | undefined): string | null =>
   result !== undefined && 'state' in result ? result.state : null
 
-const isWithParents = (result: EnqueueResult | undefined): boolean => result !== undefined && 'isWithParents' in result
+const isStoredWithParents = (result: EnqueueResult | undefined): boolean =>
+  result !== undefined && 'isStoredWithParents' in result
 
 /** If a parent was deduplicated, its children depend on the existing job instead. */
 async function withExistingParents(

@@ -36,7 +36,7 @@ const PAGE_MIN = 100
 type Filter = (job: StoredJob) => boolean
 
 interface ParsedList {
-  readonly query: Omit<ListQuery, 'limit' | 'cursor' | 'budgetMs'>
+  readonly query: Omit<ListQuery, 'limit' | 'cursor' | 'timeLimitMs'>
   readonly limit: number
   readonly cursor: string | null
   /** The filter that is applied in the client, or null if the store handles all options. */
@@ -52,7 +52,8 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
   const { query, limit, cursor: firstCursor, filter, since, withinMs } = parseList(withCurrentNames(options))
   const deadline = clock.monotonic() + withinMs
   const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
-    const budget = withinMs === Number.POSITIVE_INFINITY ? {} : { budgetMs: Math.max(1, deadline - clock.monotonic()) }
+    const budget =
+      withinMs === Number.POSITIVE_INFINITY ? {} : { timeLimitMs: Math.max(1, deadline - clock.monotonic()) }
     return backend.ask('job.list', { ...query, ...budget, limit: pageSize, cursor })
   }
   const isMatch = filter ?? (() => true)

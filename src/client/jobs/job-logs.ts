@@ -1,5 +1,5 @@
 /** The types, options and decoding of `hf.logs()`. */
-import type { LinePosition, LogQuery, StoredLine } from '../../backends/protocol/index.ts'
+import type { LogPosition, LogQuery, StoredLogLine } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, refuseUnknown } from '../../core/options/config.ts'
@@ -26,13 +26,13 @@ export function parseLogQuery(id: JobId, options: LogOptions): LogQuery {
   }
 }
 
-function parseCursor(value: unknown): LinePosition {
+function parseCursor(value: unknown): LogPosition {
   const match = typeof value === 'string' ? CURSOR.exec(value) : null
   if (match === null) throw invalidArgument('after', 'expected the cursor of a log line')
   return { leaseEpoch: Number(match[1]), number: Number(match[2]) }
 }
 
-export function toLogLine({ leaseEpoch, number, text }: StoredLine): LogLine {
+export function toLogLine({ leaseEpoch, number, text }: StoredLogLine): LogLine {
   try {
     const { at, level, msg, fields, attempt, truncated = false } = JSON.parse(text) as LogLine
     return { cursor: `${leaseEpoch}.${number}`, at, level, msg, fields, attempt, truncated }

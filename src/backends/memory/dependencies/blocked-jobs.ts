@@ -8,7 +8,7 @@ import { BackoffSchedule } from './backoff-schedule.ts'
 interface BlockedJob {
   readonly row: JobRow
   /** The parents that still block the job. */
-  readonly openParents: Set<JobId>
+  readonly blockingParents: Set<JobId>
   /** When a parent was first reported missing, or null if none was. */
   parentMissingSince: number | null
 }
@@ -21,7 +21,7 @@ export class BlockedJobs {
 
   add(row: JobRow, now: number): void {
     const { id, after } = row.definition
-    this.blocked.set(id, { row, openParents: new Set(after?.parents), parentMissingSince: null })
+    this.blocked.set(id, { row, blockingParents: new Set(after?.parents), parentMissingSince: null })
     this.polls.addLater(id, now)
   }
 
@@ -31,8 +31,8 @@ export class BlockedJobs {
     this.polls.delete(id)
   }
 
-  openParentsOf(id: JobId): readonly JobId[] {
-    return [...(this.blocked.get(id)?.openParents ?? [])]
+  blockingParentsOf(id: JobId): readonly JobId[] {
+    return [...(this.blocked.get(id)?.blockingParents ?? [])]
   }
 
   notify({ notifications, lostAfterMs }: Request<'dependency.notify'>, now: number): readonly NotificationOutcome[] {
@@ -42,9 +42,9 @@ export class BlockedJobs {
   private notifyChild(notification: ParentNotification, lostAfterMs: number, now: number): NotificationOutcome {
     const blocked = this.blocked.get(notification.child)
     if (blocked === undefined) return 'gone'
-    const { row, openParents } = blocked
+    const { row, blockingParents } = blocked
     const policy = row.definition.after?.onFailure
-    if (!openParents.has(notification.parent)) return 'blocked'
+    if (!blockingParents.has(notification.parent)) return 'blocked'
     if (notification.parentOutcome === 'missing') {
       blocked.parentMissingSince ??= now
       if (now - blocked.parentMissingSince < lostAfterMs) return 'blocked'
@@ -57,9 +57,9 @@ export class BlockedJobs {
       this.cancel(row, notification.failure, { now, retentionMs: notification.cancelledRetentionMs })
       return 'cancelled'
     }
-    openParents.delete(notification.parent)
+    blockingParents.delete(notification.parent)
     // @guard memory-child-waits-for-all-parents
-    if (openParents.size > 0) return 'blocked'
+    if (blockingParents.size > 0) return 'blocked'
     this.delete(notification.child)
     // The job's delay starts when it is released.
     row.runAt = row.definition.runAt ?? now + row.definition.delayMs
@@ -84,6 +84,6 @@ export class BlockedJobs {
   }
 
   due(limit: number, now: number): Reply<'dependency.due'>['polls'] {
-    return this.polls.take(now, limit).map((child) => ({ child, parents: this.openParentsOf(child) }))
+    return this.polls.take(now, limit).map((child) => ({ child, parents: this.blockingParentsOf(child) }))
   }
 }

@@ -76,7 +76,7 @@ export class Dependencies {
     return {
       ...toStoredJob(row, true),
       ...(row.state === 'waiting' &&
-        row.definition.after !== undefined && { openParents: this.blocked.openParentsOf(id) }),
+        row.definition.after !== undefined && { blockingParents: this.blocked.blockingParentsOf(id) }),
       ...(children !== null && { children }),
     }
   }

@@ -17,7 +17,7 @@ import type {
 } from '../../../core/job.ts'
 import { nextState } from '../../../core/job-machine.ts'
 import type { JobEventType } from '../../../core/machine-shape.ts'
-import type { StoredLine } from '../../protocol/index.ts'
+import type { StoredLogLine } from '../../protocol/index.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Page } from './job-index.ts'
@@ -48,7 +48,7 @@ class RunData {
   /** When retention removes the job. Null means never. */
   keepUntil: number | null = null
   progress: Payload | null = null
-  log: StoredLine[] | null = null
+  log: StoredLogLine[] | null = null
   history: AttemptRecord[] | null = null
   /** Null until the job has a checkpoint or a signal. */
   steps: CheckpointStore | null = null

@@ -12,7 +12,7 @@ import type {
   Request,
   StepQuery,
   StoredJob,
-  StoredLine,
+  StoredLogLine,
 } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
 import { trimHistory } from '../../shared/retention.ts'
@@ -128,10 +128,10 @@ export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
 }
 
 /** Returns the job's log lines that match the query. */
-export function readLogLines(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLine[] {
+export function readLogLines(row: JobRow | undefined, { after, limit }: LogQuery): readonly StoredLogLine[] {
   const log = row?.view.log ?? []
   if (after === null) return log.slice(0, limit)
-  const isAfter = ({ leaseEpoch, number }: StoredLine): boolean =>
+  const isAfter = ({ leaseEpoch, number }: StoredLogLine): boolean =>
     leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
   return log.filter(isAfter).slice(0, limit)
 }

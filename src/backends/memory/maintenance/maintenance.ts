@@ -44,15 +44,15 @@ export function maintain(
     queue.pruneKeys(now)
     deadlinedIds.push(...store.deadLetterExpired(queue, now, deadRetentionIn(request, queue.name)))
   }
-  const unknownDead = deadLetterUnknown(store, request, now)
+  const unknownTypeIds = deadLetterUnknown(store, request, now)
   const deferred = [...store.queues.values()].flatMap(deferredTypesIn).slice(0, DEFERRED_TYPES_MAX)
   const hasMoreFeed = store.streams.pruneFeed(now)
   return {
     ...{ pruned, outputsDropped, promoted, deadlined: deadlinedIds.length },
-    more: pruned + outputsDropped >= request.limit || unknownDead.length >= request.limit || hasMoreFeed,
+    more: pruned + outputsDropped >= request.limit || unknownTypeIds.length >= request.limit || hasMoreFeed,
     ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred }),
-    ...(unknownDead.length > 0 && { unknownDead }),
+    ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
   }
 }
 

@@ -22,7 +22,7 @@ export async function getJobs(
         const [open, count, children] = listOf(replies[place])
         found.set(job.id, {
           ...job,
-          ...(job.state === 'waiting' && job.followUpOf === undefined && { openParents: listOf(open).map(textOf) }),
+          ...(job.state === 'waiting' && job.followUpOf === undefined && { blockingParents: listOf(open).map(textOf) }),
           ...(numberOf(count) > 0 && { children: { count: numberOf(count), ids: listOf(children).map(textOf) } }),
         })
       })

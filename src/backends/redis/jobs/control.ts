@@ -104,7 +104,7 @@ export async function maintain(
   const { limit, retentionCounts } = request
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
   const deferred: QueueType[] = []
-  const unknownDead: JobId[] = []
+  const unknownTypeIds: JobId[] = []
   const deadlinedIds: JobId[] = []
   for (const queue of await registry.list()) {
     const remainingLimit = limit - total.pruned - total.outputsDropped
@@ -112,7 +112,7 @@ export async function maintain(
       total.more = true
       break
     }
-    const previousDeadCount = deadlinedIds.length + unknownDead.length
+    const previousDeadCount = deadlinedIds.length + unknownTypeIds.length
     const reply = await session.runFinishing('queue_maintain', queue, [Math.min(remainingLimit, BATCH.acks)])
     const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
     const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp] = flags.map((flag) => flag === 1)
@@ -133,14 +133,14 @@ export async function maintain(
     }
     // Parked jobs wait for their concurrency key, or for a worker that has a handler for their type.
     if (hasParked) {
-      const unknown = await maintainTypes(session, queue, request, limit - unknownDead.length)
+      const unknown = await maintainTypes(session, queue, request, limit - unknownTypeIds.length)
       deferred.push(...unknown.types)
-      unknownDead.push(...unknown.dead)
+      unknownTypeIds.push(...unknown.dead)
       total.more ||= unknown.dead.length >= BATCH.deadLetters
     }
     if (isKeyed && (await maintainKeys(session, queue))) total.more = true
     // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
-    const hasDeadLettered = deadlinedIds.length + unknownDead.length > previousDeadCount
+    const hasDeadLettered = deadlinedIds.length + unknownTypeIds.length > previousDeadCount
     if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)
   }
   if (!total.more) await registry.dropUnused(await serverTimeMs(session))
@@ -148,7 +148,7 @@ export async function maintain(
     ...total,
     ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred: deferred.slice(0, DEFERRED_TYPES_MAX) }),
-    ...(unknownDead.length > 0 && { unknownDead }),
+    ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
   }
 }
 

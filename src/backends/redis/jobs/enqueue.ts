@@ -189,7 +189,7 @@ function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, 
   chunk.forEach(({ index }, place) => {
     const id = jobs[index]?.id ?? ''
     const letter = letters[place]
-    if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isWithParents: true }
+    if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
     else if (letter === 'q' || letter === 's' || letter === 'f')
       results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
     else if (letter === 'd') {

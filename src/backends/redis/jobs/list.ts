@@ -28,7 +28,7 @@ export async function listJobs(
   query: Request<'job.list'>,
   queues: readonly string[],
 ): Promise<Reply<'job.list'>> {
-  const deadline = clock.monotonic() + (query.budgetMs ?? Number.POSITIVE_INFINITY)
+  const deadline = clock.monotonic() + (query.timeLimitMs ?? Number.POSITIVE_INFINITY)
   const filter = buildFilter(query)
   const cursorPosition = query.cursor === null ? null : readCursor(query.cursor)
   const scans = await openScans(session, queues, { cursorPosition, sources: filter.sources })

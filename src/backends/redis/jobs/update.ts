@@ -4,7 +4,7 @@
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../../core/job.ts'
-import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLine } from '../../protocol/index.ts'
+import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
@@ -94,7 +94,7 @@ export async function logs(session: RedisSession, { queries }: Request<'job.logs
   return { logs: logsByQuery }
 }
 
-function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly StoredLine[] {
+function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly StoredLogLine[] {
   if (text === null) return []
   // The first line is a header, and the text ends with a line feed.
   const lines = text
@@ -102,12 +102,12 @@ function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly
     .slice(1, -1)
     .map((line) => parseLogLine(line, id))
   if (after === null) return lines.slice(0, limit)
-  const isAfterCursor = ({ leaseEpoch, number }: StoredLine): boolean =>
+  const isAfterCursor = ({ leaseEpoch, number }: StoredLogLine): boolean =>
     leaseEpoch > after.leaseEpoch || (leaseEpoch === after.leaseEpoch && number > after.number)
   return lines.filter(isAfterCursor).slice(0, limit)
 }
 
-function parseLogLine(line: string, id: string): StoredLine {
+function parseLogLine(line: string, id: string): StoredLogLine {
   const match = LOG_LINE.exec(line)
   if (match === null)
     throw new HoldfastError('STORE_CORRUPT', 'The log of a job in Redis is corrupt', {

@@ -36,7 +36,7 @@ export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Ro
   return { id, queue, waits: writeObject(waits), in_ms: pollBackoff(0) }
 }
 
-export const openParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
+export const blockingParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
 
 export const notifyChildren = ({
   notifications,

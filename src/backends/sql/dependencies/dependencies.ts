@@ -7,7 +7,7 @@ import { CHILDREN_MAX, type Dependency, type ParentStatus, type Reply, type Requ
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
-import { openParentsIn, pollBackoff } from './child.ts'
+import { blockingParentsIn, pollBackoff } from './child.ts'
 import { childrenIn, FINISHED, inOrder, type ParentRow, RESOLVED, withChildren } from './parent.ts'
 import { markNotified } from './release.ts'
 
@@ -133,7 +133,7 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
   const nextPolls = waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) }))
   yield* change('child_defer', nextPolls)
-  return waiting.map(({ id, waits }) => ({ child: id, parents: openParentsIn(waits, id) }))
+  return waiting.map(({ id, waits }) => ({ child: id, parents: blockingParentsIn(waits, id) }))
 }
 
 interface ExpiringParentRow {

@@ -20,8 +20,8 @@ export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'
   const before = sequenceBefore(query.cursor)
   if (!Number.isSafeInteger(before)) return { jobs: [], cursor: null }
   const filter = yield* buildFilter(query)
-  if (query.budgetMs !== undefined && isSlow(filter))
-    return yield* listWithinBudget(filter, { before, endsAt: clock.monotonic() + query.budgetMs, clock })
+  if (query.timeLimitMs !== undefined && isSlow(filter))
+    return yield* listWithinBudget(filter, { before, endsAt: clock.monotonic() + query.timeLimitMs, clock })
   // The extra row shows whether there is a next page.
   const rows = yield* matchingRows(filter, { before, floor: 0, limit: query.limit + 1 })
   const page = rows.slice(0, query.limit)

@@ -3,7 +3,7 @@
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
 import { trimHistory } from '../../shared/retention.ts'
-import { openParentsIn } from '../dependencies/child.ts'
+import { blockingParentsIn } from '../dependencies/child.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
 
@@ -13,9 +13,10 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
   for (const { id, state, waits, is_parent } of rows) {
     const job = jobs.get(id)
     if (job === undefined || !(state === 'waiting' || is_parent === 1)) continue
-    const openParents = state === 'waiting' && job.followUpOf === undefined && { openParents: openParentsIn(waits, id) }
+    const blockingParents = state === 'waiting' &&
+      job.followUpOf === undefined && { blockingParents: blockingParentsIn(waits, id) }
     const children = is_parent === 1 && { children: yield* childrenOf(id, childrenAfter) }
-    jobs.set(id, { ...job, ...openParents, ...children })
+    jobs.set(id, { ...job, ...blockingParents, ...children })
   }
   return { jobs: ids.map((id) => jobs.get(id) ?? null) }
 }

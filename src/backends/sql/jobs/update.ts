@@ -3,7 +3,7 @@
  * table, which keeps the hot row small. The job's `recorded` column is set once it has rows in other tables. Log lines
  * are numbered, so resending an update is idempotent.
  */
-import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLine } from '../../protocol/index.ts'
+import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
 import { addSteps } from '../steps/checkpoints.ts'
 import type { FoundRow } from './row.ts'
@@ -75,7 +75,7 @@ interface LineRow {
 }
 
 export function* logs({ queries }: Request<'job.logs'>): Plan<Reply<'job.logs'>> {
-  const pages: (readonly StoredLine[])[] = []
+  const pages: (readonly StoredLogLine[])[] = []
   for (const { id, after, limit } of queries) {
     const { leaseEpoch, number } = after ?? { leaseEpoch: -1, number: 0 }
     const rows = yield* read<LineRow>('log_list', [{ id, lease_epoch: leaseEpoch, number, limit }])

@@ -49,13 +49,13 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const deferred = waitingTypes.slice(0, DEFERRED_TYPES_MAX)
   const now = (queues[0] ?? topics[0])?.now
   const { types } = request
-  const unknownDead = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
+  const unknownTypeIds = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const hasMoreFeedEvents = yield* pruneFeed()
   const expiredKeys = yield* change('deduplication_prune', [{ limit }])
   const more =
     hasMoreFeedEvents ||
     hasMoreKeys ||
-    [pruned + outputsDropped, promoted, deadlined, unknownDead.length, expiredKeys].some((count) => count >= limit)
+    [pruned + outputsDropped, promoted, deadlined, unknownTypeIds.length, expiredKeys].some((count) => count >= limit)
   return {
     pruned,
     outputsDropped,
@@ -64,7 +64,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
     more,
     ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred }),
-    ...(unknownDead.length > 0 && { unknownDead }),
+    ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
   }
 }
 

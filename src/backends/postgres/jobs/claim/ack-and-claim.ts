@@ -70,7 +70,7 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
     more: more || laterQueues?.more === true,
     deadlined: [...queueResult.deadlined, ...(laterQueues?.deadlined ?? [])],
     ...(throttled.length > 0 && { throttled }),
-    ...(laterQueues?.forOthers !== undefined && { forOthers: laterQueues.forOthers }),
+    ...(laterQueues?.queuesToWake !== undefined && { queuesToWake: laterQueues.queuesToWake }),
   }
 }
 

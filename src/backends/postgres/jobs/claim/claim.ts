@@ -168,7 +168,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
   const { queues } = claim
   const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
-  const forOthers: string[] = []
+  const queuesToWake: string[] = []
   const separate = new Set<string>()
   const limited = new Set(firstBatch.limited)
   const load = new ByteLimit(claim.bytes)
@@ -202,7 +202,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
       more ||= claimed.more
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
       if (claimed.isLimited) limited.add(queue)
-      if (claimed.isForOthers) forOthers.push(queue)
+      if (claimed.isForOthers) queuesToWake.push(queue)
       queueIndex += 1
     } else {
       const ordinaryClaim = { ...claim, queues: queues.slice(queueIndex, nextSeparate()), ...load.rest }
@@ -215,7 +215,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
     more: more || queueIndex < queues.length,
     ...(throttled.length > 0 && { throttled }),
     ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
-    ...(forOthers.length > 0 && { forOthers }),
+    ...(queuesToWake.length > 0 && { queuesToWake }),
   }
 }
 
