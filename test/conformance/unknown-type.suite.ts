@@ -159,7 +159,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     expect((await maintain(['b', 'c'])).deferred).toEqual(types)
     await harness().advance(50_000)
     expect((await maintain(['b'])).unknownTypeIds ?? []).toEqual([])
-    // No check ran for longer than `maxReportGapMs`, so a worker may have handled the type meanwhile. The timer restarts.
+    // No check ran for longer than `maxReportGapMs`, so a worker may have handled the type. The timer restarts.
     await harness().advance(70_000)
     expect((await maintain(['b', 'c'])).unknownTypeIds ?? []).toEqual([])
     await harness().advance(50_000)

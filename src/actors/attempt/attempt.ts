@@ -157,7 +157,7 @@ export function ackRelease(
 
 /**
  * Ends an attempt without waiting for its handler. `release` returns the job to the queue. `wait` suspends the job for
- * `delayMs`, or until a signal named in `awaits` arrives. `signalsSeen` is the number of signals that this run has seen.
+ * `delayMs`, or until a signal named in `awaits` arrives. `signalsSeen` counts the signals known to this run.
  */
 export type Suspension =
   | { readonly kind: 'release' }

@@ -45,8 +45,8 @@ export interface StreamChange {
    */
   readonly isFeedEnabled?: boolean
   /**
-   * With `isFeedEnabled: true`: whether non-terminal state changes are written too. Absent leaves the setting unchanged, and
-   * `isFeedEnabled: false` turns it off.
+   * With `isFeedEnabled: true`: whether non-terminal state changes are written too. Absent leaves the setting
+   * unchanged, and `isFeedEnabled: false` turns it off.
    */
   readonly reportsAllChanges?: boolean
 }

@@ -93,7 +93,8 @@ export class QueueRegistry {
   }
 
   /**
-   * Stores the feed settings that apply to queues registered from now on. An undefined `reportsAllChanges` is left unchanged.
+   * Stores the feed settings that apply to queues registered from now on. An undefined `reportsAllChanges` is left
+   * unchanged.
    */
   async setFeed(isOn: boolean, reportsAllChanges: boolean | undefined): Promise<void> {
     if (reportsAllChanges !== undefined) await this.setFeedFlag(FEED_MOVES, reportsAllChanges)
