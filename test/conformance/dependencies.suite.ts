@@ -387,7 +387,7 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       const source = await put(raw)
       const [waits, runs] = [await putAfter(raw, [source], { onFailure: 'wait' }), await putAfter(raw, [source])]
       const { finishedParents: bad = [] } = await endNext(raw, dead)
-      expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['cancelled', 'blocked'])
+      expect((await tellAll(raw, bad.flatMap(newsFrom))).outcomes.toSorted()).toEqual(['blocked', 'cancelled'])
       await due(raw, { notified: bad })
       const replay = await put(raw, { replayOf: source.id })
       expect((await endNext(raw, dead)).finishedParents).toBeUndefined()
