@@ -22,6 +22,8 @@ export interface JobOrigin {
   readonly trace?: Readonly<Record<string, string>>
   /** The job's parents, in the order that the caller listed them. */
   readonly parents?: readonly JobId[]
+  /** Set on a job with `onParentFailure: 'run'`, which does not need the output of a failed parent's replay. */
+  readonly acceptsFailedParents?: true
   /** Set on a replayed join that waits for replays of its failed parents. `ctx.parents()` then returns those replays. */
   readonly awaitsReplays?: boolean
 }

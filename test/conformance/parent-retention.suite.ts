@@ -125,6 +125,21 @@ export function parentRetentionSuite({ capabilities, harness }: SuiteContext): v
       expect((await hf.stats()).counts).toMatchObject({ queued: 1, waiting: 1 })
     })
 
+    it("a child with onParentFailure: 'run' reads its failed parent after an earlier replay has expired", async () => {
+      const hf = await harness().connect({ keepCompleted: 0 })
+      const parent = await hf.enqueue(count, 1)
+      await hf.cancel(parent.id)
+      await hf.replay(parent.id)
+      await hf.enqueue(total, null, { after: parent, onParentFailure: 'run', delay: '1h' })
+      const seen: unknown[] = []
+      const handlers = [handle(count, (n) => n), handle(total, async (_, ctx) => seen.push(...(await ctx.parents())))]
+      await hf.runUntilEmpty({ handlers })
+      await harness().advance(2 * 3_600_000)
+      await hf.maintain()
+      await hf.runUntilEmpty({ handlers })
+      expect(seen).toMatchObject([{ id: parent.id, state: 'cancelled', output: undefined }])
+    })
+
     it('a handler in a thread reads the output of a parent with keepCompleted: 0', async () => {
       const hf = await harness().connect({ keepCompleted: 0, retention: { queues: { other: { completed: '1h' } } } })
       const inspect = defineJob<null, unknown>('inspect', { queue: 'other' })

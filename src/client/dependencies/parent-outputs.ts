@@ -29,7 +29,12 @@ const ADVICE =
   'Read the outputs one at a time with hf.result(id), using the ids in (await hf.get(ctx.jobId)).parents, or raise --max-old-space-size'
 
 export async function parentsOf(reader: ParentsReader, backend: BackendActor): Promise<readonly ParentJob[]> {
-  const { parents: ids = [], awaitsReplays = false, allowsMissingParents = false } = originOf(reader.metadata) ?? {}
+  const {
+    parents: ids = [],
+    awaitsReplays,
+    allowsMissingParents,
+    acceptsFailedParents,
+  } = originOf(reader.metadata) ?? {}
   const decoder = new OutputDecoder(reader)
   try {
     const parents = await decoder.read(ids, backend)
@@ -46,7 +51,8 @@ export async function parentsOf(reader: ParentsReader, backend: BackendActor): P
       const [parent, replayId] = [parents.get(id), replayIds.get(id)]
       const replay = replayId === undefined ? undefined : replays.get(replayId)
       const isLost = replayId === undefined ? awaitsReplays && parent === undefined : replay === undefined
-      if (isLost && !allowsMissingParents) throw replayLost(reader.id, id)
+      // A replay is retained only for the children that its source had when the replay was enqueued.
+      if (isLost && !allowsMissingParents && !acceptsFailedParents) throw replayLost(reader.id, id)
       if (parent === undefined) return { id, type: null, state: null, output: undefined, failure: null }
       if (replay === undefined) return parent
       return awaitsReplays ? replay : { ...parent, output: replay.output }

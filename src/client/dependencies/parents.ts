@@ -9,7 +9,7 @@ import { requireFeature } from '../../backends/capabilities.ts'
 import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../../core/job.ts'
-import { withOrigin } from '../../core/origin.ts'
+import { type JobOrigin, withOrigin } from '../../core/origin.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { isJobId } from '../jobs/job-id.ts'
 
@@ -37,8 +37,12 @@ export function requireIds({ after }: JobDefinition): void {
 }
 
 /** Records the ids of all parents in the job's metadata, for `ctx.parents()`. */
-export const withParents = (job: JobDefinition): JobDefinition =>
-  job.after === undefined ? job : { ...job, metadata: withOrigin(job.metadata, { parents: job.after.parents }) }
+export function withParents(job: JobDefinition): JobDefinition {
+  if (job.after === undefined) return job
+  const { parents, onFailure } = job.after
+  const origin: JobOrigin = onFailure === 'run' ? { parents, acceptsFailedParents: true } : { parents }
+  return { ...job, metadata: withOrigin(job.metadata, origin) }
+}
 
 /**
  * Registers the jobs with the parents that `matches` selects. Returns the jobs with only the parents that they must
