@@ -26,6 +26,10 @@ const timeout = 300_000 + count * 500
 const SITUATIONS = [
   'a child runs with zero retention',
   'a job is cancelled',
+  'a job runs again after Snooze',
+  'a job runs again after RateLimited',
+  'an updated job runs',
+  'a poison job fails a batch',
   'several parents of a join are replayed',
   'a restart interrupts a handler',
   'a schedule skips a tick',

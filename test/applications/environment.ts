@@ -22,6 +22,8 @@ export interface Environment {
   readonly lease: Duration
   /** The time after which an unfinished application counts as stalled. */
   readonly limitMs: number
+  /** A thread cannot follow virtual time. */
+  readonly supportsThreads: boolean
   now(): number
   startProcess(options: ConnectOptions): Promise<Process>
   /** Lets time pass until `work` settles. */
@@ -64,6 +66,7 @@ export function virtualEnvironment(seed: number): Environment {
   return {
     lease: '6s',
     limitMs: 600_000,
+    supportsThreads: false,
     now: () => server.now(),
     startProcess: async (options) => {
       const process = world.process('application')
@@ -97,6 +100,7 @@ export function realEnvironment(url: string, namespace: string): Environment {
   return {
     lease: '30s',
     limitMs: 90_000,
+    supportsThreads: true,
     now: () => Date.now(),
     startProcess: async (options) => {
       const hf = await connect(url, { ...options, namespace })

@@ -32,12 +32,16 @@ export interface Execution {
   readonly jobId: string
   /** Names the unit of work: the job's name, plus the tick if a schedule enqueued it. A replay has the same name. */
   readonly work: string
+  readonly input: object
   readonly ctx: JobContext
   readonly process: WorkerProcess
+  readonly startedAt: number
   /** Positions in the history, as returned by `Run.log`. */
   readonly start: number
   end: number | null
   outcome: 'returned' | 'threw' | 'aborted' | 'killed' | null
+  /** Set if the outcome is `threw`. */
+  error?: unknown
 }
 
 export interface Violation {
@@ -81,6 +85,7 @@ export class Run {
   readonly reached = new Set<string>()
   /** Set when the API cannot reveal what happened to a job. The final checks are then skipped. */
   isInconclusive = false
+  wasAnyWorkerKilled = false
   isOver = false
   durationMs = 0
   #operator!: Process
@@ -167,7 +172,9 @@ export class Run {
     if (this.isOver) return process.kill()
     await process.hf.worker({
       handlers: [
-        ...jobs.map((job) => handle(this.contractOf(job), (_, ctx) => this.#execute(job, ctx, process))),
+        ...jobs.map((job) =>
+          handle(this.contractOf(job), (input, ctx) => this.#execute(job, input as object, ctx, process)),
+        ),
         ...features.flatMap((feature) => feature.handlers?.(this) ?? []),
       ],
       concurrency: this.workerOptions.concurrency,
@@ -183,11 +190,12 @@ export class Run {
     execution.end = this.log(`${this.label(execution.jobId)} ${outcome} ${reason}`)
   }
 
-  async #execute(job: Job, ctx: JobContext, process: WorkerProcess): Promise<unknown> {
+  async #execute(job: Job, input: object, ctx: JobContext, process: WorkerProcess): Promise<unknown> {
     const { jobId, scheduledFor, signal } = ctx
     const work = scheduledFor === null ? job.name : `${job.name}@${scheduledFor.getTime() - this.#startedAt}`
     const start = this.log(`${this.label(jobId, work)} starts`)
-    const execution: Execution = { job, jobId, work, ctx, process, start, end: null, outcome: null }
+    const startedAt = this.environment.now()
+    const execution: Execution = { job, jobId, work, input, ctx, process, startedAt, start, end: null, outcome: null }
     this.executions.push(execution)
     signal.addEventListener('abort', () => this.endExecution(execution, 'aborted', signal.reason?.code))
     const scope = { run: this, ctx, execution, path: '' }
@@ -197,6 +205,7 @@ export class Run {
       // A handler that has been aborted must not report success, or the history would miss the completion.
       signal.throwIfAborted()
     } catch (error) {
+      if (execution.outcome === null) execution.error = error
       this.endExecution(execution, 'threw', String(error))
       this.expect('API calls succeed', !(error instanceof TypeError), `${this.label(jobId)} threw ${error}`)
       throw error

@@ -123,6 +123,8 @@ function illegality(fact: Fact, { phase, charged, cancelRequested }: Readonly<Si
       return fact.outcome === 'requested' && phase !== 'running' ? `cancellation requested while ${phase}` : null
     case 'promote':
       return fact.outcome === 'promoted' && phase !== 'waiting' ? `promoted while ${phase}` : null
+    case 'edit':
+      return phase === 'waiting' && charged === 0 ? null : `updated while ${phase}, after ${charged} attempts`
     case 'bury':
       return phase === 'waiting' ? null : `dead-lettered while ${phase}`
     default:
@@ -238,9 +240,13 @@ function checkRuns(run: Run, report: Report): void {
   }
 }
 
+/** Counts the runs of each job, except those that asked to run again later. */
 const runsOf = (effects: readonly Effect[]): Map<JobId, number> => {
   const runs = new Map<JobId, number>()
-  for (const { kind, job } of effects) if (kind === 'start') runs.set(job, (runs.get(job) ?? 0) + 1)
+  for (const { kind, job, result } of effects) {
+    if (kind === 'start') runs.set(job, (runs.get(job) ?? 0) + 1)
+    if (result === 'postponed') runs.set(job, (runs.get(job) ?? 0) - 1)
+  }
   return runs
 }
 
@@ -279,18 +285,29 @@ export function checkNoneTaken(run: Run, isTimed: (job: JobId) => boolean): Viol
   })
 }
 
-/** I17: No job is claimed from a paused queue. */
-export function checkPauses(run: Run): Violation[] {
+/** I17: No job is claimed while its queue or its concurrency key is paused. */
+export function checkPauses(run: Run, keyOf: (ref: string | null) => string | null = () => null): Violation[] {
   return collect('I17', (report) => {
-    const paused = new Set<string>()
-    const queueOf = new Map<JobId, string>()
-    replay(run.facts, (fact, before) => {
-      if (fact.kind === 'enqueue') queueOf.set(fact.job, fact.queue)
-      if (fact.kind === 'policy' && fact.paused) paused.add(fact.queue)
-      if (fact.kind === 'policy' && !fact.paused) paused.delete(fact.queue)
-      const isNew = fact.kind === 'grant' && fact.token !== before.held
-      if (isNew && paused.has(queueOf.get(fact.job) ?? '')) report(fact.at, fact.job, 'granted from a paused queue')
-    })
+    const pausedUntil = new Map<string, number>()
+    const targetsByJob = new Map<JobId, readonly string[]>()
+    const applyPolicy = ({ queue, key, paused, pause, storeNow }: FactOf<'policy'>): void => {
+      const target = key === undefined ? queue : `${queue} ${key}`
+      const until = paused ? storeNow + (pause?.forMs ?? Number.POSITIVE_INFINITY) : 0
+      pausedUntil.set(target, pause?.onlyIfLonger ? Math.max(until, pausedUntil.get(target) ?? 0) : until)
+    }
+    const tokens = new Set<string>()
+    for (const fact of run.facts) {
+      if (fact.kind === 'enqueue') targetsByJob.set(fact.job, [fact.queue, `${fact.queue} ${keyOf(fact.ref)}`])
+      if (fact.kind === 'policy') applyPolicy(fact)
+      // A pause that has ended need not begin again when the store's clock is set back.
+      if (fact.kind === 'jump')
+        for (const [target, until] of pausedUntil) if (until <= fact.storeNow) pausedUntil.delete(target)
+      // A resent claim returns the same token, and claims nothing new.
+      if (fact.kind !== 'grant' || tokens.has(`${fact.job} ${fact.token}`)) continue
+      tokens.add(`${fact.job} ${fact.token}`)
+      const paused = targetsByJob.get(fact.job)?.find((target) => fact.storeNow < (pausedUntil.get(target) ?? 0))
+      if (paused !== undefined) report(fact.at, fact.job, `granted while ${paused} is paused`)
+    }
   })
 }
 
@@ -327,7 +344,7 @@ export function checkOutcomesMatch(run: Run): Violation[] {
 }
 
 /** Checks all invariants that hold at all times, under any faults. */
-export function checkSafety(run: Run): Violation[] {
+export function checkSafety(run: Run, keyOf?: (ref: string | null) => string | null): Violation[] {
   return [
     ...checkOneLease(run),
     ...checkTokensUnique(run),
@@ -336,7 +353,7 @@ export function checkSafety(run: Run): Violation[] {
     ...checkPunctual(run),
     ...checkOneJobPerKey(run),
     ...checkRunsExplained(run),
-    ...checkPauses(run),
+    ...checkPauses(run, keyOf),
     ...checkOutcomesMatch(run),
   ]
 }

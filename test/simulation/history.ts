@@ -2,7 +2,7 @@
  * The history of a run, as facts in the order in which the store applied them. The memory store is atomic, so this
  * order is a linearization. Facts are derived from the messages, not from the store's state.
  */
-import type { Ack, AckResult, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
+import type { Ack, AckResult, MessageType, PauseChange, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
 
 /** One execution of one message by the store. `copy` counts from 0; a duplicate delivered later has 1, 2, … */
@@ -34,6 +34,8 @@ export type Fact =
       /** The earliest and latest start of the job, in store time. */
       readonly eligibleAt: number
       readonly deadlineAt: number | null
+      /** The job type and key of a unique job. */
+      readonly uniqueKey?: string
     })
   | (Moment & {
       readonly kind: 'grant'
@@ -67,8 +69,16 @@ export type Fact =
     })
   | (Moment & { readonly kind: 'promote'; readonly outcome: 'promoted' | 'invalid_state' | 'not_found' })
   | (Moment & { readonly kind: 'bury' })
-  /** A queue was paused or resumed; `job` is empty. */
-  | (Moment & { readonly kind: 'policy'; readonly queue: string; readonly paused: boolean })
+  /** `hf.update` changed the input and the delay of a job. */
+  | (Moment & { readonly kind: 'edit'; readonly payload: string; readonly eligibleAt: number })
+  /** A queue, or one of its concurrency keys, was paused or resumed; `job` is empty. */
+  | (Moment & {
+      readonly kind: 'policy'
+      readonly queue: string
+      readonly key?: string | undefined
+      readonly paused: boolean
+      readonly pause?: PauseChange['pause']
+    })
   /** The store's clock is about to jump from `storeNow`. Jobs that are due stay due. `job` is empty. */
   | (Moment & { readonly kind: 'jump' })
 
@@ -81,8 +91,10 @@ export interface Effect {
   readonly job: JobId
   readonly attempt: number
   readonly epoch: number
-  /** For an end event, how the handler finished. */
-  readonly result?: 'returned' | 'threw'
+  /** For a start event, the handler's input as JSON. */
+  readonly payload?: string
+  /** For an end event, how the handler finished. `postponed` means that it threw `Snooze` or `RateLimited`. */
+  readonly result?: 'returned' | 'threw' | 'postponed'
 }
 
 /** The result of one producer call. `ambiguous` means that the outcome is unknown. */
@@ -127,10 +139,14 @@ const translators: Translators = {
       const eligibleAt = job.runAt ?? storeNow + job.delayMs
       const { queue, idempotencyKey: key, traceId: ref, deadlineAt } = job
       const { outcome, id } = result
-      return [
-        { kind: 'enqueue', at, storeNow, job: job.id, outcome, result: id, queue, key, ref, eligibleAt, deadlineAt },
-      ]
+      const unique = job.deduplication?.kind === 'unique' && { uniqueKey: `${job.type} ${job.deduplication.key}` }
+      const fields = { outcome, result: id, queue, key, ref, eligibleAt, deadlineAt, ...unique }
+      return [{ kind: 'enqueue', at, storeNow, job: job.id, ...fields }]
     }),
+  'job.edit': ({ at, request: { id: job, payload, delayMs = 0 }, reply }, storeNow) =>
+    reply.outcome === 'edited'
+      ? [{ kind: 'edit', at, storeNow, job, payload: String(payload), eligibleAt: storeNow + delayMs }]
+      : [],
   'job.ackAndClaim': ({ at, request, reply }, storeNow) => [
     ...settlementFacts({ at, storeNow, via: 'turn' }, request.acks, reply.ackResults),
     ...reply.claimResults.flatMap((grant, index) => grantFacts({ at, storeNow }, request, { grant, index })),
@@ -149,8 +165,12 @@ const translators: Translators = {
       return ackResult === undefined ? [] : [{ kind: 'progress', at, storeNow, job: id, token, ackResult }]
     }),
   'queue.policy': ({ at, request }, storeNow) =>
-    request.changes.flatMap(({ queue, paused }) =>
-      paused === undefined ? [] : [{ kind: 'policy', at, storeNow, job: '', queue, paused }],
+    request.changes.flatMap(({ queue, paused, pause }) =>
+      paused === undefined ? [] : [{ kind: 'policy', at, storeNow, job: '', queue, paused, pause }],
+    ),
+  'key.change': ({ at, request: { queue, changes } }, storeNow) =>
+    changes.flatMap(({ key, paused, pause }) =>
+      paused === undefined ? [] : [{ kind: 'policy', at, storeNow, job: '', queue, key, paused, pause }],
     ),
   'job.cancel': ({ at, request, reply }, storeNow) =>
     request.ids.flatMap((job, index) => {
@@ -180,7 +200,7 @@ function settlementFacts(
     const ackResult = ackResults[index]
     if (ackResult === undefined) return []
     const { id: job, token, kind: how } = ack
-    const delayMs = ack.kind === 'retry' ? ack.delayMs : 0
+    const delayMs = ack.kind === 'retry' || ack.kind === 'release' ? (ack.delayMs ?? 0) : 0
     return [{ kind: 'settle', at, storeNow, job, how, via, token, ackResult, delayMs }]
   })
 }

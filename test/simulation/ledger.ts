@@ -81,6 +81,7 @@ function applySettlement(job: Situation, fact: FactOf<'settle'>): void {
   } else {
     job.takenBack += 1
     if (fact.how === 'release') job.charged -= 1
+    if (fact.delayMs > 0) job.eligibleAt = fact.storeNow + fact.delayMs
   }
 }
 
@@ -118,6 +119,9 @@ function apply(job: Situation, fact: Fact): void {
       return
     case 'promote':
       if (fact.outcome === 'promoted') job.eligibleAt = fact.storeNow
+      return
+    case 'edit':
+      job.eligibleAt = fact.eligibleAt
       return
     case 'bury':
       end(job, 'dlq')

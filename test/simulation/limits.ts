@@ -69,3 +69,23 @@ export function checkLimits(run: Run, { queue, maxInFlight, maxPerKey, keys: cha
     })
   })
 }
+
+/** I15: With a burst of 1, the claims of one key are at least one token apart on the store's clock. */
+export function checkRatePerKey(run: Run, { queue, ratePerKey }: SimulatedLimits): Violation[] {
+  if (ratePerKey === null) return []
+  const intervalMs = ratePerKey.perMs / ratePerKey.limit
+  // A clock that jumps forward and back refills the buckets, so only the claims before the first jump are compared.
+  const firstJump = run.facts.findIndex(({ kind }) => kind === 'jump')
+  return collect('I15/rate', (report) => {
+    const keys = new Map<string, string | null>()
+    const lastClaimAt = new Map<string, number>()
+    replay(firstJump < 0 ? run.facts : run.facts.slice(0, firstJump), (fact, before) => {
+      if (fact.kind === 'enqueue' && fact.queue === queue) keys.set(fact.job, concurrencyKeyOf(fact.ref))
+      const key = keys.get(fact.job) ?? null
+      if (fact.kind !== 'grant' || fact.token === before.held || key === null) return
+      const elapsedMs = fact.storeNow - (lastClaimAt.get(key) ?? 0)
+      if (elapsedMs < intervalMs) report(fact.at, fact.job, `claimed ${elapsedMs} ms after the last job of ${key}`)
+      lastClaimAt.set(key, fact.storeNow)
+    })
+  })
+}

@@ -16,7 +16,10 @@ function nameOf(fact: Fact): string | null {
     case 'grant':
       return fact.resend ? 'grant to a repeated claim' : null
     case 'enqueue':
-      return fact.outcome === 'deduplicated' ? 'enqueue deduplicated' : null
+      if (fact.outcome !== 'deduplicated') return null
+      return fact.uniqueKey !== undefined && fact.result !== fact.job ? 'unique job dropped' : 'enqueue deduplicated'
+    case 'edit':
+      return 'updated'
     case 'bury':
       return 'dead-lettered by its deadline'
     default:

@@ -3,6 +3,7 @@
  * always gives the same scenario, which `system.ts` runs.
  */
 import { type Faults, NO_FAULTS } from './faulty-backend.ts'
+import { addedWaitMs, planFeatures, type SimulatedFeatures } from './job-features.ts'
 import { planLimits, type SimulatedLimits } from './limits.ts'
 import { SeededRandom } from './random.ts'
 import { planTopic, type SimulatedTopic } from './topics.ts'
@@ -72,12 +73,15 @@ export interface Scenario {
   readonly retryCapMs: number
   readonly limits: SimulatedLimits | null
   readonly topic: SimulatedTopic | null
+  readonly features: SimulatedFeatures
   readonly jobs: readonly PlannedJob[]
   readonly faults: Faults
   readonly mishaps: readonly Mishap[]
   /** Faults end at this time. Liveness is checked afterwards. */
   readonly healAt: number
 }
+
+const ATTEMPTS_MAX = 4
 
 function planAct(random: SeededRandom, leaseMs: number): Act {
   // In tenths of a lease, so that handlers of different workers often end at the same moment.
@@ -118,7 +122,7 @@ function planJob(random: SeededRandom, index: number, limits: JobLimits): Planne
     delayMs: random.chance(0.3) ? random.integer(0, 2 * leaseMs) : 0,
     deadlineInMs: random.chance(0.08) ? random.integer(1, 4 * leaseMs) : null,
     timeoutMs: needsTimeout || random.chance(0.1) ? random.integer(1, 2 * leaseMs) : null,
-    attempts: random.integer(1, 4),
+    attempts: random.integer(1, ATTEMPTS_MAX),
     acts,
   }
 }
@@ -203,6 +207,7 @@ export function planScenario(seed: number): Scenario {
     retryCapMs: random.integer(300, 2_000),
     limits: planLimits(seed, queues),
     topic: planTopic(seed, queues, untilMs),
+    features: planFeatures(seed, jobs),
     jobs: Array.from({ length: jobs }, (_, index) => planJob(random, index, limits)),
     faults: planFaults(random, leaseMs, weather),
     mishaps: Array.from({ length: mishaps }, () => planMishap(random, { ...limits, jobs, weather })),
@@ -231,5 +236,6 @@ export function livenessBoundMs(scenario: Scenario): number {
   const delays = Math.max(...jobs.map(({ delayMs }) => delayMs))
   // A crash costs a lease duration, one reaper interval, and one of the job's allowed crashes.
   const takeovers = 4 * (leaseMs + 2 * reapMs)
-  return setBack + work + waits + delays + takeovers + 4 * callDeadlineMs + 3 * leaseMs
+  const featureWaits = addedWaitMs(scenario.features, ATTEMPTS_MAX, pollMs)
+  return setBack + work + waits + featureWaits + delays + takeovers + 4 * callDeadlineMs + 3 * leaseMs
 }

@@ -55,6 +55,12 @@ const SOMETIMES: Readonly<Record<string, number>> = {
   'release applied': 20,
   'dead-lettered by its deadline': 50,
   'enqueue deduplicated': 100,
+  'unique job dropped': 100,
+  updated: 200,
+  'batch of several jobs': 100,
+  'postponed job': 100,
+  'postponed key': 100,
+  'postponed queue': 100,
 }
 
 const name = (seed: number): string => `0x${seed.toString(16)}`

@@ -8,6 +8,7 @@ import { connectWith, type Holdfast } from '#dist/src/client/client.js'
 import { type HoldfastError, isHoldfastError, PermanentError } from '#dist/src/core/errors.js'
 import { isTerminal } from '#dist/src/core/job.js'
 import { defineJob, handle, type JobContext, type JobContract, retry } from '#dist/src/definitions/job-definition.js'
+import { type BatchContext, type BatchJob, type Handler, handleBatch, RateLimited, Snooze } from '#dist/src/index.js'
 import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import type { Worker } from '#dist/src/worker/worker.js'
 import {
@@ -20,9 +21,20 @@ import {
   checkSafety,
   type Violation,
 } from './checkers.ts'
-import { type Counts, FaultyBackend, NO_FAULTS, SimulatedStore } from './faulty-backend.ts'
+import { type Counts, FaultyBackend, NO_FAULTS, type SimulatedStore } from './faulty-backend.ts'
 import type { DumpedJob, Effect, Produced, Run } from './history.ts'
-import { checkLimits, concurrencyKeyOf } from './limits.ts'
+import {
+  BATCH_TYPE,
+  batchProblem,
+  ClaimLabellingStore,
+  checkPostponements,
+  checkUnique,
+  checkUpdates,
+  claimOf,
+  type JobFeatures,
+  type Postponement,
+} from './job-features.ts'
+import { checkLimits, checkRatePerKey, concurrencyKeyOf } from './limits.ts'
 import { SeededRandom } from './random.ts'
 import { type Act, livenessBoundMs, type Mishap, type PlannedJob, type Scenario } from './scenario.ts'
 import { checkOrder, customerOf } from './topics.ts'
@@ -34,7 +46,12 @@ const LOOK_MS = 250
 
 interface Input {
   readonly acts: readonly Act[]
+  readonly postponement: Postponement | null
+  readonly isUpdated: boolean
 }
+
+/** The part of the context that single jobs and the jobs of a batch share. */
+type RunContext = Pick<JobContext, 'jobId' | 'attempt' | 'leaseEpoch' | 'signal' | 'progress'>
 
 /** One incarnation of a process, with its clock, timers, store connection, client and workers. */
 interface Incarnation {
@@ -65,6 +82,7 @@ export class System {
   private readonly produced = new Map<string, Produced>()
   private readonly violations: Violation[] = []
   private readonly alive: (Incarnation | null)[] = []
+  private readonly postponedJobs = new Set<string>()
   private incarnations = 0
   private isHealed = false
   /** The engine logs errors only when an invariant of its own is broken. */
@@ -75,7 +93,7 @@ export class System {
     this.ownTypes = scenario.typeLeasesMs.map((lease, index) => defineJob(`task-${index}`, { lease }))
     this.random = new SeededRandom(scenario.seed + 2 ** 32)
     this.world = new World({ tieBreak: this.random.fork(), budget: EVENT_BUDGET })
-    this.store = new SimulatedStore(this.world)
+    this.store = new ClaimLabellingStore(this.world)
   }
 
   async run(): Promise<Outcome> {
@@ -85,7 +103,7 @@ export class System {
     this.limit()
     this.order()
     for (const index of scenario.slots.keys()) this.boot(index)
-    for (const job of scenario.jobs) world.after(job.at, () => this.produce(job))
+    for (const job of scenario.jobs) world.after(job.at, () => this.produce(job, this.featuresOf(job.ref)))
     for (const mishap of scenario.mishaps) world.after(mishap.at, () => this.befall(mishap))
     await world.run(scenario.healAt)
     this.heal()
@@ -166,14 +184,17 @@ export class System {
         reap: scenario.reapMs,
         killGrace: scenario.killGraceMs,
       },
-      handlers: [TASK, ...this.ownTypes].map((type) =>
-        handle(type, (input, ctx) => {
-          if (started !== null && started.activeJobs > started.concurrency) {
-            this.report('I15', ctx.jobId, `${started.activeJobs} run at once in ${started.concurrency} slots`)
-          }
-          return this.handler(process, input, ctx)
-        }),
-      ),
+      handlers: [
+        ...this.batchHandlers(process),
+        ...[TASK, ...this.ownTypes].map((type) =>
+          handle(type, (input, ctx) => {
+            if (started !== null && started.activeJobs > started.concurrency) {
+              this.report('I15', ctx.jobId, `${started.activeJobs} run at once in ${started.concurrency} slots`)
+            }
+            return this.handler(process, input, ctx)
+          }),
+        ),
+      ],
     })
     started = worker
     workers.push(worker)
@@ -181,6 +202,29 @@ export class System {
     worker.on('dead', ({ jobId }) => this.heard(jobId, 'dlq'))
     worker.on('cancelled', ({ jobId }) => this.heard(jobId, 'cancelled'))
     worker.on('error', (error) => this.noteError(error))
+  }
+
+  private batchHandlers(process: VirtualProcess): Handler[] {
+    const { batch } = this.scenario.features
+    if (batch === null) return []
+    const runBatch = async (jobs: readonly BatchJob<Input, string>[], { signal, progress }: BatchContext) => {
+      const problem = batchProblem(jobs, batch)
+      if (problem !== null) this.report('batch', jobs[0]?.id ?? '', problem)
+      if (jobs.length > 1) this.store.count('batch of several jobs')
+      const runs = jobs.map(async (job) => {
+        const { leaseEpoch } = claimOf(job)
+        try {
+          const ctx = { jobId: job.id, attempt: job.attempt, leaseEpoch, signal, progress }
+          job.complete(await this.handler(process, job.input, ctx))
+        } catch (error) {
+          // The job stays unmarked, so it must fail with the error of the whole batch.
+          if (error instanceof ThrownAtOnce) throw error
+          job.fail(error)
+        }
+      })
+      for (const result of await Promise.allSettled(runs)) if (result.status === 'rejected') throw result.reason
+    }
+    return [handleBatch(BATCH_TASK, runBatch, batch)]
   }
 
   /** An event may only report a change that is already stored. */
@@ -199,11 +243,18 @@ export class System {
     this.violations.push({ invariant, job, at: this.world.time, message })
   }
 
-  private handler(process: VirtualProcess, input: Input, ctx: JobContext): Promise<string> | string {
+  private handler(process: VirtualProcess, input: Input, ctx: RunContext): Promise<string> | string {
     const { jobId: job, attempt, leaseEpoch: epoch } = ctx
-    this.effects.push({ kind: 'start', at: this.world.time, job, attempt, epoch })
-    const end = (result: 'returned' | 'threw'): void => {
+    this.effects.push({ kind: 'start', at: this.world.time, job, attempt, epoch, payload: JSON.stringify(input) })
+    const end = (result: NonNullable<Effect['result']>): void => {
       this.effects.push({ kind: 'end', at: this.world.time, job, attempt, epoch, result })
+    }
+    if (input.postponement !== null && !this.postponedJobs.has(job)) {
+      const { scope, ms } = input.postponement
+      this.postponedJobs.add(job)
+      this.store.count(`postponed ${scope}`)
+      end('postponed')
+      throw scope === 'job' ? new Snooze(ms) : new RateLimited(ms, { scope })
     }
     const act = input.acts[Math.min(attempt, input.acts.length) - 1] ?? { kind: 'return' }
     // The output identifies the claim, so a result stored for another claim is detected.
@@ -214,7 +265,7 @@ export class System {
     }
     if (act.kind === 'throw') {
       end('threw')
-      throw new Error('thrown at once')
+      throw new ThrownAtOnce('thrown at once')
     }
     return perform(act, process, ctx).then(
       () => {
@@ -228,7 +279,11 @@ export class System {
     )
   }
 
-  private produce(job: PlannedJob): void {
+  private featuresOf(ref: string | null): JobFeatures {
+    return this.scenario.features.jobs[Number(ref?.slice(1))] as JobFeatures
+  }
+
+  private produce(job: PlannedJob, { isBatched, uniqueKey, postponement, update }: JobFeatures): void {
     const incarnation = this.alive[job.process]
     if (incarnation === null || incarnation === undefined) return
     const { ref, queue, key } = job
@@ -236,12 +291,12 @@ export class System {
     const told = (status: Produced['status'], id: string | null): void => {
       this.produced.set(ref, { ref, queue, key, status, id })
     }
+    const isInTopic = queue === this.scenario.topic?.queue
     const options = {
-      ...(queue === this.scenario.topic?.queue
-        ? { topic: queue, key: customerOf(ref) }
-        : { queue, priority: job.priority }),
+      ...(isInTopic ? { topic: queue, key: customerOf(ref) } : { queue, priority: job.priority }),
       traceId: ref,
       idempotencyKey: key,
+      unique: key === null ? uniqueKey : null,
       concurrencyKey: concurrencyKeyOf(ref),
       ...{ delay: job.delayMs, maxAttempts: job.attempts, maxCrashes: this.scenario.maxCrashes },
       ...(job.timeoutMs === null ? {} : { timeout: job.timeoutMs }),
@@ -251,10 +306,18 @@ export class System {
         ...{ base: this.scenario.retryBaseMs, cap: this.scenario.retryCapMs },
       }),
     }
-    if (job.ownLease !== null) this.store.count('own lease')
-    const type = (job.ownLease === null ? undefined : this.ownTypes[job.ownLease]) ?? TASK
-    incarnation.client.enqueue(type, { acts: job.acts }, options).then(
-      ({ id }) => told('ok', id),
+    const singleType = (job.ownLease === null ? undefined : this.ownTypes[job.ownLease]) ?? TASK
+    const type = isBatched && !isInTopic ? BATCH_TASK : singleType
+    if (this.ownTypes.includes(type)) this.store.count('own lease')
+    const { client, process } = incarnation
+    const input = { acts: job.acts, postponement, isUpdated: false }
+    client.enqueue(type, input, options).then(
+      ({ id, deduplicated }) => {
+        told('ok', id)
+        if (update === null || deduplicated) return
+        const changes = { input: { ...input, isUpdated: true }, delay: update.delayMs }
+        process.set(() => this.expectTypedError(id, client.update(id, changes)), update.afterMs)
+      },
       (error: unknown) => {
         const isDefinite = isHoldfastError(error) && error.details.outcome === 'notDone'
         this.store.count(isDefinite ? 'enqueue failed' : 'enqueue ambiguous')
@@ -344,7 +407,11 @@ export class System {
     const id = live[job % Math.max(1, live.length)]?.id ?? this.produced.get(`r${job}`)?.id
     if (client === undefined || id === null || id === undefined) return
     const done = kind === 'retryNow' ? client.retryNow(id) : client.cancel(id, { force: kind === 'cancelByForce' })
-    done.catch((error: unknown) => {
+    this.expectTypedError(id, done)
+  }
+
+  private expectTypedError(id: string, call: Promise<unknown>): void {
+    call.catch((error: unknown) => {
       if (!isHoldfastError(error) || error.category === 'internal') this.report('R35', id, String(error))
     })
   }
@@ -381,6 +448,14 @@ export class System {
     return this.scenario.jobs.some((job) => job.ref === ref && (job.timeoutMs !== null || job.deadlineInMs !== null))
   }
 
+  /** A batch ends only with its slowest job, so a timeout or a shutdown can replace the error of a job in it. */
+  private certainPostponementOf(ref: string | null): Postponement | null {
+    const { isBatched, postponement } = this.featuresOf(ref)
+    const { jobs, weather } = this.scenario
+    const isTimed = jobs.some((job) => job.ref === ref && (job.timeoutMs !== null || job.deadlineInMs !== null))
+    return isTimed || (isBatched && weather === 'storm') ? null : postponement
+  }
+
   private get lastProduction(): number {
     return Math.max(...this.scenario.jobs.map(({ at }) => at)) + LOOK_MS
   }
@@ -397,17 +472,23 @@ export class System {
       }
     }
     const isRoomy = scenario.jobs.length <= Math.min(...scenario.slots)
+    const pausesJobs = scenario.features.jobs.some(({ postponement }) => (postponement?.scope ?? 'job') !== 'job')
     const violations = [
       ...this.violations,
-      ...checkSafety(run),
+      ...checkSafety(run, concurrencyKeyOf),
+      ...checkUnique(run),
+      ...checkUpdates(run),
+      ...checkPostponements(run, (ref) => this.certainPostponementOf(ref), scenario.topic?.queue),
       ...checkNoneLost(run),
       ...checkLiveness(run, deadline),
-      ...(scenario.limits === null ? [] : checkLimits(run, scenario.limits)),
+      ...(scenario.limits === null
+        ? []
+        : [...checkLimits(run, scenario.limits), ...checkRatePerKey(run, scenario.limits)]),
       ...(scenario.topic === null ? [] : checkOrder(run, scenario.topic)),
       ...(scenario.weather === 'cuts' ? checkNoneOrphaned(run) : []),
       ...(scenario.weather === 'blocks' ? checkNoneTaken(run, (id) => this.isTimed(id)) : []),
       ...(scenario.weather === 'calm' ? checkRunsExplained(run, { faultFree: true }) : []),
-      ...(scenario.weather === 'calm' && isRoomy && scenario.limits === null && scenario.topic === null
+      ...(scenario.weather === 'calm' && isRoomy && !pausesJobs && scenario.limits === null && scenario.topic === null
         ? checkPunctual(run, {
             calmFrom: this.world.startMs,
             boundMs: 1.2 * scenario.pollMs + 3 * scenario.faults.delayMs + 10,
@@ -424,8 +505,11 @@ export class System {
 type Task = JobContract<Input, Input, string>
 
 const TASK: Task = defineJob('task')
+const BATCH_TASK: Task = defineJob(BATCH_TYPE)
 
-async function perform(act: Act, process: VirtualProcess, ctx: JobContext): Promise<void> {
+class ThrownAtOnce extends Error {}
+
+async function perform(act: Act, process: VirtualProcess, ctx: RunContext): Promise<void> {
   const pass = (ms: number): Promise<void> =>
     new Promise((resolve) => {
       process.set(resolve, ms)

@@ -1,5 +1,5 @@
-/** Checks the types of flow control per concurrency key. */
-import { connect, defineJob, type KeyInfo } from 'holdfast'
+/** Checks the types of flow control per concurrency key, and of the batch options. */
+import { connect, defineJob, type Holdfast, handleBatch, inThread, type KeyInfo, RateLimited, Snooze } from 'holdfast'
 import { expectTypeOf, test } from 'vitest'
 import { z } from 'zod'
 
@@ -18,4 +18,33 @@ test('types the key methods of the client', async () => {
   expectTypeOf<KeyInfo['blockedBy']>().toEqualTypeOf<'paused' | 'maxInFlight' | 'rate' | null>()
   expectTypeOf(['api'].map(hf.resume)).toEqualTypeOf<Promise<void>[]>()
   await hf.close()
+})
+
+test('types the arguments of the key policies, key pauses, Snooze and RateLimited', () => {
+  expectTypeOf((hf: Holdfast) => [
+    hf.setPolicy('api', { fair: true, ratePerKey: { limit: 100, per: '1m', burst: 10 } }),
+    hf.setKeyPolicy('api', 'acme', { maxInFlight: 2, rate: null, weight: 4 }),
+    hf.setKeyPolicy('api', 'acme', null),
+    hf.pause('api', { key: 'acme', for: '30s' }),
+    // @ts-expect-error fair is a boolean
+    hf.setPolicy('api', { fair: 'tenant' }),
+    // @ts-expect-error a key's limit is called maxInFlight
+    hf.setKeyPolicy('api', 'acme', { maxPerKey: 2 }),
+  ]).toBeFunction()
+  expectTypeOf(Snooze).toBeConstructibleWith(new Date())
+  expectTypeOf<null>().not.toExtend<ConstructorParameters<typeof Snooze>[0]>()
+  expectTypeOf(RateLimited).toBeConstructibleWith(new Headers().get('retry-after'), { scope: 'queue' })
+  // @ts-expect-error the scope is a key or a queue
+  expectTypeOf(RateLimited).toBeConstructibleWith('1s', { scope: 'job' })
+})
+
+test('a batch needs a size, both inline and in a thread', () => {
+  const measure = defineJob<string, number>('measure')
+  expectTypeOf(() => [
+    inThread(measure, 'measure.js', { batch: { size: 100, maxWait: '1s', byKey: true } }),
+    // @ts-expect-error the size is missing
+    inThread(measure, 'measure.js', { batch: { maxWait: '1s' } }),
+    // @ts-expect-error the size is missing
+    handleBatch(measure, () => {}, { maxWait: '1s' }),
+  ]).toBeFunction()
 })

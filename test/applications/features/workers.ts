@@ -12,6 +12,7 @@ const restart = fc.record({
 async function shutDown(run: Run, process: WorkerProcess, how: string): Promise<void> {
   process.isStopping = true
   process.wasKilled = how !== 'stop'
+  run.wasAnyWorkerKilled ||= process.wasKilled
   const running = () => run.executions.filter((execution) => execution.process === process && execution.end === null)
   if (running().length > 0) run.reached.add('a restart interrupts a handler')
   if (how === 'kill') await process.kill()
