@@ -21,7 +21,7 @@ export interface GraphEntry {
  */
 export type Stages = readonly (readonly JobDefinition[])[]
 
-const inEntry = (index: number, problem: string): HoldfastError =>
+const entryError = (index: number, problem: string): HoldfastError =>
   invalidArgument('after', `requests[${index}]: ${problem}`, { index })
 
 export function toStages(entries: readonly GraphEntry[]): Stages {
@@ -35,26 +35,26 @@ export function toStages(entries: readonly GraphEntry[]): Stages {
   const stageAfter = new Map<string, number>()
   for (const index of parentsFirst(jobs, indexes, entries)) {
     const job = jobs[index] as JobDefinition
-    const own = children.get(job.id)
+    const childIds = children.get(job.id)
     const key = job.keyHash === undefined ? null : `${job.queue} ${job.keyHash}`
     let stage = key === null ? 0 : (stageAfter.get(key) ?? 0)
     for (const parent of job.after?.parents ?? []) stage = Math.max(stage, stageAfter.get(parent) ?? 0)
     const after =
-      own !== undefined && (job.idempotencyKey !== null || job.deduplication !== undefined) ? stage + 1 : stage
+      childIds !== undefined && (job.idempotencyKey !== null || job.deduplication !== undefined) ? stage + 1 : stage
     if (after > 0) stageAfter.set(job.id, after)
     // Jobs of one key in a topic run in the order in which they are stored.
     if (key !== null) stageAfter.set(key, stage)
     const stored = stages[stage] ?? []
     stages[stage] = stored
-    stored.push(own === undefined ? job : extended(job, { children: job.children?.concat(own) ?? own }))
+    stored.push(childIds === undefined ? job : extended(job, { children: job.children?.concat(childIds) ?? childIds }))
   }
   return stages.filter((stage) => stage !== undefined)
 }
 
 function childrenOf(children: Map<JobId, JobId[]>, parent: JobId): JobId[] {
-  const own = children.get(parent) ?? []
-  children.set(parent, own)
-  return own
+  const childIds = children.get(parent) ?? []
+  children.set(parent, childIds)
+  return childIds
 }
 
 function namesOf(entries: readonly GraphEntry[]): ReadonlyMap<string, JobId> {
@@ -74,7 +74,7 @@ function withIds(job: JobDefinition, index: number, names: ReadonlyMap<string, J
   const parents = job.after.parents.map((parent) => {
     const id = names.get(parent) ?? parent
     if (isJobId(id)) return id
-    throw inEntry(index, `'${parent}' is neither a job id nor the name (as) of an entry`)
+    throw entryError(index, `'${parent}' is neither a job id nor the name (as) of an entry`)
   })
   return { ...job, after: { ...job.after, parents: [...new Set(parents)] } }
 }
@@ -87,7 +87,7 @@ function parentsFirst(
 ): readonly number[] {
   const order: number[] = []
   const isDone = jobs.map(() => false)
-  const next = jobs.map(() => 0)
+  const nextParentIndex = jobs.map(() => 0)
   for (const [start, { after }] of jobs.entries()) {
     if (isDone[start] === true) continue
     // Fast path: parents are almost always listed before their children.
@@ -99,16 +99,16 @@ function parentsFirst(
     // Depth-first search with an explicit stack, because a long chain would overflow the call stack.
     const path = [start]
     const onPath = new Set(path)
-    for (let at = path.at(-1); at !== undefined; at = path.at(-1)) {
-      const parent = jobs[at]?.after?.parents[next[at] as number]
+    for (let current = path.at(-1); current !== undefined; current = path.at(-1)) {
+      const parent = jobs[current]?.after?.parents[nextParentIndex[current] as number]
       if (parent === undefined) {
-        isDone[at] = true
-        order.push(at)
-        onPath.delete(at)
+        isDone[current] = true
+        order.push(current)
+        onPath.delete(current)
         path.pop()
         continue
       }
-      next[at] = (next[at] as number) + 1
+      nextParentIndex[current] = (nextParentIndex[current] as number) + 1
       const position = indexes.get(parent)
       if (position === undefined || isDone[position] === true) continue
       if (onPath.has(position)) throw cycleError([...path.slice(path.indexOf(position)), position], entries)
@@ -121,5 +121,5 @@ function parentsFirst(
 
 function cycleError(path: readonly number[], entries: readonly GraphEntry[]): HoldfastError {
   const names = path.map((index) => entries[index]?.name ?? `requests[${index}]`)
-  return inEntry(path[0] as number, `dependency cycle: ${names.slice(0, 10).join(' → ')}`)
+  return entryError(path[0] as number, `dependency cycle: ${names.slice(0, 10).join(' → ')}`)
 }

@@ -75,9 +75,9 @@ class OutputDecoder {
   }
 
   async read(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, ParentJob>> {
-    const found = new Map<JobId, ParentJob>()
-    for await (const job of eachJob(ids, backend)) found.set(job.id, this.#decode(job))
-    return found
+    const parentsById = new Map<JobId, ParentJob>()
+    for await (const job of eachJob(ids, backend)) parentsById.set(job.id, this.#decode(job))
+    return parentsById
   }
 
   finish(): void {

@@ -68,20 +68,20 @@ export async function createDependencies(
   backend: BackendActor,
 ): Promise<readonly (ParentStatus | null)[]> {
   const statuses: (ParentStatus | null)[] = []
-  for (const some of chunksOf(dependencies, () => 1, { size: DEPENDENCY_BATCH }))
-    statuses.push(...(await backend.ask('dependency.create', { dependencies: some })).parents)
+  for (const batch of chunksOf(dependencies, () => 1, { size: DEPENDENCY_BATCH }))
+    statuses.push(...(await backend.ask('dependency.create', { dependencies: batch })).parents)
   return statuses
 }
 
 function withOpenParents(job: JobDefinition, statusOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {
   const { after, ...others } = job
   if (after === undefined) return job
-  const parents = after.parents.filter((parent) => !isOver(statusOf.get(parent), after.onFailure))
+  const parents = after.parents.filter((parent) => !isSatisfied(statusOf.get(parent), after.onFailure))
   return parents.length === 0 ? others : { ...others, after: { ...after, parents } }
 }
 
 /** True if the job no longer has to wait for this parent. */
-const isOver = (status: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
+const isSatisfied = (status: ParentStatus | null | undefined, onFailure: ParentPolicy): boolean =>
   status !== null &&
   status !== undefined &&
   isTerminal(status.state) &&

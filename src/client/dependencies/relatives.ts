@@ -5,27 +5,27 @@ import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 
 /** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
-const READ = { firstJobs: 4, mostJobs: 20, bytes: 2 * 1024 * 1024 } as const
+const READ = { firstJobs: 4, maxJobs: 20, bytes: 2 * 1024 * 1024 } as const
 
 /** Yields the jobs that exist, in order, and holds only one batch of them in memory. */
 export async function* eachJob(ids: readonly JobId[], backend: BackendActor): AsyncGenerator<StoredJob> {
-  let largest = 1
+  let largestBytes = 1
   for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
     const { jobs } = await backend.ask('job.get', { ids: ids.slice(from, from + size) })
     for (const job of jobs) {
       if (job === null) continue
-      largest = Math.max(largest, job.payload.length + (job.output?.length ?? 0))
+      largestBytes = Math.max(largestBytes, job.payload.length + (job.output?.length ?? 0))
       yield job
     }
     from += size
-    size = Math.min(READ.mostJobs, Math.ceil(READ.bytes / largest))
+    size = Math.min(READ.maxJobs, Math.ceil(READ.bytes / largestBytes))
   }
 }
 
 export async function readJobs(ids: readonly JobId[], backend: BackendActor): Promise<ReadonlyMap<JobId, StoredJob>> {
-  const found = new Map<JobId, StoredJob>()
-  for await (const job of eachJob(ids, backend)) found.set(job.id, job)
-  return found
+  const jobsById = new Map<JobId, StoredJob>()
+  for await (const job of eachJob(ids, backend)) jobsById.set(job.id, job)
+  return jobsById
 }
 
 /** Returns the `parents` and `children` fields of `hf.get()`. A field is omitted if the job has no such relatives. */
@@ -37,7 +37,7 @@ export async function relativesOf(
   const children = job.children?.ids ?? []
   if (parents.length + children.length === 0) return {}
   const { states } = await backend.ask('job.states', { ids: [...parents, ...children] })
-  const relative = (id: JobId, at: number): JobRelative => ({ id, state: states[at] ?? null })
+  const relative = (id: JobId, position: number): JobRelative => ({ id, state: states[position] ?? null })
   return {
     ...(parents.length > 0 && { parents: parents.map(relative) }),
     ...(job.children !== undefined && {

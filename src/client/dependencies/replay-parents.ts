@@ -16,26 +16,26 @@ export async function retainParents(
   backend: BackendActor,
   allowMissing = false,
 ): Promise<readonly JobDefinition[]> {
-  const own = new Set(replays.map(({ id }) => id))
-  const needs = replays.flatMap((job) =>
+  const replayIds = new Set(replays.map(({ id }) => id))
+  const requiredParents = replays.flatMap((job) =>
     (job.after?.parents ?? originOf(job.metadata)?.parents ?? []).flatMap((parent) =>
-      own.has(parent) ? [] : [{ parent, child: job.id, source: job.replayOf }],
+      replayIds.has(parent) ? [] : [{ parent, child: job.id, source: job.replayOf }],
     ),
   )
-  if (needs.length === 0) return replays
+  if (requiredParents.length === 0) return replays
   const rejectIf = (isMissing: (parent: JobId) => boolean): void => {
-    const missing = allowMissing ? [] : needs.filter(({ parent }) => isMissing(parent))
+    const missing = allowMissing ? [] : requiredParents.filter(({ parent }) => isMissing(parent))
     if (missing[0] !== undefined)
       throw missingParentsError(missing[0].source, [...new Set(missing.map(({ parent }) => parent))])
   }
   // Check before registering too, so that the usual rejection leaves no dependency for a job that is never stored.
   const states = await readStates(
-    needs.map(({ parent }) => parent),
+    requiredParents.map(({ parent }) => parent),
     backend,
   )
   rejectIf((parent) => states.get(parent) === null)
 
-  const dependencies = needs.map(({ parent, child }) => ({ parent, child }))
+  const dependencies = requiredParents.map(({ parent, child }) => ({ parent, child }))
   const statuses = await createDependencies(dependencies, backend)
   // The output of a failed parent is that of its completed replay.
   const holders = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index]?.resolvedBy ?? parent]))

@@ -28,7 +28,7 @@ end
 local function index_parents(id, text)
   local sequence, inline = string.match(text, INLINE_PARENTS)
   if not inline then return text end
-  local own = string.sub(text, 1, -#sequence - #inline - 3)
+  local entry_without_parents = string.sub(text, 1, -#sequence - #inline - 3)
   local ids, open, pinned = {}, {}, ''
   for parent in string.gmatch(inline, '%S+') do ids[#ids + 1] = parent end
   for index, record in ipairs(read('HMGET', parents, ids)) do
@@ -38,8 +38,8 @@ local function index_parents(id, text)
   end
   write('ZADD', open_parents, open)
   if pinned ~= '' then redis.call('HSET', released, id, queue .. '/' .. id .. pinned) end
-  redis.call('HSET', waits, id, own)
-  return own
+  redis.call('HSET', waits, id, entry_without_parents)
+  return entry_without_parents
 end
 
 -- Moves the inline dependencies of a parent and all of its children into the sets.

@@ -6,22 +6,22 @@
 -- Releases the children of completed parents whose children are all inline and still waiting. `texts` holds the
 -- parents' entries by id. Returns the ids of all other parents.
 local function complete_inline_parents(texts, is_retained)
-  local child_ids, seen, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
+  local child_ids, is_listed, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
   for id, text in pairs(texts) do
     -- Almost every parent with inline children has exactly this form.
     -- It means unfinished (-), has children (n), no checks, and not a replay.
     local inline = string.match(text, '^%-n 0  (.+)$')
     if inline then inline_of[id] = inline else indexed[#indexed + 1] = id end
     for child in string.gmatch(inline or '', '%S+') do
-      if not seen[child] then child_ids[#child_ids + 1], seen[child] = child, true end
+      if not is_listed[child] then child_ids[#child_ids + 1], is_listed[child] = child, true end
     end
   end
-  local found = read_inline_children(child_ids)
+  local waiting_children = read_inline_children(child_ids)
   for id, inline in pairs(inline_of) do
-    local is_inline = found[inline] ~= nil
+    local is_inline = waiting_children[inline] ~= nil
     if not is_inline then
       is_inline = true
-      for child in string.gmatch(inline, '%S+') do is_inline = is_inline and found[child] ~= nil end
+      for child in string.gmatch(inline, '%S+') do is_inline = is_inline and waiting_children[child] ~= nil end
     end
     if is_inline then
       finished[id] = true
@@ -31,13 +31,13 @@ local function complete_inline_parents(texts, is_retained)
     end
   end
   write('HSET', parents, records)
-  release_same_batch(found, finished, is_retained)
+  release_same_batch(waiting_children, finished, is_retained)
   return indexed
 end
 
 -- `texts` holds the entries of these jobs in `parents`, by id.
 local function after_jobs_completed(ids, texts, is_retained)
-  local finished, gone, childless = {}, {}, {}
+  local finished, unretained, childless = {}, {}, {}
   for _, id in ipairs(ids) do
     local text = texts[id]
     -- The third field of a parent record is the job that this one replays. The mark n means that it has children.
@@ -46,7 +46,7 @@ local function after_jobs_completed(ids, texts, is_retained)
     if text and string.find(text, '^.%l*n') then finished[id] = text
     else
       if text then childless[#childless + 1] = id end
-      if not is_retained then gone[#gone + 1] = id end
+      if not is_retained then unretained[#unretained + 1] = id end
     end
   end
   record_all_finished(ids, 'C')
@@ -56,5 +56,5 @@ local function after_jobs_completed(ids, texts, is_retained)
     if #indexed > 0 then complete_indexed_parents(indexed, finished, is_retained) end
   end
   free_parents(ids)
-  if #gone > 0 then delete_records(gone) end
+  if #unretained > 0 then delete_records(unretained) end
 end

@@ -13,7 +13,7 @@ redis.call('HLEN', meta)
 redis.call('HLEN', terms)
 check_permissions(meta, MOVE_COMMANDS)
 local ids, replies, has_registered = {}, {}, false
-for at = 1, #ARGV, 2 do ids[#ids + 1] = ARGV[at] end
+for offset = 1, #ARGV, 2 do ids[#ids + 1] = ARGV[offset] end
 
 local function is_registered(id, child)
   for _, letter in ipairs({ ' a', ' b', ' c' }) do
@@ -23,14 +23,14 @@ local function is_registered(id, child)
 end
 
 local FINISHED = { c = 'C', k = 'K', d = 'D' }
-local known, fresh = {}, {}
+local registered, new_members = {}, {}
 -- Marks a job as a parent. Returns its state for the reply, and the notification letter for its new children.
 local function register_parent(id, letter)
   local parent, state = parse_parent(redis.call('HGET', parents, id)), FINISHED[letter]
-  local by = state and state ~= 'C' and resolved_by(id)
+  local replay_id = state and state ~= 'C' and resolved_by(id)
   index_children(id, parent)
-  if by then
-    letter = letter .. by
+  if replay_id then
+    letter = letter .. replay_id
     mark(parent, 'g')
   end
   if state and parent.state == '-' then
@@ -46,12 +46,12 @@ for index, letter in ipairs(state_letters(ids)) do
   local id, child = ids[index], ARGV[index * 2]
   replies[index] = letter
   if letter ~= 'n' then
-    known[id] = known[id] or register_parent(id, letter)
-    replies[index], has_registered = known[id].reply, true
+    registered[id] = registered[id] or register_parent(id, letter)
+    replies[index], has_registered = registered[id].reply, true
     -- While the parent is unfinished, no child can be stored under another letter.
-    if known[id].level == ' a' or not is_registered(id, child) then add(fresh, 0, id .. known[id].level .. child) end
+    if registered[id].level == ' a' or not is_registered(id, child) then add(new_members, 0, id .. registered[id].level .. child) end
   end
 end
-write('ZADD', children, fresh)
+write('ZADD', children, new_members)
 if has_registered then redis.call('HSET', meta, 'linked', 1) end
 return replies

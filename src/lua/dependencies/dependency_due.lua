@@ -22,21 +22,21 @@ local function delete_dependencies(id)
 end
 
 for _, id in ipairs(redis.call('ZRANGEBYSCORE', untold, '-inf', '+inf', 'LIMIT', 0, finished_max)) do
-  local parent, before = parse_parent(redis.call('HGET', parents, id)), #finished_parents
+  local parent, count_before = parse_parent(redis.call('HGET', parents, id)), #finished_parents
   if parent.state ~= '-' then report_finished(id, parent) end
-  if #finished_parents == before and reported_count < REPORTED_MAX then
+  if #finished_parents == count_before and reported_count < REPORTED_MAX then
     if has_mark(parent, 'x') then delete_dependencies(id) else redis.call('ZREM', untold, id) end
   end
 end
 
 local polling, has_more = polling_children(tonumber(polling_max))
-local pinned, seen = {}, 0
+local pinned, pinned_child_count = {}, 0
 for _, id in ipairs(redis.call('ZRANGEBYSCORE', leaving, '-inf', now, 'LIMIT', 0, leaving_max)) do
-  if seen >= REPORTED_MAX then break end
+  if pinned_child_count >= REPORTED_MAX then break end
   local parent = parse_parent(redis.call('HGET', parents, id))
   index_children(id, parent)
   local entry = children_of(id, '', CHILDREN_MAX)
-  seen = seen + #entry
+  pinned_child_count = pinned_child_count + #entry
   -- The number between the commas of a `run` record is its last update, which is a finished job's finish time.
   table.insert(entry, 1, string.match(redis.call('HGET', run, id) or '', ',(%d+),') or now_text)
   table.insert(entry, 1, id)

@@ -11,10 +11,10 @@ local DEPENDENCIES_MAX = 1000
 for _, set in ipairs({ keep, keep_outputs }) do redis.call('ZCARD', set) end
 check_permissions(meta, MOVE_COMMANDS)
 local count = 0
-for at = 1, #ARGV, 2 do
-  local id = ARGV[at]
+for offset = 1, #ARGV, 2 do
+  local id = ARGV[offset]
   index_children(id, parse_parent(redis.call('HGET', parents, id)))
-  local is_unused = redis.call('ZLEXCOUNT', children, '[' .. id .. ' a', '(' .. id .. ' d') <= tonumber(ARGV[at + 1])
+  local is_unused = redis.call('ZLEXCOUNT', children, '[' .. id .. ' a', '(' .. id .. ' d') <= tonumber(ARGV[offset + 1])
   local members = is_unused and count < DEPENDENCIES_MAX and child_members(id, 'a', 'd', DEPENDENCIES_MAX - count) or {}
   write('ZREM', children, members)
   count = count + #members

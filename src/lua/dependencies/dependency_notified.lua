@@ -7,23 +7,23 @@
 --@include dependencies/parent_record
 --@include lib/permissions
 check_permissions(meta, MOVE_COMMANDS)
-local parsed, ids, fresh = {}, {}, {}
-for at = 1, #ARGV, 2 do
-  if parsed[ARGV[at]] == nil then ids[#ids + 1] = ARGV[at] end
-  parsed[ARGV[at]] = false
+local parsed, ids, new_members = {}, {}, {}
+for offset = 1, #ARGV, 2 do
+  if parsed[ARGV[offset]] == nil then ids[#ids + 1] = ARGV[offset] end
+  parsed[ARGV[offset]] = false
 end
 for index, text in ipairs(read('HMGET', parents, ids)) do parsed[ids[index]] = text and parse_parent(text) end
-for at = 1, #ARGV, 2 do
-  local id, child = ARGV[at], ARGV[at + 1]
+for offset = 1, #ARGV, 2 do
+  local id, child = ARGV[offset], ARGV[offset + 1]
   -- If a replay has resolved the parent meanwhile, the child may only know of the failure, so advance by one letter.
-  if parsed[id] and redis.call('ZREM', children, id .. ' a' .. child) == 1 then add(fresh, 0, id .. ' b' .. child)
-  elseif parsed[id] and has_mark(parsed[id], 'g') and redis.call('ZREM', children, id .. ' b' .. child) == 1 then add(fresh, 0, id .. ' c' .. child) end
+  if parsed[id] and redis.call('ZREM', children, id .. ' a' .. child) == 1 then add(new_members, 0, id .. ' b' .. child)
+  elseif parsed[id] and has_mark(parsed[id], 'g') and redis.call('ZREM', children, id .. ' b' .. child) == 1 then add(new_members, 0, id .. ' c' .. child) end
 end
-write('ZADD', children, fresh)
-local done = {}
+write('ZADD', children, new_members)
+local fully_notified = {}
 for _, id in ipairs(ids) do
   -- A deleted parent stays in `untold`, so that dependency_due deletes its data.
-  if parsed[id] and not has_mark(parsed[id], 'x') and #unnotified_children(id, parsed[id], 1) == 0 then done[#done + 1] = id end
+  if parsed[id] and not has_mark(parsed[id], 'x') and #unnotified_children(id, parsed[id], 1) == 0 then fully_notified[#fully_notified + 1] = id end
 end
-write('ZREM', untold, done)
+write('ZREM', untold, fully_notified)
 return 1

@@ -10,11 +10,11 @@
 check_keys()
 check_permissions(meta, MOVE_COMMANDS)
 
-local letters, finished_at, satisfied, known, members = {}, {}, {}, {}, {}
+local letters, finishing_offset, satisfied, wait_entries, members = {}, {}, {}, {}, {}
 
 -- Handles a parent that is unknown, or that failed while the child's policy is not to run anyway.
-local function notify_failure(id, at)
-  local parent, outcome, keep_cancelled, keep_dead, code, failure = unpack(ARGV, at + 1, at + 6)
+local function notify_failure(id, offset)
+  local parent, outcome, keep_cancelled, keep_dead, code, failure = unpack(ARGV, offset + 1, offset + 6)
   local checks, policy, since, priority, delay, run_at = string.match(redis.call('HGET', waits, id) or '', WAITS)
   if not checks then return 'g' end
   if not redis.call('ZSCORE', open_parents, id .. ' ' .. parent) or outcome == 'b' and policy == 'w' then return 'w' end
@@ -27,55 +27,55 @@ local function notify_failure(id, at)
   end
   local header = waiting_header(id, priority)
   if not header then return 'g' end
-  finished_at[id] = at
+  finishing_offset[id] = offset
   local letter = outcome == 'u' and 'd' or 'c'
   return finish_child(id, header, { keep_ms = letter == 'c' and keep_cancelled or keep_dead, code = code, failure = failure }, letter)
 end
 
 local ids = {}
-for at = args_read + 1, #ARGV, 7 do ids[#ids + 1] = ARGV[at] end
+for offset = args_read + 1, #ARGV, 7 do ids[#ids + 1] = ARGV[offset] end
 for index, text in ipairs(read('HMGET', waits, ids)) do
-  if text and not known[ids[index]] then known[ids[index]] = index_parents(ids[index], text) end
+  if text and not wait_entries[ids[index]] then wait_entries[ids[index]] = index_parents(ids[index], text) end
 end
 for index, id in ipairs(ids) do
-  local text, at = known[id], args_read + index * 7 - 6
-  local outcome = ARGV[at + 2]
+  local text, offset = wait_entries[id], args_read + index * 7 - 6
+  local outcome = ARGV[offset + 2]
   -- The r in a `waits` entry is the policy to run the child even if a parent fails.
   if text and (outcome == 'w' or outcome == 'b' and string.find(text, '^%d+ r')) then
-    satisfied[#satisfied + 1] = at
-    members[#members + 1] = id .. ' ' .. ARGV[at + 1]
+    satisfied[#satisfied + 1] = offset
+    members[#members + 1] = id .. ' ' .. ARGV[offset + 1]
     letters[index] = 'w'
   else
-    letters[index] = text and notify_failure(id, at) or 'g'
+    letters[index] = text and notify_failure(id, offset) or 'g'
   end
 end
 write('ZREM', open_parents, members)
 
 local parent_ids, child_ids = {}, {}
-for _, at in ipairs(satisfied) do
-  if string.sub(ARGV[at + 1], 1, #queue + 1) == queue .. '/' then
-    parent_ids[#parent_ids + 1] = string.sub(ARGV[at + 1], #queue + 2)
-    child_ids[#parent_ids] = ARGV[at]
+for _, offset in ipairs(satisfied) do
+  if string.sub(ARGV[offset + 1], 1, #queue + 1) == queue .. '/' then
+    parent_ids[#parent_ids + 1] = string.sub(ARGV[offset + 1], #queue + 2)
+    child_ids[#parent_ids] = ARGV[offset]
   end
 end
 record_pinned_parents(child_ids, parent_ids)
 
 -- A child can be notified of several parents in one call. It is checked once, at its last notification.
-local seen, free = {}, {}
+local is_checked, no_longer_waiting = {}, {}
 for index = #satisfied, 1, -1 do
-  local at = satisfied[index]
-  local id, place = ARGV[at], (at - args_read + 6) / 7
-  if finished_at[id] then
-    if finished_at[id] < at then letters[place] = 'g' end
-  elseif not seen[id] then
-    local letter = try_release(id, known[id])
+  local offset = satisfied[index]
+  local id, position = ARGV[offset], (offset - args_read + 6) / 7
+  if finishing_offset[id] then
+    if finishing_offset[id] < offset then letters[position] = 'g' end
+  elseif not is_checked[id] then
+    local letter = try_release(id, wait_entries[id])
     if letter then
-      free[#free + 1] = id
-      letters[place] = letter
+      no_longer_waiting[#no_longer_waiting + 1] = id
+      letters[position] = letter
     end
   end
-  seen[id] = true
+  is_checked[id] = true
 end
-write('HDEL', waits, free)
-write('ZREM', questions, free)
+write('HDEL', waits, no_longer_waiting)
+write('ZREM', questions, no_longer_waiting)
 return table.concat(letters) .. released_mark()

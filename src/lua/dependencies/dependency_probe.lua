@@ -8,8 +8,8 @@ local function is_due(set)
   local at = redis.call('ZRANGE', set, 0, 0, 'WITHSCORES')[2]
   return at and tonumber(at) <= now
 end
-local found = { (is_due(untold) or is_due(leaving) or is_due(questions)) and 1 or 0 }
+local due_flags = { (is_due(untold) or is_due(leaving) or is_due(questions)) and 1 or 0 }
 for at = 4, #KEYS, 3 do
-  found[#found + 1] = (is_due(KEYS[at]) or is_due(KEYS[at + 1]) or is_due(KEYS[at + 2])) and 1 or 0
+  due_flags[#due_flags + 1] = (is_due(KEYS[at]) or is_due(KEYS[at + 1]) or is_due(KEYS[at + 2])) and 1 or 0
 end
-return found
+return due_flags

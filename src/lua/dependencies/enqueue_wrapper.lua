@@ -10,8 +10,8 @@
 -- A job's letter in the reply becomes h if this call stored all of its parents, since none of them can have finished.
 local INLINE_CHILDREN_MAX, INLINE_PARENTS_MAX = 5, 10
 local DEPENDENCIES = '^(%d+) (%S) (%S+) (%S+) (%S+) ([^|]*)|([^|]*)|(.*)$'
-local all_args, own = ARGV, {}
-for index = 1, #all_args - 1 - all_args[#all_args] do own[index] = all_args[index] end
+local all_args, job_args = ARGV, {}
+for index = 1, #all_args - 1 - all_args[#all_args] do job_args[index] = all_args[index] end
 
 local wait_entries, polling, open, child_entries, records, is_stored, is_inline, letters, after = {}, {}, {}, {}, {}, {}, {}, {}, 1
 local first_poll = string.format('%.0f', now + 2000)
@@ -31,26 +31,26 @@ local function full_id(id)
 end
 
 local function store_dependencies(text, reply, sequence)
-  local at, only = string.match(text, '^(%d+)|(.+)$')
+  local at, only_child = string.match(text, '^(%d+)|(.+)$')
   -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
   -- Its letter in the reply is q (queued), s (scheduled) or f (follow-up).
   if not string.find(reply, '^[qsf]', tonumber(string.match(text, '^%d+'))) then return end
-  if at and is_stored[only] then
-    is_inline[own[at * 3 - 2]] = true
+  if at and is_stored[only_child] then
+    is_inline[job_args[at * 3 - 2]] = true
     -- The parent record: unfinished (-), has children (n), no checks, not a replay, and one inline child.
-    return add(records, own[at * 3 - 2], '-n 0  ' .. only)
+    return add(records, job_args[at * 3 - 2], '-n 0  ' .. only_child)
   end
-  if at then text = at .. ' - 0 0 - ||' .. only end
-  local place, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
-  local id = own[place * 3 - 2]
+  if at then text = at .. ' - 0 0 - ||' .. only_child end
+  local position, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
+  local id = job_args[position * 3 - 2]
   if parent_ids ~= '' then
     local waiting, count = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at, count_known(parent_ids, is_stored)
     if count then
-      letters[#letters + 1] = string.sub(reply, after, place - 1) .. 'h'
-      after = place + 1
+      letters[#letters + 1] = string.sub(reply, after, position - 1) .. 'h'
+      after = position + 1
     end
     if count and count <= INLINE_PARENTS_MAX and count_known(parent_ids, is_inline) then
-      waiting = waiting .. ' ' .. string.format('%014.0f', sequence + place) .. ' ' .. parent_ids
+      waiting = waiting .. ' ' .. string.format('%014.0f', sequence + position) .. ' ' .. parent_ids
     else
       for parent in string.gmatch(parent_ids, '%S+') do add(open, 0, id .. ' ' .. full_id(parent)) end
     end
@@ -69,15 +69,15 @@ local function store_dependencies(text, reply, sequence)
 end
 
 local function run_wrapped()
-local ARGV = own
+local ARGV = job_args
 --@script
 end
 local reply = run_wrapped()
 if reply.err then return reply end
-for place in string.gmatch(reply[1], '()[qsf]') do is_stored[own[place * 3 - 2]] = true end
+for position in string.gmatch(reply[1], '()[qsf]') do is_stored[job_args[position * 3 - 2]] = true end
 -- The sequence before the first job of this call, without the flags of lib/sequence_flags.lua.
 local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #reply[1]
-for at = #own + 1, #all_args - 1 do store_dependencies(all_args[at], reply[1], sequence) end
+for at = #job_args + 1, #all_args - 1 do store_dependencies(all_args[at], reply[1], sequence) end
 reply[1] = table.concat(letters) .. string.sub(reply[1], after)
 write('HSET', waits, wait_entries)
 write('HSET', parents, records)

@@ -19,11 +19,11 @@ end
 -- Removes a finished child from its parent. Returns whether the parent has other children.
 local function without_child(id, parent, child)
   if parent.inline ~= '' then
-    local left = {}
+    local remaining = {}
     for other in string.gmatch(parent.inline, '%S+') do
-      if other ~= child then left[#left + 1] = other end
+      if other ~= child then remaining[#remaining + 1] = other end
     end
-    parent.inline = table.concat(left, ' ')
+    parent.inline = table.concat(remaining, ' ')
     return parent.inline ~= ''
   end
   local name = queue .. '/' .. child
@@ -46,27 +46,27 @@ local function free_parents(ids)
   if #finished == 0 then return end
   write('HDEL', released, finished)
   write('ZREM', questions, finished)
-  local known, records, free = {}, {}, {}
+  local still_pinned, records, deletable = {}, {}, {}
   for index, text in ipairs(read('HMGET', parents, parent_ids)) do
     local id, child = parent_ids[index], child_of[index]
     -- Most parents have only this one child, so they need not be parsed.
-    local parent = text ~= 'Cnt 0  ' .. child and (known[id] or parse_parent(text))
+    local parent = text ~= 'Cnt 0  ' .. child and (still_pinned[id] or parse_parent(text))
     if parent and without_child(id, parent, child) then
-      known[id] = parent
+      still_pinned[id] = parent
     else
-      known[id] = nil
-      free[#free + 1] = id
+      still_pinned[id] = nil
+      deletable[#deletable + 1] = id
     end
   end
-  for id, parent in pairs(known) do
+  for id, parent in pairs(still_pinned) do
     if parent.inline ~= '' then add(records, id, format_parent(parent)) end
   end
   write('HSET', parents, records)
-  write('HDEL', parents, free)
-  for _, set in ipairs({ untold, leaving }) do write('ZREM', set, free) end
-  if #free == 0 then return end
-  unindex_finished(free)
-  delete_records(free)
+  write('HDEL', parents, deletable)
+  for _, set in ipairs({ untold, leaving }) do write('ZREM', set, deletable) end
+  if #deletable == 0 then return end
+  unindex_finished(deletable)
+  delete_records(deletable)
 end
 
 -- Records that a job finished. Returns whether it has children.

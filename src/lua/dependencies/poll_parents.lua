@@ -1,10 +1,10 @@
 --@include dependencies/child_record
 -- Finds the children that are due to poll their parents, in case a notification was lost. If all parents of a child are
 -- inline (same queue and same batch), the script checks them itself.
-local LONGEST_MS, OPEN_MAX, RUNNING_MS, SCAN_MAX = 3600000, 2000, 60000, 100
+local BACKOFF_MAX_MS, OPEN_MAX, UNFINISHED_POLL_MS, SCAN_MAX = 3600000, 2000, 60000, 100
 
 local function next_check(checks)
-  return string.format('%.0f', now + math.min(LONGEST_MS, 2000 * 2 ^ checks))
+  return string.format('%.0f', now + math.min(BACKOFF_MAX_MS, 2000 * 2 ^ checks))
 end
 
 -- Returns whether at least one inline parent is unfinished, and none has failed or finished without a notification.
@@ -29,7 +29,7 @@ local function stop_polling(id)
   local text = redis.call('HGET', released, id)
   -- R, X, Q and W are the unfinished states of a `run` record (see lib/job_record.lua).
   if text and string.find(redis.call('HGET', run, id) or '', '^[RXQW]') then
-    redis.call('ZADD', questions, string.format('%.0f', now + RUNNING_MS), id)
+    redis.call('ZADD', questions, string.format('%.0f', now + UNFINISHED_POLL_MS), id)
     return
   end
   for parent in string.gmatch(text or '', ' (%S+)') do pin_parent(parent) end
@@ -59,7 +59,7 @@ local function polling_children(limit)
     else
       text = index_parents(id, text)
       local entry, members = { id }, open_parents_of(id, CHUNK)
-      for place, member in ipairs(members) do entry[place + 1] = string.sub(member, #id + 2) end
+      for position, member in ipairs(members) do entry[position + 1] = string.sub(member, #id + 2) end
       polling[#polling + 1] = entry
       open = open + #members
       postpone_poll(id, text)

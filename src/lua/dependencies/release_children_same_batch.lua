@@ -3,13 +3,13 @@
 -- inline, in their entries in `waits` and `parents`.
 
 -- Releases children that have no pending parents. `found` holds the entry in `waits` and the sequence of each.
-local function release_all(ids, found)
+local function release_all(ids, waiting_children)
 --@if topic
-  for _, id in ipairs(ids) do release_waiting(id, found[id].text) end
+  for _, id in ipairs(ids) do release_waiting(id, waiting_children[id].text) end
 --@else
   local runs, entries = {}, {}
   for _, id in ipairs(ids) do
-    local text, sequence = found[id].text, found[id].sequence
+    local text, sequence = waiting_children[id].text, waiting_children[id].sequence
     local _, _, _, priority, delay, run_at = string.match(text, WAITS)
     if delay ~= '0' or run_at ~= '-' then release_waiting(id, text)
     elseif redis.call('ZREM', scheduled, sequence .. priority .. ':' .. id) == 1 then
@@ -25,12 +25,12 @@ end
 
 -- Returns the parsed entries of those children that still wait for inline parents, by id.
 local function read_inline_children(ids)
-  local found = {}
+  local waiting_children = {}
   for index, text in ipairs(read('HMGET', waits, ids)) do
     local sequence, inline = string.match(text or '', INLINE_PARENTS)
-    if inline then found[ids[index]] = { text = text, sequence = sequence, inline = inline } end
+    if inline then waiting_children[ids[index]] = { text = text, sequence = sequence, inline = inline } end
   end
-  return found
+  return waiting_children
 end
 
 -- Returns the child's pinned parents, or nil while any parent is pending.
@@ -48,26 +48,26 @@ local function pinned_parents(child, finished, texts, is_retained)
 end
 
 -- Releases the children in `found` whose last parent has completed.
-local function release_same_batch(found, finished, is_retained)
-  local others, texts, records, free, done, of_queue = {}, {}, {}, {}, {}, queue .. '/'
-  for _, child in pairs(found) do
-    local before = #others
+local function release_same_batch(waiting_children, finished, is_retained)
+  local other_parents, texts, records, ready_ids, done, queue_prefix = {}, {}, {}, {}, {}, queue .. '/'
+  for _, child in pairs(waiting_children) do
+    local before = #other_parents
     for id in string.gmatch(child.inline, '%S+') do
-      if not finished[id] then others[#others + 1] = id end
+      if not finished[id] then other_parents[#other_parents + 1] = id end
     end
-    if #others == before then child.pinned = is_retained and '' or ' ' .. child.inline end
+    if #other_parents == before then child.pinned = is_retained and '' or ' ' .. child.inline end
   end
-  for index, text in ipairs(read('HMGET', parents, others)) do texts[others[index]] = text end
-  for id, child in pairs(found) do
+  for index, text in ipairs(read('HMGET', parents, other_parents)) do texts[other_parents[index]] = text end
+  for id, child in pairs(waiting_children) do
     local pinned = child.pinned or pinned_parents(child, finished, texts, is_retained)
-    if pinned then free[#free + 1] = id end
+    if pinned then ready_ids[#ready_ids + 1] = id end
     -- A child with pinned parents stays in `questions`, so that polling still finds those parents.
-    if pinned == '' then done[#done + 1] = id elseif pinned then add(records, id, of_queue .. id .. pinned) end
+    if pinned == '' then done[#done + 1] = id elseif pinned then add(records, id, queue_prefix .. id .. pinned) end
   end
-  if #free == 0 then return end
-  release_all(free, found)
+  if #ready_ids == 0 then return end
+  release_all(ready_ids, waiting_children)
   write('HSET', released, records)
-  write('HDEL', waits, free)
+  write('HDEL', waits, ready_ids)
   write('ZREM', questions, done)
   has_secondary_sets, has_ready = true, true
 end
