@@ -405,6 +405,18 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
       expect(await stored(raw, source.id)).toMatchObject({ state: 'dlq', dlqCode: 'PERMANENT_ERROR' })
     })
 
+    it('keeps polling for a child that was updated, and releases it when its parent completes', async () => {
+      const raw = await harness().raw()
+      const parent = await put(raw)
+      const child = await putAfter(raw, [parent])
+      await raw.call('job.edit', { id: child.id, priority: 1 })
+      await harness().advance(2_000)
+      expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
+      const { finishedParents = [] } = await endNext(raw, complete)
+      await tellAll(raw, finishedParents.flatMap(newsFrom))
+      expect(await stateOf(raw, child)).toBe('queued')
+    })
+
     const replayOptions: Readonly<Record<string, Partial<JobDefinition>>> = {
       'resumed its source': { steps: [] },
       'was unique': { deduplication: { kind: 'unique', key: 'account' } },

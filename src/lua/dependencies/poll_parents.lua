@@ -51,8 +51,10 @@ local function polling_children(limit)
   for index, id in ipairs(due) do
     if #polling >= limit or open >= OPEN_MAX then return polling, false end
     local text = redis.call('HGET', waits, id)
-    -- A blocked child has a valid `waits` entry, has no `run` record, and is in the index of waiting jobs (`aside`).
-    if not text or not string.find(text, '^%d%d? ') or redis.call('HEXISTS', run, id) == 1 or not redis.call('ZSCORE', aside, id) then
+    -- A blocked child has a valid `waits` entry and is in the index of waiting jobs (`aside`). It has no `run` record,
+    -- or the record without a token (`Q|`) that job_edit.lua writes.
+    local is_unclaimed = string.find(redis.call('HGET', run, id) or 'Q|', '^Q|')
+    if not text or not string.find(text, '^%d%d? ') or not is_unclaimed or not redis.call('ZSCORE', aside, id) then
       stop_polling(id)
     elseif is_waiting_normally(text) then
       postpone_poll(id, text)
