@@ -5,7 +5,8 @@
  * - `--! args: name type, …` declares the scalar parameters.
  * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
  * - `--! arrays` returns rows as arrays instead of objects.
- * - `--@include name` inserts `name.sql` from one of the `include` folders.
+ * - `--@include name` inserts `name.sql` from one of the `include` folders. Many of those are conditions that start
+ *   with AND, so a statement that has no other condition writes `WHERE true` or `ON true` before them.
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
  *
@@ -14,7 +15,7 @@
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'
 import type { Row } from '../sql/plan.ts'
-import { statementsIn, textAt } from '../sql/sql-texts.ts'
+import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import type { Prepared, RowMode } from './connection/database.ts'
@@ -31,14 +32,12 @@ export interface Statement extends Prepared {
   readonly mode: RowMode
 }
 
-const COMMENT = /^--.*\n/gm
+const COMMENT = /^ *--.*\n/gm
 /** Matches the schema qualifier. The files must not contain this text anywhere else. */
 const SCHEMA = /\bholdfast\./g
 
 function columnsOf(file: string, field: 'args' | 'rows'): readonly Column[] {
-  const line = new RegExp(`^--! ${field}: (.*)$`, 'm').exec(file)?.[1]
-  if (line === undefined) return []
-  return line.split(/,\s*/).map((column) => {
+  return headerValues(file, field).map((column) => {
     const [name = '', type = ''] = column.trim().split(' ')
     return { name, type }
   })

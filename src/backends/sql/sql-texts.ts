@@ -12,9 +12,13 @@ export function textAt(texts: Texts, path: string): string {
   return text
 }
 
-const nameOf = (path: string): string => basename(path, '.sql')
+/** Returns the comma-separated values of a statement's `--! name:` headers. A long list may repeat the header. */
+export const headerValues = (statement: string, name: string): readonly string[] =>
+  [...statement.matchAll(new RegExp(`^--! ${name}: (.*)$`, 'gm'))].flatMap(([, list = '']) => list.split(/,\s*/))
 
-const INCLUDE = /^--@include (\w+)(,?)$/gm
+const fileName = (path: string): string => basename(path, '.sql')
+
+const INCLUDE = /^ *--@include (\w+)(,?)$/gm
 const FRAGMENT_PATH = /(?:^|\/)include\//
 
 /** Replaces each `--@include name` line with the fragment of that name. A trailing comma is kept. */
@@ -29,6 +33,6 @@ export function statementsIn(texts: Texts): Texts {
   const files = Object.entries(texts).filter(([path]) => !path.startsWith('migration/'))
   const fragmentFiles = files.filter(([path]) => FRAGMENT_PATH.test(path))
   const statementFiles = files.filter(([path]) => !FRAGMENT_PATH.test(path))
-  const fragments = Object.fromEntries(fragmentFiles.map(([path, text]) => [nameOf(path), text]))
-  return Object.fromEntries(statementFiles.map(([path, text]) => [nameOf(path), withIncludes(fragments, text)]))
+  const fragments = Object.fromEntries(fragmentFiles.map(([path, text]) => [fileName(path), text]))
+  return Object.fromEntries(statementFiles.map(([path, text]) => [fileName(path), withIncludes(fragments, text)]))
 }

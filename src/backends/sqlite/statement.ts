@@ -5,12 +5,15 @@
  *
  * - `--@include name` inserts `include/name.sql`.
  * - `--! bind: a, b` binds parameters by position, which costs half as much as binding by name.
- * - `--! when: a b` runs the statement only for rows in which these parameters are neither null nor 0.
+ * - `--! when: a, b` runs the statement only for rows in which these parameters are neither null nor 0.
  * - `--! arrays` returns rows as arrays, which costs less than half as much as objects.
+ *
+ * Many statements name their index with `INDEXED BY`. That fixes the query plan, whatever statistics ANALYZE has
+ * collected, and SQLite refuses to prepare the statement if it cannot use that index.
  */
 import type Database from 'better-sqlite3'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
-import { statementsIn, textAt } from '../sql/sql-texts.ts'
+import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
 import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
 import { feedTriggers } from './streams/feed-triggers.ts'
 import { TEXTS } from './texts.js'
@@ -23,9 +26,6 @@ export interface ParsedStatement {
   readonly arrays: boolean
 }
 
-const readHeader = (text: string, name: string): string | null =>
-  new RegExp(`^--! ${name}:?(.*)$`, 'm').exec(text)?.[1]?.trim() ?? null
-
 /**
  * Turns a bound LIMIT into an expression. SQLite replans a statement each time a plain LIMIT parameter is bound, but
  * does not inspect expressions. An empty `ready_list` takes 0.7 µs instead of 12 µs (SQLite 3.53, December 2026).
@@ -35,9 +35,9 @@ const avoidReplanning = (text: string): string => text.replace(/\bLIMIT (:limit|
 function parseStatements(file: string): readonly ParsedStatement[] {
   return file.split(/;[ \t]*\n/).map((text) => ({
     text: avoidReplanning(text.trim()),
-    bind: readHeader(text, 'bind')?.split(/,\s*/) ?? null,
-    when: readHeader(text, 'when')?.split(/\s+/) ?? [],
-    arrays: readHeader(text, 'arrays') !== null,
+    bind: /^--! bind:/m.test(text) ? headerValues(text, 'bind') : null,
+    when: headerValues(text, 'when'),
+    arrays: /^--! arrays$/m.test(text),
   }))
 }
 

@@ -6,12 +6,19 @@ blocked AS (
   INSERT INTO holdfast.child (ns, id, lane, ask_at, asked, waits)
   SELECT :ns, id, lane, clock.now + in_ms, 0, waits::json
   FROM clock, unnest(:rows) AS input (id, lane, in_ms, waits)
-  ON CONFLICT (id, ns) DO UPDATE SET ask_at = excluded.ask_at, asked = 0, waits = excluded.waits
+  ON CONFLICT (id, ns) DO UPDATE SET
+    ask_at = excluded.ask_at,
+    asked = 0,
+    waits = excluded.waits
 )
 -- A fair queue has parked the job. It must be released into the ready index, where a claim finds it without a hint.
-UPDATE holdfast.job AS job SET
-  state = 'waiting', linked = true, parked = job.line IS NOT NULL, concurrency_key = nullif(job.concurrency_key, E'\x01')
+UPDATE holdfast.job AS job
+SET
+  state = 'waiting',
+  linked = true,
+  parked = job.line IS NOT NULL,
+  concurrency_key = nullif(job.concurrency_key, E'\x01')
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE job.lease_epoch = 0
---@include by_id
+  --@include by_id
 RETURNING input.i, 0 AS now

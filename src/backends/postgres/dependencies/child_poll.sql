@@ -3,12 +3,19 @@
 --! args: limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
-  SELECT child.id, child.waits, child.asked, 1 AS i FROM holdfast.child AS child
-  WHERE child.ns = :ns AND child.ask_at <= (SELECT now FROM clock)
-  ORDER BY child.ask_at LIMIT :limit FOR UPDATE SKIP LOCKED
+  SELECT child.id, child.waits, child.asked, 1 AS i
+  FROM holdfast.child AS child
+  WHERE child.ns = :ns
+    AND child.ask_at <= (SELECT now FROM clock)
+  ORDER BY child.ask_at
+  LIMIT :limit
+  FOR UPDATE SKIP LOCKED
 )
-SELECT id, waits::text, asked, EXISTS (
-  SELECT FROM holdfast.job AS job WHERE job.state || '' = 'waiting'
---@include by_id
-)::integer AS is_waiting
+SELECT
+  id, waits::text, asked,
+  EXISTS (
+    SELECT FROM holdfast.job AS job
+    WHERE job.state || '' = 'waiting'
+      --@include by_id
+  )::integer AS is_waiting
 FROM input

@@ -2,6 +2,7 @@
 -- has been notified of, or 0 for none.
 --! rows: parent text, child text, told integer
 INSERT INTO holdfast.link (ns, parent, child, told)
-SELECT :ns, input.* FROM unnest(:rows) AS input
+SELECT :ns, input.*
+FROM unnest(:rows) AS input
 ON CONFLICT DO NOTHING
 RETURNING 1

@@ -1,3 +1,4 @@
 -- Deletes a queue's enqueue rate limiter (`gate`).
 --! rows: queue text
-DELETE FROM holdfast.gate WHERE ns = :ns AND lane = ANY (:queue)
+DELETE FROM holdfast.gate
+WHERE ns = :ns AND lane = ANY (:queue)

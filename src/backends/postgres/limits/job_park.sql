@@ -1,9 +1,17 @@
 -- Parks a job under its concurrency key, or under a type `label` if one is given. A label sorts below character 2 and
 -- replaces `concurrency_key`, so the job's real key moves to `own_key`.
 --! rows: seq bigint, label text
-UPDATE holdfast.job AS job SET
-  parked = true, concurrency_key = coalesce(input.label, CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END),
-  own_key = CASE WHEN input.label IS NOT NULL THEN CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END END
+UPDATE holdfast.job AS job
+SET
+  parked = true,
+  concurrency_key = coalesce(
+    input.label,
+    CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
+  ),
+  own_key = CASE
+    WHEN input.label IS NOT NULL
+      THEN CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END
+  END
 FROM unnest(:rows) AS input (seq, label)
 WHERE job.state || '' = 'queued'
---@include by_seq
+  --@include by_seq

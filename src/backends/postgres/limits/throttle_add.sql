@@ -5,4 +5,6 @@ INSERT INTO holdfast.throttle AS throttle (ns, lane, reason, count, first_at, la
 SELECT :ns, lane, reason, count, clock.now, clock.now
 FROM clock, unnest(:rows) AS input (lane, reason, count)
 ORDER BY lane, reason
-ON CONFLICT (ns, lane, reason) DO UPDATE SET count = throttle.count + excluded.count, last_at = excluded.last_at
+ON CONFLICT (ns, lane, reason) DO UPDATE SET
+  count = throttle.count + excluded.count,
+  last_at = excluded.last_at

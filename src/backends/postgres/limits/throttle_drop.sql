@@ -1,3 +1,4 @@
 -- Deletes a queue's throttle counters.
 --! rows: queue text
-DELETE FROM holdfast.throttle WHERE ns = :ns AND lane = ANY (:queue)
+DELETE FROM holdfast.throttle
+WHERE ns = :ns AND lane = ANY (:queue)

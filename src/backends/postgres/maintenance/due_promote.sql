@@ -2,14 +2,24 @@
 --! rows: queue text, limit bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 due AS MATERIALIZED (
-  SELECT earliest.seq FROM clock, unnest(:rows) AS input (lane, "limit")
+  SELECT earliest.seq
+  FROM clock, unnest(:rows) AS input (lane, "limit")
   CROSS JOIN LATERAL (
-    SELECT job.seq FROM holdfast.job AS job
-    WHERE job.ns = :ns AND job.lane = input.lane AND job.state IN ('scheduled', 'retry_wait') AND job.run_at <= clock.now
-    ORDER BY job.run_at LIMIT input."limit" FOR UPDATE SKIP LOCKED
+    SELECT job.seq
+    FROM holdfast.job AS job
+    WHERE job.ns = :ns
+      AND job.lane = input.lane
+      AND job.state IN ('scheduled', 'retry_wait')
+      AND job.run_at <= clock.now
+    ORDER BY job.run_at
+    LIMIT input."limit"
+    FOR UPDATE SKIP LOCKED
   ) AS earliest
 )
-UPDATE holdfast.job AS job SET state = 'queued', updated_at = clock.now
+UPDATE holdfast.job AS job
+SET state = 'queued', updated_at = clock.now
 FROM clock
-WHERE job.seq = ANY (ARRAY(SELECT seq FROM due)) AND job.ns + 0 = :ns AND job.state || '' IN ('scheduled', 'retry_wait')
+WHERE job.seq = ANY (ARRAY(SELECT seq FROM due))
+  AND job.ns + 0 = :ns
+  AND job.state || '' IN ('scheduled', 'retry_wait')
 RETURNING 1

@@ -4,4 +4,6 @@ INSERT INTO holdfast.unknown_type (ns, lane, type, since, said_at)
 SELECT :ns, lane, type, since, said_at
 FROM unnest(:rows) AS input (lane, type, since, said_at)
 ORDER BY lane, type
-ON CONFLICT (ns, lane, type) DO UPDATE SET since = excluded.since, said_at = excluded.said_at
+ON CONFLICT (ns, lane, type) DO UPDATE SET
+  since = excluded.since,
+  said_at = excluded.said_at

@@ -5,5 +5,5 @@ UPDATE holdfast.archive AS archive
 SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
 FROM unnest(:rows) AS input (id, key)
 WHERE true
---@include record_by_id
+  --@include record_by_id
 RETURNING 1

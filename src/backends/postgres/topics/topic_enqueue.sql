@@ -1,13 +1,20 @@
 -- Inserts topic jobs (see job_enqueue). A replay takes the position of its `source`. After repartitioning, it also goes
 -- to the source's old partition queue, unless that is empty. If the source is not retained, the replay goes before all
 -- waiting jobs. `line` is the job's partition queue, and `place` is its position there.
---! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint, timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json, metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text, admitted integer, key_hash bigint, source text, deduplication json
+--! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
+--! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
+--! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
+--! rows: admitted integer, key_hash bigint, source text, deduplication json
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
-  SELECT input.*, coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at, clock.now, topic.first_line, topic.partitions
+  SELECT
+    input.*,
+    coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
+    clock.now, topic.first_line, topic.partitions
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
-    id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
-    retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash, source, deduplication, i
+    id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
+    max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
+    source, deduplication, i
   )
   JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
   -- A topic with an enqueue rate limit accepts only admitted jobs.
@@ -15,11 +22,15 @@ input AS MATERIALIZED (
 ),
 inserted_keys AS (
   INSERT INTO holdfast.key (ns, lane, key, id)
-  SELECT :ns, lane, key, id FROM input
-  WHERE key IS NOT NULL AND NOT EXISTS (
-    SELECT 1 FROM holdfast.job AS job WHERE job.state <> ''
---@include by_id
-  )
+  SELECT :ns, lane, key, id
+  FROM input
+  WHERE key IS NOT NULL
+    AND NOT EXISTS (
+      SELECT 1
+      FROM holdfast.job AS job
+      WHERE job.state <> ''
+        --@include by_id
+    )
   ORDER BY lane, key, i
   ON CONFLICT DO NOTHING
   RETURNING id
@@ -27,28 +38,42 @@ inserted_keys AS (
 inserted_jobs AS (
   INSERT INTO holdfast.job (
     ns, id, lane, idempotency_key, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms,
-    max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, payload_bytes,
-    deduplication, linked, own_key, parked, key_hash, place, line
+    max_attempts, max_attempts_fixed, max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload,
+    payload_bytes, deduplication, linked, own_key, parked, key_hash, place, line
   )
   SELECT
-    :ns, input.id, input.lane, key, CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END, type, priority, now, now,
-    eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes, retry::json, metadata::json,
-    trace_id, replay_of, keep_result_ms, CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
+    :ns, input.id, input.lane, key,
+    CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
+    type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
+    retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
+    CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
-    deduplication, CASE WHEN deduplication IS NOT NULL THEN true END, concurrency_key, true, key_hash,
+    deduplication,
+    CASE WHEN deduplication IS NOT NULL THEN true END,
+    concurrency_key, true, key_hash,
     CASE WHEN input.source IS NOT NULL THEN coalesce(source.place, source.seq, 0) END,
     CASE
-      WHEN source.line < first_line AND EXISTS (
-        SELECT FROM holdfast.job AS other WHERE other.ns = :ns AND other.lane = input.lane AND other.line = source.line
-      ) THEN source.line
+      WHEN source.line < first_line
+        AND EXISTS (
+          SELECT FROM holdfast.job AS other
+          WHERE other.ns = :ns AND other.lane = input.lane AND other.line = source.line
+        )
+        THEN source.line
       ELSE first_line + (key_hash % partitions)::integer
     END
-  FROM input LEFT JOIN LATERAL (
-    SELECT archive.seq, archive.place, archive.line FROM holdfast.archive AS archive
-    WHERE archive.ns + 0 = :ns AND archive.id = input.source LIMIT 1
+  FROM input
+  LEFT JOIN LATERAL (
+    SELECT archive.seq, archive.place, archive.line
+    FROM holdfast.archive AS archive
+    WHERE archive.ns + 0 = :ns AND archive.id = input.source
+    LIMIT 1
   ) AS source ON true
-  WHERE key IS NULL OR input.id IN (SELECT id FROM inserted_keys) ORDER BY i
+  WHERE key IS NULL
+    OR input.id IN (SELECT id FROM inserted_keys)
+  ORDER BY i
   ON CONFLICT (ns, id) DO NOTHING
   RETURNING id
 )
-SELECT input.i, input.now FROM input JOIN inserted_jobs ON inserted_jobs.id = input.id
+SELECT input.i, input.now
+FROM input
+JOIN inserted_jobs ON inserted_jobs.id = input.id

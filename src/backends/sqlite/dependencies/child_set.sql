@@ -1,2 +1,4 @@
 -- Replaces a child's `waits`, the JSON that describes the parents it waits for.
-UPDATE holdfast_child SET waits = :waits WHERE ns = :ns AND id = :id
+UPDATE holdfast_child
+SET waits = :waits
+WHERE ns = :ns AND id = :id

@@ -1,2 +1,3 @@
 -- Deletes a queue's enqueue rate limiter (`gate`).
-DELETE FROM holdfast_gate WHERE ns = :ns AND lane = :queue
+DELETE FROM holdfast_gate
+WHERE ns = :ns AND lane = :queue

@@ -1,7 +1,14 @@
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
-SELECT seq, type, CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
+SELECT
+  seq, type,
+  CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
   concurrency_key AS parked_under, priority, run_at, octet_length(payload) AS bytes
 FROM holdfast_job INDEXED BY holdfast_job_parked
-WHERE ns = :ns AND lane = :queue AND concurrency_key = :key AND state = 'queued' AND parked = 1
-ORDER BY priority DESC, run_at, seq LIMIT :limit
+WHERE ns = :ns
+  AND lane = :queue
+  AND concurrency_key = :key
+  AND state = 'queued'
+  AND parked = 1
+ORDER BY priority DESC, run_at, seq
+LIMIT :limit

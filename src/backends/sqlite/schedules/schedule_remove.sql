@@ -1,2 +1,3 @@
 -- Deletes a schedule.
-DELETE FROM holdfast_schedule WHERE ns = :ns AND id = :id
+DELETE FROM holdfast_schedule
+WHERE ns = :ns AND id = :id

@@ -1,2 +1,4 @@
 -- Sets the offset of a partition's oldest retained event, after pruning. `part` is the partition's id.
-UPDATE holdfast_part SET first = :first WHERE part = :part
+UPDATE holdfast_part
+SET first = :first
+WHERE part = :part

@@ -2,13 +2,21 @@
 -- in the index and merges the newest records of each, which avoids sorting the whole archive.
 --! args: before bigint, type text, limit bigint, state text, floor bigint
 --@include archived_queues
-SELECT page.* FROM queues CROSS JOIN LATERAL (
---@include select_archived,
-  E'\\x' AS payload, NULL::text AS output
-FROM holdfast.archive AS archive
-WHERE archive.ns = :ns AND archive.lane = queues.lane AND archive.seq < :before AND archive.seq >= :floor
-  AND (:type IS NULL OR archive.type = :type) AND (:state IS NULL OR archive.state = :state)
-ORDER BY archive.seq DESC LIMIT :limit
+SELECT page.*
+FROM queues
+CROSS JOIN LATERAL (
+  --@include select_archived,
+    E'\\x' AS payload, NULL::text AS output
+  FROM holdfast.archive AS archive
+  WHERE archive.ns = :ns
+    AND archive.lane = queues.lane
+    AND archive.seq < :before
+    AND archive.seq >= :floor
+    AND (:type IS NULL OR archive.type = :type)
+    AND (:state IS NULL OR archive.state = :state)
+  ORDER BY archive.seq DESC
+  LIMIT :limit
 ) AS page
 WHERE queues.lane IS NOT NULL
-ORDER BY page.seq DESC LIMIT :limit
+ORDER BY page.seq DESC
+LIMIT :limit

@@ -5,18 +5,26 @@
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,
 claimed AS (
-  UPDATE holdfast.job AS job SET
-    state = 'running', parked = job.line IS NOT NULL, own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
+  UPDATE holdfast.job AS job
+  SET
+    state = 'running',
+    parked = job.line IS NOT NULL,
+    own_key = CASE WHEN job.line IS NOT NULL THEN job.own_key END,
     concurrency_key = CASE WHEN job.concurrency_key < E'\x02' THEN job.own_key ELSE job.concurrency_key END,
-    attempts = job.attempts + 1, worker_id = :worker_id, started_at = clock.now,
-    updated_at = clock.now, lease_expires_at = clock.now + :lease_ms,
+    attempts = job.attempts + 1,
+    worker_id = :worker_id,
+    started_at = clock.now,
+    updated_at = clock.now,
+    lease_expires_at = clock.now + :lease_ms,
     lease_epoch = greatest(job.lease_epoch + 1, clock.now_us),
-    token = greatest(job.lease_epoch + 1, clock.now_us) || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
+    token = greatest(job.lease_epoch + 1, clock.now_us)
+      || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest(:seqs) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
---@include by_seq
-  RETURNING job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,
-    deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded, concurrency_key, own_key,
-    input.i - 1 + :ordinal AS ordinal
+    --@include by_seq
+  RETURNING
+    job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,
+    retry, timeout_ms, deadline_at, metadata, trace_id, keep_result_ms, lease_epoch, token, run_at, recorded,
+    concurrency_key, own_key, input.i - 1 + :ordinal AS ordinal
 )
 --@include claimed_jobs

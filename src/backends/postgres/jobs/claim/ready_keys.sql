@@ -1,9 +1,16 @@
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. A `concurrency_key` that
 -- sorts below character 2 is a type label, and the job's real key is then in `own_key`.
 --! args: queue text, limit bigint, offset bigint
-SELECT seq, type, CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key, priority, run_at,
+SELECT
+  seq, type,
+  CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END AS key,
+  priority, run_at,
   coalesce(pg_column_size(payload), pg_column_size(payload_bytes)) AS bytes
 FROM holdfast.job AS job
-WHERE ns = :ns AND lane = :queue AND state = 'queued' AND NOT parked
---@include skip_replaced
-ORDER BY priority DESC, run_at, seq LIMIT :limit OFFSET :offset
+WHERE ns = :ns
+  AND lane = :queue
+  AND state = 'queued'
+  AND NOT parked
+  --@include skip_replaced
+ORDER BY priority DESC, run_at, seq
+LIMIT :limit OFFSET :offset

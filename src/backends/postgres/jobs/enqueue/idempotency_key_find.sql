@@ -1,11 +1,23 @@
 -- Finds the job that owns each idempotency key. `state` is NULL if the job was deleted manually.
 --! rows: queue text, key text
-SELECT key.lane, key.key, key.id, coalesce(
-  (SELECT job.state FROM holdfast.job AS job WHERE job.ns = :ns AND job.id = key.id),
-  (SELECT archive.state FROM holdfast.archive AS archive WHERE archive.ns + 0 = :ns AND archive.id = key.id LIMIT 1)
-) AS state,
+SELECT
+  key.lane, key.key, key.id,
+  coalesce(
+    (
+      SELECT job.state
+      FROM holdfast.job AS job
+      WHERE job.ns = :ns AND job.id = key.id
+    ),
+    (
+      SELECT archive.state
+      FROM holdfast.archive AS archive
+      WHERE archive.ns + 0 = :ns AND archive.id = key.id
+      LIMIT 1
+    )
+  ) AS state,
   EXISTS (
-    SELECT FROM holdfast.gate AS gate WHERE gate.ns = :ns AND gate.lane = key.lane AND gate.topic
+    SELECT FROM holdfast.gate AS gate
+    WHERE gate.ns = :ns AND gate.lane = key.lane AND gate.topic
   )::integer AS is_topic
 FROM unnest(:rows) WITH ORDINALITY AS input (lane, key, i)
 JOIN holdfast.key AS key

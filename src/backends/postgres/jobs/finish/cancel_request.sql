@@ -1,8 +1,9 @@
 -- Requests the cancellation of running jobs. A worker sees the request when it next renews the lease.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text
-UPDATE holdfast.job AS job SET cancel_requested = true
+UPDATE holdfast.job AS job
+SET cancel_requested = true
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 WHERE job.state || '' = 'running'
---@include by_id
+  --@include by_id
 RETURNING input.i, 0 AS now

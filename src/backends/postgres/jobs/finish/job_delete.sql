@@ -9,7 +9,10 @@ USING unnest(:rows) WITH ORDINALITY AS input (id, "from", token, i)
 WHERE job.state = input."from"
   -- @guard postgres-delete-checks-token
   AND job.token IS NOT DISTINCT FROM input.token
-  AND NOT job.recorded AND job.idempotency_key IS NULL
-  AND job.linked IS NULL AND job.replay_of IS NULL AND NOT EXISTS (SELECT FROM feed)
---@include by_id
+  AND NOT job.recorded
+  AND job.idempotency_key IS NULL
+  AND job.linked IS NULL
+  AND job.replay_of IS NULL
+  AND NOT EXISTS (SELECT FROM feed)
+  --@include by_id
 RETURNING input.i, 0 AS now

@@ -3,9 +3,11 @@
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, progress value, has_lines integer, first_number integer, room integer
 WITH updated AS (
-  UPDATE holdfast.job AS job SET
+  UPDATE holdfast.job AS job
+  SET
     progress = CASE
-      WHEN input.progress IS NULL THEN job.progress WHEN left(input.progress, 2) <> E'\\x' THEN input.progress::json
+      WHEN input.progress IS NULL THEN job.progress
+      WHEN left(input.progress, 2) <> E'\\x' THEN input.progress::json
     END,
     progress_bytes = CASE
       WHEN input.progress IS NULL THEN job.progress_bytes
@@ -16,17 +18,23 @@ WITH updated AS (
   WHERE job.state || '' = 'running'
     -- @guard postgres-job-update-checks-token
     AND job.token = input.token
---@include by_id
+    --@include by_id
   RETURNING job.seq, job.lease_epoch, input.has_lines, input.first_number, input.room, input.i
 ),
 trimmed AS (
   DELETE FROM holdfast.job_log AS log
-  USING updated CROSS JOIN LATERAL (
-    SELECT stored.lease_epoch, stored.number FROM holdfast.job_log AS stored
-    WHERE stored.job_seq = updated.seq AND NOT (stored.lease_epoch = updated.lease_epoch AND stored.number >= updated.first_number)
-    ORDER BY stored.lease_epoch DESC, stored.number DESC LIMIT 1 OFFSET updated.room
+  USING updated
+  CROSS JOIN LATERAL (
+    SELECT stored.lease_epoch, stored.number
+    FROM holdfast.job_log AS stored
+    WHERE stored.job_seq = updated.seq
+      AND NOT (stored.lease_epoch = updated.lease_epoch AND stored.number >= updated.first_number)
+    ORDER BY stored.lease_epoch DESC, stored.number DESC
+    LIMIT 1 OFFSET updated.room
   ) AS cutoff
-  WHERE updated.has_lines <> 0 AND log.job_seq = ANY (ARRAY[updated.seq])
+  WHERE updated.has_lines <> 0
+    AND log.job_seq = ANY (ARRAY[updated.seq])
     AND (log.lease_epoch, log.number) <= (cutoff.lease_epoch, cutoff.number)
 )
-SELECT i, 0 AS now FROM updated
+SELECT i, 0 AS now
+FROM updated

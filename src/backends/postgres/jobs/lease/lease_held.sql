@@ -3,10 +3,13 @@
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
-SELECT seq, id, type, lane,
+SELECT
+  seq, id, type, lane,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
-  attempts, max_attempts,
-  max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at, metadata::text, trace_id,
-  keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at, recorded::integer,
-  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key, clock.now
-FROM clock, holdfast.job WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id
+  attempts, max_attempts, max_attempts_fixed::integer, crashes, max_crashes, retry::text, timeout_ms, deadline_at,
+  metadata::text, trace_id, keep_result_ms, lease_epoch, token, run_at + clock.now - started_at AS run_at,
+  recorded::integer,
+  CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS key,
+  clock.now
+FROM clock, holdfast.job
+WHERE ns = :ns AND state = 'running' AND worker_id = :worker_id

@@ -1,10 +1,15 @@
 -- Returns the state, lease token and cancellation flag of a live or archived job.
 --! rows: id text
 SELECT job.id, job.state, job.token, job.cancel_requested::integer
-FROM unnest(:id) WITH ORDINALITY AS input (id, i) JOIN holdfast.job AS job ON true
---@include by_id
+FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+JOIN holdfast.job AS job ON true
+  --@include by_id
 UNION ALL
-SELECT archived.* FROM unnest(:id) AS input (id) CROSS JOIN LATERAL (
+SELECT archived.*
+FROM unnest(:id) AS input (id)
+CROSS JOIN LATERAL (
   SELECT archive.id, archive.state, archive.token, archive.cancel_requested::integer
-  FROM holdfast.archive AS archive WHERE archive.ns + 0 = :ns AND archive.id = input.id LIMIT 1
+  FROM holdfast.archive AS archive
+  WHERE archive.ns + 0 = :ns AND archive.id = input.id
+  LIMIT 1
 ) AS archived

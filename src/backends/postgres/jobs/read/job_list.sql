@@ -3,6 +3,11 @@
 --@include select_unfinished,
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job
-WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:type IS NULL OR type = :type) AND (:queue IS NULL OR lane = :queue)
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR lane = :queue)
   AND (:states IS NULL OR state IN (SELECT json_array_elements_text(:states::json)))
-ORDER BY seq DESC LIMIT :limit
+ORDER BY seq DESC
+LIMIT :limit

@@ -4,6 +4,9 @@
   E'\\x' AS payload, NULL::text AS output
 FROM holdfast.job
 WHERE seq = ANY (ARRAY(SELECT json_array_elements_text(:seqs::json)::bigint))
-  AND ns + 0 = :ns AND (:type IS NULL OR type = :type) AND (:queue IS NULL OR lane = :queue)
+  AND ns + 0 = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:queue IS NULL OR lane = :queue)
   AND (:states IS NULL OR state IN (SELECT json_array_elements_text(:states::json)))
-ORDER BY seq DESC LIMIT :limit
+ORDER BY seq DESC
+LIMIT :limit

@@ -1,12 +1,21 @@
 -- Stores the state of keys. The caller holds the lock on the queue's policy.
 --! args: queue text
---! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint, limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
+--! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint
+--! rows: limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text
 INSERT INTO holdfast.key_state (
-  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings, type
+  ns, lane, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of,
+  settings, type
 )
-SELECT :ns, :queue, input.* FROM unnest(:rows) AS input
+SELECT :ns, :queue, input.*
+FROM unnest(:rows) AS input
 ON CONFLICT (ns, lane, key) DO UPDATE SET
-  rank_priority = excluded.rank_priority, rank_at = excluded.rank_at, rank_seq = excluded.rank_seq,
-  served = excluded.served, wake_at = excluded.wake_at, limited_until = excluded.limited_until,
-  rate_debt = excluded.rate_debt, rate_at = excluded.rate_at, rate_of = excluded.rate_of,
+  rank_priority = excluded.rank_priority,
+  rank_at = excluded.rank_at,
+  rank_seq = excluded.rank_seq,
+  served = excluded.served,
+  wake_at = excluded.wake_at,
+  limited_until = excluded.limited_until,
+  rate_debt = excluded.rate_debt,
+  rate_at = excluded.rate_at,
+  rate_of = excluded.rate_of,
   settings = excluded.settings

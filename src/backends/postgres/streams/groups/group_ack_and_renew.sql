@@ -5,15 +5,21 @@ WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) *
 request AS MATERIALIZED (
   SELECT input.i, input.name, input.partition, input.epoch, input.place, input.holder, input.lease_ms, part.stream_id
   FROM unnest(:rows) WITH ORDINALITY AS input (stream, name, partition, epoch, place, holder, lease_ms, i)
---@include stream_by_name
---@include part_of_stream
+  --@include stream_by_name
+  --@include part_of_stream
   WHERE coalesce(input.place, 0) <= part.last
 )
-UPDATE holdfast.stream_group AS stored SET
-  place = greatest(stored.place, request.place), held_until = coalesce(clock.now + request.lease_ms, stored.held_until)
+UPDATE holdfast.stream_group AS stored
+SET
+  place = greatest(stored.place, request.place),
+  held_until = coalesce(clock.now + request.lease_ms, stored.held_until)
 FROM clock, request
-WHERE stored.stream_id = ANY (ARRAY[request.stream_id]) AND stored.name = request.name AND stored.partition = request.partition
-  AND CASE WHEN request.epoch IS NULL
-  THEN stored.holder IS NULL OR stored.held_until <= clock.now ELSE stored.epoch = request.epoch END
+WHERE stored.stream_id = ANY (ARRAY[request.stream_id])
+  AND stored.name = request.name
+  AND stored.partition = request.partition
+  AND CASE
+    WHEN request.epoch IS NULL THEN stored.holder IS NULL OR stored.held_until <= clock.now
+    ELSE stored.epoch = request.epoch
+  END
   AND (request.holder IS NULL OR stored.holder = request.holder)
 RETURNING request.i, clock.now

@@ -4,6 +4,8 @@
 SELECT consumer_group.stream_id, consumer_group.name, partition, place, epoch, holder, held_until, crash_record
 FROM unnest(:stream_id) AS input (stream_id)
 CROSS JOIN LATERAL (
-  SELECT stored.* FROM holdfast.stream_group AS stored WHERE stored.stream_id = input.stream_id AND stored.ns = :ns
+  SELECT stored.*
+  FROM holdfast.stream_group AS stored
+  WHERE stored.stream_id = input.stream_id AND stored.ns = :ns
   ORDER BY stored.name, stored.partition
 ) AS consumer_group

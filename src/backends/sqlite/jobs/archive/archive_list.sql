@@ -3,5 +3,10 @@
 --@include select_archived,
   NULL AS lease_expires_at, finished_at, dlq_code, '' AS payload, NULL AS output
 FROM holdfast_archive NOT INDEXED
-WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:type IS NULL OR type = :type) AND (:state IS NULL OR state = :state)
-ORDER BY seq DESC LIMIT :limit
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:type IS NULL OR type = :type)
+  AND (:state IS NULL OR state = :state)
+ORDER BY seq DESC
+LIMIT :limit

@@ -2,4 +2,5 @@
 --! bind: seq
 --! arrays
 --@include select_claimable
-FROM holdfast_job WHERE seq = ?
+FROM holdfast_job
+WHERE seq = ?

@@ -4,4 +4,5 @@
 --@include select_claimable
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE ns = ? AND lane = ? AND state = 'queued' AND parked = 0
-ORDER BY priority DESC, run_at, seq LIMIT ?
+ORDER BY priority DESC, run_at, seq
+LIMIT ?

@@ -9,12 +9,19 @@ FROM holdfast_job
 --@include where_lease_held
 ;
 
-UPDATE holdfast_job SET
-  state = iif(:delay_ms IS NULL, 'queued', 'scheduled'), run_at = coalesce(:now + :delay_ms, run_at),
-  crashes = iif(:delay_ms IS NULL, crashes, 0), awaits = iif(:delay_ms IS NULL, awaits, NULL),
-  attempts = attempts - 1, updated_at = :now, lease_expires_at = NULL,
+UPDATE holdfast_job
+SET
+  state = iif(:delay_ms IS NULL, 'queued', 'scheduled'),
+  run_at = coalesce(:now + :delay_ms, run_at),
+  crashes = iif(:delay_ms IS NULL, crashes, 0),
+  awaits = iif(:delay_ms IS NULL, awaits, NULL),
+  attempts = attempts - 1,
+  updated_at = :now,
+  lease_expires_at = NULL,
   recorded = max(recorded, :started)
-WHERE ns = :ns AND id = :id AND state = 'running'
+WHERE ns = :ns
+  AND id = :id
+  AND state = 'running'
   -- @guard sqlite-release-checks-token
   AND token = :token
   AND cancel_requested = 0

@@ -5,6 +5,12 @@ FROM holdfast_job
 --@include where_lease_held
 ;
 
-UPDATE holdfast_job SET
-  state = 'queued', updated_at = :now, last_failure = :failure, crashes = :crashes, lease_expires_at = NULL, recorded = 1
+UPDATE holdfast_job
+SET
+  state = 'queued',
+  updated_at = :now,
+  last_failure = :failure,
+  crashes = :crashes,
+  lease_expires_at = NULL,
+  recorded = 1
 --@include where_lease_held

@@ -3,12 +3,20 @@
 DELETE FROM holdfast_attempt
 WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
   AND lease_epoch > (
-    SELECT lease_epoch FROM holdfast_attempt WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
-    ORDER BY lease_epoch LIMIT 1 OFFSET :first - 1
+    SELECT lease_epoch
+    FROM holdfast_attempt
+    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
+    ORDER BY lease_epoch
+    LIMIT 1 OFFSET :first - 1
   )
   AND lease_epoch < (
-    SELECT lease_epoch FROM holdfast_attempt WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
-    ORDER BY lease_epoch DESC LIMIT 1 OFFSET :newest - 1
+    SELECT lease_epoch
+    FROM holdfast_attempt
+    WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
+    ORDER BY lease_epoch DESC
+    LIMIT 1 OFFSET :newest - 1
   );
 
-UPDATE holdfast_job SET left_out = coalesce(left_out, 0) + changes() WHERE ns = :ns AND id = :id AND changes() > 0
+UPDATE holdfast_job
+SET left_out = coalesce(left_out, 0) + changes()
+WHERE ns = :ns AND id = :id AND changes() > 0

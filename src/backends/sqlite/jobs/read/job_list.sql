@@ -3,6 +3,11 @@
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, '' AS payload, NULL AS output
 FROM holdfast_job NOT INDEXED
-WHERE seq < :before AND seq >= :floor AND ns = :ns AND (:queue IS NULL OR lane = :queue) AND (:type IS NULL OR type = :type)
+WHERE seq < :before
+  AND seq >= :floor
+  AND ns = :ns
+  AND (:queue IS NULL OR lane = :queue)
+  AND (:type IS NULL OR type = :type)
   AND (:states IS NULL OR state IN (SELECT value FROM json_each(:states)))
-ORDER BY seq DESC LIMIT :limit
+ORDER BY seq DESC
+LIMIT :limit

@@ -1,2 +1,3 @@
 -- Deletes the state of idle keys.
-DELETE FROM holdfast_key_state WHERE ns = :ns AND lane = :queue AND key = :key
+DELETE FROM holdfast_key_state
+WHERE ns = :ns AND lane = :queue AND key = :key
