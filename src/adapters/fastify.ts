@@ -14,7 +14,10 @@ export type { MountOptions } from './mount.ts'
 export interface FastifyIncoming {
   /** The underlying `node:http` request. */
   readonly raw: IncomingMessage
-  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
+  /**
+   * `http` or `https`, as the framework reports it. The adapter combines it with `host` to determine the dashboard's
+   * origin.
+   */
   readonly protocol: string
   /** The host name and port, as the framework reports them. */
   readonly host: string

@@ -18,7 +18,10 @@ export interface KoaContext {
   readonly res: ServerResponse
   /** The URL before a mount path was removed. */
   readonly originalUrl: string
-  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
+  /**
+   * `http` or `https`, as the framework reports it. The adapter combines it with `host` to determine the dashboard's
+   * origin.
+   */
   readonly protocol: string
   /** The host name and port, as the framework reports them. */
   readonly host: string
@@ -26,7 +29,7 @@ export interface KoaContext {
   readonly request: object
   /** Authentication middleware commonly stores the current user here. */
   readonly state: Readonly<Record<string, unknown>>
-  /** The adapter sets the response status here, for outer middleware. */
+  /** The adapter sets the response status here, so that earlier middleware can read it. */
   status: number
   /** The adapter sets this to false, because it writes the response itself. */
   respond?: boolean

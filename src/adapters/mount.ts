@@ -54,7 +54,10 @@ function isPrefixed(mounted: string, configured = ''): boolean {
 export interface MountedRequest extends IncomingMessage {
   /** The URL before the mount path was removed. */
   readonly originalUrl?: string
-  /** `http` or `https`, as the framework reports it. With `host`, it gives the origin of the dashboard. */
+  /**
+   * `http` or `https`, as the framework reports it. The adapter combines it with `host` to determine the dashboard's
+   * origin.
+   */
   readonly protocol?: string
   /** The host name and port, as the framework reports them. */
   readonly host?: string

@@ -24,15 +24,20 @@ export interface Capabilities {
   readonly distributedWorkers: boolean
   /** Jobs can be enqueued inside the caller's own transaction. */
   readonly transactionalEnqueue: boolean
-  /** How far notifications about new jobs reach. Workers outside that range find new jobs by polling. */
+  /**
+   * Which workers are notified of new jobs: workers in the same process, on the same host, or anywhere on the network.
+   * All other workers find new jobs by polling.
+   */
   readonly notifications: 'process' | 'sameHost' | 'network'
   /** The orders in which a worker can claim jobs. */
   readonly ordering: readonly 'fifo'[]
-  /** Where retention is applied. */
+  /**
+   * Where Holdfast records when a finished job expires: in memory (`process`), or with the job in the store (`stored`).
+   */
   readonly retention: 'process' | 'stored'
   /**
-   * Where leases are renewed: on a separate `thread` that works while the event loop is blocked, or only on the `main`
-   * loop.
+   * Where leases are renewed. `thread` means that a separate thread renews them even while the event loop is blocked.
+   * `main` means that only the main event loop renews them.
    */
   readonly leaseKeeper: 'thread' | 'main'
   /** Recurring jobs can be registered with `hf.schedule()`. */

@@ -10,7 +10,10 @@ import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
 /** The SQL databases whose transactions Holdfast can join. */
 export type Dialect = 'postgres' | 'sqlite'
 
-/** The values that every library passes to the database unchanged. Bytes are supported only on SQLite. */
+/**
+ * The parameter types that every database library passes to the database unchanged. `Uint8Array` is supported only on
+ * SQLite.
+ */
 export type TransactionValue = string | number | bigint | Uint8Array | null
 
 /** Result rows, as objects or arrays. Holdfast always selects a single column, because plugins may rename columns. */
@@ -20,7 +23,10 @@ export type TransactionRows = readonly object[]
 export interface TransactionHandle {
   /** The database that the transaction runs on, which determines the SQL that Holdfast sends. */
   readonly dialect: Dialect
-  /** Set this if `execute` returns synchronously and the transaction may end before an awaited promise resumes. */
+  /**
+   * Set this to true if `execute` returns its rows synchronously and the transaction cannot stay open across an
+   * `await`.
+   */
   readonly isSynchronous?: boolean
   /**
    * Runs one statement in the transaction and returns its rows. Placeholders are `$1`, `$2`... in PostgreSQL and `?` in

@@ -76,7 +76,7 @@ import { workerStarter } from './worker-starter.ts'
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
 
-/** A client that is connected to one store. Every method rejects with a HoldfastError. */
+/** A client that is connected to one store. When a method fails, the error is a HoldfastError. */
 export interface Holdfast
   extends FlowControlClient,
     ScheduleClient,
@@ -106,10 +106,12 @@ export interface Holdfast
   enqueueMany<const Inputs extends readonly unknown[]>(requests: EnqueueRequests<Inputs>): Promise<JobHandle[]>
   /**
    * Enqueues a job inside your own database transaction, on its connection. The job exists only if the transaction
-   * commits. A `delay` counts from this call. Invalid input is rejected as in `enqueue`, before anything is written.
-   * Rejects with INVALID_ARGUMENT if `transaction` is not an open transaction on this store, and with UNSUPPORTED
-   * unless `capabilities.transactionalEnqueue` is set. In a synchronous transaction (better-sqlite3, node:sqlite), the
-   * job is written before the call returns, and errors are thrown synchronously.
+   * commits. A `delay` is measured from this call, not from the commit. As with `enqueue()`, invalid input is rejected
+   * before anything is written.
+   *
+   * Rejects with INVALID_ARGUMENT if `transaction` is not an open transaction on this store, and with UNSUPPORTED if
+   * `capabilities.transactionalEnqueue` is false. In a synchronous transaction (better-sqlite3, node:sqlite), the job
+   * is written before the call returns, and errors are thrown synchronously.
    */
   enqueueTx<Input, Output>(
     transaction: Transaction,
@@ -126,35 +128,40 @@ export interface Holdfast
   /** Explains what happened to a job, why it is not running, and what happens next. Null if the job does not exist. */
   explain(id: JobId): Promise<Explanation | null>
   /**
-   * Waits for a job to finish and returns its output, from any process. Rejects like `JobHandle.result()`, and with
-   * JOB_NOT_FOUND.
+   * Waits for a job to finish and returns its output. You can call this from any process. Rejects with the same errors
+   * as `JobHandle.result()`, including JOB_NOT_FOUND if the job does not exist.
    */
   result<Output = unknown>(id: JobId, options?: ResultOptions): Promise<Output>
-  /** Iterates over the progress updates of a job, from any process. See `JobHandle.progress()`. */
+  /** Iterates over the progress updates of a job. You can call this from any process. See `JobHandle.progress()`. */
   progress<Value = unknown>(id: JobId): ProgressFeed<Value>
-  /** Returns the retained lines that the job's handler wrote with `ctx.log`. Empty if the job does not exist. */
+  /** Returns the stored log lines that the job's handler wrote with `ctx.log`. Empty if the job does not exist. */
   logs(id: JobId, options?: LogOptions): Promise<readonly LogLine[]>
   /**
-   * Cancels a job. A job that is not running is cancelled immediately. For a running job, `ctx.signal` is aborted, and
-   * `force` also revokes the lease without waiting for the handler. Rejects with JOB_NOT_FOUND.
+   * Cancels a job. A job that is not running is cancelled immediately. If the job is running, Holdfast aborts its
+   * `ctx.signal`. With `force`, Holdfast also revokes the lease without waiting for the handler to stop. Rejects with
+   * JOB_NOT_FOUND if the job does not exist.
    */
   cancel(id: JobId, options?: { readonly force?: boolean }): Promise<'cancelled' | 'requested' | 'already_terminal'>
   /**
-   * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND, or with
-   * INVALID_STATE if the job is running. Cancel a running job first.
+   * Deletes a job with its input, output, attempts, logs and idempotency key. Rejects with JOB_NOT_FOUND if the job
+   * does not exist, and with INVALID_STATE if it is running. Cancel a running job first.
    */
   remove(id: JobId): Promise<void>
   /**
-   * Deletes the jobs of a queue that match `options`, as `remove` does, and returns their number. Jobs are deleted in
-   * small batches. An interrupted purge can be repeated safely.
+   * Deletes the jobs of a queue that match `options`, and returns how many were deleted. Each job is deleted with its
+   * data, as in `remove()`. Jobs are deleted in small batches. An interrupted purge can be repeated safely.
    */
   purge(queue: string, options: PurgeOptions): Promise<number>
   /**
-   * Creates a new job from a finished job. The replay has a new id, a reset attempt count and no idempotency key. If the
-   * job is unique or debounced and its key has an unfinished job, returns that job with `deduplicated` set instead.
+   * Creates a new job from a finished job. The replay has a new id, a reset attempt count and no idempotency key. If
+   * the original is unique or debounced and an unfinished job has the same key, no replay is created. The call then
+   * returns the unfinished job, with `deduplicated` set to true.
    */
   replay(id: JobId, options?: ReplayOptions): Promise<JobHandle>
-  /** Makes a scheduled or retrying job ready to run immediately. Rejects with JOB_NOT_FOUND or INVALID_STATE. */
+  /**
+   * Makes a scheduled or retrying job ready to run immediately. Rejects with JOB_NOT_FOUND if the job does not exist,
+   * and with INVALID_STATE if its state does not allow this.
+   */
   retryNow(id: JobId): Promise<void>
   /** Returns job counts by state, the number of ready jobs, and how long the oldest ready job has waited. */
   stats(queue?: string): Promise<Stats>
@@ -183,14 +190,15 @@ export interface Holdfast
   ): Promise<Worker>
   /**
    * Runs jobs until no job is ready, and returns the number of jobs started. Does not wait for delayed jobs or retries
-   * that are not due. Rejects with INTERNAL if too many handlers cannot be stopped.
+   * that are not due. Rejects with INTERNAL if so many handlers are stuck that the worker stops claiming jobs (see
+   * `worker.lostSlots`).
    */
   runUntilEmpty<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
   ): Promise<number>
   /**
    * Stops the workers of this client, as `worker.stop()` does, and closes the store. Waits at most 5 s for the store to
-   * close. A second call can set an earlier deadline.
+   * close. To shorten a shutdown that is in progress, call `close()` again with an earlier `deadline`.
    */
   close(options?: StopOptions): Promise<void>
 }
@@ -201,7 +209,7 @@ export interface Holdfast
  * - a URL: `memory:`, `sqlite:PATH`, `sqlite::memory:`, `postgres://HOST/DATABASE`, `redis://HOST:PORT/DB`, `rediss:`,
  * `redis+cluster:` or `redis+sentinel:`
  * - an ioredis client. Holdfast copies its connection settings, and neither uses nor closes the client.
- * - a pg pool. Holdfast uses the pool and never ends it.
+ * - a pg pool. Holdfast uses the pool and never closes it.
  *
  * Waits up to `callDeadline` for the server. Rejects with INVALID_URL, INVALID_ARGUMENT, INVALID_NAME, STORE_DENIED,
  * UNSUPPORTED, STORE_UNAVAILABLE, STORE_FULL, STORE_READONLY, STORE_CORRUPT, STORE_SCHEMA_TOO_NEW, DEPENDENCY_MISSING

@@ -19,7 +19,7 @@ export interface StoreClient {
   duplicate(...override: readonly never[]): unknown
 }
 
-/** A pg `Pool`. Holdfast borrows one connection per statement and never ends the pool. */
+/** A pg `Pool`. Holdfast borrows one connection per statement and never closes the pool. */
 export interface StorePool {
   /** Number of connections in the pool. */
   readonly totalCount: number
@@ -35,11 +35,14 @@ export interface StorePool {
 export interface ConnectOptions {
   /** Isolates the jobs of several applications that share one store. Default `default`. */
   readonly namespace?: string
-  /** A pino logger. By default, Holdfast logs to standard error at the level in `HOLDFAST_LOG`, or else at `warn`. */
+  /**
+   * A pino logger. By default, Holdfast logs to standard error at the level set by the `HOLDFAST_LOG` environment
+   * variable (default `warn`).
+   */
   readonly logger?: Logger
   /**
-   * Receives XState inspection events from one actor per job in flight. Pass a function, or the `inspect` property of a
-   * `@statelyai/inspect` inspector.
+   * Receives XState inspection events, for debugging. Each job in flight is reported as one XState actor. Pass a
+   * function, or the `inspect` property of a `@statelyai/inspect` inspector.
    */
   readonly inspect?: Inspect | { readonly next?: Inspect }
   /** A prom-client `Registry`. Holdfast adds its metrics to it and starts collecting them immediately. */
@@ -68,21 +71,22 @@ export interface ConnectOptions {
    */
   readonly topics?: Readonly<Record<string, TopicOptions>>
   /**
-   * Enables the job event feed. Once `connect` resolves, all processes in the namespace write an event to the stream
-   * `$jobs` atomically with finishing a job. `{ changes: 'all' }` records every state change, and `false` disables the
-   * feed. Default: the stored setting, initially disabled.
+   * Enables the job event feed. Once `connect()` resolves, every process in the namespace writes an event to the
+   * `$jobs` stream whenever it finishes a job. The event and the job's new state are stored atomically.
+   * `{ changes: 'all' }` records every state change, and `false` disables the feed. If you omit this option, the
+   * setting saved in the store applies. The feed is disabled in a new store.
    */
   readonly feed?: boolean | FeedOptions
   /**
-   * The version of your application, such as `v214` or a commit hash. It is shown in `workers()`. Default:
-   * `HOLDFAST_RELEASE`.
+   * The version of your application, such as `v214` or a commit hash. It is shown in `workers()`. Default: the
+   * `HOLDFAST_RELEASE` environment variable.
    */
   readonly release?: string
   /** Timeout for a store call, including its retries. Default 10 s. */
   readonly callDeadline?: Duration
-  /** When you connect with a pg pool: the settings that a `postgres://` URL takes as parameters. */
+  /** Settings for connecting with a pg pool. They match the query parameters of a `postgres://` URL. */
   readonly pool?: PoolOptions
-  /** When you connect with an ioredis client: the settings that a `redis://` URL takes as parameters. */
+  /** Settings for connecting with an ioredis client. They match the query parameters of a `redis://` URL. */
   readonly client?: ClientOptions
 }
 

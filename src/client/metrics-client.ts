@@ -12,9 +12,10 @@ import type { TopicOperations } from './topics/topic-operations.ts'
 
 export interface MetricsClient {
   /**
-   * Returns metrics in the Prometheus text format. If `connect` was given a registry, the text has all of its metrics,
-   * and otherwise only Holdfast's. Resolves within a second, even if the store is unavailable.
-   * Without the `metrics` option of `connect`, enqueues are counted from the first call on.
+   * Returns metrics in the Prometheus text format. If you passed a prom-client registry to `connect()`, the result
+   * includes every metric in that registry. Otherwise, it includes only Holdfast's metrics. Resolves within a second,
+   * even if the store is unavailable. If you did not pass a registry, Holdfast starts counting enqueues only when you
+   * first call `metrics()`.
    */
   metrics(): Promise<string>
 }

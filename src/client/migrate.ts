@@ -11,7 +11,7 @@ import { connect } from './client.ts'
 export interface MigrateOptions {
   /** Returns the SQL without changing the store. Default false. */
   readonly dryRun?: boolean
-  /** A PostgreSQL role that is granted exactly the privileges needed to run jobs. */
+  /** The name of a PostgreSQL role. The migration grants this role exactly the privileges that it needs to run jobs. */
   readonly role?: string
   /** The namespace, as in `connect()`. Default `default`. */
   readonly namespace?: string
@@ -26,8 +26,8 @@ export interface Migrated {
   /** The current schema version, or null if the store has none. */
   readonly schemaVersion: number | null
   /**
-   * The migrations that were applied, or would be in a dry run, in order. Empty if the store migrates when it is
-   * opened.
+   * The migrations that were applied, in order. In a dry run, the list contains the migrations that would be applied.
+   * It is empty for backends that migrate automatically when the store is opened.
    */
   readonly migrations: readonly string[]
   /** In a dry run, the SQL that would be executed. Otherwise null. */
@@ -39,7 +39,8 @@ const DEADLINE_MS = 600_000
 const ROLE_CHARS_MAX = 63
 
 /**
- * Migrates a store to the schema of this release, and creates the store if it does not exist. Rejects like `connect()`.
+ * Migrates a store to the schema of this release, and creates the store if it does not exist. Rejects with the same
+ * errors as `connect()`.
  */
 export async function migrate(url: string, options: MigrateOptions = {}): Promise<Migrated> {
   if (typeof url !== 'string') throw invalidArgument('url', 'expected the URL of a store')

@@ -52,14 +52,17 @@ export interface Health {
     readonly lastTurnAt: number | null
     /** Number of consecutive claim calls that failed. */
     readonly failuresInARow: number
-    /** The message of a worker's fatal error, or else of the last failed claim call. Null if there is neither. */
+    /**
+     * The message of a worker's fatal error. If there is no fatal error, this is the message of the last failed claim
+     * call, or null if there is none.
+     */
     readonly lastError: string | null
     /** Number of handlers that could not be stopped and are still running. */
     readonly lostSlots: number
     /** The health of each worker of this client. */
     readonly each: readonly WorkerHealth[]
   }
-  /** Lease renewal in this client's workers, with a summary of their `blocked` events. */
+  /** How this client's workers renew their leases, and how often the event loop was blocked. */
   readonly leases: {
     /**
      * `thread` if a separate thread renews leases while the event loop is blocked. `main` if only the event loop renews
@@ -80,8 +83,8 @@ export interface Health {
     /** Round-trip time of the call in milliseconds, or null if it failed. */
     readonly latencyMs: number | null
     /**
-     * Clock skew: how many whole milliseconds the store's clock is ahead of this process. Negative if it is behind, and
-     * null if the store did not respond.
+     * How far the store's clock is ahead of this process's clock, in whole milliseconds (clock skew). Negative if the
+     * store's clock is behind, and null if the store did not respond.
      */
     readonly clockAheadMs: number | null
     /** The error message, or null if the store responded. */
@@ -94,8 +97,8 @@ export interface Health {
 export interface HealthOptions {
   /**
    * Also checks the permissions of the store user. `store.details.missingRights` names the missing permissions, and is
-   * empty if there are none. On Redis, `missingStreamRights` names the additional ones that streams need. Default
-   * false.
+   * empty if there are none. On Redis, `missingStreamRights` names the missing permissions that only streams need.
+   * Default false.
    */
   readonly rights?: boolean
 }

@@ -104,20 +104,20 @@ export interface HoldfastErrorOptions {
 }
 
 /**
- * The error that every Holdfast API throws. `code` identifies the problem (see `docs/reference/errors.md`) and `category` says
- * who can fix it. `retryable` is true if the same call may succeed later. `details` names the field, limit or id
- * involved.
+ * The error that every Holdfast API throws. `code` identifies the problem (see `docs/reference/errors.md`) and
+ * `category` says what kind of problem it is. `retryable` is true if the same call may succeed later. `details` names
+ * the field, limit or id involved.
  */
 export class HoldfastError extends Error {
   /** Identifies the problem. Codes do not change between releases. */
   readonly code: ErrorCode
-  /** The kind of problem, which indicates who can fix it. */
+  /** The kind of problem, such as `caller` for a mistake in your code or `unavailable` for a store outage. */
   readonly category: ErrorCategory
   /** True if the same call may succeed later. */
   readonly retryable: boolean
   /** Data about the problem, such as the field, limit or id involved. */
   readonly details: Readonly<Record<string, unknown>>
-  /** Marks the class across copies of the package; read by `isHoldfastError`. */
+  /** A marker that lets `isHoldfastError()` recognize errors from another copy of the package. */
   readonly brand = BRAND
 
   constructor(code: ErrorCode, message: string, options: HoldfastErrorOptions = {}) {
@@ -130,7 +130,7 @@ export class HoldfastError extends Error {
   }
 }
 
-/** True for a HoldfastError of this or any other copy of the package in the process. */
+/** Returns true if `error` is a HoldfastError, even if it comes from another copy of the package in this process. */
 export function isHoldfastError(error: unknown): error is HoldfastError {
   return error instanceof Error && 'brand' in error && error.brand === BRAND
 }
@@ -151,12 +151,12 @@ export class PermanentError extends Error {
 
 /**
  * Throw this from a handler to retry after `delay` instead of the retry policy's backoff. `delay` is a duration, a
- * Date, or the raw value of a `Retry-After` header (seconds or a date). If it is null, the retry policy chooses the
- * delay. The attempt still counts towards `maxAttempts`. To wait without using an attempt, throw `Snooze` or
+ * Date, or the raw value of a `Retry-After` header (seconds or a date). If `delay` is null, the retry policy chooses
+ * the delay. The attempt still counts towards `maxAttempts`. To wait without using an attempt, throw `Snooze` or
  * `RateLimited`.
  */
 export class RetryAfter extends Error {
-  /** An empty string means that the retry policy chooses the delay. */
+  /** The delay before the retry. An empty string means that the retry policy chooses the delay. */
   readonly delay: number | string
 
   constructor(

@@ -91,10 +91,13 @@ export function failureClass(code: string): FailureClass {
     : 'retryable'
 }
 
-/** The scope that waits after a `Snooze` or `RateLimited`: the job alone, its concurrency key or its queue. */
+/**
+ * Which jobs wait after a handler throws `Snooze` or `RateLimited`: only that job, all jobs with its concurrency key,
+ * or the whole queue.
+ */
 export type SnoozeScope = 'job' | 'key' | 'queue'
 
-/** The error of a failed attempt, as plain data. `message` has at most 2,000 characters and `stack` at most 8,000. */
+/** The error of a failed attempt, as plain data. `message` is limited to 2,000 characters, and `stack` to 8,000. */
 export interface Failure {
   /** The error's code in upper case, such as `TIMEOUT`. It is `HANDLER_ERROR` if the error has none. */
   readonly code: string
@@ -104,7 +107,7 @@ export interface Failure {
   readonly name?: string
   /** The stack trace. */
   readonly stack?: string
-  /** The error's `cause`, converted in the same way. */
+  /** The error's `cause`, also converted to a `Failure`. */
   readonly cause?: Failure
   /** The first few errors of an AggregateError, without their causes. */
   readonly errors?: readonly Failure[]
@@ -116,7 +119,10 @@ export interface Failure {
   readonly snoozeScope?: SnoozeScope
   /** The name of the step that threw the error. */
   readonly step?: string
-  /** Set when the retry policy itself failed and the worker's default was used. */
+  /**
+   * The error message of the job's retry policy function, if that function failed. The worker then used its default
+   * policy.
+   */
   readonly policyError?: string
 }
 
@@ -217,7 +223,10 @@ export interface JobDefinition {
   readonly signals?: readonly { readonly name: string; readonly key: string; readonly value: Payload }[]
 }
 
-/** How an enqueue treats other jobs with the same key. `throttle` is `unique` with `for`. */
+/**
+ * How an enqueue treats other jobs with the same key. `throttle` means that the job was enqueued with the `unique.for`
+ * option.
+ */
 export type Deduplication =
   | { readonly kind: 'unique'; readonly key: string }
   | { readonly kind: 'throttle'; readonly key: string; readonly forMs: number }
@@ -264,7 +273,7 @@ export interface JobRecord extends LaneAlias {
   readonly createdAt: number
   /** When the job last changed state or was edited. */
   readonly updatedAt: number
-  /** The earliest time at which the job may run. A retry or a suspension moves it. */
+  /** The earliest time at which the job may run. This time changes when the job is retried or suspended. */
   readonly runAt: number
   /** The time after which an unfinished job is dead-lettered, or null if there is no deadline. */
   readonly deadlineAt: number | null
@@ -276,7 +285,7 @@ export interface JobRecord extends LaneAlias {
   readonly maxAttempts: number
   /** The number of consecutive attempts that crashed or whose worker died. */
   readonly crashes: number
-  /** The number of consecutive crashes that dead-letters the job. */
+  /** The number of consecutive crashes after which the job is dead-lettered. */
   readonly maxCrashes: number
   /** The retry policy. Null until the first failure, unless the job was enqueued with one. */
   readonly retry: RetryPolicy | null
@@ -290,11 +299,16 @@ export interface JobRecord extends LaneAlias {
   readonly traceId: string | null
   /** The job that this job replays, or null if it is not a replay. */
   readonly replayOf: JobId | null
-  /** The key of a job that was enqueued with `unique` or `debounce`. `throttle` means `unique` with `for`. */
+  /**
+   * The key of a job that was enqueued with `unique` or `debounce`. A `kind` of `throttle` means that the job was
+   * enqueued with the `unique.for` option.
+   */
   readonly deduplication?: { readonly kind: Deduplication['kind']; readonly key: string }
-  /** Set while a debounced job is `waiting` for the previous job with its key to finish. */
+  /**
+   * The id of the earlier job with the same debounce key. Set only while this job is `waiting` for that job to finish.
+   */
   readonly followUpOf?: JobId
-  /** The schedule that enqueued this job, or the job that it replays. Null if no schedule did. */
+  /** The id of the schedule that enqueued this job, or null. A replay keeps the value of the original job. */
   readonly scheduleId: string | null
   /** The time of the schedule tick that enqueued the job. */
   readonly scheduledFor: number | null
@@ -330,7 +344,10 @@ export interface JobDetail extends JobRecord {
   readonly hasOutput: boolean
   /** The jobs that this job depends on, in the order of `after`. Absent if there are none. */
   readonly parents?: readonly JobRelative[]
-  /** The jobs that depend on this job: their count and the first 25 by id. Absent if there are none. */
+  /**
+   * The jobs that depend on this job. `count` is their total number, and `first` lists the first 25, ordered by id.
+   * Absent if there are none.
+   */
   readonly children?: { readonly count: number; readonly first: readonly JobRelative[] }
 }
 

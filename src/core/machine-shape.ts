@@ -6,8 +6,8 @@
 import type { JobState } from './job.ts'
 
 /**
- * The events that change a job's state. `hold` blocks a new job on its parents, `due` makes a delayed job ready, `wait`
- * suspends a running job, `expire` requeues a job whose lease expired, and `die` dead-letters a job.
+ * The events that change a job's state. `hold` makes a new job wait for its parents, `due` makes a delayed job ready,
+ * and `wait` suspends a running job. `expire` requeues a job whose lease expired, and `die` dead-letters a job.
  */
 export type JobEvent =
   | { readonly type: 'hold' }

@@ -23,7 +23,10 @@ function validDelay(delay: number | string | Date | null | undefined): number | 
 export class Snooze extends Error {
   /** The delay, as a duration or an ISO 8601 time. */
   readonly delay: number | string
-  /** Identifies this error, even if it comes from another copy of the package. */
+  /**
+   * Specifies whether the job, its concurrency key or its queue waits. The worker also uses this field to recognize the
+   * error when it comes from another copy of the package.
+   */
   readonly snoozeScope: SnoozeScope = 'job'
 
   constructor(delay: number | string | Date, options: { readonly message?: string; readonly cause?: unknown } = {}) {
@@ -39,13 +42,16 @@ export class Snooze extends Error {
  * concurrency key on all workers, and returns the job to its queue. The job does not fail and uses no attempt. The whole
  * queue is paused if the job has no key, if it is in a topic, or if `scope` is `'queue'`.
  *
- * `retryAfter` is a duration, a Date, or the raw value of a `Retry-After` header (seconds or a date). If it is null or
- * invalid, the pause lasts 30 seconds. If it is zero or in the past, the pause lasts one second.
+ * `retryAfter` is a duration, a Date, or the raw value of a `Retry-After` header (seconds or a date). If `retryAfter`
+ * is null or invalid, the pause lasts 30 seconds. If `retryAfter` is zero or in the past, the pause lasts one second.
  */
 export class RateLimited extends Error {
   /** The length of the pause, as a duration, a time or a header value. */
   readonly delay: number | string
-  /** Identifies this error, even if it comes from another copy of the package. */
+  /**
+   * Specifies whether the job, its concurrency key or its queue waits. The worker also uses this field to recognize the
+   * error when it comes from another copy of the package.
+   */
   readonly snoozeScope: SnoozeScope
 
   constructor(

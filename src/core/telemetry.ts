@@ -96,7 +96,7 @@ export function limitWarnings(warn: Warn, clock: Pick<Clock, 'monotonic'>): Warn
   }
 }
 
-/** The fields of a job's log line and of worker events. */
+/** The job details that worker events carry. The worker's log line for a job has the same fields. */
 export interface JobEventFields extends LaneAlias {
   /** The id of the job. */
   readonly jobId: string

@@ -27,12 +27,12 @@ export interface BatchJob<Input = unknown, Output = unknown> {
   readonly log: JobLogger
   /**
    * Marks the job as completed. `output` is serialized when the handler finishes, so do not change it before then.
-   * Throws INVALID_STATE if the job is already marked.
+   * Throws INVALID_STATE if you have already called `complete()` or `fail()` for this job.
    */
   complete(...output: undefined extends Output ? [output?: Output] : [output: Output]): void
   /**
-   * Marks the job as failed, as if a handler for this job alone had thrown `error`. Throws INVALID_STATE if the job is
-   * already marked.
+   * Marks this job as failed, with the same effect as throwing `error` from a single-job handler. Throws INVALID_STATE
+   * if you have already called `complete()` or `fail()` for this job.
    */
   fail(error: unknown): void
 }
@@ -41,8 +41,8 @@ export interface BatchJob<Input = unknown, Output = unknown> {
 export interface BatchContext<Context = AppContext>
   extends Pick<JobContext<Context>, 'type' | 'queue' | 'workerId' | 'context' | 'enqueue' | 'publish'> {
   /**
-   * Aborts when every job of the batch has been aborted, for example by the timeout or by a shutdown. `signal.reason`
-   * is a HoldfastError with the cause.
+   * Aborts once all jobs in the batch have been aborted, for example by a timeout or a shutdown. `signal.reason` is a
+   * HoldfastError that says why.
    */
   readonly signal: AbortSignal
   /** Writes to the worker's log only. Use `job.log` to store a line with a job. */
@@ -58,9 +58,12 @@ export type BatchFunction<Input = unknown, Output = unknown, Context = AppContex
 ) => unknown
 
 /**
- * Creates an inline handler that receives many jobs in one call, which uses one slot. When the handler returns, the
- * jobs that it has not marked complete without an output. When it throws, those jobs fail and are retried in smaller
- * batches. The return value is ignored. Throws INVALID_ARGUMENT or INVALID_DURATION naming the option.
+ * Creates a handler that runs on the main thread and receives many jobs in one call. Each call uses one worker slot.
+ * Throws INVALID_ARGUMENT or INVALID_DURATION if an option is invalid.
+ *
+ * The handler can mark each job with `job.complete()` or `job.fail()`. If the handler returns, Holdfast completes every
+ * unmarked job without an output, and ignores the return value. If the handler throws, the unmarked jobs fail and are
+ * retried in smaller batches.
  */
 export function handleBatch<Input, Parsed, Output, Context = AppContext, Returned = Output>(
   contract: JobContract<Input, Parsed, Output, Returned>,

@@ -8,11 +8,14 @@ export interface BatchOptions {
   /** Maximum number of jobs in one batch, 1 to 10,000. A batch is also full when its inputs total 16 MiB. */
   readonly size: number
   /**
-   * How long the oldest job waits for a batch to fill, counted from when that job became ready. Default 0, which runs
-   * the jobs that are ready now. Maximum 1 hour.
+   * How long the oldest job waits for a batch to fill, counted from when that job became ready. With the default of 0,
+   * the worker does not wait and runs the jobs that are ready. Maximum 1 hour.
    */
   readonly maxWait?: Duration
-  /** Gives all jobs of a batch the same `concurrencyKey`. Jobs without a key are batched together. Default false. */
+  /**
+   * Groups jobs by `concurrencyKey`, so that each batch contains jobs with only one key. Jobs without a key are batched
+   * together. Default false.
+   */
   readonly byKey?: boolean
 }
 

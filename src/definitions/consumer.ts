@@ -26,19 +26,19 @@ export interface ConsumeOptions {
    */
   readonly retry?: RetryPolicy
   /**
-   * Time limit for one call of the handler. When it passes, `ctx.signal` fires and the attempt fails with TIMEOUT, which
-   * `retry` treats like any other failure. Default: none.
+   * Time limit for one call of the handler. When the time is up, `ctx.signal` aborts and the attempt fails with
+   * TIMEOUT. The retry policy treats a timeout like any other failure. Default: none.
    */
   readonly timeout?: Duration
   /**
-   * How often an event may crash its process before `onPoison` applies to it. Default and minimum: 3, because the first
-   * two crashes are needed to find the event.
+   * How many times an event can crash the consumer's process before `onPoison` applies to that event. The default and
+   * minimum is 3, because Holdfast needs the first two crashes to identify which event is responsible.
    */
   readonly maxCrashes?: number
   /**
    * What happens to events that fail their last attempt. `stop` stops their partition until you call `seek` or restart
-   * the consumer. `skip` dead-letters each event that also fails on its own, and continues with the partition. Default
-   * `stop`.
+   * the consumer. `skip` tries each event of the failed batch separately, dead-letters the events that still fail, and
+   * continues. Default `stop`.
    */
   readonly onPoison?: 'stop' | 'skip'
   /**
@@ -47,13 +47,17 @@ export interface ConsumeOptions {
    */
   readonly lease?: Duration
   /**
-   * How long the event loop may be blocked before other consumers can take the partitions. Until then a thread renews
-   * the leases, but not beyond `timeout` plus `killGrace`. Default 60 s; 0 disables the thread.
+   * How long the event loop may be blocked before other consumers can take the partitions. During that time, a
+   * background thread renews the leases, but not for longer than `timeout` plus `killGrace`. Default 60 s. Set it to 0
+   * to disable the thread.
    */
   readonly maxBlocked?: Duration
   /** Maximum polling interval when no notification arrives. Default 1 s. Values below 50 ms are raised to 50 ms. */
   readonly poll?: Duration
-  /** How long the consumer waits for a handler after a timeout or a stop has fired its signal. Default 2 s. */
+  /**
+   * How long the consumer waits for a handler to finish after aborting its `ctx.signal` because of a timeout or
+   * `stop()`. Default 2 s.
+   */
   readonly killGrace?: Duration
   /** Consumer id, which must be unique within the group. Default: the host name, the process id and a random suffix. */
   readonly id?: string
@@ -62,7 +66,10 @@ export interface ConsumeOptions {
 /** Options of `each()`. The inherited options have the same meaning as in `consume()`. */
 export interface LoopOptions
   extends Pick<ConsumeOptions, 'from' | 'lease' | 'maxBlocked' | 'maxCrashes' | 'poll' | 'id'> {
-  /** Ends the loop without an error. If the loop body is running, its event is acknowledged when the body finishes. */
+  /**
+   * Abort this signal to end the loop without an error. If the loop body is running, the current event is acknowledged
+   * when the body finishes.
+   */
   readonly signal?: AbortSignal
 }
 
@@ -80,11 +87,11 @@ export interface ConsumeContext {
   readonly isLastAttempt: boolean
   /** Increases each time the partition is assigned to a consumer. Use it as a fencing token for external resources. */
   readonly epoch: number
-  /** Number of events before this batch that were deleted before the group acknowledged them. */
+  /** Number of earlier events that the group missed, because they were deleted before it acknowledged them. */
   readonly missed: number
   /**
-   * Aborts on a timeout, when the partition is lost, or at the deadline of `stop()`. `signal.reason` is a HoldfastError
-   * with the cause.
+   * Aborts when the handler times out, when the consumer loses the partition, or when the deadline of `stop()` passes.
+   * `signal.reason` is a HoldfastError that says why.
    */
   readonly signal: AbortSignal
   /** Writes to the client's logger. */

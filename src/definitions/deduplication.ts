@@ -10,22 +10,25 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 /** The key of a unique or debounced job. A number and its decimal string are the same key. */
 export type DeduplicationKey = string | number | bigint
 
-/** The long form of the option `unique`. */
+/** The object form of the `unique` option. */
 export interface UniqueOptions<Key = DeduplicationKey> {
-  /** Identifies the duplicates among the jobs of one type in one queue. At most 512 characters. */
+  /** Jobs are duplicates if they have the same key, the same type and the same queue. At most 512 characters. */
   readonly key: Key
   /**
-   * Throttles the key: duplicates are dropped for this long after a job was created, whatever its state. Default:
-   * duplicates are dropped until the job has finished.
+   * Drops duplicates for this long after a job was created, whether or not that job has finished. Use it to throttle a
+   * key. Default: duplicates are dropped until the job has finished.
    */
   readonly for?: Duration
 }
 
 /** The option `debounce`. */
 export interface DebounceOptions<Key = DeduplicationKey> {
-  /** Identifies the duplicates among the jobs of one type in one queue. At most 512 characters. */
+  /** Jobs are duplicates if they have the same key, the same type and the same queue. At most 512 characters. */
   readonly key: Key
-  /** The job starts this long after the latest enqueue. With 0, a running job runs once more after it has finished. */
+  /**
+   * The job starts this long after the latest enqueue. With 0, the job starts immediately, and runs once more if you
+   * enqueue it again while it is running.
+   */
   readonly wait: Duration
   /** Limits how long further enqueues can postpone the job, counted from the first enqueue. Default: no limit. */
   readonly maxWait?: Duration
@@ -35,27 +38,31 @@ export interface DebounceOptions<Key = DeduplicationKey> {
 export interface DeduplicationContract<Input> {
   /** Allows one unfinished job per key, and drops duplicates. The function returns the key for an input. */
   readonly unique?: ((input: Input) => DeduplicationKey) | UniqueOptions<(input: Input) => DeduplicationKey>
-  /** Merges the enqueues with the same key into one job with the latest input. `key` returns the key for an input. */
+  /**
+   * Merges repeated enqueues with the same key into one job, which uses the latest input. `key` returns the key for an
+   * input.
+   */
   readonly debounce?: DebounceOptions<(input: Input) => DeduplicationKey>
 }
 
 /** The deduplication options of a single job. Set at most one of them. */
 export interface DeduplicationChoice {
   /**
-   * Allows one unfinished job per key. A duplicate is dropped, and `enqueue` returns the existing job. Null turns off
-   * the `unique` of the job definition.
+   * Allows one unfinished job per key. A duplicate is dropped, and `enqueue` returns the existing job. Pass null to
+   * disable the job definition's `unique` option for this job.
    */
   readonly unique?: DeduplicationKey | UniqueOptions | null
   /**
-   * Replaces the input and options of the job with the same key, and postpones it. If that job has already started,
-   * one follow-up job runs after it. Null turns off the `debounce` of the job definition.
+   * If a job with the same key has not started yet, replaces its input and options and postpones it. If that job has
+   * already started, Holdfast creates one follow-up job that runs after it. Pass null to disable the job definition's
+   * `debounce` option for this job.
    */
   readonly debounce?: DebounceOptions | null
 }
 
 /** Validated options. Durations are in milliseconds. */
 export interface ParsedDeduplication<Key> {
-  /** The `unique` option in its long form. */
+  /** The `unique` option, converted to its object form. */
   readonly unique?: { readonly key: Key; readonly for?: number }
   /** The `debounce` option. */
   readonly debounce?: { readonly key: Key; readonly wait: number; readonly maxWait?: number }

@@ -11,12 +11,12 @@ export type JobRef = JobId | { readonly id: JobId }
 export interface AfterChoice {
   /**
    * The parents of this job: up to 1,000 job handles or ids. The job starts only after all parents have completed, and
-   * a `delay` counts from that time. In `enqueueMany`, a parent can also be the name (`as`) of another entry.
+   * any `delay` is measured from that time. In `enqueueMany`, a parent can also be the name (`as`) of another entry.
    */
   readonly after?: JobRef | readonly JobRef[]
   /**
-   * What happens to this job if a parent is dead-lettered or cancelled. `cancel` cancels it, `run` runs it anyway, and
-   * `wait` keeps it waiting until a replay of that parent completes. Default `cancel`.
+   * What happens to this job if a parent is dead-lettered or cancelled. `cancel` cancels this job, `run` runs it
+   * anyway, and `wait` keeps it waiting until a replay of that parent completes. Default `cancel`.
    */
   readonly onParentFailure?: ParentPolicy
 }
@@ -30,8 +30,8 @@ export interface ParentJob {
   /** The parent's state, or null if it no longer exists. */
   readonly state: JobState | null
   /**
-   * The parent's output, or undefined if it has none or it was not retained. If the parent failed and a replay of it
-   * completed, this is the output of the replay.
+   * The parent's output. Undefined if the parent returned nothing or its output was not retained. If the parent failed
+   * and a replay of it completed, this is the output of the replay.
    */
   readonly output: unknown
   /** The parent's last failure. Null if the parent completed. */

@@ -4,16 +4,22 @@ import { invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
-/** Configures the job event feed, the stream `$jobs`. Retention applies even to events that a group has not read. */
+/**
+ * Configures the job event feed, the stream `$jobs`. The feed deletes old events even if a consumer group has not read
+ * them.
+ */
 export interface FeedOptions {
   /**
-   * `'ends'` records an event when a job finishes. `'all'` records every state change. Default: the stored setting,
-   * initially `'ends'`.
+   * `'ends'` records an event when a job finishes. `'all'` records every state change. If omitted, the setting saved in
+   * the store applies (`'ends'` for a new feed).
    */
   readonly changes?: 'all' | 'ends'
-  /** How long events are retained. Default: the stored setting, initially 1 day. */
+  /** How long events are retained. If omitted, the setting saved in the store applies (1 day for a new feed). */
   readonly keep?: Duration
-  /** Approximate maximum number of retained events. Default: the stored setting, initially 1,000,000. */
+  /**
+   * Approximate maximum number of retained events. If omitted, the setting saved in the store applies (1,000,000 for a
+   * new feed).
+   */
   readonly max?: number
 }
 

@@ -12,8 +12,8 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 export interface IsolationOptions {
   /**
    * `thread` (the default) runs the handler in a worker thread, which can be terminated unless it is inside a native
-   * call. `process` runs it in a child process, which can always be killed, and which can crash or run out of memory
-   * without affecting the worker. A process has a higher cost at startup and per message.
+   * call. `process` runs the handler in a child process, which can always be killed. A child process can crash or run
+   * out of memory without affecting the worker. It is slower than a thread to start and to exchange messages with.
    */
   readonly isolation?: 'thread' | 'process'
   /** JavaScript heap limit in MiB, 8 to 1,048,576. Buffers do not count towards it. Default: the Node.js default. */
@@ -21,13 +21,14 @@ export interface IsolationOptions {
   /** Size of the heap's young generation in MiB, 1 to 1,024. Default: the Node.js default. */
   readonly maxYoungHeapMb?: number
   /**
-   * Stack size in MiB: 1 to 64 for a thread, and 1 to 4 for a process, which would crash beyond the system's stack
-   * limit. Default: the Node.js default.
+   * Stack size in MiB: 1 to 64 for a thread, and 1 to 4 for a process. The maximum is lower for a process because
+   * exceeding the operating system's stack limit would crash it. Default: the Node.js default.
    */
   readonly stackMb?: number
   /**
-   * How long a thread or process can be idle before it is terminated, 1 ms to 24 days. By default, one per CPU core
-   * stays alive and the others are terminated after 30 s. If you set this option, it applies to all of them.
+   * How long a thread or process can be idle before it is terminated, 1 ms to 24 days. By default, the worker keeps one
+   * thread or process per CPU core, and terminates the others after 30 s. If you set this option, the worker terminates
+   * every thread or process that is idle for this long.
    */
   readonly idleTimeout?: Duration
   /** Replaces a thread or process after it has run this many jobs. A batch counts as one. Default: no limit. */
@@ -48,7 +49,7 @@ export interface Isolation {
   readonly idleTimeoutMs: number | null
   /** Number of jobs after which a thread or process is replaced. */
   readonly maxJobs: number | null
-  /** Identical settings have the same key. */
+  /** A string that identifies these settings. Handlers with identical settings have the same key. */
   readonly key: string
 }
 

@@ -34,7 +34,10 @@ import type { StepContext } from './step.ts'
 import type { EventPlace, PublishOptions } from './stream.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
-/** Merge your own application context into this interface to type `ctx.context` everywhere. */
+/**
+ * Add your own fields to this interface with TypeScript declaration merging to set the type of `ctx.context` in all
+ * handlers.
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: users extend it by declaration merging
 export interface AppContext {}
 
@@ -61,8 +64,8 @@ export type RetryOption =
   RetryPolicy | ((error: Failure, context: RetryPolicyContext) => RetryPolicy | Promise<RetryPolicy>)
 
 /**
- * Options of a job definition, passed to `defineJob()`. `enqueue()` can override all of them for a single job, except
- * the schemas and `lease`.
+ * Options of a job definition, passed to `defineJob()`. `enqueue()` can override any of these options for a single job,
+ * except the schemas and `lease`.
  */
 export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
@@ -77,14 +80,14 @@ export interface ContractOptions<
   readonly input?: InputSchema
   /**
    * Schema of the handler's return value. If the value does not match or cannot be stored, the job fails with
-   * BAD_OUTPUT and is not retried. Without this schema, the return value never fails a job.
+   * BAD_OUTPUT and is not retried. Without this schema, a job never fails because of its return value.
    */
   readonly output?: OutputSchema
   /** The queue for jobs of this type. Default `default`. */
   readonly queue?: string
   /**
-   * Retry policy, or a function that chooses one. Default: the policy of the queue or the worker, or else 7 attempts
-   * with exponential backoff from 2 s to 15 min and ± 20 % jitter.
+   * Retry policy, or a function that chooses one. If omitted, the policy of the queue or the worker applies. If they
+   * have none, the job gets 7 attempts, with exponential backoff from 2 s to 15 min and ± 20 % jitter.
    */
   readonly retry?: RetryOption
   /** Time limit for one attempt. Default 0, which means no limit. */
@@ -95,8 +98,9 @@ export interface ContractOptions<
   readonly keepResult?: Duration
   /**
    * Lease duration for this job type, minimum 100 ms. If the worker does not renew the lease in time, another worker
-   * can claim the job. Default: the worker's `lease`. The worker's `lease` also applies between the claim and the first
-   * renewal, which is sent immediately, and in workers whose job definition omits this option.
+   * can claim the job. Default: the worker's `lease`. A job is always claimed with the worker's `lease`, and the worker
+   * then renews it immediately with this duration. A worker whose own copy of the job definition omits this option
+   * keeps using its `lease`.
    */
   readonly lease?: Duration
 }
@@ -117,7 +121,7 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   readonly timeoutMs: number | null
   /** Number of consecutive crashes after which a job is dead-lettered. */
   readonly maxCrashes: number
-  /** How long the output is retained in milliseconds, or null for as long as the job. */
+  /** How long the output is retained, in milliseconds. Null means that it is retained as long as the job. */
   readonly keepResultMs: number | null
   /** Lease duration in milliseconds, or null to use the worker's `lease`. */
   readonly leaseMs: number | null
@@ -160,7 +164,7 @@ type Untyped<Input, Without extends string = never> = Omit<
 
 /**
  * Defines a job type. The input and output types are inferred from the schemas. Without schemas, pass them as type
- * parameters. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT naming the option.
+ * parameters. Throws INVALID_NAME, INVALID_DURATION or INVALID_ARGUMENT with a message that names the invalid option.
  */
 export function defineJob<
   InputSchema extends StandardSchemaV1,
@@ -215,8 +219,9 @@ const parseRetryOption = (option: RetryOption): RetryOption =>
   typeof option === 'function' ? option : parseRetryPolicy(option, 'retry')
 
 /**
- * The logger of a handler. Inline it is a pino child logger, and in a thread it has the same methods. Lines at level
- * `info` and above are also stored with the job. See the worker option `keepLogs` and `hf.logs()`.
+ * The logger of a handler. On the main thread, it is a pino child logger. In a thread, it is an object with the same
+ * logging methods. Lines at level `info` and above are also stored with the job. See the worker option `keepLogs` and
+ * `hf.logs()`.
  */
 export interface JobLogger {
   trace(fields: object | string, message?: string): void
@@ -237,7 +242,10 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   readonly queue: string
   /** Attempt number, starting at 1. */
   readonly attempt: number
-  /** Maximum number of attempts. It can change at the first failure, when the retry policy is chosen. */
+  /**
+   * Maximum number of attempts. The value can change after the first failure, because Holdfast chooses the job's retry
+   * policy at that point.
+   */
   readonly maxAttempts: number
   /** True if the job will not be retried when this attempt fails. */
   readonly isLastAttempt: boolean
@@ -249,29 +257,35 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   /** The id of the worker that runs the job. */
   readonly workerId: string
   /**
-   * Aborts on a timeout, the deadline, cancellation, a lost lease or shutdown. `signal.reason` is a HoldfastError with
-   * the cause.
+   * Aborts on a timeout, the deadline, cancellation, a lost lease or shutdown. `signal.reason` is a HoldfastError that
+   * says why.
    */
   readonly signal: AbortSignal
   /** The job's `deadline`, or null if it has none. */
   readonly deadlineAt: Date | null
   /** The id of the schedule that created the job, or null. */
   readonly scheduleId: string | null
-  /** The schedule tick that created the job, or null. Retries and replays keep the same value. */
+  /**
+   * The time for which a schedule created the job, or null if no schedule created it. Retries and replays keep the same
+   * value.
+   */
   readonly scheduledFor: Date | null
   /** The `metadata` that the job was enqueued with, or null. */
   readonly metadata: Readonly<Record<string, unknown>> | null
   /** The trace id of the job, or null. */
   readonly traceId: string | null
-  /** For an inline handler, the worker's `context` option. In a thread, the return value of the module's `setup()`. */
+  /**
+   * On the main thread, this is the worker's `context` option. In a thread, it is the value that the module's `setup()`
+   * returned.
+   */
   readonly context: Context
   /** Writes to the worker's log. Lines at level `info` and above are also stored with the job (see `keepLogs`). */
   readonly log: JobLogger
   /**
    * Reports the job's progress as any serializable value, which replaces the previous value. Resolves when the value is
-   * stored. Within 250 ms of the previous write it resolves immediately, and the value is stored at the end of that
-   * interval or of the attempt. Rejects with LEASE_LOST if the lease is lost, and with STORE_UNAVAILABLE or
-   * STORE_TIMEOUT if the store is unavailable for longer than `callDeadline`.
+   * stored. A call within 250 ms of the previous write resolves immediately instead. Its value is stored when the 250
+   * ms have passed, or when the attempt ends if that is sooner. Rejects with LEASE_LOST if the lease is lost, and with
+   * STORE_UNAVAILABLE or STORE_TIMEOUT if the store is unavailable for longer than `callDeadline`.
    */
   progress(value: unknown): Promise<void>
   /**
@@ -283,14 +297,18 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
     input: Input,
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
-  /** Publishes an event, like `publish()` of the stream. The event is not rolled back if this attempt fails. */
+  /**
+   * Publishes an event to a stream, in the same way as `stream.publish()`. The event is not rolled back if this attempt
+   * fails.
+   */
   publish(stream: string, type: string, value: unknown, options?: PublishOptions): Promise<EventPlace>
-  /** Returns the parents of this job with their outputs, in the order of `after`. */
+  /** Returns the jobs that this job depends on (its parents) with their outputs, in the order of the `after` option. */
   parents(): Promise<readonly ParentJob[]>
 }
 
 /**
- * Options of one job. They override the job definition, which overrides the defaults of the queue and then the worker.
+ * Options of one job. They take precedence over the job definition, the queue's defaults and the worker's defaults, in
+ * that order.
  */
 export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationChoice {
   /** The queue for this job. Default: the queue of the job definition. */
@@ -318,7 +336,8 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
    */
   readonly maxCrashes?: number
   /**
-   * Deduplicates jobs. While the queue retains a job with this key, `enqueue` returns that job and creates no new one.
+   * Deduplicates jobs. While a job with this key is stored in the queue, `enqueue()` returns that job instead of
+   * creating another.
    */
   readonly idempotencyKey?: string | null
   /**
@@ -351,7 +370,10 @@ export interface InlineHandler<Context = AppContext> {
 
 /** A handler that runs in a thread or child process, as returned by `inThread()`. */
 export interface ThreadHandler {
-  /** Distinguishes this handler from an `InlineHandler`. It is also `thread` for a child process. */
+  /**
+   * Distinguishes this handler from an `InlineHandler`. The value is `thread` even if the handler runs in a child
+   * process.
+   */
   readonly kind: 'thread'
   /** The definition of the job type that it handles. */
   readonly contract: JobContract
@@ -420,8 +442,9 @@ export function inThread<Input, Parsed, Output, Returned>(
  */
 export const retry = {
   /**
-   * Exponential backoff. The delay after the nth failure is `min(cap, base · 2^(n-1))` ± `jitter`, and never exceeds
-   * `cap`. Defaults: `attempts` 7, `base` 2 s, `cap` 15 min, `jitter` 0.2.
+   * Exponential backoff. The delay starts at `base` and doubles after each failure: `min(cap, base · 2^(n-1))` after
+   * the nth failure. `jitter` varies the delay at random in both directions, but never above `cap`. Defaults:
+   * `attempts` 7, `base` 2 s, `cap` 15 min, `jitter` 0.2.
    */
   exponential(
     options: {

@@ -39,7 +39,7 @@ export interface ListOptions {
   readonly key?: DeduplicationKey
   /** Only jobs whose current or last attempt ran on the worker with this id. */
   readonly worker?: string
-  /** Only jobs whose metadata has these values, compared as text, such as `{ tenant: 42 }`. */
+  /** Only jobs whose metadata contains these values, such as `{ tenant: 42 }`. Values are compared as text. */
   readonly metadata?: Readonly<Record<string, string | number | boolean>>
   /** Only jobs that were enqueued at this time or later. */
   readonly since?: Instant | LibraryInstant
@@ -50,8 +50,8 @@ export interface ListOptions {
   /** The `cursor` of the previous page. */
   readonly cursor?: string | null
   /**
-   * Time limit for the search. When it passes, the page is returned with a cursor, even if it has fewer than `limit`
-   * jobs or none. Default: the search continues until it finds jobs or reaches the end.
+   * Time limit for the search. When the time is up, `list()` returns the jobs found so far (possibly none) and a cursor
+   * to continue from. Default: the search continues until it finds jobs or reaches the end.
    */
   readonly within?: Duration
 }
@@ -70,24 +70,30 @@ export interface ReplayOptions {
   readonly queue?: string
   /** The earliest time at which the replay runs. Default: now. */
   readonly runAt?: Instant | LibraryInstant
-  /** Replays a job whose parents or their outputs are no longer stored. Default false: the replay is rejected with RESULT_NOT_KEPT. */
+  /**
+   * Allows the replay even if a parent of the job, or a parent's output, is no longer stored. By default, such a replay
+   * is rejected with RESULT_NOT_KEPT.
+   */
   readonly allowMissingParents?: boolean
   /** Replaces the input of the original job. */
   readonly input?: unknown
   /**
-   * Also replays all descendants that were cancelled because this job failed. They wait for this replay. A job with
-   * several failed parents is replayed once, and waits until each parent has been replayed. Default false.
+   * Also replays all descendants that were cancelled because this job failed. Their replays wait for this replay to
+   * complete. A job with several failed parents is replayed once, and waits until each parent has been replayed.
+   * Default false.
    */
   readonly children?: boolean
   /**
-   * Restarts from this step. The replay reuses the checkpoints before it, and runs this step and all later steps again.
+   * Restarts from this step. The replay reuses the stored results of earlier steps, and runs this step and all later
+   * steps again.
    */
   readonly fromStep?: string
   /** Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. */
   readonly resume?: boolean
   /**
-   * Makes the replay idempotent. If a replay that was created with `once`, or by a bulk replay of dead letters, is
-   * still retained, returns it with `deduplicated` set. Cannot be combined with `queue`. Default false.
+   * Makes the replay idempotent. If an earlier replay of this job is still stored, the call returns that replay with
+   * `deduplicated` set to true. Only replays that were created with `once`, or by a bulk replay of dead letters, are
+   * considered. Cannot be combined with `queue`. Default false.
    */
   readonly once?: boolean
 }

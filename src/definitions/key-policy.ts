@@ -10,7 +10,10 @@ export interface KeyPolicyOptions {
   readonly maxInFlight?: number | null
   /** Rate limit for starting jobs with this key. It replaces the queue's `ratePerKey`. */
   readonly rate?: StartRate | null
-  /** The number of jobs that the key starts per round in a fair queue, 1 to 1,000. Default 1. */
+  /**
+   * How many jobs with this key start in each round when the queue has the `fair` (round robin) policy, 1 to 1,000.
+   * Default 1.
+   */
   readonly weight?: number | null
 }
 
@@ -24,9 +27,9 @@ export interface KeyListOptions {
   readonly cursor?: string | null
 }
 
-/** The waiting and running jobs of one concurrency key, its settings, and the limit or pause that blocks it. */
+/** The status of one concurrency key: its job counts, its settings, and any limit or pause that blocks its jobs. */
 export interface KeyInfo extends KeyUsage {
-  /** True if `waiting` has reached 10,000, where counting stops. */
+  /** True if `waiting` has reached its maximum of 10,000. The real number of jobs may then be higher. */
   readonly isWaitingCapped: boolean
 }
 
@@ -37,8 +40,8 @@ export interface KeyPage {
   /** Pass this to get the next page. Null on the last page. */
   readonly cursor: string | null
   /**
-   * True if the store examined only the front of a long backlog, so keys may be missing and `waiting` may be too low.
-   * The list of a fair queue is exact.
+   * True if the backlog is so long that the store examined only its first jobs. Keys may then be missing, and `waiting`
+   * may be too low. For a queue with the `fair` policy, the list is always exact.
    */
   readonly isPartial: boolean
 }

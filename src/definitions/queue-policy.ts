@@ -33,8 +33,8 @@ export interface EnqueueRate {
 
 export interface StartRate extends EnqueueRate {
   /**
-   * How many jobs can start at once after an idle period. At most `burst + limit × t / per` jobs start in any interval
-   * t. Default `limit`.
+   * How many jobs can start at once after an idle period. In any period of length `t`, at most
+   * `burst + limit × t / per` jobs start. Default: the value of `limit`.
    */
   readonly burst?: number
 }
@@ -50,8 +50,9 @@ export interface QueuePolicyOptions {
   /** Rate limit for starting jobs with the same `concurrencyKey`. Jobs without a key are not limited. */
   readonly ratePerKey?: StartRate | null
   /**
-   * Serves the concurrency keys in weighted round robin, across all workers. Priority then orders only the jobs within
-   * a key. Jobs without a key share one turn. False or null turns it off.
+   * Makes the concurrency keys take turns starting jobs (weighted round robin), across all workers. Priority then
+   * orders only the jobs within a key. All jobs without a key are treated as one key. Pass false or null to disable
+   * fairness.
    */
   readonly fair?: boolean | null
   /**
@@ -61,11 +62,14 @@ export interface QueuePolicyOptions {
   readonly enqueueRate?: EnqueueRate | null
 }
 
-/** What to pause and for how long. `reason` and `by` are shown with the queue or key, and in explanations of jobs. */
+/**
+ * Options of `pause()`. Holdfast shows `reason` and `by` with the paused queue or key, and in the result of
+ * `explain()`.
+ */
 export interface PauseOptions {
   /** Pauses only the jobs with this `concurrencyKey`. Default: the whole queue. */
   readonly key?: string
-  /** The pause ends by itself after this time, at least 1 ms. Default: it lasts until `resume`. */
+  /** The pause ends by itself after this time, at least 1 ms. By default, the pause lasts until you call `resume()`. */
   readonly for?: Duration
   /** Why the queue is paused, such as `provider down`. At most 500 characters. */
   readonly reason?: string
@@ -73,9 +77,9 @@ export interface PauseOptions {
   readonly by?: string
 }
 
-/** What to resume. */
+/** Options of `resume()`. */
 export interface ResumeOptions {
-  /** Resumes only this `concurrencyKey`. Default: the queue. */
+  /** Resumes only this `concurrencyKey`. If omitted, the queue itself is resumed. */
   readonly key?: string
 }
 

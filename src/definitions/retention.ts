@@ -7,12 +7,15 @@ import { originOf } from '../core/origin.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 
 /**
- * A maximum age, or a maximum age and count. A job is deleted when it exceeds either limit. `{ count }` alone keeps the
- * default age.
+ * A maximum age, or a maximum age and count. A job is deleted when it exceeds either limit. If you set only `count`,
+ * the default maximum age still applies.
  */
 export type Keep = Duration | 'forever' | { readonly age?: Duration | 'forever'; readonly count?: number }
 
-/** Retention by final state. In a queue's entry, an omitted state uses the setting for all queues. */
+/**
+ * How long finished jobs are retained, by final state. If a per-queue override omits a state, the setting for all
+ * queues applies to that state.
+ */
 export interface QueueRetentionOptions {
   /** Retention of completed jobs. Default 7 days. */
   readonly completed?: Keep
@@ -30,8 +33,9 @@ export interface RetentionOptions extends QueueRetentionOptions {
 }
 
 /**
- * The resolved retention of a queue. Ages are in milliseconds, and 0 deletes a job as soon as it finishes. Counts are
- * the maximum number of jobs per state, and the oldest jobs are deleted first. Null means no limit.
+ * The retention settings of a queue, with defaults applied. Ages are in milliseconds, and 0 deletes a job as soon as it
+ * finishes. Counts are the maximum number of jobs per state, and the oldest jobs are deleted first. Null means no
+ * limit.
  */
 export interface QueueRetention {
   /** Maximum age of completed jobs. */

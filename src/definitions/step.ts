@@ -13,7 +13,8 @@ export interface StepInfo {
    */
   readonly key: string
   /**
-   * Attempt number of the step within this run of the job, starting at 1. It increases only if the step has `retry`.
+   * Attempt number of the step within this run of the job, starting at 1. It increases only if the step has the `retry`
+   * option.
    */
   readonly attempt: number
   /** Aborts when the step exceeds its `timeout`, or when `ctx.signal` aborts. */
@@ -22,8 +23,8 @@ export interface StepInfo {
 
 export interface StepOptions {
   /**
-   * Retries the step without restarting the job, with delays of up to 2 minutes. After the last attempt the failure is
-   * stored, and every run of the job throws it as STEP_FAILED.
+   * Retries the step without restarting the job, with delays of up to 2 minutes. If the last attempt fails, Holdfast
+   * stores the failure. The step then throws STEP_FAILED in this run and in every later run of the job.
    */
   readonly retry?: RetryPolicy
   /** Time limit for the step. When it passes, the step fails with TIMEOUT. */
@@ -39,31 +40,34 @@ export interface WaitForOptions {
 
 /**
  * Durable steps inside a job. A step whose result is stored does not run again after a crash or retry. These methods
- * reject with UNSUPPORTED unless `capabilities.steps` is set.
+ * reject with UNSUPPORTED if `capabilities.steps` is false.
  */
 export interface StepContext {
   /**
    * Calls `run`, stores its result as a checkpoint, and returns it. Later runs of the job return the checkpoint without
-   * calling `run`. An error is rethrown and not stored, unless the step has `retry`. `name` has 1 to 200 bytes and must
-   * be unique within a run.
+   * calling `run`. If `run` throws, the step rethrows the error and stores nothing, unless you set the `retry` option.
+   * `name` must be 1 to 200 bytes long and unique within one run of the job.
    */
   step<T>(name: string, run: (step: StepInfo) => T | Promise<T>, options?: StepOptions): Promise<T>
   /**
    * Runs a step in a transaction on the store's database, so that your writes and the checkpoint commit atomically. The
-   * worker's `transaction` option opens the transaction. Rejects with UNSUPPORTED unless
-   * `capabilities.transactionalEnqueue` is set.
+   * worker's `transaction` option opens the transaction. Rejects with UNSUPPORTED if
+   * `capabilities.transactionalEnqueue` is false.
    */
   transaction<T, Tx = unknown>(name: string, run: (transaction: Tx) => T | Promise<T>): Promise<T>
   /**
-   * Sleeps for a duration or until a date, at most 10 years. The job is suspended and holds no worker slot or lease. It
-   * then runs again and continues from this point.
+   * Sleeps for a duration or until a date, at most 10 years. The job is suspended and holds no worker slot or lease.
+   * When the sleep ends, the handler runs again from the start, skips its completed steps and continues after this
+   * call.
    */
   sleep(name: string, until: Duration | Date): Promise<void>
   /** Suspends the job, like `sleep`, until a signal arrives. Returns the signal's value, or `undefined` on timeout. */
   waitFor<T = unknown>(name: string, options: WaitForOptions): Promise<T | undefined>
   /**
-   * Calls all functions and settles like the first one that settles. Waits in the other functions then take no signal and do not wake the job.
-   * Use it in place of `Promise.race` when a wait is inside an async function or a `Promise.all`. Steps in the losing functions keep running.
+   * Calls every function in `branches`, and resolves or rejects with the outcome of the first to finish. After that,
+   * `ctx.waitFor` and `ctx.sleep` calls in the losing functions do not consume a signal or wake the job. Use `ctx.race`
+   * instead of `Promise.race` when such a call is inside an async function or a `Promise.all`. Steps in the losing
+   * functions keep running.
    */
   race<const Branches extends readonly (() => unknown)[]>(
     branches: Branches,
@@ -73,26 +77,37 @@ export interface StepContext {
 export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal'
 
 /**
- * The outcome of a step or wait. `open` is a wait in progress. `lost` is a wait that lost a race and has not been
- * awaited since.
+ * The outcome of a step or wait. `open` is a wait in progress. `lost` is a wait that lost a race, such as `ctx.race`,
+ * and that the handler has not awaited since then.
  */
 export type StepOutcome = 'done' | 'failed' | 'timed_out' | 'open' | 'lost'
 
 /** The stored record of a step or wait. */
 export interface StepRecord {
-  /** Sequence number in the order of storage. It starts at 1 and can have gaps. */
+  /**
+   * The position of this record in the order in which the records were stored. Numbers start at 1 and can have gaps.
+   */
   readonly number: number
   /** The name of the step or wait. */
   readonly name: string
-  /** `step`, `transaction`, `sleep`, or `signal` for `waitFor`. */
+  /**
+   * The `ctx` method that created the record: `step`, `transaction` or `sleep`. For `ctx.waitFor`, the value is
+   * `signal`.
+   */
   readonly kind: StepKind
-  /** `done`, `failed`, `timed_out`, `open` for a wait in progress, or `lost` for a wait that lost a race. */
+  /**
+   * How the step or wait ended: `done`, `failed` or `timed_out`. A wait that is still in progress is `open`, and a wait
+   * that lost a race is `lost`.
+   */
   readonly outcome: StepOutcome
   /** When the record was stored, in epoch milliseconds on the store's clock. */
   readonly at: number
   /** Duration in milliseconds, or null for a wait in progress. */
   readonly durationMs: number | null
-  /** The lease epoch of the run that stored the record, or 0 if a replay inherited it from the original job. */
+  /**
+   * The `ctx.leaseEpoch` of the run that stored the record. It is 0 if a replay copied the record from the original
+   * job.
+   */
   readonly leaseEpoch: number
   /** The result of the step, or the value of the signal. */
   readonly value: unknown

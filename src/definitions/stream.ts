@@ -18,7 +18,10 @@ export interface StreamOptions {
    * The number is stored on first use. Default: the stored number, or 1 for a new stream.
    */
   readonly partitions?: number
-  /** A Standard Schema v1 for each event type. `publish` validates events against it and rejects other types. */
+  /**
+   * A Standard Schema v1 for each event type. `publish()` validates each event against its schema, and rejects event
+   * types that have no schema.
+   */
   readonly events?: EventSchemas
   /**
    * Event retention, such as `30d` or `{ age: '30d', events: 1_000_000 }`. The count is per partition. An event is not
@@ -31,8 +34,8 @@ export interface StreamOptions {
 export type EventSchemas = Readonly<Record<string, StandardSchemaV1>>
 
 /**
- * Infers event types from schemas. It uses their input types, because a value is stored as published and is not
- * transformed.
+ * Infers event types from schemas. It uses the input type of each schema, because Holdfast stores a value as you
+ * published it, without the schema's transformations.
  */
 export type EventsOf<Schemas extends EventSchemas> = {
   readonly [Type in keyof Schemas]: StandardSchemaV1.InferInput<Schemas[Type]>
@@ -52,7 +55,7 @@ export type NewStreamEvent<Events = Record<string, unknown>> = {
   readonly [Type in EventName<Events>]: PublishOptions & { readonly type: Type; readonly value: Events[Type] }
 }[EventName<Events>]
 
-/** The position of an event in a stream. It also expresses how far a group has read. */
+/** The position of an event in a stream. The same type describes how far a consumer group has read. */
 export interface EventPlace {
   /** The partition number, starting at 0. */
   readonly partition: number
@@ -159,8 +162,8 @@ export interface GroupPartition {
   /** The consumer that holds the partition. If null, the partition can be read and acknowledged manually. */
   readonly consumer: string | null
   /**
-   * True if the consumer stopped this partition because the next event keeps failing. The consumer's log has the error.
-   * Call `seek` to continue.
+   * True if the consumer stopped this partition because the next event keeps failing. The error is in the consumer's
+   * log. Call `seek` to continue.
    */
   readonly isStopped: boolean
 }
@@ -169,7 +172,7 @@ export interface GroupPartition {
 export interface GroupInfo {
   /** The name of the group. */
   readonly group: string
-  /** Total lag across all partitions. */
+  /** Number of events that the group has not acknowledged, summed over all partitions. */
   readonly lag: number
   /** The group's position in each partition. */
   readonly partitions: readonly GroupPartition[]

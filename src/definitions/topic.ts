@@ -14,8 +14,8 @@ export type TopicKey = string | number | bigint
 /** The topic options of a job definition. Set both or neither. */
 export interface TopicContract<Input> {
   /**
-   * The topic for jobs of this type, used instead of a queue. Jobs with the same key run in strict order. Requires
-   * `key`, and at least one process must register the topic with the `topics` option of `connect`.
+   * The topic for jobs of this type, used instead of a queue. Jobs with the same key run in strict order. You must also
+   * set `key`. At least one process must register the topic with the `topics` option of `connect`.
    */
   readonly topic?: string
   /** Returns the ordering key of a job, such as a customer id. */
@@ -27,15 +27,18 @@ export interface TopicChoice {
   /** The topic for this job, used instead of `queue`. Jobs with the same `key` run in strict order. */
   readonly topic?: string
   /**
-   * Ordering key. Jobs of a topic with the same key run one at a time. Default: the result of the job definition's
-   * `key`.
+   * Ordering key. Jobs of a topic with the same key run one at a time. Default: the value that the job definition's
+   * `key` function returns.
    */
   readonly key?: TopicKey
 }
 
 /** The settings of one topic in the `topics` option of `connect()`. */
 export interface TopicOptions {
-  /** Number of partitions, 1 to 256, which is the maximum number of concurrent jobs. It is stored on first use. */
+  /**
+   * Number of partitions, 1 to 256. Each partition runs one job at a time, so this number limits the topic's
+   * concurrency. Holdfast stores the number when the topic is first used.
+   */
   readonly partitions: number
 }
 
@@ -96,7 +99,10 @@ export interface PartitionInfo {
   readonly depth: number
   /** The job that is running or runs next, or null if the partition is empty. */
   readonly head: { readonly id: JobId; readonly state: JobState; readonly ageMs: number } | null
-  /** The worker that claimed the head, or else the worker that gets the first chance to. Null if the topic has no live worker. */
+  /**
+   * The worker that claimed the head job. If the job is unclaimed, this is the worker that gets the first chance to
+   * claim it. Null if the topic has no live worker.
+   */
   readonly owner: string | null
   /** The lease epoch of the head, or null if it has not been claimed yet. */
   readonly epoch: number | null
@@ -109,8 +115,8 @@ export interface TopicInfo {
   /** The current partitions, in the order of their numbers. */
   readonly partitions: readonly PartitionInfo[]
   /**
-   * The old partitions that still have jobs after `repartition`. A new partition starts when the old partitions that
-   * share its keys are empty.
+   * The old partitions that still have jobs after `repartition`. Jobs in a new partition start only when the old
+   * partitions that contained the same keys are empty.
    */
   readonly draining: readonly PartitionInfo[]
 }

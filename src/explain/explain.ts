@@ -20,7 +20,7 @@ import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
 import { formatDuration, pluralize } from './wording.ts'
 
-/** What will happen, or can be done, next. */
+/** What happens to a job next, or what you can do with it. */
 export type NextAction =
   | { readonly kind: 'wait_for_worker' }
   | { readonly kind: 'run_at'; readonly at: number }
@@ -77,9 +77,9 @@ export interface Explanation extends LaneAlias {
   readonly attempts: number
   /** Maximum number of attempts, including the first. */
   readonly maxAttempts: number
-  /** Attempts after the first. */
+  /** Number of retries, which are the attempts after the first. */
   readonly retryCount: number
-  /** Every worker that leased the job, in order of first lease. */
+  /** Every worker that has claimed the job, in the order in which they first claimed it. */
   readonly workers: readonly string[]
   /** The worker of the current or last attempt, or null. */
   readonly lastWorkerId: string | null
@@ -90,8 +90,8 @@ export interface Explanation extends LaneAlias {
   /** The id of the job that this job is a replay of, or null. */
   readonly replayOf: JobId | null
   /**
-   * The replay of this dead letter, if it is still retained and was created with `once`, as the dashboard and the CLI
-   * do.
+   * The job that replayed this dead letter. Set only if the replay is still stored and was created with the `once`
+   * option, which the dashboard and the CLI use.
    */
   readonly replayedAs?: JobRelative
   /** The schedule that created the job, and the tick it was created for. Null if no schedule created it. */
@@ -101,8 +101,8 @@ export interface Explanation extends LaneAlias {
   /** The trace id of the job, or null. */
   readonly traceId: string | null
   /**
-   * `processingMs` excludes attempts that are no longer retained, and attempts whose worker was lost, because their
-   * duration is unknown.
+   * The job's timings, in milliseconds. `processingMs` excludes attempts whose duration is unknown, either because they
+   * are no longer retained or because their worker was lost.
    */
   readonly durations: { readonly totalMs: number; readonly processingMs: number; readonly waitingMs: number }
   /** What happens to the job next. */
@@ -115,7 +115,7 @@ export interface Explanation extends LaneAlias {
   readonly events: readonly ExplainEvent[]
   /** The number of jobs that depend or depended on this one. */
   readonly children: number
-  /** Absent if the job has no steps, waits or signals. */
+  /** The status of the job's steps, waits and signals. Absent if the job has none. */
   readonly steps?: StepStanding
   /** A one-line summary. */
   readonly summary: string

@@ -8,7 +8,7 @@ import { endOf, headOf, isReceipts, type StepHead, stepFailedPrefix } from '../s
 import { COPIED_EPOCH, isWait } from '../steps/waterfall.ts'
 import type { StepHeads } from './step-summaries.ts'
 
-/** A sleep, or a wait for a signal, in a handler. Times are the store's, in epoch milliseconds. */
+/** A sleep, or a wait for a signal, in a handler. Times are epoch milliseconds on the store's clock. */
 export interface OpenWait {
   /** The name passed to `ctx.sleep` or `ctx.waitFor`. */
   readonly name: string
@@ -25,18 +25,22 @@ export interface StepStanding {
   readonly done: number
   /** The number of the last checkpoint, or 0 if there is none. */
   readonly lastNumber: number
-  /** Open waits, earliest timeout first. A finished job has none. */
+  /** The sleeps and waits for signals that are in progress, earliest timeout first. A finished job has none. */
   readonly waits: readonly OpenWait[]
   /** Steps that were running at the worker's last heartbeat (up to 5 s ago) and have no result yet, oldest first. */
   readonly running: readonly { readonly name: string; readonly since: number }[]
-  /** The step whose failure dead-lettered the job. `tries` is null if the number of calls is unknown. */
+  /**
+   * The step whose failure dead-lettered the job. `tries` is the number of times that the step was called, or null if
+   * that is unknown.
+   */
   readonly fatal: { readonly name: string; readonly tries: number | null } | null
   /**
-   * Runs that ended in a suspension, which do not count as attempts: their number, the time spent in their steps, and
-   * whether the latest run was one of them.
+   * A summary of the runs that ended because the job was suspended. These runs do not count as attempts. `count` is
+   * their number, and `processingMs` is the time spent in their steps. `isLast` is true if the latest run ended in a
+   * suspension.
    */
   readonly suspended: { readonly count: number; readonly processingMs: number; readonly isLast: boolean }
-  /** Signals that the job received but that no open wait matches. */
+  /** The signals that the job has received but is not currently waiting for. */
   readonly unawaited: readonly { readonly name: string; readonly count: number }[]
 }
 

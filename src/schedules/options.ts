@@ -24,32 +24,32 @@ export interface ScheduleOptions
   /** The time zone for `cron`, such as `Europe/Berlin`. Default `UTC`, regardless of the system time zone. */
   readonly timeZone?: string
   /**
-   * A fixed interval of at least one second, as an alternative to `cron`. It counts from `startAt`, or from when the
-   * schedule was first registered.
+   * A fixed interval of at least one second, as an alternative to `cron`. Intervals are measured from `startAt`, or
+   * from the first registration of the schedule if `startAt` is not set.
    */
   readonly every?: Duration
   /**
-   * No tick comes before this instant. With `every`, the first tick is at this instant. Passing the current time again at a later
-   * registration does not restart the schedule.
+   * The schedule does not fire before this time. With `every`, the first tick is at this time. You can pass
+   * `new Date()` every time your process starts, because that does not restart an existing schedule.
    */
   readonly startAt?: Instant | LibraryInstant
-  /** No tick comes after this instant. */
+  /** The schedule does not fire after this time. */
   readonly endAt?: Instant | LibraryInstant
   /**
-   * Handles a tick that is due while the previous job has not finished. `allow` (the default) runs both jobs, `skip`
+   * What happens when a tick is due but the previous job has not finished. `allow` (the default) runs both jobs, `skip`
    * drops the tick, and `queue` delays it until the previous job has finished.
    */
   readonly overlap?: Overlap
   /**
-   * Handles ticks that were missed, for example during downtime. `last` (the default) runs one job for all of them,
-   * `none` runs no job, and `all` runs one job per tick, up to 1,000.
+   * What happens to ticks that were missed, for example during downtime. `last` (the default) runs one job for all of
+   * them, `none` runs no job, and `all` runs one job per tick, up to 1,000.
    */
   readonly catchUp?: CatchUp
   /** Delays each job by a pseudo-random time up to this duration. Every process computes the same delay for a tick. */
   readonly jitter?: Duration
   /**
-   * The deadline of each job, counted from its tick. An instant applies to the first tick at or after `startAt`, and
-   * later ticks get the same offset.
+   * The deadline of each job, as a duration after its tick. If you pass a point in time, it becomes the deadline for
+   * the first tick at or after `startAt`. Each later job then gets the same amount of time after its own tick.
    */
   readonly deadline?: Duration | Instant | LibraryInstant
 }

@@ -35,11 +35,11 @@ export interface ScheduleInfo extends LaneAlias {
   /** True if the schedule is paused. */
   readonly isPaused: boolean
   /**
-   * The next tick, or null if the schedule is paused or has ended. A time in the past means that the tick is waiting
-   * for a previous job to finish, or for a worker.
+   * The time of the next tick, or null if the schedule is paused or has ended. A time in the past means that the
+   * previous job has not finished, or that no worker has fired the tick yet.
    */
   readonly nextAt: number | null
-  /** The upcoming ticks. The `next` option of `schedules()` sets their number. */
+  /** The times of the upcoming ticks. The `next` option of `schedules()` sets how many are returned. */
   readonly next: readonly number[]
   /** The last tick that created a job, or null. */
   readonly lastAt: number | null

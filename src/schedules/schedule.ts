@@ -8,7 +8,10 @@ import type { JobDefinition, JobId } from '../core/job.ts'
 import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
 import type { Timing } from './tick.ts'
 
-/** Handles a tick that is due while the previous job is unfinished: run both, drop the tick, or wait for that job. */
+/**
+ * What happens when a tick is due but the previous job is unfinished. `allow` runs both jobs, `skip` drops the tick,
+ * and `queue` waits for the previous job.
+ */
 export type Overlap = 'allow' | 'skip' | 'queue'
 /** Selects which missed ticks run: the last one, none, or all. */
 export type CatchUp = 'last' | 'none' | 'all'

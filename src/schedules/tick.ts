@@ -11,7 +11,7 @@ export interface Timing {
   readonly rule: CronRule | EveryRule
   /** No tick comes before this instant. If null, the schedule starts when it is registered. */
   readonly startAt: number | null
-  /** No tick comes after this instant. */
+  /** The schedule does not fire after this time. */
   readonly endAt: number | null
 }
 

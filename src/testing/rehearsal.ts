@@ -4,21 +4,25 @@ import type { StepRecord } from '../definitions/step.ts'
 
 export interface RehearseOptions<Context = AppContext> {
   /**
-   * Stubbed results, keyed by step or transaction name. A stubbed function is not called. An `Error` value is thrown.
+   * Stubbed results, keyed by step or transaction name. The function of a stubbed step is not called. If the stubbed
+   * value is an `Error`, the step throws it.
    */
   readonly results?: Readonly<Record<string, unknown>>
   /**
-   * Signals to send before the first run: values keyed by name, or `[name, value]` pairs if a name repeats. Any other
-   * `waitFor` times out.
+   * Signals to send before the first run, as an object that maps signal names to values. To send the same name more
+   * than once, pass an array of `[name, value]` pairs. A `ctx.waitFor` without a matching signal times out.
    */
   readonly signals?: Readonly<Record<string, unknown>> | readonly (readonly [name: string, value: unknown])[]
-  /** Runs the job again with a simulated crash after each checkpoint, and rejects at the first difference. */
+  /**
+   * Runs the job again with a simulated crash after each checkpoint. `rehearse()` rejects as soon as the handler
+   * behaves differently than it did without crashes.
+   */
   readonly crash?: 'everywhere'
   /** The value of `ctx.context` in the handler. */
   readonly context?: Context
   /**
-   * Calls `work` with the transaction to pass to `ctx.transaction` callbacks. Without this option, each transaction
-   * needs an entry in `results`.
+   * A function that calls `work` with a transaction. The callbacks of `ctx.transaction` receive that transaction.
+   * Without this option, each transaction needs an entry in `results`.
    */
   readonly transaction?: (work: (transaction: unknown) => never) => unknown
 }
@@ -29,6 +33,9 @@ export interface Rehearsal {
   readonly output: unknown
   /** The stored steps and waits of the job, in order. */
   readonly steps: readonly StepRecord[]
-  /** The number of times the handler was called. With `crash`, this counts the pass with simulated crashes. */
+  /**
+   * The number of times the handler was called. With the `crash` option, this is the number of calls in the test run
+   * that simulates crashes.
+   */
   readonly runs: number
 }

@@ -15,9 +15,9 @@ export type { Rehearsal, RehearseOptions }
 const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'])
 
 /**
- * Runs a handler to completion and skips sleeps, wait timeouts and retry delays. Rejects with JOB_DEAD if the job is
- * dead-lettered. It can also simulate a crash after each checkpoint, and rejects with BAD_STEP if the handler behaves
- * differently after such a crash.
+ * Runs a handler to completion in a test, without waiting for sleeps, `waitFor` timeouts or retry delays. Rejects with
+ * JOB_DEAD if the job is dead-lettered. With the `crash` option, it also simulates a crash after each checkpoint. It
+ * rejects with BAD_STEP if the handler behaves differently after such a crash.
  */
 export async function rehearse<Context = AppContext>(
   handler: InlineHandler<Context>,

@@ -44,7 +44,7 @@ export type Adapter = (value: unknown) => CallerTransaction | null
 export interface PgTransaction {
   query(text: string, values?: unknown[]): PromiseLike<unknown>
   escapeIdentifier(text: string): string
-  /** Only a `Pool` has this property, so the compiler rejects a pool. */
+  /** Only a `Pool` has this property. It is declared as `never` so that passing a pool is a type error. */
   readonly totalCount?: never
 }
 
@@ -57,7 +57,7 @@ interface PostgresJsSql {
 
 /** Kysely: the argument of the `db.transaction().execute` callback, or a controlled transaction. */
 export interface KyselyTransaction {
-  /** True only for a transaction, so the compiler rejects the Kysely instance. */
+  /** Only a transaction has the value true, so passing the Kysely instance itself is a type error. */
   readonly isTransaction: true
   executeQuery(query: never): PromiseLike<{ readonly rows: readonly unknown[] }>
 }
@@ -78,13 +78,15 @@ export interface KnexTransaction {
 /** Prisma: the argument of an interactive `$transaction` callback. */
 export interface PrismaTransaction {
   $queryRawUnsafe<T = unknown>(text: string, ...values: (string | number | null)[]): PromiseLike<T>
-  /** Only a `PrismaClient` has this method, so the compiler rejects the client. */
+  /**
+   * Only a `PrismaClient` has this method. It is declared as `never` so that passing the client itself is a type error.
+   */
   readonly $connect?: never
 }
 
 /** `better-sqlite3`: a `Database` inside `db.transaction(…)` or after BEGIN. */
 export interface BetterSqlite3Transaction {
-  /** Must be true when Holdfast writes. */
+  /** True while a transaction is open. It must be true when Holdfast writes to the database. */
   readonly inTransaction: boolean
   prepare(text: string): object
 }
@@ -109,9 +111,9 @@ export type Transaction =
   | TransactionHandle
 
 /**
- * Opens a transaction, calls `work` with it and commits. It must roll back if `work` throws or rejects. `work` is
- * synchronous or returns a promise, as the library requires. Its return type is `never` because every library accepts
- * that type.
+ * A function that opens a transaction, passes it to `work` and commits. The function must roll back if `work` throws or
+ * rejects. `work` is synchronous or returns a promise, depending on what your database library requires. Its return
+ * type is declared as `never` so that it type-checks with every library.
  */
 export type OpenTransaction = (work: (transaction: Transaction) => never) => unknown
 

@@ -13,7 +13,7 @@ export interface ConsumerEvents {
   stopped: [BatchFailure]
   /** An event failed its last attempt and was dead-lettered. `jobId` is the id of the dead letter. */
   skipped: [EventPlace & { readonly jobId: string; readonly failure: Failure }]
-  /** Events of a partition were deleted before they were consumed. `events` is their number. */
+  /** Events in a partition were deleted before the group consumed them. `events` is the number of missed events. */
   missed: [{ readonly partition: number; readonly events: number }]
   /**
    * The partition was assigned to another consumer, or `seek` moved the group. The handler's last batch was not
@@ -21,8 +21,8 @@ export interface ConsumerEvents {
    */
   lost: [{ readonly partition: number }]
   /**
-   * A store call failed, and the consumer will retry it. Also emitted when the group was dropped, which stops the
-   * consumer.
+   * A store call failed, and the consumer will retry it. The consumer also emits this event, and then stops, if its
+   * group is deleted with `dropGroup()`.
    */
   error: [HoldfastError]
 }

@@ -44,8 +44,8 @@ export class Consumer {
   }
 
   /**
-   * Stops the consumer gracefully. Waits for running handlers until `deadline` (default 30 s), aborts the remaining
-   * ones and releases the partitions. Unacknowledged events are delivered to another consumer.
+   * Stops the consumer gracefully. The consumer waits for running handlers until `deadline` (default 30 s). It then
+   * aborts the remaining handlers and releases its partitions. Unacknowledged events are delivered to another consumer.
    */
   async stop(options: StopOptions = {}): Promise<void> {
     await this.#stop(parseStopDeadline(options))

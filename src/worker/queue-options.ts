@@ -5,7 +5,7 @@ import { parseName, refuseUnknown } from '../core/options/config.ts'
 import { type Handler, parseRetryPolicy, type RetryOption } from '../definitions/job-definition.ts'
 
 interface QueueOptions {
-  /** The retry policy for jobs of this queue that have none of their own or from their job definition. */
+  /** The retry policy for jobs in this queue. It applies if neither the job nor its definition sets a policy. */
   readonly retry?: RetryOption
 }
 

@@ -22,7 +22,9 @@ export interface WorkerEvents {
   progress: [ProgressEventFields]
   /** The worker lost a job's lease. The outcome of the handler, if any, was not stored. */
   lost: [{ readonly jobId: string; readonly type: string; readonly attempt: number; readonly workerId: string }]
-  /** The event loop was blocked for about `blockedMs` milliseconds. This is detected at the next lease renewal. */
+  /**
+   * The event loop was blocked for about `blockedMs` milliseconds. The worker detects this at its next lease renewal.
+   */
   blocked: [{ readonly blockedMs: number; readonly workerId: string }]
   /** A handler could not be stopped and was abandoned. It counts in `lostSlots` until it finishes. */
   slotLost: [SlotEventFields]
@@ -49,7 +51,10 @@ export interface ProgressEventFields {
   readonly progress: unknown
 }
 
-/** Describes an abandoned handler, and the current number of lost slots. */
+/**
+ * Describes a handler that the worker abandoned because it could not be stopped. Each such handler counts as a lost
+ * slot.
+ */
 export interface SlotEventFields {
   /** The id of the job. */
   readonly jobId: string

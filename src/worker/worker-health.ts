@@ -24,7 +24,10 @@ export interface WorkerHealth {
   readonly running: number
   /** Number of handlers that could not be stopped and are still running. */
   readonly lostSlots: number
-  /** The longest event loop block in the last minute, in milliseconds. 0 if no block lasted a second or more. */
+  /**
+   * The longest time for which the event loop was blocked in the last minute, in milliseconds. 0 if it was never
+   * blocked for a second or more.
+   */
   readonly blockedMs: number
   /** True once the worker has been asked to stop. */
   readonly isStopping: boolean

@@ -26,8 +26,8 @@ export interface WorkerInfo {
   /** True if the worker has stopped claiming and is waiting for its running jobs. */
   readonly isStopping: boolean
   /**
-   * True if the last heartbeat is at most 15 s old. Otherwise the worker has died, hangs or cannot reach the store, and
-   * its jobs are recovered when their leases expire.
+   * True if the last heartbeat is at most 15 s old. False means that the worker is dead, unresponsive or unable to
+   * reach the store. Holdfast recovers its jobs when their leases expire.
    */
   readonly isAlive: boolean
   /** Milliseconds since the last heartbeat, on the store's clock. A live worker sends one every 5 s. */
@@ -44,7 +44,10 @@ export interface WorkerInfo {
   readonly version: string
   /** The stream and group of a consumer, such as `orders/billing`. Absent for job workers. */
   readonly groups?: readonly string[]
-  /** The application's release, from `connect` or `HOLDFAST_RELEASE`. Absent if it is not set. */
+  /**
+   * The version of your application, from the `release` option of `connect()` or from `HOLDFAST_RELEASE`. Absent if it
+   * is not set.
+   */
   readonly release?: string
 }
 

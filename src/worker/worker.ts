@@ -21,14 +21,17 @@ export interface WorkerOptions<Context = AppContext> {
   readonly handlers: readonly Handler<Context>[]
   /**
    * The queues to claim jobs from, such as `['mail', { name: 'sms', retry }]`. Default: the queues of the handlers' job
-   * definitions. The record form, `{ sms: { retry } }`, sets retry policies only and does not select queues.
+   * definitions. An object keyed by queue name, such as `{ sms: { retry } }`, only sets retry policies and does not
+   * select queues.
    */
   readonly queues?: QueueChoice
   /** @deprecated Use `queues`. */
   readonly lanes?: readonly string[]
   /** Maximum number of handlers that run concurrently. Default 6. */
   readonly concurrency?: number
-  /** The value of `ctx.context` in inline handlers. Required if a handler declares a context type. */
+  /**
+   * The value of `ctx.context` in handlers that run on the main thread. Required if a handler declares a context type.
+   */
   readonly context?: Context
   /**
    * Lease duration. The worker renews a lease after a third of this time. If the lease expires, another worker can
@@ -37,14 +40,14 @@ export interface WorkerOptions<Context = AppContext> {
    */
   readonly lease?: Duration
   /**
-   * How long the event loop can be blocked before the worker's jobs are handed to other workers. Until then a thread
-   * renews their leases (if `capabilities.leaseKeeper` is `thread`), but never beyond a job's timeout. Default 60 s. 0
-   * disables the thread.
+   * How long the event loop can be blocked before the worker's jobs are handed to other workers. During that time, a
+   * background thread renews the leases, but never beyond a job's timeout. This requires `capabilities.leaseKeeper` to
+   * be `thread`. Default 60 s. Set it to 0 to disable the thread.
    */
   readonly maxBlocked?: Duration
   /**
-   * Worker id, which must be unique. Omit it if the process has replicas. Default: the host name, the process id and a
-   * random suffix.
+   * Worker id, which must be unique. Omit it if you run several replicas of the process, because they would share the
+   * id. Default: the host name, the process id and a random suffix.
    */
   readonly id?: string
   /** Default retry policy, used if the job, its definition and its queue do not set one. */
@@ -54,28 +57,30 @@ export interface WorkerOptions<Context = AppContext> {
    */
   readonly ordering?: 'fifo'
   /**
-   * Maximum polling interval when no notification arrives. It is doubled while the store's notifications are known to
-   * work. Default 1 s. Values below 50 ms are raised to 50 ms.
+   * Maximum polling interval when no notification arrives. While notifications from the store are working, the worker
+   * doubles this interval. Default 1 s. Values below 50 ms are raised to 50 ms.
    */
   readonly poll?: Duration
   /**
-   * Interval between checks for expired leases. Default 5 s, or 2.5 s if one of the queues is a topic, but at most half
-   * of the shortest `lease` in the handlers' job definitions. Values below 50 ms are raised to 50 ms.
+   * Interval between checks for expired leases. Default 5 s, or 2.5 s if one of the queues is a topic. The default is
+   * capped at half of the shortest `lease` that a handler's job definition sets. Values below 50 ms are raised to 50
+   * ms.
    */
   readonly reap?: Duration
   /**
-   * Maximum number of jobs to claim in addition to the free slots. Prefetching applies only while handlers take a few
-   * milliseconds at most, and a job that does not start within 50 ms is released. Default 200. 0 disables prefetching.
+   * Maximum number of jobs that the worker claims in advance, beyond the number of free slots. The worker prefetches
+   * only while its handlers finish within a few milliseconds. It releases a prefetched job that does not start within
+   * 50 ms. Default 200. 0 disables prefetching.
    */
   readonly prefetch?: number
   /**
-   * How many of the most recent `ctx.log` lines are stored with each job, and their minimum `level`, which is
-   * independent of the logger's level. Default 100 lines at `info` and above. Maximum 1,000. 0 stores none.
+   * How many of the most recent `ctx.log` lines are stored with each job. `level` sets the minimum level to store,
+   * independently of the logger's level. Default 100 lines at `info` and above. Maximum 1,000. 0 stores none.
    */
   readonly keepLogs?: number | { readonly lines?: number; readonly level?: LogLevel }
   /**
-   * Opens a transaction with your database library for `ctx.transaction`, such as `(work) =>
-   * db.transaction().execute(work)`. A handler module that runs in a thread exports its own `transaction`.
+   * The function that `ctx.transaction()` uses to open a transaction with your database library, such as
+   * `(work) => db.transaction().execute(work)`. A handler module that runs in a thread exports its own `transaction`.
    */
   readonly transaction?: OpenTransaction
   /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
@@ -86,9 +91,9 @@ export interface WorkerOptions<Context = AppContext> {
 export type NeedsContext<Context> = object extends Context ? unknown : { readonly context: Context }
 
 /**
- * Applies `NeedsContext` unless the options already have a `context` key. The compiler infers `Keys`, the keys of the
- * options, from the false branch of a condition that is always true. A variable of type `WorkerOptions<Context>` has
- * the key, so it is accepted.
+ * Applies `NeedsContext` unless the options already have a `context` key. The first condition is always true. It exists
+ * only so that the compiler infers `Keys`, the names of the options that you passed. A variable of type
+ * `WorkerOptions<Context>` is accepted, because that type declares a `context` key.
  */
 export type GivesContext<Context, Keys extends PropertyKey> = ([Keys] extends [PropertyKey]
   ? unknown
@@ -261,9 +266,9 @@ export class Worker {
   }
 
   /**
-   * Number of handlers that could not be stopped and are still running. The worker replaces their threads or processes,
-   * up to one per slot and at least two. At that limit it stops claiming, and `hf.health()` fails, until one of these
-   * handlers finishes.
+   * Number of handlers that could not be stopped and are still running. The worker starts new threads or processes to
+   * replace them. If this number reaches `concurrency` (or two, if that is higher), the worker stops claiming jobs.
+   * `hf.health()` then reports a problem until one of these handlers finishes.
    */
   get lostSlots(): number {
     return this.#runtime.lostSlots
@@ -281,8 +286,8 @@ export class Worker {
   }
 
   /**
-   * Decreases the concurrency by one, to a minimum of 1. Waits until the running jobs fit, then returns the new value.
-   * Rejects with CLOSED if the worker was stopped.
+   * Decreases the concurrency by one, to a minimum of 1. Waits until the number of running jobs is within the new
+   * limit, and then returns that limit. Rejects with CLOSED if the worker was stopped.
    */
   async removeSlot(): Promise<number> {
     this.#requireRunning()
@@ -317,10 +322,11 @@ export class Worker {
   }
 
   /**
-   * Stops the worker gracefully. It stops claiming and waits for running handlers until `deadline` (default 30 s). It
-   * then aborts the remaining handlers and releases their jobs without using an attempt. After the handlers have
-   * finished, or `killGrace` after they were aborted, it stops waiting for a store that does not respond for 400 ms.
-   * Jobs that were not acknowledged are recovered when their leases expire.
+   * Stops the worker gracefully. The worker stops claiming jobs and waits for running handlers until `deadline`
+   * (default 30 s). It then aborts the remaining handlers and releases their jobs without using an attempt. Aborted
+   * handlers get up to `killGrace` to finish. After the handlers have finished or that time has passed, the worker
+   * waits at most 400 ms for each response from the store. Jobs that were not acknowledged are recovered when their
+   * leases expire.
    */
   async stop(options: StopOptions = {}): Promise<void> {
     await this.#runtime.stop(parseStopDeadline(options))

@@ -172,15 +172,18 @@ function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention
 }
 
 export interface MaintainResult {
-  /** Finished jobs that were deleted. */
+  /** Number of finished jobs that were deleted. */
   readonly pruned: number
-  /** Finished jobs whose output was deleted because its retention ended. */
+  /** Number of finished jobs whose output was deleted because its retention period ended. */
   readonly outputsDropped: number
-  /** Delayed and retrying jobs that became ready. */
+  /** Number of delayed and retrying jobs that became ready. */
   readonly promoted: number
-  /** Jobs dead-lettered because their deadline passed. */
+  /** Number of jobs that were dead-lettered because their deadline passed. */
   readonly deadlined: number
-  /** Jobs dead-lettered because no live worker has handled their type for `unknownTypeAfter`. */
+  /**
+   * Number of jobs that were dead-lettered because they waited longer than `unknownTypeAfter` for a worker that handles
+   * their type.
+   */
   readonly unknown: number
 }
 

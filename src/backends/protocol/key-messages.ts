@@ -16,7 +16,9 @@ export interface KeyOverride {
   readonly maxInFlight: number | null
   /** The rate limit for starting jobs with this key. */
   readonly rate: RateLimit | null
-  /** The number of jobs that the key starts per round in a fair queue. Null means 1. */
+  /**
+   * How many jobs with this key start in each round when the queue has the `fair` (round robin) policy. Null means 1.
+   */
   readonly weight: number | null
 }
 
@@ -35,19 +37,24 @@ export const KEY_WAITING_MAX = 10_000
 export interface KeyUsage {
   /** The concurrency key. */
   readonly key: string
-  /** The number of ready jobs, at most `KEY_WAITING_MAX`. Delayed and retrying jobs are not counted. */
+  /**
+   * The number of jobs with this key that are ready to run, counted up to 10,000. Delayed and retrying jobs are not
+   * counted.
+   */
   readonly waiting: number
   /** The number of running jobs with this key. */
   readonly running: number
   /** How long the key's next job has been ready. Null if no job is waiting. */
   readonly oldestReadyMs: number | null
-  /** Reported even if no job is waiting. */
+  /**
+   * The limit or pause that prevents jobs with this key from starting, or null. It is set even if no job is waiting.
+   */
   readonly blockedBy: KeyBlocker | null
-  /** The time until a timed pause ends or the rate limit allows a start. Null for other blockers. */
+  /** Milliseconds until a timed pause ends, or until the rate limit lets another job start. Null in all other cases. */
   readonly blockedForMs: number | null
-  /** Null if the key is not paused. */
+  /** Details of the key's pause, or null if the key is not paused. */
   readonly pause: Pause | null
-  /** Null if the key has no override. */
+  /** The settings that `setKeyPolicy()` stored for this key, or null if there are none. */
   readonly override: KeyOverride | null
 }
 

@@ -45,18 +45,18 @@ export interface QueueLimits {
   readonly maxPerKey: number | null
   /** The rate limit for enqueueing jobs. */
   readonly enqueueRate: RateLimit | null
-  /** The rate limit for starting jobs with the same concurrency key. Stores omit it if it is not set. */
+  /** The rate limit for starting jobs with the same concurrency key. Absent if there is no such limit. */
   readonly ratePerKey?: RateLimit | null
   /**
-   * Serves the concurrency keys in weighted round robin. Priority then orders only the jobs within a key. Stores omit it
-   * if it is false.
+   * If true, the concurrency keys take turns starting jobs (weighted round robin). Priority then orders only the jobs
+   * within a key. Absent if fairness is off.
    */
   readonly fair?: boolean
 }
 
 /** Who paused a queue and why, as given by the caller. */
 export interface PauseInfo {
-  /** The user or program that paused it, or null if none was given. */
+  /** The user or program that requested the pause, or null if none was given. */
   readonly by: string | null
   /** The reason for the pause, or null if none was given. */
   readonly reason: string | null
@@ -88,7 +88,7 @@ export interface QueuePolicy extends QueueLimits {
   readonly queue: string
   /** True if the queue is paused. */
   readonly paused: boolean
-  /** Set while the queue is paused, unless an older release paused it. */
+  /** Details of the current pause. Absent if the queue is not paused, or if an older Holdfast release paused it. */
   readonly pause?: Pause
 }
 
@@ -128,7 +128,9 @@ export type ThrottleReason = (typeof THROTTLE_REASONS)[number]
 export interface ThrottleCount {
   /** The limit that throttled the queue. */
   readonly reason: ThrottleReason
-  /** The number of throttled claims. For the enqueue rate limit, the number of rejected jobs. */
+  /**
+   * The number of claims that this limit throttled. For the enqueue rate limit, this is the number of rejected jobs.
+   */
   readonly count: number
   /** When the limit first throttled the queue, in epoch milliseconds. */
   readonly firstAt: number
@@ -142,18 +144,20 @@ export interface QueueUsage {
   readonly queue: string
   /** The number of leased jobs in the queue. */
   readonly inFlight: number
-  /** The number of starts that the rate limit allows now. Null if there is no rate limit. */
+  /** The number of jobs that can start now without exceeding the rate limit. Null if there is no rate limit. */
   readonly tokens: number | null
-  /** The number of enqueues that the enqueue rate limit allows now. Null if there is no such limit. */
+  /** The number of jobs that can be enqueued now without exceeding `enqueueRate`. Null if there is no such limit. */
   readonly enqueueTokens: number | null
-  /** Up to `FULL_KEYS_MAX` concurrency keys that are at their limit, sorted. */
+  /** A sorted list of up to 100 concurrency keys that have reached their limit. */
   readonly fullKeys: readonly string[]
   /**
-   * The number of queued jobs that were deferred, because their concurrency key is or was limited or paused, or because
-   * a worker had no handler for them.
+   * The number of queued jobs that Holdfast has set aside so that other jobs can run. A job is set aside when its
+   * concurrency key is paused or at a limit, or when a worker has no handler for it.
    */
   readonly parked: number
-  /** One entry for each reason that has occurred since the queue's limits were set. */
+  /**
+   * How often each limit has throttled the queue since the limits were set. Limits that never throttled it are omitted.
+   */
   readonly throttles: readonly ThrottleCount[]
 }
 

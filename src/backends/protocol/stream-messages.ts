@@ -207,13 +207,16 @@ export interface StreamProtocol {
 }
 
 /**
- * The name of the job event feed. The store writes an event to this stream atomically with finishing a job.
- * `store.maintain` prunes it without waiting for consumer groups. All events of one job are in the same partition. No
- * other stream or queue can have this name.
+ * The name of the job event feed. When a job finishes, the store writes an event to this stream in the same atomic
+ * operation. Maintenance deletes old events without waiting for consumer groups to read them. All events of one job are
+ * in the same partition. No other stream or queue can have this name.
  */
 export const FEED = '$jobs'
 
-/** The value of an event in `FEED`. The event's type is the job's state, and its key is the job's id. */
+/**
+ * The value of an event in the job event feed (the `$jobs` stream). The event's type is the job's state, and its key is
+ * the job's id.
+ */
 export interface JobChange extends LaneAlias {
   /** The id of the job. */
   readonly id: JobId
@@ -237,7 +240,10 @@ export interface EndedJob extends JobChange {
   readonly state: TerminalState
 }
 
-/** The events of a feed with `changes: 'all'`: `hf.stream<JobChanges>('$jobs')`. */
+/**
+ * The event types of the job event feed when it is enabled with `changes: 'all'`. Use it as in
+ * `hf.stream<JobChanges>('$jobs')`.
+ */
 export type JobChanges = Readonly<Record<JobState, JobChange>>
 
 /**

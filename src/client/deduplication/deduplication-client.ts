@@ -21,7 +21,10 @@ import { notFound } from '../results/result-outcome.ts'
 export interface UpdateOptions<Input = unknown> {
   /** The definition of the job. If given, `input` is type-checked and validated against its schema. */
   readonly job?: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown>
-  /** Replaces the input. The job keeps its keys, even if they were computed from the old input. */
+  /**
+   * Replaces the input. The job's keys, such as its unique key and concurrency key, do not change even if they were
+   * computed from the old input.
+   */
   readonly input?: NoInfer<Input>
   /** Replaces the priority. Jobs of a topic have no priority. */
   readonly priority?: number
@@ -35,20 +38,21 @@ export interface UpdateOptions<Input = unknown> {
 
 /** Options of `findByKey()`. */
 export interface FindByKeyOptions {
-  /** The queue or topic of the jobs. Default: that of the job definition. */
+  /** The queue or topic of the jobs. Default: the queue or topic of the job definition. */
   readonly queue?: string
 }
 
 /** The methods of a client for jobs that have not started, and for unique and debounced jobs. */
 export interface DeduplicationClient {
   /**
-   * Changes a job that has not started. All changes are applied atomically. Rejects with INVALID_STATE once the job has
-   * started, with JOB_NOT_FOUND, and with the errors of `enqueue` for invalid values.
+   * Changes a job that has not started. All changes are applied atomically. Rejects with INVALID_STATE if the job has
+   * started, and with JOB_NOT_FOUND if it does not exist. Invalid values cause the same errors as in `enqueue()`.
    */
   update<Input = unknown>(id: JobId, changes: UpdateOptions<Input>): Promise<void>
   /**
-   * Returns the jobs that currently hold a `unique` or `debounce` key, without a scan: the unfinished job, then its
-   * follow-up, then the job whose `unique.for` period is still open. Empty if no stored job holds the key.
+   * Returns the jobs that currently hold a `unique` or `debounce` key, without scanning the queue. The unfinished job
+   * comes first, followed by any debounced job that waits for it (its follow-up). A job whose `unique.for` period has
+   * not ended comes last. Empty if no stored job holds the key.
    */
   findByKey(
     job: JobContract<unknown, unknown, unknown, unknown> | string,

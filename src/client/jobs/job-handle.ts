@@ -27,17 +27,22 @@ export interface JobHandle<Output = unknown> {
   /** The job's state at the time of the enqueue. Use `hf.get()` for its current state. */
   readonly state: JobState
   /**
-   * Waits for the job to finish and returns its output. `timeout` defaults to 60 s. Rejects with JOB_DEAD or
-   * JOB_CANCELLED (see `details.failure`), RESULT_TIMEOUT (see `details.state`), RESULT_NOT_KEPT if the output was not
-   * retained, or JOB_NOT_FOUND. Any number of callers can wait, in any process, and the callers of one client share
-   * their reads. After `enqueueTx`, it also waits for the commit, so do not await it inside the transaction. If the
-   * transaction is rolled back, it rejects with RESULT_TIMEOUT.
+   * Waits for the job to finish and returns its output. `timeout` defaults to 60 s. Any number of callers can wait, in
+   * any process. Callers that use the same client share their requests to the store.
+   *
+   * Rejects with JOB_DEAD or JOB_CANCELLED if the job did not complete, and `details.failure` then contains the
+   * failure. Rejects with RESULT_TIMEOUT if the timeout passes, and `details.state` then contains the job's state.
+   * Rejects with RESULT_NOT_KEPT if the output was not retained, and with JOB_NOT_FOUND if the job does not exist.
+   *
+   * For a job from `enqueueTx()`, `result()` also waits for the commit, so do not await it inside the transaction. If
+   * the transaction is rolled back, `result()` rejects with RESULT_TIMEOUT.
    */
   result(options?: ResultOptions): Promise<Output>
   /**
-   * Iterates over the values that the job reports with `ctx.progress`, starting with the latest, until the job
-   * finishes: `for await (const done of job.progress())`. The job can run in any process. Use `result()` to get the
-   * outcome. Rejects with JOB_NOT_FOUND.
+   * Iterates over the values that the job reports with `ctx.progress`, as in
+   * `for await (const done of job.progress())`. The loop starts with the latest value and ends when the job finishes.
+   * The job can run in any process. Use `result()` to get the outcome. Rejects with JOB_NOT_FOUND if the job does not
+   * exist.
    */
   progress<Value = unknown>(): ProgressFeed<Value>
 }

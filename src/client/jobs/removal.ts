@@ -15,8 +15,8 @@ export interface PurgeOptions {
   /** The states of the jobs to delete. Any state except `running`. */
   readonly state: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed'
   /**
-   * Only jobs that finished at least this long ago. For unfinished jobs, the age counts from the enqueue. Default: any
-   * age.
+   * Only jobs that finished at least this long ago. For an unfinished job, the age is measured from when it was
+   * enqueued. Default: any age.
    */
   readonly olderThan?: Duration
 }

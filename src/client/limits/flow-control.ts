@@ -33,8 +33,9 @@ import type { Engine } from '../../worker/engine.ts'
 /** The methods of a client that limit, pause and resume queues and concurrency keys. */
 export interface FlowControlClient {
   /**
-   * Pauses a queue, or one concurrency key in it, until `resume` or for a fixed time. Running jobs continue. No further
-   * job starts in this process; other processes may start jobs that they had already claimed.
+   * Pauses a queue, or one concurrency key in it, for a fixed time or until you call `resume()`. Running jobs continue.
+   * This process starts none of the paused jobs, but other processes may still start jobs that they had already
+   * claimed.
    */
   pause(queue: string, options?: PauseOptions): Promise<void>
   /** Resumes a paused queue. Keys that were paused separately stay paused. */
@@ -43,22 +44,22 @@ export interface FlowControlClient {
   /** Resumes one concurrency key, or the queue if no key is given. */
   resume(queue: string, options?: ResumeOptions): Promise<void>
   /**
-   * Sets the concurrency limits, rate limits and fairness of a queue. The policy is stored, and applies to all workers
-   * once this resolves. Pass null to remove a limit.
+   * Sets the concurrency limits, rate limits and fairness of a queue. The policy is saved in the store, and applies to
+   * all workers once the call resolves. Pass null to remove a limit.
    */
   setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
   /**
    * Overrides the queue's limits for one concurrency key, and sets its weight in a fair queue. Omitted settings are
-   * unchanged. Null removes one setting, or the whole override.
+   * unchanged. Set a field to null to remove that setting, or pass null as `policy` to remove the whole override.
    */
   setKeyPolicy(queue: string, key: string, policy: KeyPolicyOptions | null): Promise<void>
   /** Returns the limits of a queue, their current usage, and how often they throttled jobs. */
   policy(queue: string): Promise<QueuePolicyReport>
-  /** Returns the policies of all queues that are paused, fair or have limits. */
+  /** Returns the policy of every queue that is paused, has limits or has fairness enabled. */
   policies(): Promise<readonly QueuePolicy[]>
   /**
-   * Returns one page of the concurrency keys that have ready or running jobs, an override or a pause. The order of the
-   * keys depends on the store.
+   * Returns one page of a queue's concurrency keys. A key is listed if it has ready or running jobs, has its own
+   * policy, or is paused. The order of the keys depends on the store.
    */
   keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
 }

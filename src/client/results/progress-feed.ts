@@ -22,8 +22,8 @@ const POLL_BATCH_MAX = 100
 const COMMIT_WAIT_MS = 60_000
 
 /**
- * Iterates over a job's progress, starting with the latest value, until the job finishes. A value that is replaced
- * before it is read is skipped.
+ * Iterates over a job's progress, starting with the latest value, until the job finishes. If the job reports values
+ * faster than you read them, the iterator skips the older values.
  */
 export interface ProgressFeed<Value = unknown> extends AsyncIterableIterator<Value, void, undefined> {
   /** Ends the iteration, even while `next()` is pending. */

@@ -7,12 +7,13 @@ import type { Scheduled, ScheduleListOptions, ScheduleOperations } from './sched
 
 type Contract<Input, Output> = JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown>
 
-/** The schedule methods of a client. They reject with UNSUPPORTED unless `capabilities.schedules` is set. */
+/** The schedule methods of a client. They reject with UNSUPPORTED if `capabilities.schedules` is false. */
 export interface ScheduleClient {
   /**
-   * Creates or updates a schedule. It enqueues one job per tick across all processes, as long as any worker is running.
-   * The call is idempotent, so every process can make it at startup. A changed input or option applies from the next
-   * tick. A changed `cron` or `every` applies immediately. Rejects like `enqueue`.
+   * Creates or updates a schedule. While at least one worker is running, the schedule enqueues one job at each
+   * scheduled time (a tick), however many processes there are. The call is idempotent, so every process can make it at
+   * startup. A changed input or option applies from the next tick. A changed `cron` or `every` applies immediately.
+   * Rejects with the same errors as `enqueue()`.
    */
   schedule<Input, Output>(
     id: string,
@@ -24,13 +25,19 @@ export interface ScheduleClient {
   schedules(options?: ScheduleListOptions): Promise<readonly ScheduleInfo[]>
   /** Removes a schedule, but not the jobs that it created. Returns false if the schedule does not exist. */
   unschedule(id: string): Promise<boolean>
-  /** Pauses a schedule. It creates no jobs until `resumeSchedule`. Rejects with SCHEDULE_NOT_FOUND. */
+  /**
+   * Pauses a schedule. The schedule creates no jobs until you call `resumeSchedule()`. Rejects with SCHEDULE_NOT_FOUND
+   * if it does not exist.
+   */
   pauseSchedule(id: string): Promise<void>
-  /** Resumes a paused schedule. Ticks that passed during the pause are skipped. Rejects with SCHEDULE_NOT_FOUND. */
+  /**
+   * Resumes a paused schedule. Ticks that passed during the pause are skipped. Rejects with SCHEDULE_NOT_FOUND if the
+   * schedule does not exist.
+   */
   resumeSchedule(id: string): Promise<void>
   /**
    * Enqueues the schedule's job now, even if the schedule is paused. Future ticks are unchanged. Rejects with
-   * SCHEDULE_NOT_FOUND.
+   * SCHEDULE_NOT_FOUND if the schedule does not exist.
    */
   runSchedule(id: string): Promise<JobHandle>
 }

@@ -16,17 +16,17 @@ import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
 
 export interface SignalOptions {
-  /** Idempotency key. A job receives only one signal with this key, however often it is sent. */
+  /** Idempotency key. If you send several signals with the same key, the job receives only the first. */
   readonly key?: string
 }
 
 /** The step methods of a client. */
 export interface StepClient {
   /**
-   * Sends a signal to a job, which receives it with `ctx.waitFor`. Returns `delivered` if the signal woke the job, or
-   * `stored` if it is buffered until the job waits for it. A signal to a finished job is forwarded to the replays that
-   * continue it (`resume` or `fromStep`). Rejects with JOB_NOT_FOUND or SIGNALS_FULL, and with UNSUPPORTED unless
-   * `capabilities.steps` is set.
+   * Sends a signal to a job, which receives it with `ctx.waitFor`. Returns `delivered` if the signal woke the job.
+   * Returns `stored` if Holdfast buffered the signal for a later `ctx.waitFor`. If the job has finished, Holdfast
+   * forwards the signal to any replay of it that was created with `resume` or `fromStep`. Rejects with JOB_NOT_FOUND or
+   * SIGNALS_FULL, and with UNSUPPORTED if `capabilities.steps` is false.
    */
   signal(
     id: JobId,

@@ -34,8 +34,8 @@ export interface ReadOptions {
 /** Selects the events that `prune()` deletes. Without `through` and `olderThan`, the stream's retention applies. */
 export interface PruneOptions {
   /**
-   * Deletes events up to and including this position. A number is an offset in every partition. An event or position,
-   * or an array of them, applies to its own partition.
+   * Deletes events up to and including this position. If you pass a number, it is used as the offset in every
+   * partition. If you pass one or more events or positions, each applies only to its own partition.
    */
   readonly through?: number | EventPlace | readonly EventPlace[]
   /** Deletes events that are at least this old. */
@@ -45,15 +45,16 @@ export interface PruneOptions {
 }
 
 /**
- * An event stream. The first operation creates the stream if it does not exist, and rejects with INVALID_ARGUMENT if
- * the stored partition count differs from the `partitions` option.
+ * An event stream. The first operation creates the stream if it does not exist. That operation rejects with
+ * INVALID_ARGUMENT if the stream exists and its partition count differs from the `partitions` option.
  */
 export interface EventStream<Events = Record<string, unknown>> {
   /** The name of the stream. */
   readonly name: string
   /**
    * Appends an event to its partition and resolves when it is stored. Within a partition, the events from one process
-   * keep the order of the calls. Invalid input is rejected as in `enqueue`, before anything is written.
+   * are stored in the order of the `publish()` calls. As with `enqueue()`, invalid input is rejected before anything is
+   * written.
    */
   publish<Type extends EventName<Events>>(
     type: Type,
@@ -61,28 +62,28 @@ export interface EventStream<Events = Record<string, unknown>> {
     options?: PublishOptions,
   ): Promise<EventPlace>
   /**
-   * Publishes several events in order. Events without a key all go to one partition. More than 10,000 events are stored
-   * in several batches.
+   * Publishes several events in order. Events without a key all go to one partition. If you pass more than 10,000
+   * events, Holdfast stores them in several batches.
    */
   publishMany(events: readonly NewStreamEvent<Events>[]): Promise<readonly EventPlace[]>
-  /** Reads the events of a partition in order, without moving any group. */
+  /** Reads the events of a partition in order, without changing the position of any consumer group. */
   read(options?: ReadOptions): Promise<readonly StreamEvent<Events>[]>
   /**
    * Returns the events that the group has not acknowledged, oldest first in each partition. The same events are
-   * returned until you call `ack`. `limit` is 1 to 1,000, default 100. The first call creates the group at the start of
-   * the stream.
+   * returned until you call `ack`. `limit` is 1 to 1,000, default 100. If the group does not exist, the call creates it
+   * and reads from the start of the stream.
    */
   readNext(group: string, limit?: number): Promise<EventBatch<Events>>
   /**
-   * Acknowledges an event and all earlier events in its partition. Given several events, it uses the highest offset of
-   * each partition. It never moves a group backwards. Rejects with INVALID_ARGUMENT if the group, partition or event
-   * does not exist, and with INVALID_STATE if a consumer holds the partition.
+   * Acknowledges an event and all earlier events in its partition. If you pass several events, the highest offset in
+   * each partition is acknowledged. `ack()` never moves a group's position backwards. Rejects with INVALID_ARGUMENT if
+   * the group, partition or event does not exist, and with INVALID_STATE if a consumer holds the partition.
    */
   ack(group: string, events: EventPlace | readonly EventPlace[]): Promise<void>
   /**
    * Starts a consumer that passes the group's events to a handler in order, and acknowledges them when the handler
-   * succeeds. The consumers of a group share its partitions across all processes. Resolves when the consumer is ready.
-   * It runs until `consumer.stop()` or `hf.close()`.
+   * succeeds. Holdfast divides the stream's partitions among all consumers of the group, in all processes. Resolves
+   * when the consumer is ready. The consumer runs until you call `consumer.stop()` or `hf.close()`.
    */
   consume(group: string, handler: ConsumeHandler<Events>, options?: ConsumeOptions): Promise<Consumer>
   /**
@@ -95,11 +96,14 @@ export interface EventStream<Events = Record<string, unknown>> {
   /** Lists all groups with their offset and consumer in each partition. */
   groups(): Promise<readonly GroupInfo[]>
   /**
-   * Moves a group forwards or backwards: to the start, to the end, or to just after an event. Creates the group if it
-   * does not exist. Running consumers continue from the new position.
+   * Moves a consumer group's position to the start of the stream, to its end, or to just after a given event. Creates
+   * the group if it does not exist. Running consumers continue from the new position.
    */
   seek(group: string, to: 'start' | 'end' | EventPlace): Promise<void>
-  /** Deletes a group, so that events are no longer retained for it. Returns false if the group does not exist. */
+  /**
+   * Deletes a consumer group, so that its unacknowledged events no longer have to be retained. Returns false if the
+   * group does not exist.
+   */
   dropGroup(group: string): Promise<boolean>
   /** Deletes the oldest events. Events that a group has not acknowledged are deleted only with `force`. */
   prune(options?: PruneOptions): Promise<PruneResult>
@@ -110,7 +114,8 @@ export interface StreamClient {
   /**
    * Returns an event stream, a durable log that can be read repeatedly. The type parameter declares its events:
    * `stream<{ created: { id: string } }>('orders')`. The store is not called until the first operation. Throws
-   * INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION, and UNSUPPORTED unless `capabilities.streams` is set.
+   * INVALID_NAME, INVALID_ARGUMENT or INVALID_DURATION for an invalid name or option. Throws UNSUPPORTED if
+   * `capabilities.streams` is false.
    */
   stream(name: typeof FEED, options?: StreamOptions): EventStream<Readonly<Record<TerminalState, EndedJob>>>
   stream<const Schemas extends EventSchemas>(
@@ -120,8 +125,8 @@ export interface StreamClient {
   stream<Events = Record<string, unknown>>(name: string, options?: StreamOptions): EventStream<Events>
   /**
    * Publishes an event inside your own database transaction, on its connection. The event exists only if the
-   * transaction commits. On PostgreSQL `offset` is null, because offsets are assigned after the commit. Rejects like
-   * `enqueueTx`. In a synchronous transaction, errors are thrown.
+   * transaction commits. On PostgreSQL `offset` is null, because offsets are assigned after the commit. Rejects with
+   * the same errors as `enqueueTx()`. In a synchronous transaction, errors are thrown synchronously.
    */
   publishTx(
     transaction: Transaction,
@@ -131,14 +136,14 @@ export interface StreamClient {
     options?: PublishOptions,
   ): Promise<{ readonly partition: number; readonly offset: number | null }>
   /**
-   * Like `publishTx`, for several events in order. All events are validated before any is written. On PostgreSQL, each
-   * statement writes up to 1,000 events.
+   * Publishes several events in order inside your own database transaction, like `publishTx()`. All events are
+   * validated before any is written. On PostgreSQL, each statement writes up to 1,000 events.
    */
   publishManyTx(
     transaction: Transaction,
     stream: string,
     events: readonly NewStreamEvent[],
   ): Promise<readonly { readonly partition: number; readonly offset: number | null }[]>
-  /** Lists all streams with their groups. Rejects with UNSUPPORTED unless `capabilities.streams` is set. */
+  /** Lists all streams with their groups. Rejects with UNSUPPORTED if `capabilities.streams` is false. */
   streams(): Promise<readonly StreamInfo[]>
 }

@@ -17,7 +17,7 @@ export interface PruneResult {
   /** Number of deleted events. */
   readonly removed: number
   /**
-   * The groups that had not acknowledged some deleted events, with the number of those events. Empty without `force`.
+   * For each group that lost unacknowledged events, the number of events that it lost. Empty unless you pass `force`.
    */
   readonly missed: readonly { readonly group: string; readonly events: number }[]
 }

@@ -7,14 +7,14 @@ import type { StreamEvent } from '../../definitions/stream.ts'
 import type { Consumer } from '../../worker/consumer.ts'
 
 /**
- * Iterates over a group's events. It waits for new events until `break`, until its `signal` option aborts, or until the
- * client is closed.
+ * Iterates over a group's events. The iterator keeps waiting for new events until you leave the loop, abort the
+ * `signal` option or close the client.
  */
 export interface EventLoop<Events = Record<string, unknown>>
   extends AsyncIterableIterator<StreamEvent<Events>, void, undefined> {
   /**
-   * The signal for the current event; read it in the loop body. It fires when the partition is lost, when the deadline
-   * of `close` passes, or when the `signal` option aborts.
+   * The abort signal for the current event. Read it inside the loop body. It aborts when the consumer loses the
+   * partition, when the deadline of `hf.close()` passes, or when the `signal` option aborts.
    */
   readonly signal: AbortSignal
   /** Ends the iteration, even while `next()` is pending. */

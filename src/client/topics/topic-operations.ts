@@ -19,9 +19,9 @@ import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import { misplaced } from '../jobs/enqueue-errors.ts'
 
 export interface FailHeadOptions {
-  /** Stored as the job's last error message. */
+  /** The reason for failing the job. Holdfast stores it as the job's last error message. */
   readonly reason?: string
-  /** Fails the head only if it has this id. */
+  /** Dead-letters the first job in the partition only if that job has this id. */
   readonly id?: JobId
 }
 
@@ -184,18 +184,20 @@ export const requirePartitions = ({ backend }: BackendActor): void => requireFea
 /** The topic methods of a client. */
 export interface TopicClient {
   /**
-   * Lists all topics with the depth, head and owner of each partition. Rejects with UNSUPPORTED unless
-   * `capabilities.partitions` is set.
+   * Lists all topics. For each partition, the result includes the number of unfinished jobs, the first job (the head)
+   * and the worker that owns it. Rejects with UNSUPPORTED if `capabilities.partitions` is false.
    */
   topics(): Promise<readonly TopicInfo[]>
   /**
-   * Dead-letters the head of a partition immediately, even if it is running, so that the next job can start. Returns
-   * the id of the head. Rejects with INVALID_STATE if the partition is empty or its head is not `id`.
+   * Immediately dead-letters the first job in a partition (the head), even if it is running, so that the next job can
+   * start. Returns the id of the dead-lettered job. Rejects with INVALID_STATE if the partition is empty, or if you
+   * pass the `id` option and the head is a different job.
    */
   failHead(topic: string, partition: number, options?: FailHeadOptions): Promise<JobId>
   /**
-   * Changes the partition count of a topic and preserves the order of every key. Update the count in `connect`
-   * afterwards. Rejects with INVALID_STATE while jobs from before the previous change are unfinished.
+   * Changes the partition count of a topic and keeps jobs with the same key in order. Afterwards, update the count in
+   * the `topics` option of `connect()`. Rejects with INVALID_STATE if the old partitions from an earlier
+   * `repartition()` still contain unfinished jobs.
    */
   repartition(topic: string, partitions: number): Promise<void>
 }

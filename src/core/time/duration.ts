@@ -48,8 +48,9 @@ function parseDurationText(text: string): number {
 }
 
 /**
- * Parses a duration into milliseconds, from 0 to 100 years. Throws INVALID_DURATION naming `field`. If the option also
- * accepts a keyword, pass it as `keyword` to include it in the error message.
+ * Parses a duration into milliseconds, from 0 to 100 years. If the value is invalid, throws INVALID_DURATION with
+ * `field` in the message. If your setting also accepts a word such as `forever`, pass that word as `keyword` so that
+ * the error message mentions it.
  */
 export function parseDuration(value: unknown, field = 'duration', keyword?: string): number {
   return parseSpan(value, field, LIMITS.durationMs, keyword)

@@ -12,7 +12,7 @@ export interface Access {
   readonly queues: readonly string[] | null
 }
 
-/** The part of a job that a value passed to `redact` comes from. */
+/** Tells `redact` which part of a job it has received, such as the input or the output. */
 export type ShownPart = 'input' | 'output' | 'progress' | 'metadata' | 'key' | 'failure' | 'log'
 
 export interface RouteContext {

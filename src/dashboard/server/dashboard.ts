@@ -9,16 +9,16 @@ import type { DashboardServer } from './server.ts'
 
 /**
  * Handles a dashboard request, and never rejects. `from.address` is the client's IP address, if known. Other values
- * that frameworks pass as a second argument are ignored. Responses are compressed only if `from.compress` is true, as
- * it is in the adapters.
+ * that frameworks pass as a second argument are ignored. Responses are compressed only if `from.compress` is true. The
+ * framework adapters set this flag for you.
  */
 export type DashboardHandler = (request: Request, from?: unknown) => Promise<Response>
 
 export interface DashboardClient {
   /**
-   * Returns the dashboard as a handler from a web `Request` to a `Response`. Use it with `toNodeHandler` from
-   * `holdfast/node`, or in any framework that uses the Fetch API. Throws INVALID_ARGUMENT for an invalid option.
-   * Without `authorize`, only local requests are allowed.
+   * Returns the dashboard as a function that takes a Fetch API `Request` and returns a `Response`. Use it with
+   * `toNodeHandler` from `holdfast/node`, or in any framework that uses the Fetch API. Throws INVALID_ARGUMENT for an
+   * invalid option. Without `authorize`, only local requests are allowed.
    */
   dashboard(options?: DashboardOptions): DashboardHandler
 }

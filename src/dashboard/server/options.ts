@@ -50,7 +50,7 @@ export interface DashboardOptions {
   /** Returns the permissions for each request. If omitted, only local requests are allowed, with all permissions. */
   readonly authorize?: (request: Request) => DashboardAccess | Promise<DashboardAccess>
   /**
-   * `false` hides inputs and outputs from all users, regardless of `authorize`. `true` also shows them to read-only
+   * `false` hides inputs and outputs from all users, regardless of `authorize`. `true` shows them even to read-only
    * users.
    */
   readonly showInputs?: boolean

@@ -11,10 +11,13 @@ export const REPLICAS_MAX = 100
 export interface ClientOptions {
   /** The number of replicas that must confirm a write before it succeeds. Default 0. */
   readonly waitReplicas?: number
-  /** Connects even if the server evicts keys, and therefore jobs, when it is full. Default false. */
+  /**
+   * Allows connecting to a server that evicts keys when its memory is full. Such a server can lose jobs. Default false.
+   */
   readonly allowEviction?: boolean
   /**
-   * The durability that the host guarantees for acknowledged writes. Default: derived from the server's AOF settings.
+   * The durability that your Redis provider guarantees for acknowledged writes. Default: derived from the server's AOF
+   * settings.
    */
   readonly durability?: HostDurability
 }
