@@ -167,7 +167,7 @@ export function numberFlag(flags: FlagValues, name: string): number | undefined 
   return Number(text)
 }
 
-/** Throws if one of the flags `names` is given without the flag `needed`. */
+/** Throws if one of the flags `names` is given without the flag `requiredFlag`. */
 export function requireFlag(flags: FlagValues, requiredFlag: string, names: readonly string[]): void {
   const dependentFlag = names.find((name) => flags[name] !== undefined)
   if (dependentFlag !== undefined && flags[requiredFlag] === undefined)

@@ -19,7 +19,7 @@ const STATE_STYLE: Readonly<Record<string, Style>> = {
   scheduled: 'yellow',
 }
 
-/** A cell with the state in its colour. `more` is appended in the same colour. */
+/** A cell with the state in its colour. `suffix` is appended in the same colour. */
 export const stateCell = (state: string, suffix = ''): Cell => {
   const style = STATE_STYLE[state]
   return style === undefined ? state + suffix : { text: state + suffix, style }

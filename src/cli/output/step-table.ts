@@ -30,7 +30,7 @@ export async function loadSteps(store: Holdfast, { id, createdAt }: JobDetail): 
   return { steps, waits, running, unawaited, asOf: createdAt + (explanation?.durations.totalMs ?? 0) }
 }
 
-/** Shows only the `last` most recent steps. */
+/** Shows only the `maxSteps` most recent steps. */
 export function showSteps(output: Output, job: JobDetail, jobSteps: JobSteps, maxSteps = jobSteps.steps.length): void {
   const { steps, waits, running, unawaited, asOf } = jobSteps
   if (steps.length > maxSteps)

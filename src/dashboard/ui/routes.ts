@@ -19,7 +19,7 @@ export const setNavigator = (navigator: Navigate): void => {
 /** Adds the base path to a dashboard path such as `/queues/mail`. */
 export const href = (target: string): string => `${BASE}${target}`
 
-/** Builds a path from URL-encoded segments: `path('queues', 'a/b')` is `/queues/a%2Fb`. */
+/** Builds a path from URL-encoded segments: `buildPath('queues', 'a/b')` is `/queues/a%2Fb`. */
 export const buildPath = (...names: readonly string[]): string => `/${names.map(encodeURIComponent).join('/')}`
 
 /** Returns the path of a job's page, or of the page of the operation that it runs. A job ID is `<queue>/<ulid>`. */

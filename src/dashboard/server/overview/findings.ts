@@ -72,7 +72,7 @@ const errorActions = (queue: string) => [
   viewQueue(queue),
 ]
 
-/** `facts.minutes` must contain only this queue. If the queue cannot run at all, that is its only finding. */
+/** `inputs.minutes` must contain only this queue. If the queue cannot run at all, that is its only finding. */
 function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
   const { queue, counts, ready, policy, oldestReadyMs, workers } = row
   const hasReady = ready.count > 0
