@@ -5,6 +5,7 @@
  * - `--! keys: meta defs` and `--! args: id` become locals with those names, so the header cannot drift from the code.
  *   A call with the wrong number of keys or arguments is rejected before anything runs. A final `...3` accepts any
  *   number of groups of three, and a final `wake?` is an optional key that is nil when it is omitted.
+ * - A long header value continues on lines that start with `--!` and three spaces.
  * - `--@include jobs/ack/finish` inserts that file where it is first named.
  * - `--@if topic`, `--@if dependencies`, `--@if deduplication` (or `--@if not …`), `--@else` and `--@end` select the
  *   lines of a variant. The loader resolves them, so a queue pays nothing for features that it does not use. They do
@@ -18,7 +19,7 @@ import { HoldfastError } from '../core/errors.ts'
 import type { LuaScript } from './script.ts'
 import { TEXTS } from './texts.js'
 
-const HEADER = /^--! (keys|deduplication_keys|args|flags|returns|topic_fast_path): *(.*)$/gm
+const HEADER = /^--! (keys|deduplication_keys|args|flags|returns|topic_fast_path): *(.*(?:\r?\n--! {3}.*)*)$/gm
 const INCLUDE = /^--@include (\S+)$/gm
 const CONDITIONAL =
   /^--@if (not )?(topic|dependencies|deduplication)\r?\n([\s\S]*?)(?:^--@else\r?\n([\s\S]*?))?^--@end\r?\n/gm
@@ -43,63 +44,65 @@ export interface Variant {
   readonly deduplication?: boolean
 }
 
-function broken(name: string, problem: string): HoldfastError {
+function loaderError(name: string, problem: string): HoldfastError {
   return new HoldfastError('INTERNAL', `${name}.lua: ${problem}`)
 }
 
 function includeText(path: string): string {
   const text = TEXTS[`${path}.lua`]
-  if (text === undefined) throw broken(path, 'there is no such include')
+  if (text === undefined) throw loaderError(path, 'there is no such include')
   return text
 }
 
-const words = (text: string | undefined): readonly string[] => (text ?? '').split(/\s+/).filter((word) => word !== '')
+/** Splits a header value into words, without the `--!` of its continuation lines. */
+const words = (text: string | undefined): readonly string[] =>
+  (text ?? '').split(/\s+/).filter((word) => word !== '' && word !== '--!')
 
-/** Resolves conditionals, then inserts each include that is not yet in `seen`. Includes may name other includes. */
-function expand(text: string, variant: Variant, seen: Set<string>): string {
+/** Resolves conditionals, then inserts each include that is not yet in `included`. Includes may name other includes. */
+function expand(text: string, variant: Variant, included: Set<string>): string {
   return text
     .replace(CONDITIONAL, (_block, not: string | undefined, feature: keyof Variant, then: string, otherwise = '') =>
       Boolean(variant[feature]) === (not === undefined) ? then : otherwise,
     )
     .replace(INCLUDE, (_line, path: string) => {
-      if (seen.has(path)) return ''
-      seen.add(path)
-      return expand(includeText(path), variant, seen)
+      if (included.has(path)) return ''
+      included.add(path)
+      return expand(includeText(path), variant, included)
     })
 }
 
 /** Returns the names in a header line, and a Lua condition that is true when `count` does not match them. */
-function counted(listed: readonly string[], count: string): readonly [names: readonly string[], wrong: string] {
+function parseNames(listed: readonly string[], count: string): readonly [names: readonly string[], mismatch: string] {
   const last = listed.at(-1) ?? ''
   if (last.endsWith('?'))
     return [
       [...listed.slice(0, -1), last.slice(0, -1)],
       `${count} < ${listed.length - 1} or ${count} > ${listed.length}`,
     ]
-  const open = /^\.\.\.(\d*)$/.exec(last)
-  if (open === null) return [listed, `${count} ~= ${listed.length}`]
+  const variadic = /^\.\.\.(\d*)$/.exec(last)
+  if (variadic === null) return [listed, `${count} ~= ${listed.length}`]
   const names = listed.slice(0, -1)
-  const isUneven = open[1] === '' ? '' : ` or (${count} - ${names.length}) % ${open[1]} ~= 0`
+  const isUneven = variadic[1] === '' ? '' : ` or (${count} - ${names.length}) % ${variadic[1]} ~= 0`
   return [names, `${count} < ${names.length}${isUneven}`]
 }
 
-const rejectIf = (name: string, wrong: string): string =>
-  `if ${wrong} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`
+const rejectIf = (name: string, mismatch: string): string =>
+  `if ${mismatch} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`
 
 function locals(keys: readonly string[], args: readonly string[]): string {
-  const [named] = counted(args, '')
-  const [roles] = counted(keys, '')
+  const [argumentNames] = parseNames(args, '')
+  const [keyNames] = parseNames(keys, '')
   return [
-    ...roles.map((key, index) => `local ${key} = KEYS[${index + 1}]`),
-    ...named.map((arg, index) => `local ${arg} = ARGV[${index + 1}]`),
-    `local args_read = ${named.length}`,
+    ...keyNames.map((key, index) => `local ${key} = KEYS[${index + 1}]`),
+    ...argumentNames.map((arg, index) => `local ${arg} = ARGV[${index + 1}]`),
+    `local args_read = ${argumentNames.length}`,
   ].join('\n')
 }
 
 /** Rejects a call with the wrong number of keys or arguments, and declares a local for each name. */
 function preamble(name: string, keys: readonly string[], args: readonly string[]): string {
-  const [, keysWrong] = counted(keys, '#KEYS')
-  const [, argsWrong] = counted(args, '#ARGV')
+  const [, keysWrong] = parseNames(keys, '#KEYS')
+  const [, argsWrong] = parseNames(args, '#ARGV')
   return `${rejectIf(name, `${keysWrong} or ${argsWrong}`)}\n${locals(keys, args)}`
 }
 
@@ -107,15 +110,15 @@ const wrap = (wrapper: keyof typeof WRAPPERS, text: string): string =>
   includeText(WRAPPERS[wrapper]).replace('--@script', () => text)
 
 /** The fast path gets its own block, so that its locals are not visible to the script that follows. */
-function fastPath(path: string, seen: Set<string>): string {
-  const now = expand('--@include lib/now', {}, seen)
-  return `${now}\ndo\n${expand(includeText(path), {}, new Set(seen))}end\n`
+function fastPath(path: string, included: Set<string>): string {
+  const now = expand('--@include lib/now', {}, included)
+  return `${now}\ndo\n${expand(includeText(path), {}, new Set(included))}end\n`
 }
 
 /** Loads a script by its file name, from whichever folder holds it. Throws INTERNAL if there is no such file. */
 export function loadScript(name: string, variant: Variant = {}): LuaScript {
   const text = Object.entries(TEXTS).find(([path]) => path.endsWith(`/${name}.lua`))?.[1]
-  if (text === undefined) throw broken(name, 'there is no such script')
+  if (text === undefined) throw loaderError(name, 'there is no such script')
   return parseScript(name, text, variant)
 }
 
@@ -124,7 +127,7 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
   const { topic = false, dependencies } = variant
   const header = new Map([...text.matchAll(HEADER)].map(([, field = '', value = '']) => [field, value]))
   for (const field of ['keys', 'args', 'returns'])
-    if (!header.has(field)) throw broken(name, `no '${field}' in the header`)
+    if (!header.has(field)) throw loaderError(name, `no '${field}' in the header`)
   const declared = [
     ...words(variant.deduplication ? header.get('deduplication_keys') : ''),
     ...words(header.get('keys')),
@@ -141,17 +144,17 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
     // A Lua function has at most 60 upvalues, so keys and arguments are declared again inside the wrapper.
     // The wrapper's keys take the position of an optional key, which is therefore always nil.
     const omitted = optionalKey === null ? '' : `local ${optionalKey} = nil\n`
-    body = `${rejectIf(name, counted(args, '#ARGV')[1])}\n${locals(required, args)}\n${omitted}${body}`
+    body = `${rejectIf(name, parseNames(args, '#ARGV')[1])}\n${locals(required, args)}\n${omitted}${body}`
   }
   if (topic) body = wrap('topic', body)
   if (dependencies !== undefined) body = wrap(dependencies, body)
 
-  const seen = new Set<string>()
-  const tryFirst = topic && dependencies === undefined ? header.get('topic_fast_path') : undefined
+  const included = new Set<string>()
+  const fastPathFile = topic && dependencies === undefined ? header.get('topic_fast_path') : undefined
   const source = [
     `#!lua${flags.length === 0 ? '' : ` flags=${flags.join(',')}`}`,
     preamble(name, keys, dependencies === undefined ? args : ['...']),
-    (tryFirst === undefined ? '' : fastPath(tryFirst, seen)) + expand(body, variant, seen),
+    (fastPathFile === undefined ? '' : fastPath(fastPathFile, included)) + expand(body, variant, included),
   ].join('\n')
   return {
     name,

@@ -103,7 +103,7 @@ describe('headers', () => {
     const text = read(path)
     for (const field of ['keys', 'args', 'returns'])
       expect(text).toMatch(new RegExp(`^--! ${field}:${field === 'returns' ? ' \\S' : ''}`, 'm'))
-    expect(text).toMatch(/^--! returns: .*\n-- [A-Z](?:.*\n-- )*.*\.$/m)
+    expect(text).toMatch(/^--! returns: .*\n(?:--! {3}.*\n)*-- [A-Z](?:.*\n-- )*.*\.$/m)
   })
 
   test('rejects a missing script, header or include', () => {

@@ -4,15 +4,22 @@
 --@include deduplication/unique_rules
 --@include deduplication/follow_ups
 --@include deduplication/move_unstarted
--- Applies `debounce` to the jobs of one enqueue. A debounced job is written at once, not with the rest of the batch,
--- because the next job of the same call may replace it. It fills job_enqueue's `Debounce`, and sets `is_sooner` if a
--- worker must be woken.
-Debounce = { is_sooner = false, state_letters = state_letters }
+-- Applies `debounce` to the jobs of one enqueue, by filling the `Debounce` table of job_enqueue.lua. A debounced job is
+-- written at once, not with the rest of the batch, because the next job of the same call may replace it.
+--
+-- "Key" means a deduplication key here. key_holders.lua defines its owner, follow-up and senders.
+Debounce = { should_wake_worker = false, state_letters = state_letters }
 -- DEBOUNCE_SENDERS_MAX in backends/protocol/deduplication-messages.ts.
 local SENDERS_MAX = 32
+-- Matches the `run` record of a job that was never claimed: it is queued (Q) and its token is empty.
+local NEVER_CLAIMED_RUN = '^Q|'
+-- Matches a definition whose options (the third line) start with the flag that steps/job_signal.lua sets.
+local RESUMED_DEFINITION = '^[^\n]*\n[^\n]*\n{"resumed":true'
 
--- Check the keys that a replacement or a repair writes, and every command that the enqueue may send.
-for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, parked }) do redis.call('ZCARD', set) end
+-- Redis does not roll back a script that fails, so trigger any WRONGTYPE or ACL error now, before the first write.
+for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, parked }) do
+  redis.call('ZCARD', set)
+end
 redis.call('HLEN', run)
 check_permissions(meta, { 'RPUSH', unpack(MOVE_COMMANDS) })
 
@@ -26,14 +33,19 @@ function Debounce.repair()
     elseif not (is_unfinished(follow_up) and parse_header(redis.call('HGET', defs, follow_up))) then
       leave_shared_key(field, holders, follow_up)
     end
-    Keys.records[field] = holders and format_holders(holders)
-    Keys.newest[field] = holders and (holders.follow_up ~= '' and follow_up or holders.owner)
-    Debounce.is_sooner = Debounce.is_sooner or is_released
+    if holders then
+      Keys.records[field] = format_holders(holders)
+      Keys.newest[field] = holders.follow_up ~= '' and follow_up or holders.owner
+    else
+      Keys.records[field], Keys.newest[field] = nil, nil
+    end
+    if is_released then Debounce.should_wake_worker = true end
   end
 end
 
 -- Returns the last id that a key applied from this sender (or ''), and the entries of the other senders.
 local function last_applied(holders, sender)
+  -- Each entry is `<sender 8><last applied id> `. With a space in front, every entry starts after a space.
   local senders = ' ' .. holders.senders
   local _, sender_end = string.find(senders, ' ' .. sender, 1, true)
   if not sender_end then return '', holders.senders end
@@ -44,49 +56,73 @@ end
 -- Stores the key's holders, with `id` as the last applied id of the rule's sender.
 local function record_applied(id, field, rule, holders)
   local last_id, other_senders = last_applied(holders, rule.sender)
-  local _, count = string.gsub(other_senders, ' ', ' ')
-  if count >= SENDERS_MAX then other_senders = string.match(other_senders, ' (.*)$') end
+  local _, sender_count = string.gsub(other_senders, ' ', ' ')
+  -- Make room by dropping the first entry, which belongs to the least recent sender.
+  if sender_count >= SENDERS_MAX then other_senders = string.match(other_senders, ' (.*)$') end
   holders.senders = other_senders .. rule.sender .. (last_id > id and last_id or id) .. ' '
   Keys.set_holders(field, holders)
 end
 
+-- Returns whether a job in this state can start before any time that idle workers already wait for.
+local function needs_wake_up(header, state, previous_state)
+  if state == BLOCKED then return false end
+  if state == QUEUED then return previous_state ~= QUEUED end
+  local first_due_at = redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
+  return not first_due_at or tonumber(header.run_at) < tonumber(first_due_at)
+end
+
+-- Writes a debounced job. `previous_state` is nil for a new job.
 local function store_debounced(id, header, spec, definition, state, previous_state)
-  if not Debounce.is_sooner and state ~= 'H' then
-    local first_due = state == 'S' and redis.call('ZRANGE', scheduled, 0, 0, 'WITHSCORES')[2]
-    if state == 'Q' then Debounce.is_sooner = previous_state ~= 'Q'
-    else Debounce.is_sooner = not first_due or tonumber(header.run_at) < tonumber(first_due) end
-  end
+  Debounce.should_wake_worker = Debounce.should_wake_worker or needs_wake_up(header, state, previous_state)
   redis.call('HSET', defs, id, format_header(header) .. definition)
-  if spec.concurrency_key ~= '' then redis.call('HSET', concurrency, id, spec.concurrency_key) elseif previous_state then redis.call('HDEL', concurrency, id) end
+  if spec.concurrency_key ~= '' then
+    redis.call('HSET', concurrency, id, spec.concurrency_key)
+  elseif previous_state then
+    redis.call('HDEL', concurrency, id)
+  end
   place_in_state(id, header, state, previous_state)
 end
 
 -- Gives the job `id` the new job's input and options. Returns false if a worker has claimed it.
-local function replace(id, spec, definition, rule)
+local function replace_unclaimed(id, spec, definition, rule)
   local run_text = redis.call('HGET', run, id)
-  -- The run of a job that was never claimed has no token.
+  local was_claimed = run_text and not string.find(run_text, NEVER_CLAIMED_RUN)
   -- @guard redis-debounce-keeps-claimed-job
-  if run_text and not string.find(run_text, '^Q|') then return false end
-  local def = redis.call('HGET', defs, id)
-  local header = parse_header(def)
+  if was_claimed then return false end
+  local stored_definition = redis.call('HGET', defs, id)
+  local header = parse_header(stored_definition)
   if not header then return false end
   local previous_state = waiting_state(id, header)
-  local run_at = math.min(now + rule.ms, rule.max_wait ~= '' and header.created + rule.max_wait or math.huge)
+  local run_at = now + rule.ms
+  if rule.max_wait ~= '' then run_at = math.min(run_at, header.created + rule.max_wait) end
   unplace(id, header, run_text and parse_run(run_text))
   header.priority, header.deadline, header.run_at = spec.priority, spec.deadline, string.format('%.0f', run_at)
-  -- steps/job_signal.lua sets this option when the job has signals, and the job keeps its signals.
-  if string.find(def, '^[^\n]*\n[^\n]*\n{"resumed":true') then definition = string.gsub(definition, '\n{', '\n{"resumed":true,', 1) end
+  -- The flag says that the job has signals. The job keeps its signals, so the new definition needs the flag too.
+  local has_resumed_flag = string.find(stored_definition, RESUMED_DEFINITION)
+  if has_resumed_flag then definition = string.gsub(definition, '\n{', '\n{"resumed":true,', 1) end
   redis.call('HSET', run, id, format_run(first_run(header)))
-  store_debounced(id, header, spec, definition, previous_state == 'H' and 'H' or run_at > now and 'S' or 'Q', previous_state)
+  local state = QUEUED
+  if previous_state == BLOCKED then
+    state = BLOCKED
+  elseif run_at > now then
+    state = SCHEDULED
+  end
+  store_debounced(id, header, spec, definition, state, previous_state)
   return true
 end
 
--- For a key that has a holder, returns the job that takes the place of the new job `id`, or nil if `id` must be created.
-function Debounce.absorb(id, spec, definition, field, rule)
+-- Merges the new job `id` into the newest job that holds its key. Returns that job's id, or nil if `id` must be
+-- created.
+function Debounce.merge_into_holder(id, spec, definition, field, rule)
   local newest, holders = Keys.newest[field], Keys.holders(field)
+  -- The ids of one sender increase, so an id up to its last applied id is a resend that must not overwrite newer input.
   -- @guard redis-debounce-ignores-resend
   if rule.may_be_resent and last_applied(holders, rule.sender) >= id then return newest end
-  if holders.follow_up == '' and holders.kind ~= 'd' or not replace(newest, spec, definition, rule) then return nil end
+  -- A follow-up is always debounced. An owner may be a unique job, whose input must not be replaced.
+  local is_debounced = holders.follow_up ~= '' or holders.kind == KIND_DEBOUNCE
+  if not is_debounced then return nil end
+  local is_replaced = replace_unclaimed(newest, spec, definition, rule)
+  if not is_replaced then return nil end
   record_applied(id, field, rule, holders)
   return newest
 end
@@ -94,15 +130,21 @@ end
 -- Creates a debounced job, and returns its letter: q queued, s scheduled or f follow-up.
 function Debounce.create(id, spec, definition, field, rule, sequence)
   local holders = Keys.holders(field)
-  local state = holders and 'H' or tonumber(rule.ms) > 0 and 'S' or 'Q'
+  local state, letter = QUEUED, 'q'
+  if holders then
+    state, letter = BLOCKED, 'f'
+  elseif tonumber(rule.ms) > 0 then
+    state, letter = SCHEDULED, 's'
+  end
   local run_at = string.format('%.0f', now + rule.ms)
-  local header = { created = now_text, sequence = sequence, priority = spec.priority, deadline = spec.deadline, run_at = run_at }
+  local header =
+    { created = now_text, sequence = sequence, priority = spec.priority, deadline = spec.deadline, run_at = run_at }
   store_debounced(id, header, spec, definition, state, nil)
   if holders then
     holders.follow_up = id
     count_follow_ups(1)
   end
   Keys.take(id, field, rule)
-  record_applied(id, field, rule, holders or { owner = id, kind = 'd', follow_up = '', senders = '' })
-  return holders and 'f' or string.lower(state)
+  record_applied(id, field, rule, holders or { owner = id, kind = KIND_DEBOUNCE, follow_up = '', senders = '' })
+  return letter
 end

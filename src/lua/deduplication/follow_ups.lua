@@ -6,7 +6,11 @@
 -- run time. `follow_ups` in `meta` counts them for the statistics.
 local function count_follow_ups(change)
   local count = (tonumber(redis.call('HGET', meta, 'follow_ups')) or 0) + change
-  if count > 0 then redis.call('HSET', meta, 'follow_ups', count) else redis.call('HDEL', meta, 'follow_ups') end
+  if count > 0 then
+    redis.call('HSET', meta, 'follow_ups', count)
+  else
+    redis.call('HDEL', meta, 'follow_ups')
+  end
 end
 
 -- Returns false if the follow-up no longer waits, because it was deleted by hand or is corrupt.
@@ -16,7 +20,11 @@ local function release_follow_up(id)
   local job = first_run(header)
   local run_at = tonumber(job.run_at)
   redis.call('HSET', run, id, format_run(job))
-  if run_at > now then place_delayed(scheduled, id, header, run_at) else place_ready(id, header, run_at) end
+  if run_at > now then
+    place_delayed(scheduled, id, header, run_at)
+  else
+    place_ready(id, header, run_at)
+  end
   return true
 end
 
@@ -26,10 +34,13 @@ local function leave_shared_key(field, holders, id)
   local follow_up, is_owner = holders.follow_up, holders.owner == id
   count_follow_ups(-1)
   holders.follow_up = ''
-  if is_owner then holders.owner, holders.kind = follow_up, 'd' end
-  if is_owner and not release_follow_up(follow_up) then
-    redis.call('HDEL', dedupe, id, follow_up, field)
-    return nil, false
+  if is_owner then
+    holders.owner, holders.kind = follow_up, KIND_DEBOUNCE
+    local is_released = release_follow_up(follow_up)
+    if not is_released then
+      redis.call('HDEL', dedupe, id, follow_up, field)
+      return nil, false
+    end
   end
   redis.call('HDEL', dedupe, id)
   redis.call('HSET', dedupe, field, format_holders(holders))

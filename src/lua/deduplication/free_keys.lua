@@ -11,11 +11,14 @@ local function free_keys(ids)
 --@include deduplication/follow_ups
   local holder_ids, fields, deleted_fields = {}, {}, {}
   for index, field in ipairs(read('HMGET', dedupe, ids)) do
-    if field then holder_ids[#holder_ids + 1], fields[#fields + 1] = ids[index], field end
+    if field then
+      holder_ids[#holder_ids + 1], fields[#fields + 1] = ids[index], field
+    end
   end
   local is_changed = {}
   for index, record in ipairs(read('HMGET', dedupe, fields)) do
     local id, field = holder_ids[index], fields[index]
+    -- `record` is stale if the key's other holder was freed earlier in this loop.
     local holders = parse_holders(is_changed[field] and redis.call('HGET', dedupe, field) or record)
     deleted_fields[#deleted_fields + 1] = id
     -- @guard redis-frees-only-own-key
@@ -24,7 +27,8 @@ local function free_keys(ids)
         deleted_fields[#deleted_fields + 1] = field
       else
         local _, is_released = leave_shared_key(field, holders, id)
-        is_changed[field], dedupe_state.has_released = true, dedupe_state.has_released or is_released
+        is_changed[field] = true
+        if is_released then dedupe_state.has_released = true end
       end
     end
   end

@@ -12,18 +12,23 @@ end
 local function release_stranded()
   if redis.call('HEXISTS', meta, 'follow_ups') == 0 then return end
 --@include lib/count_due
-  local PAGE, first_waiting_rank, ids, lost_owners = 100, count_due(scheduled, NEVER - 1), {}, {}
+  local PAGE = 100
+  local first_waiting_rank, ids, lost_owners = count_due(scheduled, NEVER - 1), {}, {}
   local pages = math.ceil((redis.call('ZCARD', scheduled) - first_waiting_rank) / PAGE)
   if pages == 0 then return end
   -- Maintenance runs at a fixed interval, so whole seconds could select the same pages forever.
   local page_start = first_waiting_rank + now_us % pages * PAGE
   for index, member in ipairs(redis.call('ZRANGE', scheduled, page_start, page_start + PAGE - 1)) do
+    -- A member is `<sequence 14><priority>:<id>`.
     ids[index] = string.match(member, '^[^:]*:(.*)$') or ''
   end
   for _, field in ipairs(read('HMGET', dedupe, ids)) do
     local owner = field and string.match(redis.call('HGET', dedupe, field) or '', '^%S+')
-    if owner and (redis.call('HEXISTS', defs, owner) == 0 or string.find(redis.call('HGET', run, owner) or '', '^[CKD]')) then
-      lost_owners[#lost_owners + 1] = owner
+    if owner then
+      local is_deleted = redis.call('HEXISTS', defs, owner) == 0
+      -- The finished states are C (completed), K (cancelled) and D (dead).
+      local is_lost = is_deleted or string.find(redis.call('HGET', run, owner) or '', '^[CKD]')
+      if is_lost then lost_owners[#lost_owners + 1] = owner end
     end
   end
   free_keys(lost_owners)

@@ -1,16 +1,20 @@
 --@include lib/batch
 --@include deduplication/key_holders
--- Applies `unique` and `throttle` to the jobs of one enqueue. backends/protocol/deduplication-messages.ts has the rules.
+-- Applies `unique` and `throttle` to the jobs of one enqueue. backends/protocol/deduplication-messages.ts has the
+-- rules, and key_holders.lua describes how deduplication keys are stored.
 -- The keys are read once and written once. In between, their state is kept here, so later jobs of the call see the
 -- earlier ones. For speed, a unique job allocates no table.
 local UNIQUE_FIELD_BYTE, NEW_UNIQUE_RECORD = string.byte('u'), ' u  '
 local Keys = {
   -- By position in the call: the key's field in `dedupe`, and the rule (nil for `unique`).
-  fields = {}, rules = {},
+  fields = {},
+  rules = {},
   -- By field: the id of the newest job that holds the key, and the record that was stored or that a debounced job set.
-  records = {}, newest = {},
+  records = {},
+  newest = {},
   -- The fields that have a follow-up, and whether any other key has an owner with a `run` record.
-  with_follow_up = {}, has_claimed_owner = false,
+  with_follow_up = {},
+  has_claimed_owner = false,
 }
 local stale_fields, dedupe_entries, throttle_entries = {}, {}, {}
 
@@ -24,17 +28,24 @@ function Keys.split_rule(spec, index)
     Keys.fields[index] = spec
     return ''
   end
-  local kind, ms, max_wait, sender, field_bytes, field_start = string.match(spec, '^#([utdr])(%d+) (%d*) (%w*) (%d+) ()')
+  local kind, ms, max_wait, sender, field_bytes, field_start =
+    string.match(spec, '^#([utdr])(%d+) (%d*) (%w*) (%d+) ()')
   if not kind then return spec end
   Keys.fields[index] = string.sub(spec, field_start, field_start + field_bytes - 1)
-  Keys.rules[index] = kind ~= 'u' and { is_debounce = kind ~= 't', may_be_resent = kind == 'r', ms = ms, max_wait = max_wait, sender = sender } or nil
+  if kind ~= 'u' then
+    Keys.rules[index] =
+      { is_debounce = kind ~= 't', may_be_resent = kind == 'r', ms = ms, max_wait = max_wait, sender = sender }
+  end
   return string.sub(spec, field_start + field_bytes + 1)
 end
 
 -- Reads the keys of the call's jobs. Writes nothing.
 function Keys.load(job_count)
   local fields, owner_ids, owner_fields, records, newest = {}, {}, {}, Keys.records, Keys.newest
-  for index = 1, job_count do fields[#fields + 1] = Keys.fields[index] end
+  for index = 1, job_count do
+    fields[#fields + 1] = Keys.fields[index]
+  end
+  -- The result is unused: a key of the wrong type must fail the call before the first write.
   if next(Keys.rules) then redis.call('ZCARD', throttles) end
   local stored_records = read('HMGET', dedupe, fields)
   for index = 1, #fields do
@@ -44,10 +55,12 @@ function Keys.load(job_count)
     elseif record and not records[field] then
       local owner, follow_up = string.match(record, '^(%S+) [ud] (%S*) ')
       if follow_up == '' then
-        records[field], newest[field], owner_ids[#owner_ids + 1], owner_fields[#owner_fields + 1] = record, owner, owner, field
+        records[field], newest[field] = record, owner
+        owner_ids[#owner_ids + 1], owner_fields[#owner_fields + 1] = owner, field
       elseif follow_up then
         -- `Debounce.repair` checks these keys.
-        records[field], newest[field], Keys.with_follow_up[#Keys.with_follow_up + 1] = record, follow_up, field
+        records[field], newest[field] = record, follow_up
+        Keys.with_follow_up[#Keys.with_follow_up + 1] = field
       end
     end
   end

@@ -10,8 +10,12 @@
 -- `open_parents` holds all other pending dependencies as `<id> <parent>` with score 0.
 -- `questions` holds children, scored by the time of their next poll.
 -- `released` maps a released child to its full id, followed by the parents in this queue that are pinned for it.
-for _, hash in ipairs({ waits, released }) do redis.call('HLEN', hash) end
-for _, set in ipairs({ open_parents, questions }) do redis.call('ZCARD', set) end
+for _, hash in ipairs({ waits, released }) do
+  redis.call('HLEN', hash)
+end
+for _, set in ipairs({ open_parents, questions }) do
+  redis.call('ZCARD', set)
+end
 
 -- Captures the first six fields of an entry in `waits`.
 local WAITS = '^(%d+) ([crw]) (%S+) (%-?%d+) (%d+) (%S+)'
@@ -20,6 +24,7 @@ local INLINE_PARENTS = '^%S+ %S+ %S+ %S+ %S+ %S+ (%d+) (.+)$'
 
 -- Returns up to `limit` members of `open_parents` that belong to a child.
 local function open_parents_of(id, limit)
+  -- The members start with the id and a space, and `!` is the character after the space.
   return redis.call('ZRANGEBYLEX', open_parents, '[' .. id .. ' ', '(' .. id .. '!', 'LIMIT', 0, limit)
 end
 
@@ -30,11 +35,16 @@ local function index_parents(id, text)
   if not inline then return text end
   local entry_without_parents = string.sub(text, 1, -#sequence - #inline - 3)
   local ids, open, pinned = {}, {}, ''
-  for parent in string.gmatch(inline, '%S+') do ids[#ids + 1] = parent end
+  for parent in string.gmatch(inline, '%S+') do
+    ids[#ids + 1] = parent
+  end
   for index, record in ipairs(read('HMGET', parents, ids)) do
     -- In a parent record, C means completed, and the mark t means that its retention has expired.
-    if not record or not string.find(record, '^C') then add(open, 0, id .. ' ' .. queue .. '/' .. ids[index])
-    elseif string.find(record, '^C%l*t') then pinned = pinned .. ' ' .. ids[index] end
+    if not record or not string.find(record, '^C') then
+      add(open, 0, id .. ' ' .. queue .. '/' .. ids[index])
+    elseif string.find(record, '^C%l*t') then
+      pinned = pinned .. ' ' .. ids[index]
+    end
   end
   write('ZADD', open_parents, open)
   if pinned ~= '' then redis.call('HSET', released, id, queue .. '/' .. id .. pinned) end

@@ -11,9 +11,15 @@ local function complete_inline_parents(texts, is_retained)
     -- Almost every parent with inline children has exactly this form.
     -- It means unfinished (-), has children (n), no checks, and not a replay.
     local inline = string.match(text, '^%-n 0  (.+)$')
-    if inline then inline_of[id] = inline else indexed[#indexed + 1] = id end
+    if inline then
+      inline_of[id] = inline
+    else
+      indexed[#indexed + 1] = id
+    end
     for child in string.gmatch(inline or '', '%S+') do
-      if not is_listed[child] then child_ids[#child_ids + 1], is_listed[child] = child, true end
+      if not is_listed[child] then
+        child_ids[#child_ids + 1], is_listed[child] = child, true
+      end
     end
   end
   local waiting_children = read_inline_children(child_ids)
@@ -21,7 +27,9 @@ local function complete_inline_parents(texts, is_retained)
     local is_inline = waiting_children[inline] ~= nil
     if not is_inline then
       is_inline = true
-      for child in string.gmatch(inline, '%S+') do is_inline = is_inline and waiting_children[child] ~= nil end
+      for child in string.gmatch(inline, '%S+') do
+        is_inline = is_inline and waiting_children[child] ~= nil
+      end
     end
     if is_inline then
       finished[id] = true
@@ -43,7 +51,8 @@ local function after_jobs_completed(ids, texts, is_retained)
     -- The third field of a parent record is the job that this one replays. The mark n means that it has children.
     local replayed = text and string.match(text, '^%S+ %S+ (%S+)')
     if replayed then resolve_by_replay(replayed, id) end
-    if text and string.find(text, '^.%l*n') then finished[id] = text
+    if text and string.find(text, '^.%l*n') then
+      finished[id] = text
     else
       if text then childless[#childless + 1] = id end
       if not is_retained then unretained[#unretained + 1] = id end

@@ -1,7 +1,8 @@
 --! keys: meta defs run scheduled retrying aside terms parents children untold leaving
 --! args: ...2
 --! flags: allow-oom
---! returns: the parent's state per dependency: a letter as in jobs/read/state_letters.lua, then the id of the replay that resolved it, if any
+--! returns: the parent's state per dependency: a letter as in jobs/read/state_letters.lua, then the id of the replay
+--!   that resolved it, if any
 -- Registers children with their parents. The arguments are pairs of parent and child. It also detects a parent that
 -- finished without being marked, which happens when an earlier release finishes it.
 --@include lib/now
@@ -13,7 +14,9 @@ redis.call('HLEN', meta)
 redis.call('HLEN', terms)
 check_permissions(meta, MOVE_COMMANDS)
 local ids, replies, has_registered = {}, {}, false
-for offset = 1, #ARGV, 2 do ids[#ids + 1] = ARGV[offset] end
+for offset = 1, #ARGV, 2 do
+  ids[#ids + 1] = ARGV[offset]
+end
 
 local function is_registered(id, child)
   for _, letter in ipairs({ ' a', ' b', ' c' }) do
@@ -39,7 +42,13 @@ local function register_parent(id, letter)
   end
   mark(parent, 'n')
   save_parent(id, parent)
-  return { reply = letter, level = not state and ' a' or has_mark(parent, 'g') and ' c' or ' b' }
+  local notification = ' b'
+  if not state then
+    notification = ' a'
+  elseif has_mark(parent, 'g') then
+    notification = ' c'
+  end
+  return { reply = letter, notification = notification }
 end
 
 for index, letter in ipairs(state_letters(ids)) do
@@ -49,7 +58,9 @@ for index, letter in ipairs(state_letters(ids)) do
     registered[id] = registered[id] or register_parent(id, letter)
     replies[index], has_registered = registered[id].reply, true
     -- While the parent is unfinished, no child can be stored under another letter.
-    if registered[id].level == ' a' or not is_registered(id, child) then add(new_members, 0, id .. registered[id].level .. child) end
+    if registered[id].notification == ' a' or not is_registered(id, child) then
+      add(new_members, 0, id .. registered[id].notification .. child)
+    end
   end
 end
 write('ZADD', children, new_members)

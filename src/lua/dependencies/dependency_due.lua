@@ -1,7 +1,8 @@
 --! keys: meta defs run aside parents children untold leaving waits open_parents questions released
 --! args: finished_max polling_max leaving_max
 --! flags: allow-oom
---! returns: finished parents with children to notify (see parent_record.lua); polling children with their pending parents; pinned parents with their finish time and children; now; 1 if more children may be due
+--! returns: finished parents with children to notify (see parent_record.lua); polling children with their pending
+--!   parents; pinned parents with their finish time and children; now; 1 if more children may be due
 -- Returns the dependency work that is due, and postpones the next check of each item. The backoff starts at 2 s and
 -- doubles up to an hour.
 --@include lib/now
@@ -9,7 +10,9 @@
 --@include dependencies/poll_parents
 --@include dependencies/list_children
 --@include lib/permissions
-for _, hash in ipairs({ meta, defs, run }) do redis.call('HLEN', hash) end
+for _, hash in ipairs({ meta, defs, run }) do
+  redis.call('HLEN', hash)
+end
 check_permissions(meta, MOVE_COMMANDS)
 
 -- Deletes the dependency data of a deleted parent, after all of its children were notified.
@@ -25,7 +28,11 @@ for _, id in ipairs(redis.call('ZRANGEBYSCORE', untold, '-inf', '+inf', 'LIMIT',
   local parent, count_before = parse_parent(redis.call('HGET', parents, id)), #finished_parents
   if parent.state ~= '-' then report_finished(id, parent) end
   if #finished_parents == count_before and reported_count < REPORTED_MAX then
-    if has_mark(parent, 'x') then delete_dependencies(id) else redis.call('ZREM', untold, id) end
+    if has_mark(parent, 'x') then
+      delete_dependencies(id)
+    else
+      redis.call('ZREM', untold, id)
+    end
   end
 end
 
@@ -45,5 +52,7 @@ for _, id in ipairs(redis.call('ZRANGEBYSCORE', leaving, '-inf', now, 'LIMIT', 0
   parent.checks = math.min(parent.checks + 1, 12)
   save_parent(id, parent)
 end
-if redis.call('EXISTS', parents, waits) == 0 and redis.call('HEXISTS', meta, 'feed') == 0 then redis.call('HDEL', meta, 'linked') end
+if redis.call('EXISTS', parents, waits) == 0 and redis.call('HEXISTS', meta, 'feed') == 0 then
+  redis.call('HDEL', meta, 'linked')
+end
 return { finished_parents, polling, pinned, now_text, has_more and 1 or 0 }

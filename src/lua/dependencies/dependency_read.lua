@@ -11,15 +11,19 @@ local queue = string.match(parents, '{[^:]*:([^}]*)}')
 -- Dependencies within one batch are stored inline. See parent_record.lua and child_record.lua.
 local function inline_parents(id, open)
   -- The inline parents follow the seventh field of a `waits` entry. A parent record starts with C once it completes.
-  for parent in string.gmatch(string.match(redis.call('HGET', waits, id) or '', '^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$') or '', '%S+') do
-    if not string.find(redis.call('HGET', parents, parent) or '', '^C') then open[#open + 1] = queue .. '/' .. parent end
+  local parent_ids = string.match(redis.call('HGET', waits, id) or '', '^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$')
+  for parent in string.gmatch(parent_ids or '', '%S+') do
+    if not string.find(redis.call('HGET', parents, parent) or '', '^C') then
+      open[#open + 1] = queue .. '/' .. parent
+    end
   end
 end
 
 local function inline_children(id)
   local found = {}
   -- The inline children follow the third field of a parent record.
-  for child in string.gmatch(string.match(redis.call('HGET', parents, id) or '', '^%S+ %S+ %S* (.+)$') or '', '%S+') do
+  local child_ids = string.match(redis.call('HGET', parents, id) or '', '^%S+ %S+ %S* (.+)$')
+  for child in string.gmatch(child_ids or '', '%S+') do
     found[#found + 1] = queue .. '/' .. child
   end
   table.sort(found)
@@ -37,11 +41,14 @@ end
 local found = {}
 for at = args_read + 1, #ARGV do
   local id, open = ARGV[at], {}
-  for _, member in ipairs(redis.call('ZRANGEBYLEX', open_parents, '[' .. id .. ' ', '(' .. id .. '!', 'LIMIT', 0, OPEN_MAX)) do
+  -- A job's members start with its id and a space, and `!` is the character after the space.
+  local range_start, range_end = '[' .. id .. ' ', '(' .. id .. '!'
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', open_parents, range_start, range_end, 'LIMIT', 0, OPEN_MAX)) do
     open[#open + 1] = string.sub(member, #id + 2)
   end
   inline_parents(id, open)
-  local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, '[' .. id .. ' ', '(' .. id .. '!')
-  found[#found + 1] = { open, #inline + count, count > 0 and children_of(id, after, tonumber(limit)) or page_of(inline) }
+  local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, range_start, range_end)
+  local page = count > 0 and children_of(id, after, tonumber(limit)) or page_of(inline)
+  found[#found + 1] = { open, #inline + count, page }
 end
 return found

@@ -11,9 +11,15 @@
 local INLINE_CHILDREN_MAX, INLINE_PARENTS_MAX = 5, 10
 local DEPENDENCIES = '^(%d+) (%S) (%S+) (%S+) (%S+) ([^|]*)|([^|]*)|(.*)$'
 local all_args, job_args = ARGV, {}
-for index = 1, #all_args - 1 - all_args[#all_args] do job_args[index] = all_args[index] end
+for index = 1, #all_args - 1 - all_args[#all_args] do
+  job_args[index] = all_args[index]
+end
 
-local wait_entries, polling, open, child_entries, records, is_stored, is_inline, letters, after = {}, {}, {}, {}, {}, {}, {}, {}, 1
+-- The arguments of the writes at the end.
+local wait_entries, polling, open, child_entries, records = {}, {}, {}, {}, {}
+local is_stored, is_inline = {}, {}
+-- The reply's letters are rebuilt in pieces. `after` is the position of the first letter that is not copied yet.
+local letters, after = {}, 1
 local first_poll = string.format('%.0f', now + 2000)
 
 -- Returns the number of ids in the space-separated list if all of them are in `known`, or else nil.
@@ -44,7 +50,9 @@ local function store_dependencies(text, reply, sequence)
   local position, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
   local id = job_args[position * 3 - 2]
   if parent_ids ~= '' then
-    local waiting, count = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at, count_known(parent_ids, is_stored)
+    -- See child_record.lua for the fields.
+    local waiting = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at
+    local count = count_known(parent_ids, is_stored)
     if count then
       letters[#letters + 1] = string.sub(reply, after, position - 1) .. 'h'
       after = position + 1
@@ -52,7 +60,9 @@ local function store_dependencies(text, reply, sequence)
     if count and count <= INLINE_PARENTS_MAX and count_known(parent_ids, is_inline) then
       waiting = waiting .. ' ' .. string.format('%014.0f', sequence + position) .. ' ' .. parent_ids
     else
-      for parent in string.gmatch(parent_ids, '%S+') do add(open, 0, id .. ' ' .. full_id(parent)) end
+      for parent in string.gmatch(parent_ids, '%S+') do
+        add(open, 0, id .. ' ' .. full_id(parent))
+      end
     end
     add(wait_entries, id, waiting)
     add(polling, first_poll, id)
@@ -60,7 +70,9 @@ local function store_dependencies(text, reply, sequence)
   if child_ids ~= '' then
     is_inline[id] = (count_known(child_ids, is_stored) or INLINE_CHILDREN_MAX + 1) <= INLINE_CHILDREN_MAX
     if not is_inline[id] then
-      for child in string.gmatch(child_ids, '%S+') do add(child_entries, 0, id .. ' a' .. full_id(child)) end
+      for child in string.gmatch(child_ids, '%S+') do
+        add(child_entries, 0, id .. ' a' .. full_id(child))
+      end
     end
     add(records, id, '-n 0 ' .. replayed .. (is_inline[id] and ' ' .. child_ids or ''))
   elseif replayed ~= '' then
@@ -69,18 +81,24 @@ local function store_dependencies(text, reply, sequence)
 end
 
 local function run_wrapped()
-local ARGV = job_args
+  local ARGV = job_args
 --@script
 end
 local reply = run_wrapped()
 if reply.err then return reply end
-for position in string.gmatch(reply[1], '()[qsf]') do is_stored[job_args[position * 3 - 2]] = true end
+for position in string.gmatch(reply[1], '()[qsf]') do
+  is_stored[job_args[position * 3 - 2]] = true
+end
 -- The sequence before the first job of this call, without the flags of lib/sequence_flags.lua.
 local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #reply[1]
-for at = #job_args + 1, #all_args - 1 do store_dependencies(all_args[at], reply[1], sequence) end
+for at = #job_args + 1, #all_args - 1 do
+  store_dependencies(all_args[at], reply[1], sequence)
+end
 reply[1] = table.concat(letters) .. string.sub(reply[1], after)
 write('HSET', waits, wait_entries)
 write('HSET', parents, records)
-for key, list in pairs({ [questions] = polling, [open_parents] = open, [children] = child_entries }) do write('ZADD', key, list) end
+for key, list in pairs({ [questions] = polling, [open_parents] = open, [children] = child_entries }) do
+  write('ZADD', key, list)
+end
 redis.call('HSET', meta, 'linked', 1)
 return reply

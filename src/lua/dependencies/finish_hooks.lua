@@ -49,9 +49,12 @@ local function free_parents(ids)
   local still_pinned, records, deletable = {}, {}, {}
   for index, text in ipairs(read('HMGET', parents, parent_ids)) do
     local id, child = parent_ids[index], child_of[index]
-    -- Most parents have only this one child, so they need not be parsed.
+    -- Most parents have only this one child, so they need not be parsed. `Cnt` is completed, with children, and
+    -- expired.
     local parent = text ~= 'Cnt 0  ' .. child and (still_pinned[id] or parse_parent(text))
-    if parent and without_child(id, parent, child) then
+    local has_other_children = false
+    if parent then has_other_children = without_child(id, parent, child) end
+    if has_other_children then
       still_pinned[id] = parent
     else
       still_pinned[id] = nil
@@ -63,7 +66,9 @@ local function free_parents(ids)
   end
   write('HSET', parents, records)
   write('HDEL', parents, deletable)
-  for _, set in ipairs({ untold, leaving }) do write('ZREM', set, deletable) end
+  for _, set in ipairs({ untold, leaving }) do
+    write('ZREM', set, deletable)
+  end
   if #deletable == 0 then return end
   unindex_finished(deletable)
   delete_records(deletable)
@@ -107,7 +112,10 @@ local function before_job_finished(id, job, ending)
   record_finished(id, ending.state, job.attempts, ending.code)
   local text = redis.call('HGET', parents, id)
   drop_waits({ id })
-  if text and finish_parent(id, text, ending.state) and ending.keep_ms == '0' then
+  if not text then return end
+  local has_children = finish_parent(id, text, ending.state)
+  -- The job would be deleted at once, but its children still need it.
+  if has_children and ending.keep_ms == '0' then
     ending.keep_ms = ''
     pin_parent(id, 't')
   end

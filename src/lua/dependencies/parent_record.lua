@@ -16,7 +16,9 @@
 -- `leaving` holds pinned parents, which retention would otherwise remove, scored by their next check.
 local CHILDREN_MAX, REPORTED_MAX = 500, 2000
 redis.call('HLEN', parents)
-for _, set in ipairs({ children, untold, leaving }) do redis.call('ZCARD', set) end
+for _, set in ipairs({ children, untold, leaving }) do
+  redis.call('ZCARD', set)
+end
 -- For the reply: each finished parent as its id, its state (plus g if resolved) and its children; and the total number
 -- of those children.
 local finished_parents, reported_count = {}, 0
@@ -24,7 +26,13 @@ local queue = string.match(parents, '{[^:]*:([^}]*)}')
 
 local function parse_parent(text)
   local state, marks, checks, replayed, inline = string.match(text or '', '^([-CKD])(%l*) (%d%d?) (%S*) ?(.*)$')
-  return { state = state or '-', marks = marks or '', checks = tonumber(checks or 0), replayed = replayed or '', inline = inline or '' }
+  return {
+    state = state or '-',
+    marks = marks or '',
+    checks = tonumber(checks or 0),
+    replayed = replayed or '',
+    inline = inline or '',
+  }
 end
 
 local function has_mark(parent, letter)
@@ -49,7 +57,9 @@ end
 local function index_children(id, parent)
   if parent.inline == '' then return end
   local letter, members = parent.state == 'C' and ' b' or ' a', {}
-  for child in string.gmatch(parent.inline, '%S+') do add(members, 0, id .. letter .. queue .. '/' .. child) end
+  for child in string.gmatch(parent.inline, '%S+') do
+    add(members, 0, id .. letter .. queue .. '/' .. child)
+  end
   parent.inline = ''
   write('ZADD', children, members)
   save_parent(id, parent)
@@ -69,7 +79,9 @@ local function report_finished(id, parent)
   local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, REPORTED_MAX - reported_count))
   if #members == 0 then return end
   local entry = { id, parent.state .. (has_mark(parent, 'g') and 'g' or '') }
-  for index, member in ipairs(members) do entry[index + 2] = string.sub(member, #id + 3) end
+  for index, member in ipairs(members) do
+    entry[index + 2] = string.sub(member, #id + 3)
+  end
   finished_parents[#finished_parents + 1] = entry
   reported_count = reported_count + #members
 end

@@ -11,7 +11,9 @@ end
 local function is_waiting_normally(text)
   local ids, is_open = {}, false
   local _, inline = string.match(text, INLINE_PARENTS)
-  for parent in string.gmatch(inline or '', '%S+') do ids[#ids + 1] = parent end
+  for parent in string.gmatch(inline or '', '%S+') do
+    ids[#ids + 1] = parent
+  end
   local runs = read('HMGET', run, ids)
   for index, record in ipairs(read('HMGET', parents, ids)) do
     -- The parent record must say unfinished (-), and the run must not be completed, cancelled or dead (C, K, D).
@@ -32,7 +34,9 @@ local function stop_polling(id)
     redis.call('ZADD', questions, string.format('%.0f', now + UNFINISHED_POLL_MS), id)
     return
   end
-  for parent in string.gmatch(text or '', ' (%S+)') do pin_parent(parent) end
+  for parent in string.gmatch(text or '', ' (%S+)') do
+    pin_parent(parent)
+  end
   redis.call('ZREM', questions, id)
   redis.call('HDEL', waits, id)
   write('ZREM', open_parents, open_parents_of(id, CHUNK))
@@ -54,14 +58,17 @@ local function polling_children(limit)
     -- A blocked child has a valid `waits` entry and is in the index of waiting jobs (`aside`). It has no `run` record,
     -- or the record without a token (`Q|`) that job_edit.lua writes.
     local is_unclaimed = string.find(redis.call('HGET', run, id) or 'Q|', '^Q|')
-    if not text or not string.find(text, '^%d%d? ') or not is_unclaimed or not redis.call('ZSCORE', aside, id) then
+    local is_blocked = text and string.find(text, '^%d%d? ') and is_unclaimed and redis.call('ZSCORE', aside, id)
+    if not is_blocked then
       stop_polling(id)
     elseif is_waiting_normally(text) then
       postpone_poll(id, text)
     else
       text = index_parents(id, text)
       local entry, members = { id }, open_parents_of(id, CHUNK)
-      for position, member in ipairs(members) do entry[position + 1] = string.sub(member, #id + 2) end
+      for position, member in ipairs(members) do
+        entry[position + 1] = string.sub(member, #id + 2)
+      end
       polling[#polling + 1] = entry
       open = open + #members
       postpone_poll(id, text)

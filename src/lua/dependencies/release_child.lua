@@ -8,7 +8,13 @@
 local function waiting_header(id, priority)
   local sequence = redis.call('ZSCORE', aside, id)
   if not sequence then return end
-  local header = { sequence = string.format('%014.0f', sequence), priority = priority, deadline = '', run_at = now_text, created = now_text }
+  local header = {
+    sequence = string.format('%014.0f', sequence),
+    priority = priority,
+    deadline = '',
+    run_at = now_text,
+    created = now_text,
+  }
   return redis.call('ZSCORE', scheduled, delayed_member(id, header)) == NEVER and header or nil
 end
 
@@ -18,7 +24,11 @@ local function release(id, header, delay, run_at)
   redis.call('ZREM', scheduled, delayed_member(id, header))
   header.run_at = string.format('%.0f', at)
   redis.call('HSET', run, id, format_run(first_run(header)))
-  if at > now then place_delayed(scheduled, id, header, at) else place_ready(id, header, at) end
+  if at > now then
+    place_delayed(scheduled, id, header, at)
+  else
+    place_ready(id, header, at)
+  end
 end
 
 -- Records which parents are pinned: their retention has expired, and they are deleted when their children finish.
@@ -33,7 +43,9 @@ local function record_pinned_parents(ids, parent_ids)
       texts[id] = (texts[id] or before[index] or queue .. '/' .. id) .. ' ' .. parent_ids[index]
     end
   end
-  for id, text in pairs(texts) do add(records, id, text) end
+  for id, text in pairs(texts) do
+    add(records, id, text)
+  end
   write('HSET', released, records)
 end
 
@@ -51,10 +63,12 @@ local function try_release(id, text)
   return release_waiting(id, text)
 end
 
+-- Cancels (`letter` c) or dead-letters (`letter` d) a child, and returns the letter.
 local function finish_child(id, header, notification, letter)
   unplace(id, header, nil)
   if notification.keep_ms ~= '0' then redis.call('HSET', failures, id, notification.failure) end
-  local ending = letter == 'c' and { set = cancelled, state = 'K', code = '' } or { set = dlq, state = 'D', code = notification.code }
+  local ending = { set = dlq, state = 'D', code = notification.code }
+  if letter == 'c' then ending = { set = cancelled, state = 'K', code = '' } end
   ending.keep_ms = notification.keep_ms
   finish(id, first_run(header), ending)
   return letter

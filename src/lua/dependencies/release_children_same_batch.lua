@@ -5,17 +5,23 @@
 -- Releases children that have no pending parents. `found` holds the entry in `waits` and the sequence of each.
 local function release_all(ids, waiting_children)
 --@if topic
-  for _, id in ipairs(ids) do release_waiting(id, waiting_children[id].text) end
+  for _, id in ipairs(ids) do
+    release_waiting(id, waiting_children[id].text)
+  end
 --@else
   local runs, entries = {}, {}
   for _, id in ipairs(ids) do
     local text, sequence = waiting_children[id].text, waiting_children[id].sequence
     local _, _, _, priority, delay, run_at = string.match(text, WAITS)
-    if delay ~= '0' or run_at ~= '-' then release_waiting(id, text)
-    elseif redis.call('ZREM', scheduled, sequence .. priority .. ':' .. id) == 1 then
-      add(runs, id, format_run(first_run({ sequence = sequence, run_at = now_text })))
-      add(entries, -priority, now_text .. sequence .. id)
-      if move_feed then move_feed.add_move(id, 'Q') end
+    if delay ~= '0' or run_at ~= '-' then
+      release_waiting(id, text)
+    else
+      local was_waiting = redis.call('ZREM', scheduled, sequence .. priority .. ':' .. id) == 1
+      if was_waiting then
+        add(runs, id, format_run(first_run({ sequence = sequence, run_at = now_text })))
+        add(entries, -priority, now_text .. sequence .. id)
+        if move_feed then move_feed.add_move(id, 'Q') end
+      end
     end
   end
   write('HSET', run, runs)
@@ -57,12 +63,18 @@ local function release_same_batch(waiting_children, finished, is_retained)
     end
     if #other_parents == before then child.pinned = is_retained and '' or ' ' .. child.inline end
   end
-  for index, text in ipairs(read('HMGET', parents, other_parents)) do texts[other_parents[index]] = text end
+  for index, text in ipairs(read('HMGET', parents, other_parents)) do
+    texts[other_parents[index]] = text
+  end
   for id, child in pairs(waiting_children) do
     local pinned = child.pinned or pinned_parents(child, finished, texts, is_retained)
     if pinned then ready_ids[#ready_ids + 1] = id end
     -- A child with pinned parents stays in `questions`, so that polling still finds those parents.
-    if pinned == '' then done[#done + 1] = id elseif pinned then add(records, id, queue_prefix .. id .. pinned) end
+    if pinned == '' then
+      done[#done + 1] = id
+    elseif pinned then
+      add(records, id, queue_prefix .. id .. pinned)
+    end
   end
   if #ready_ids == 0 then return end
   release_all(ready_ids, waiting_children)

@@ -7,7 +7,9 @@ local SAME_QUEUE_MAX = 100
 local function release_same_queue(finished)
   local members, of_parent, of_child, texts = {}, {}, {}, {}
   for _, id in ipairs(finished) do
-    for _, member in ipairs(#members < SAME_QUEUE_MAX and child_members(id, 'a', 'b', SAME_QUEUE_MAX - #members) or {}) do
+    if #members >= SAME_QUEUE_MAX then break end
+    -- The letter a marks the children that have not been notified. A member is `<parent> a<child queue>/<child id>`.
+    for _, member in ipairs(child_members(id, 'a', 'b', SAME_QUEUE_MAX - #members)) do
       local of_queue, own = string.match(string.sub(member, #id + 3), '^(.*)/([^/]*)$')
       if of_queue == queue then
         local place = #members + 1
@@ -22,7 +24,8 @@ local function release_same_queue(finished)
   end
   local notified, fresh, parent_ids, waiting = {}, {}, {}, {}
   for index, id in ipairs(of_child) do
-    if redis.call('ZREM', open_parents, id .. ' ' .. queue .. '/' .. of_parent[index]) == 1 then
+    local was_pending = redis.call('ZREM', open_parents, id .. ' ' .. queue .. '/' .. of_parent[index]) == 1
+    if was_pending then
       notified[#notified + 1] = members[index]
       add(fresh, 0, of_parent[index] .. ' b' .. queue .. '/' .. id)
       parent_ids[#parent_ids + 1] = of_parent[index]
@@ -35,12 +38,17 @@ local function release_same_queue(finished)
   record_pinned_parents(waiting, parent_ids)
   local free = {}
   for _, id in ipairs(waiting) do
-    if texts[id] and try_release(id, texts[id]) then free[#free + 1] = id end
+    if texts[id] then
+      local is_resolved = try_release(id, texts[id])
+      if is_resolved then free[#free + 1] = id end
+    end
     texts[id] = nil
   end
   write('HDEL', waits, free)
   write('ZREM', questions, free)
-  if #free > 0 then has_secondary_sets, has_ready = true, true end
+  if #free > 0 then
+    has_secondary_sets, has_ready = true, true
+  end
 end
 
 -- Handles completed parents whose children are not all inline. `texts` holds their entries in `parents`, by id.

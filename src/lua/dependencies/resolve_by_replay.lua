@@ -16,7 +16,9 @@ local function replayed_job(definition)
   local options = string.match(definition, '^[^\n]*\n[^\n]*\n{([^\n]*)}\n') or ''
   -- Metadata can have its own `replayOf` field, so remove escapes, then braces in strings, then nested objects.
   options = string.gsub(options, '\\.', '')
-  options = string.gsub(options, '"[^"]*"', function(text) return (string.gsub(text, '[{}]', '')) end)
+  options = string.gsub(options, '"[^"]*"', function(text)
+    return (string.gsub(text, '[{}]', ''))
+  end)
   options = string.gsub(options, '%b{}', '')
   local source_queue, source_id = string.match(options, '"replayOf":"([^"/]*)/([^"]*)"')
   return source_queue == queue and source_id or nil

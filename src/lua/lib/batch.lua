@@ -22,7 +22,9 @@ local function read(command, key, list)
   local values = {}
   for chunk_start = 1, #list, CHUNK do
     local chunk = redis.call(command, key, unpack(list, chunk_start, math.min(chunk_start + CHUNK - 1, #list)))
-    for index = 1, #chunk do values[#values + 1] = chunk[index] end
+    for index = 1, #chunk do
+      values[#values + 1] = chunk[index]
+    end
   end
   return values
 end

@@ -3,7 +3,8 @@
 --@include deduplication/free_keys
 -- Checks the type of every key of a queue before any write, because Redis does not roll back a script that fails. Most
 -- of these keys usually do not exist, and one EXISTS covers them all.
-local OPTIONAL_HASHES = { idempotency, keyed, dedupe, failures, terms, history, outputs, progress, logs, concurrency, steps }
+local OPTIONAL_HASHES =
+  { idempotency, keyed, dedupe, failures, terms, history, outputs, progress, logs, concurrency, steps }
 local OPTIONAL_SETS = { completed, cancelled, dlq, keep, keep_outputs, parked, stepped }
 
 local function check_each(command, keys)

@@ -4,7 +4,11 @@ local function count_due(set, time)
   local low, high = 0, redis.call('ZCARD', set)
   while low < high do
     local middle = math.floor((low + high) / 2)
-    if tonumber(redis.call('ZRANGE', set, middle, middle, 'WITHSCORES')[2]) <= time then low = middle + 1 else high = middle end
+    if tonumber(redis.call('ZRANGE', set, middle, middle, 'WITHSCORES')[2]) <= time then
+      low = middle + 1
+    else
+      high = middle
+    end
   end
   return low
 end

@@ -12,8 +12,7 @@
 --
 -- Both parsers return nil for a malformed record. They check lengths, so that Redis also accepts every number.
 local function parse_header(def)
-  local created, sequence, priority, deadline, run_at =
-    string.match(def, '^(%d+) (%d+) (%-?%d+) (%-?%d*) (%-?%d*)\n')
+  local created, sequence, priority, deadline, run_at = string.match(def, '^(%d+) (%d+) (%-?%d+) (%-?%d*) (%-?%d*)\n')
   if not created or #created ~= 13 or #sequence ~= 14 or #priority + #deadline + #run_at > 48 then return nil end
   if deadline == '-' or run_at == '-' then return nil end
   return { created = created, sequence = sequence, priority = priority, deadline = deadline, run_at = run_at }
@@ -25,14 +24,33 @@ local function parse_run(run_text)
   if not state or #sequence ~= 14 or #attempts > 9 or #crashes > 9 or #run_at > 16 then return nil end
   if finish_fields ~= '' and string.byte(finish_fields) ~= 124 then return nil end -- Byte 124 is `|`.
   return {
-    state = state, token = token, attempts = tonumber(attempts), crashes = crashes, sequence = sequence,
-    started = started, updated = updated, run_at = run_at, cancel_mark = state == 'X' and 'x' or '',
+    state = state,
+    token = token,
+    attempts = tonumber(attempts),
+    crashes = crashes,
+    sequence = sequence,
+    started = started,
+    updated = updated,
+    run_at = run_at,
+    cancel_mark = state == 'X' and 'x' or '',
   }
 end
 
 local function format_run(run)
-  return run.state .. run.token .. '|' .. run.attempts .. '|' .. run.crashes .. '|' .. run.sequence .. '|'
-    .. run.started .. ',' .. run.updated .. ',' .. run.run_at
+  return run.state
+    .. run.token
+    .. '|'
+    .. run.attempts
+    .. '|'
+    .. run.crashes
+    .. '|'
+    .. run.sequence
+    .. '|'
+    .. run.started
+    .. ','
+    .. run.updated
+    .. ','
+    .. run.run_at
 end
 
 -- Invalidates a token. The epoch remains, so that the next epoch is higher.

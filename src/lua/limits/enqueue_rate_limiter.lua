@@ -3,12 +3,14 @@
 -- Reads the queue's enqueue rate limiter. Fails before any write if the limiter is malformed, or if the queue is a
 -- topic: a topic sets the limiter flag in its sequence precisely so that plain enqueues end up here.
 local function read_rate_limiter()
-  local state = redis.call('HMGET', meta, 'gate', 'arrivals', 'topic')
-  if state[3] then error({ err = 'HOLDFAST_TOPIC the queue is a topic' }) end
-  local rate_limit, period_ms = string.match(state[1] or '', '^(%d+) (%d+)$')
-  if not rate_limit or #rate_limit > 15 or #period_ms > 15 then error({ err = 'HOLDFAST_DAMAGED the enqueue rate limiter of the queue is malformed' }) end
+  local enqueue_rate, bucket, is_topic = unpack(redis.call('HMGET', meta, 'gate', 'arrivals', 'topic'))
+  if is_topic then error({ err = 'HOLDFAST_TOPIC the queue is a topic' }) end
+  local rate_limit, period_ms = string.match(enqueue_rate or '', '^(%d+) (%d+)$')
+  if not rate_limit or #rate_limit > 15 or #period_ms > 15 then
+    error({ err = 'HOLDFAST_DAMAGED the enqueue rate limiter of the queue is malformed' })
+  end
   local rate = { limit = tonumber(rate_limit), per = tonumber(period_ms), burst = tonumber(rate_limit) }
-  local debt = current_debt(rate.limit, state[2])
+  local debt = current_debt(rate.limit, bucket)
   return { rate = rate, debt = debt, tokens = available_tokens(rate, debt), admitted = 0, refused = 0 }
 end
 

@@ -14,6 +14,11 @@ end
 -- two digests, so that the groups of one type are adjacent.
 local function parked_member(group, priority, entry)
   local label, key = string.match(group, '^(\1[^\2]*)\2(.*)$')
-  local digest = label and string.sub(redis.sha1hex(label), 1, 20) .. string.sub(redis.sha1hex(key), 1, 20) or redis.sha1hex(group)
+  local digest
+  if label then
+    digest = string.sub(redis.sha1hex(label), 1, 20) .. string.sub(redis.sha1hex(key), 1, 20)
+  else
+    digest = redis.sha1hex(group)
+  end
   return digest .. rank_of(-priority) .. entry
 end

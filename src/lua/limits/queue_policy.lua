@@ -15,49 +15,77 @@
 --@include limits/pause_end
 local old_limits, old_enqueue_rate, sequence, stored_pause, was_fair, old_key_rate, key_epoch =
   unpack(redis.call('HMGET', meta, 'limits', 'gate', 'sequence', 'paused', 'fair', 'key_rate', 'key_epoch'))
+local UNCHANGED, KEYED_MODE, NO_RATE, NO_LIMITS = '-', ' k', '  ', '    '
 local is_valid = not sequence or (#sequence <= 16 and string.find(sequence, '^%-?%d+$'))
 -- `limits` is `<max in flight> <rate limit> <period> <burst> <max per key>`. An unset limit is empty. The suffix is
 -- described in key_policy.lua.
-local old_in_flight, old_rate, old_per_key, mode = string.match(old_limits or '    ', '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
-if (mode ~= '' and mode ~= ' k') or not is_valid then return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed') end
+local old_in_flight, old_rate, old_per_key, mode =
+  string.match(old_limits or NO_LIMITS, '^(%d*) (%d* %d* %d*) (%d*)(.*)$')
+if (mode ~= '' and mode ~= KEYED_MODE) or not is_valid then
+  return redis.error_reply('HOLDFAST_DAMAGED the limits of the queue are malformed')
+end
 local has_parked = redis.call('ZCARD', parked) > 0
 check_permissions(meta, MOVE_COMMANDS)
-local old_pause, pause_ends_at = is_pause_active(stored_pause) and stored_pause, tonumber(pause_ms) and now + pause_ms
+
+local old_pause = is_pause_active(stored_pause) and stored_pause
+local pause_ends_at = tonumber(pause_ms) and now + pause_ms
 local is_shorter = old_pause and (pause_ends_at or math.huge) <= (pause_end_of(old_pause) or math.huge)
 if paused == '1' and not (only_if_longer == '1' and is_shorter) then
+  -- `note` is a JSON array, and a timed pause appends its end time to it. See pause_end.lua.
   local details = pause_ends_at and string.sub(note, 1, -2) .. string.format(',%.0f]', pause_ends_at) or note
-  redis.call('HSET', meta, 'paused', (string.match(old_pause or '', '^%d+ ') or now_text .. ' ') .. details)
+  local paused_since = string.match(old_pause or '', '^(%d+) ') or now_text
+  redis.call('HSET', meta, 'paused', paused_since .. ' ' .. details)
 elseif paused == '0' then
   redis.call('HDEL', meta, 'paused')
 end
 if fair == '' then redis.call('HDEL', meta, 'fair') end
-if fair == '1' and not was_fair then redis.call('HSET', meta, 'fair', string.format('%.0f', (sequence or 0) % RATE_LIMITER_FLAG)) end
-if key_rate ~= '-' and key_rate ~= (old_key_rate or '') then
-  if key_rate == '' then redis.call('HDEL', meta, 'key_rate') else redis.call('HSET', meta, 'key_rate', key_rate) end
+-- `fair` stores the sequence (without its flags) at which the queue became fair.
+if fair == '1' and not was_fair then
+  redis.call('HSET', meta, 'fair', string.format('%.0f', (sequence or 0) % RATE_LIMITER_FLAG))
+end
+if key_rate ~= UNCHANGED and key_rate ~= (old_key_rate or '') then
+  if key_rate == '' then
+    redis.call('HDEL', meta, 'key_rate')
+  else
+    redis.call('HSET', meta, 'key_rate', key_rate)
+  end
   redis.call('HSET', meta, 'key_epoch', ((tonumber(key_epoch) or 0) + 1) % 1000000000)
 end
 -- Only a claim or key_maintain ends keyed mode, because it lasts while jobs are parked.
 if mode == '' and (fair == '1' or #key_rate > 1) then
-  mode = ' k'
+  mode = KEYED_MODE
   if has_parked then redis.call('HSET', meta, 'unindexed', '') end
 end
-local new_rate = rate == '-' and old_rate or (rate == '' and '  ' or rate)
-local new_in_flight = in_flight == '-' and old_in_flight or in_flight
-local new_per_key = per_key == '-' and old_per_key or per_key
+
+local new_rate = rate
+if rate == UNCHANGED then
+  new_rate = old_rate
+elseif rate == '' then
+  new_rate = NO_RATE
+end
+local new_in_flight = in_flight == UNCHANGED and old_in_flight or in_flight
+local new_per_key = per_key == UNCHANGED and old_per_key or per_key
 local limits_text = new_in_flight .. ' ' .. new_rate .. ' ' .. new_per_key .. mode
-local is_limited = limits_text ~= '    '
+local is_limited = limits_text ~= NO_LIMITS
 if new_rate ~= old_rate then redis.call('HDEL', meta, 'starts') end
 if is_limited or (has_parked and old_limits) then
   redis.call('HSET', meta, 'limits', limits_text)
 else
   redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
 end
+
+-- `gate` is the enqueue rate limit, and `arrivals` is its token bucket.
 local new_enqueue_rate = enqueue_rate ~= '' and enqueue_rate
-if enqueue_rate == '-' then new_enqueue_rate = old_enqueue_rate end
+if enqueue_rate == UNCHANGED then new_enqueue_rate = old_enqueue_rate end
 if new_enqueue_rate ~= old_enqueue_rate then redis.call('HDEL', meta, 'arrivals') end
-if new_enqueue_rate then redis.call('HSET', meta, 'gate', new_enqueue_rate) else redis.call('HDEL', meta, 'gate') end
+if new_enqueue_rate then
+  redis.call('HSET', meta, 'gate', new_enqueue_rate)
+else
+  redis.call('HDEL', meta, 'gate')
+end
 if new_enqueue_rate and not old_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', RATE_LIMITER_FLAG) end
 if old_enqueue_rate and not new_enqueue_rate then redis.call('HINCRBY', meta, 'sequence', -RATE_LIMITER_FLAG) end
+-- The `held_` fields are the throttle counters (see throttle_counters.lua).
 if not (is_limited or new_enqueue_rate or (has_parked and old_limits)) then
   redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
 end

@@ -1,15 +1,17 @@
 --! keys: meta leases concurrency parked key_state
 --! args: keys_max
 --! flags: no-writes
---! returns: running jobs, parked jobs, start tokens or empty, enqueue tokens or empty, concurrency keys at their limit, then `held_I`, `held_R`, `held_K` and `held_E` or nil
+--! returns: running jobs, parked jobs, start tokens or empty, enqueue tokens or empty, concurrency keys at their limit,
+--!   then `held_I`, `held_R`, `held_K` and `held_E` or nil
 -- Reads how much of a queue's limits is in use.
 --@include lib/now
 --@include lib/batch
 --@include limits/keys/key_state
-local state = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
-local rate_limit, period_ms, burst = string.match(state[1] or '', '^%d* (%d*) (%d*) (%d*) ')
--- `gate` is the enqueue rate limit, stored as `<limit> <period>`.
-local enqueue_limit, enqueue_per = string.match(state[3] or '', '^(%d+) (%d+)$')
+local stored = redis.call('HMGET', meta, 'limits', 'starts', 'gate', 'arrivals', 'held_I', 'held_R', 'held_K', 'held_E')
+-- `gate` is the enqueue rate limit, stored as `<limit> <period>`. `starts` and `arrivals` are the token buckets.
+local limits_text, start_bucket, enqueue_rate, enqueue_bucket = unpack(stored, 1, 4)
+local rate_limit, period_ms, burst = string.match(limits_text or '', '^%d* (%d*) (%d*) (%d*) ')
+local enqueue_limit, enqueue_per = string.match(enqueue_rate or '', '^(%d+) (%d+)$')
 local function tokens(rate, text)
   if not rate.limit or rate.limit == '' then return '' end
   local numbers = { limit = tonumber(rate.limit), per = tonumber(rate.per), burst = tonumber(rate.burst) }
@@ -28,9 +30,14 @@ for key, count in pairs(running) do
   if count >= (tenant_of(key).max or math.huge) then full_keys[#full_keys + 1] = key end
 end
 table.sort(full_keys)
-while #full_keys > tonumber(keys_max) do table.remove(full_keys) end
+while #full_keys > tonumber(keys_max) do
+  table.remove(full_keys)
+end
 return {
-  redis.call('ZCARD', leases), policy.is_fair and 0 or redis.call('ZCARD', parked), tokens({ limit = rate_limit, per = period_ms, burst = burst }, state[2]),
-  tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, state[4]), full_keys,
-  state[5], state[6], state[7], state[8],
+  redis.call('ZCARD', leases),
+  policy.is_fair and 0 or redis.call('ZCARD', parked),
+  tokens({ limit = rate_limit, per = period_ms, burst = burst }, start_bucket),
+  tokens({ limit = enqueue_limit, per = enqueue_per, burst = enqueue_limit }, enqueue_bucket),
+  full_keys,
+  unpack(stored, 5, 8),
 }

@@ -5,6 +5,8 @@ end
 
 -- Counts jobs or claims that a limit throttled. `held_<letter>` in `meta` is `<count> <first time> <last time>`.
 local function count_throttled(letter, count)
-  local previous_count, first_time = string.match(redis.call('HGET', meta, 'held_' .. letter) or '', '^(%d+) (%d+) %d+$')
-  redis.call('HSET', meta, 'held_' .. letter, string.format('%.0f', (previous_count or 0) + count) .. ' ' .. (first_time or now_text) .. ' ' .. now_text)
+  local field = 'held_' .. letter
+  local previous_count, first_time = string.match(redis.call('HGET', meta, field) or '', '^(%d+) (%d+) %d+$')
+  local total = string.format('%.0f', (previous_count or 0) + count)
+  redis.call('HSET', meta, field, total .. ' ' .. (first_time or now_text) .. ' ' .. now_text)
 end

@@ -2,7 +2,9 @@
 -- debt is the used tokens multiplied by the period in milliseconds, which keeps all values integers.
 local function parse_bucket(text)
   local debt, debt_time = string.match(text or '0 0', '^(%d+) (%d+)$')
-  if not debt or #debt > 16 or #debt_time > 16 then error({ err = 'HOLDFAST_DAMAGED a token bucket of the queue is malformed' }) end
+  if not debt or #debt > 16 or #debt_time > 16 then
+    error({ err = 'HOLDFAST_DAMAGED a token bucket of the queue is malformed' })
+  end
   return tonumber(debt), tonumber(debt_time)
 end
 

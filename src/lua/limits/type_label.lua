@@ -31,6 +31,7 @@ local function own_key(def)
     local stop = string.find(options, '["\\]', position)
     if not stop then return nil end
     key = key .. string.sub(options, position, stop - 1)
+    -- Byte 34 is the closing quote. Otherwise this is a backslash, and the next character belongs to the key.
     if string.byte(options, stop) == 34 then return key end
     key, position = key .. string.sub(options, stop + 1, stop + 1), stop + 2
   end
@@ -42,10 +43,11 @@ local function parked_under(member)
   -- In a topic, a job is parked only for lack of a handler. The `concurrency` hash still holds the job's own key, so
   -- the label is built from the job's type.
   local def = member and redis.call('HGET', defs, string.sub(member, 78))
-  return def and label_of(type_in(def) or '') or ''
+  local group = def and label_of(type_in(def) or '')
 --@else
-  return member and redis.call('HGET', concurrency, string.sub(member, 78)) or ''
+  local group = member and redis.call('HGET', concurrency, string.sub(member, 78))
 --@end
+  return group or ''
 end
 
 -- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks one job from each of

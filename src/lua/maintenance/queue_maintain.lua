@@ -1,7 +1,9 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe throttles failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe throttles failures
+--!   terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit
 --! flags: allow-oom
---! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline has passed, jobs are parked, the queue is in keyed mode; then 1 if a follow-up was released
+--! returns: jobs pruned, outputs dropped, jobs promoted, then 1 or 0 each for: more retention work is due, a deadline
+--!   has passed, jobs are parked, the queue is in keyed mode; then 1 if a follow-up was released
 -- Applies retention to jobs and outputs, deletes orphaned checkpoints and expired throttle periods, and promotes due
 -- jobs.
 --@include lib/now
@@ -43,21 +45,35 @@ if #expired_jobs > 0 then remove_finished(without_parents(expired_jobs, keep, 't
 if #expired_jobs > 0 then remove_finished(expired_jobs) end
 --@end
 local remaining_limit = limit - #expired_jobs
-local expired_outputs = remaining_limit > 0 and redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, remaining_limit) or {}
+local expired_outputs = {}
+if remaining_limit > 0 then
+  expired_outputs = redis.call('ZRANGEBYSCORE', keep_outputs, '-inf', now, 'LIMIT', 0, remaining_limit)
+end
 local outputs_to_delete = expired_outputs
 --@if dependencies
 outputs_to_delete = without_parents(expired_outputs, keep_outputs, 'o')
 --@end
 write('HDEL', outputs, outputs_to_delete)
 write('ZREM', keep_outputs, outputs_to_delete)
-local has_more = redis.call('EXISTS', stepped) == 1 and checkpoint_store().sweep() or remaining_limit <= #expired_outputs
+local has_more = remaining_limit <= #expired_outputs
+if redis.call('EXISTS', stepped) == 1 then
+  local has_more_checkpoints = checkpoint_store().sweep()
+  has_more = has_more or has_more_checkpoints
+end
 if dedupe_state.exists then
-  has_more = expire_throttles(500) or has_more
+  local has_more_throttles = expire_throttles(500)
+  has_more = has_more or has_more_throttles
   release_stranded()
 end
 local deadline = redis.call('ZRANGE', deadlines, 0, 0, 'WITHSCORES')[2]
 local has_passed_deadline, is_keyed = deadline and tonumber(deadline) <= now, string.sub(limits_text or '', -1) == 'k'
 return {
-  #expired_jobs, #expired_outputs, promoted_count, has_more and 1 or 0, has_passed_deadline and 1 or 0, redis.call('EXISTS', parked),
-  is_keyed and 1 or 0, dedupe_state.has_released and 1 or nil,
+  #expired_jobs,
+  #expired_outputs,
+  promoted_count,
+  has_more and 1 or 0,
+  has_passed_deadline and 1 or 0,
+  redis.call('EXISTS', parked),
+  is_keyed and 1 or 0,
+  dedupe_state.has_released and 1 or nil,
 }

@@ -1,7 +1,9 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: source after limit min_age_ms clock_skew_ms states
 --! flags: allow-oom
---! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), and 1 if a follow-up was released
+--! returns: the number of jobs removed, the sequence to continue after (empty if this source is exhausted), and 1 if a
+--!   follow-up was released
 -- Removes old jobs from one source, in arrival order. Age counts from the finish time for finished jobs, and from the
 -- enqueue time for waiting jobs. `source` is a letter as in job_list. `states` filters `aside`: q queued, s scheduled,
 -- h waiting, w retry_wait. The scan continues `clock_skew_ms` past the cutoff, in case the server's clock was set back.
@@ -39,8 +41,11 @@ local function enqueued_at(id)
 end
 
 local function purge_finished(set)
-  local scored_ids, ids, purged_ids = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), {}, {}
-  for index = 1, #scored_ids, 2 do ids[#ids + 1] = scored_ids[index] end
+  local scored_ids = redis.call('ZRANGEBYSCORE', set, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local ids, purged_ids = {}, {}
+  for index = 1, #scored_ids, 2 do
+    ids[#ids + 1] = scored_ids[index]
+  end
   if #ids == 0 then return { 0, '' } end
   local is_exhausted = #ids < tonumber(limit) or enqueued_at(ids[#ids]) > cutoff + clock_skew_ms
   for index, run_text in ipairs(read('HMGET', run, ids)) do
@@ -54,18 +59,22 @@ end
 local function waiting_state(id, header)
   local member = delayed_member(id, header)
   local due_at = redis.call('ZSCORE', scheduled, member)
-  return due_at and (due_at == NEVER and 'h' or 's') or redis.call('ZSCORE', retrying, member) and 'w' or 'q'
+  if due_at then return due_at == NEVER and 'h' or 's' end
+  return redis.call('ZSCORE', retrying, member) and 'w' or 'q'
 end
 
 -- Definitions include their payloads, so they are read one by one, up to a byte limit.
 local function purge_waiting()
-  local scored_ids, count, bytes = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit), 0, 0
+  local scored_ids = redis.call('ZRANGEBYSCORE', aside, '(' .. after, '+inf', 'WITHSCORES', 'LIMIT', 0, limit)
+  local count, bytes = 0, 0
   for index = 1, #scored_ids, 2 do
     local id = scored_ids[index]
     local def = redis.call('HGET', defs, id)
     local header = def and parse_header(def)
     if header and tonumber(header.created) > cutoff + clock_skew_ms then return { count, '' } end
-    if not header or (tonumber(header.created) <= cutoff and string.find(states, waiting_state(id, header), 1, true)) then
+    if
+      not header or (tonumber(header.created) <= cutoff and string.find(states, waiting_state(id, header), 1, true))
+    then
       remove_job(id, def, redis.call('HGET', run, id))
       count = count + 1
     end
@@ -75,7 +84,14 @@ local function purge_waiting()
   return { count, #scored_ids < limit * 2 and '' or scored_ids[#scored_ids] }
 end
 
-local reply = source == 'f' and purge_fifo() or source == 'a' and purge_waiting()
-  or purge_finished(({ c = completed, k = cancelled, d = dlq })[source])
+local reply
+if source == 'f' then
+  reply = purge_fifo()
+elseif source == 'a' then
+  reply = purge_waiting()
+else
+  local finished_sets = { c = completed, k = cancelled, d = dlq }
+  reply = purge_finished(finished_sets[source])
+end
 if dedupe_state.has_released then reply[3] = 1 end
 return reply

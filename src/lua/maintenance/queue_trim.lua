@@ -1,4 +1,5 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: completed_count cancelled_count dlq_count limit
 --! flags: allow-oom
 --! returns: the number of jobs removed
@@ -20,8 +21,11 @@ local function surplus_jobs(key, max_retained, limit)
   local ids, childless_ids = redis.call('ZRANGE', key, page_start, math.min(page_start + PAGE_SIZE, surplus) - 1), {}
   for index, parent_text in ipairs(read('HMGET', parents, ids)) do
     -- The mark n means that the job has children. Such a job is pinned until they have finished.
-    if parent_text and has_mark(parse_parent(parent_text), 'n') then pin_parent(ids[index])
-    elseif #childless_ids < limit then childless_ids[#childless_ids + 1] = ids[index] end
+    if parent_text and has_mark(parse_parent(parent_text), 'n') then
+      pin_parent(ids[index])
+    elseif #childless_ids < limit then
+      childless_ids[#childless_ids + 1] = ids[index]
+    end
   end
   return childless_ids
 end

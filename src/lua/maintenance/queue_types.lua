@@ -1,4 +1,5 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: limit keep_ms types_max gap_ms dead_after_ms handled_count ...
 --! flags: allow-oom
 --! returns: the types that have parked jobs, and the ids of the dead-lettered jobs
@@ -37,14 +38,22 @@ for since, reported, job_type in string.gmatch(stored_text or '', '(%d+) (%d+) (
   if now - reported <= tonumber(gap_ms) then times_by_type[job_type] = { since = since, reported = reported } end
 end
 local last_handled_arg = args_read + tonumber(handled_count)
-for arg_index = args_read + 1, last_handled_arg do times_by_type[ARGV[arg_index]] = nil end
+for arg_index = args_read + 1, last_handled_arg do
+  times_by_type[ARGV[arg_index]] = nil
+end
 for arg_index = last_handled_arg + 1, #ARGV, 2 do
   local previous = times_by_type[ARGV[arg_index]]
   times_by_type[ARGV[arg_index]] = { since = previous and previous.since or now_text, reported = now_text }
 end
 local lines = {}
-for job_type, times in pairs(times_by_type) do lines[#lines + 1] = times.since .. ' ' .. times.reported .. ' ' .. job_type .. '\n' end
-if #lines > 0 then redis.call('HSET', meta, 'unknown', table.concat(lines)) elseif stored_text then redis.call('HDEL', meta, 'unknown') end
+for job_type, times in pairs(times_by_type) do
+  lines[#lines + 1] = times.since .. ' ' .. times.reported .. ' ' .. job_type .. '\n'
+end
+if #lines > 0 then
+  redis.call('HSET', meta, 'unknown', table.concat(lines))
+elseif stored_text then
+  redis.call('HDEL', meta, 'unknown')
+end
 
 local dead_lettered_ids = {}
 local function dead_letter(member, failure)
@@ -52,8 +61,10 @@ local function dead_letter(member, failure)
   local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
   local header = def and parse_header(def)
   local job = header and (run_text and parse_run(run_text) or first_run(header))
-  local ready_at = math.max(tonumber(string.sub(member, 51, 63)) or 0, job and tonumber(run_text and job.updated or header.created) or now)
-  if not job or now - ready_at < tonumber(dead_after_ms) then return end
+  if not job then return end
+  local changed_at = tonumber(run_text and job.updated or header.created) or now
+  local ready_at = math.max(tonumber(string.sub(member, 51, 63)) or 0, changed_at)
+  if now - ready_at < tonumber(dead_after_ms) then return end
   unplace(id, header, run_text and job)
   if keep_ms ~= '0' then redis.call('HSETNX', failures, id, failure) end
   finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = 'UNKNOWN_JOB_TYPE' })
@@ -64,7 +75,9 @@ for arg_index = last_handled_arg + 1, #ARGV, 2 do
   if remaining_limit > 0 and now - times_by_type[ARGV[arg_index]].since >= tonumber(dead_after_ms) then
     -- Digests are hexadecimal, so `g` sorts after every member with this prefix.
     local members = redis.call('ZRANGEBYLEX', parked, '[' .. prefix, '(' .. prefix .. 'g', 'LIMIT', 0, remaining_limit)
-    for _, member in ipairs(members) do dead_letter(member, ARGV[arg_index + 1]) end
+    for _, member in ipairs(members) do
+      dead_letter(member, ARGV[arg_index + 1])
+    end
   end
 end
 return { parked_types, dead_lettered_ids }

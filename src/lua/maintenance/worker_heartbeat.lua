@@ -24,4 +24,7 @@ end
 local key_ttl_ms = string.format('%.0f', 2 * max_age_ms)
 redis.call('PEXPIRE', workers, key_ttl_ms)
 redis.call('PEXPIRE', beats, key_ttl_ms)
-return { redis.call('ZCARD', beats), next_schedule_check and string.format('%.0f', math.max(0, next_schedule_check - now)) or '' }
+return {
+  redis.call('ZCARD', beats),
+  next_schedule_check and string.format('%.0f', math.max(0, next_schedule_check - now)) or '',
+}

@@ -1,6 +1,7 @@
 --! keys: schedules schedule_ids schedule_looks schedule_jobs
 --! args: retry_ms ...7
---! returns: one letter per change: a applied, e applied and its jobs must be enqueued, c revision conflict, r the jobs of the previous tick are still pending
+--! returns: one letter per change: a applied, e applied and its jobs must be enqueued, c revision conflict, r the jobs
+--!   of the previous tick are still pending
 -- Replaces schedules by compare-and-set. Each change has seven arguments: id, expected revision, new revision, next
 -- check time, record, the name of its jobs, and the jobs. The jobs are stored atomically with the change until
 -- schedule_confirm, so that another process enqueues them if the caller dies first.

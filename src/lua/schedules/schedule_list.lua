@@ -1,7 +1,8 @@
 --! keys: schedules schedule_ids schedule_looks schedule_jobs
 --! args: kind after limit ...
 --! flags: no-writes
---! returns: now; the earliest check time or empty; the names of pending jobs that are overdue or block the next tick; then the id and record of each schedule
+--! returns: now; the earliest check time or empty; the names of pending jobs that are overdue or block the next tick;
+--!   then the id and record of each schedule
 -- Lists schedules. `kind` is d (due, earliest first), a (all, by id, starting after `after`) or n (the listed ids).
 --@include lib/now
 --@include lib/batch
@@ -16,9 +17,12 @@ if kind == 'd' then
 elseif kind == 'a' then
   ids = redis.call('ZRANGEBYLEX', schedule_ids, after == '' and '-' or '(' .. after, '+', 'LIMIT', 0, limit)
 else
-  for arg_index = args_read + 1, #ARGV do ids[#ids + 1] = ARGV[arg_index] end
+  for arg_index = args_read + 1, #ARGV do
+    ids[#ids + 1] = ARGV[arg_index]
+  end
 end
-local reply = { string.format('%.0f', now), redis.call('ZRANGE', schedule_looks, 0, 0, 'WITHSCORES')[2] or '', pending_names }
+local reply =
+  { string.format('%.0f', now), redis.call('ZRANGE', schedule_looks, 0, 0, 'WITHSCORES')[2] or '', pending_names }
 for _, id in ipairs(ids) do
   local record = redis.call('HGET', schedules, id)
   if record then

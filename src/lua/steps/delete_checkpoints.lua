@@ -8,9 +8,15 @@ local deletions_left = 20000
 
 local function clear(header)
   local id_suffix, fields, digest_fields = ' ' .. header.id, { 'h ' .. header.id }, {}
-  for number = 1, header.last do fields[number + 1] = 'r' .. number .. id_suffix end
-  for number in string.gmatch(header.unconsumed, '%d+') do fields[#fields + 1] = 's' .. number .. id_suffix end
-  for number = 1, header.signalled do digest_fields[number] = 'n' .. number .. id_suffix end
+  for number = 1, header.last do
+    fields[number + 1] = 'r' .. number .. id_suffix
+  end
+  for number in string.gmatch(header.unconsumed, '%d+') do
+    fields[#fields + 1] = 's' .. number .. id_suffix
+  end
+  for number = 1, header.signalled do
+    digest_fields[number] = 'n' .. number .. id_suffix
+  end
   for number, digest in ipairs(read('HMGET', steps, digest_fields)) do
     if digest then add(fields, digest_fields[number], 'k' .. digest .. id_suffix) end
   end
@@ -22,7 +28,9 @@ end
 -- Deletes the checkpoints of these jobs. Once `deletions_left` is used up, it only marks them as deleted, for `sweep`.
 function Checkpoints.drop(ids)
   local fields = {}
-  for index, id in ipairs(ids) do fields[index] = 'h ' .. id end
+  for index, id in ipairs(ids) do
+    fields[index] = 'h ' .. id
+  end
   for index, header_text in ipairs(read('HMGET', steps, fields)) do
     local header = header_text and parse_checkpoint_header(ids[index], header_text)
     if header and deletions_left > 0 then
@@ -41,7 +49,11 @@ function Checkpoints.sweep()
   for _, id in ipairs(due_ids) do
     if deletions_left <= 0 then break end
     local header = parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id))
-    if header.is_deleted or redis.call('HEXISTS', defs, id) == 0 then clear(header) else add(next_checks, next_check, id) end
+    if header.is_deleted or redis.call('HEXISTS', defs, id) == 0 then
+      clear(header)
+    else
+      add(next_checks, next_check, id)
+    end
   end
   write('ZADD', stepped, next_checks)
   return deletions_left <= 0 or #due_ids == SCAN_MAX

@@ -11,6 +11,10 @@ check_checkpoints(args_read + 1, count)
 redis.call('ZCARD', stepped)
 check_permissions(defs, MOVE_COMMANDS)
 if redis.call('HEXISTS', defs, id) == 1 then return 0 end
-if count == 0 then checkpoint_store().drop({ id }) else checkpoint_store().record(id, ARGV, args_read + 1, count) end
+if count == 0 then
+  checkpoint_store().drop({ id })
+else
+  checkpoint_store().record(id, ARGV, args_read + 1, count)
+end
 Checkpoints.save()
 return 1

@@ -1,6 +1,7 @@
 --! keys: meta defs run ready scheduled retrying aside deadlines steps stepped feed
 --! args: unconsumed_max ...4
---! returns: one letter per signal: d woke the job, s stored or duplicate key, f too many unconsumed signals, t job finished, n not found, x corrupt
+--! returns: one letter per signal: d woke the job, s stored or duplicate key, f too many unconsumed signals, t job
+--!   finished, n not found, x corrupt
 -- Stores signals, and wakes the jobs that wait for them. Each signal has four arguments: job id, key, name as JSON, and
 -- value (prefixed with its kind letter).
 --@include lib/now
@@ -8,7 +9,9 @@
 --@include jobs/waiting/make_due
 --@include steps/checkpoint_store
 --@include lib/permissions
-for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do redis.call('ZCARD', set) end
+for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do
+  redis.call('ZCARD', set)
+end
 check_permissions(defs, MOVE_COMMANDS)
 
 -- A first claim reads only the definition, so the definition must say that there are signals to load.
@@ -39,13 +42,17 @@ local function send_signal(id, signal_key, name, value)
   is_in_batch[signal_key_field] = true
   Checkpoints.signal(checkpoints, name .. '\n' .. value, digest)
   local is_awaited = job and string.find(checkpoints.awaits .. '\n', '\n' .. name .. '\n', 1, true)
-  if not is_awaited or redis.call('ZREM', scheduled, delayed_member(id, header)) == 0 then return 's' end
+  if not is_awaited then return 's' end
+  local was_suspended = redis.call('ZREM', scheduled, delayed_member(id, header)) == 1
+  if not was_suspended then return 's' end
   make_due(id, header, job)
   return 'd'
 end
 
 local letters = {}
-for arg_index = args_read + 1, #ARGV, 4 do letters[#letters + 1] = send_signal(unpack(ARGV, arg_index, arg_index + 3)) end
+for arg_index = args_read + 1, #ARGV, 4 do
+  letters[#letters + 1] = send_signal(unpack(ARGV, arg_index, arg_index + 3))
+end
 checkpoint_store().save()
 feed_writer.write()
 return table.concat(letters)

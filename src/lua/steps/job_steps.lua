@@ -1,7 +1,8 @@
 --! keys: defs steps
 --! args: max_values bytes_max ...2
 --! flags: no-writes
---! returns: now, then for as many jobs as fit into the reply, nil or: numbers and data of checkpoints, 1 if more follow, numbers and data of unconsumed signals, the number of signals ever sent
+--! returns: now, then for as many jobs as fit into the reply, nil or: numbers and data of checkpoints, 1 if more
+--!   follow, numbers and data of unconsumed signals, the number of signals ever sent
 -- Reads a page of checkpoints and signals. The arguments are pairs of a job id and the checkpoint number to start
 -- after.
 --@include lib/now
@@ -31,13 +32,16 @@ local function read_page(id, number)
     number = number + 1
     read_value(checkpoints, 'r', number, id)
   end
-  for unconsumed in string.gmatch(header.unconsumed, '%d+') do read_value(signals, 's', unconsumed, id) end
+  for unconsumed in string.gmatch(header.unconsumed, '%d+') do
+    read_value(signals, 's', unconsumed, id)
+  end
   return { checkpoints, number < header.last and 1 or 0, signals, header.signalled }
 end
 
 local reply = { now_text }
 for arg_index = args_read + 1, #ARGV, 2 do
   if not has_room() then break end
-  reply[#reply + 1] = redis.call('HEXISTS', defs, ARGV[arg_index]) == 1 and read_page(ARGV[arg_index], tonumber(ARGV[arg_index + 1]))
+  reply[#reply + 1] = redis.call('HEXISTS', defs, ARGV[arg_index]) == 1
+    and read_page(ARGV[arg_index], tonumber(ARGV[arg_index + 1]))
 end
 return reply

@@ -1,7 +1,8 @@
 --! keys: steps
 --! args: id signal_key
 --! flags: no-writes
---! returns: 1 when the job has seen the signal key, else 0; then the ids of the replays that continue the job, oldest first
+--! returns: 1 when the job has seen the signal key, else 0; then the ids of the replays that continue the job, oldest
+--!   first
 -- Finds where to forward a signal that was sent to a finished job.
 --@include steps/checkpoint_header
 local reply = { redis.call('HEXISTS', steps, 'k' .. redis.sha1hex(signal_key) .. ' ' .. id) }

@@ -48,7 +48,10 @@ function Checkpoints.save()
   for id, header in pairs(open_headers) do
     if header.is_new then add(new_members, next_check, id) end
     -- A corrupt header is left as it is. Treating it as empty would run the steps again.
-    if not header.is_corrupt then add(fields_to_write, 'h ' .. id, header.last .. ' ' .. header.signalled .. ' ' .. header.unconsumed .. header.awaits) end
+    if not header.is_corrupt then
+      local header_text = header.last .. ' ' .. header.signalled .. ' ' .. header.unconsumed .. header.awaits
+      add(fields_to_write, 'h ' .. id, header_text)
+    end
   end
   write('HDEL', steps, fields_to_delete)
   write('ZADD', stepped, new_members)

@@ -14,6 +14,8 @@ local function record_all_finished(ids, state)
   for index, run_text in ipairs(feed_writer.is_on and read('HMGET', run, ids) or {}) do
     -- Captures the state letter and attempt count of a `run` record. C, K and D are the finished states.
     local previous_state, attempts = string.match(run_text or '', '^(%u)[^|]*|(%d+)')
-    if state == 'C' or not string.find(previous_state or '', '[CKD]') then record_finished(ids[index], state, attempts or 0, '') end
+    if state == 'C' or not string.find(previous_state or '', '[CKD]') then
+      record_finished(ids[index], state, attempts or 0, '')
+    end
   end
 end

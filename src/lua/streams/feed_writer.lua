@@ -25,5 +25,7 @@ end
 function feed_writer.write()
   if feed_writer.moves then feed_writer.flush_moves() end
   local buffer = feed_writer.buffer
-  for first = 1, #buffer, CHUNK do redis.call('XADD', feed, '*', unpack(buffer, first, math.min(first + CHUNK - 1, #buffer))) end
+  for first = 1, #buffer, CHUNK do
+    redis.call('XADD', feed, '*', unpack(buffer, first, math.min(first + CHUNK - 1, #buffer)))
+  end
 end

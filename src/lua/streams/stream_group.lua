@@ -1,7 +1,8 @@
 --! keys: meta events positions
 --! args: group join seen_join from ...4
 --! flags: allow-oom
---! returns: now, last and first offset, the group's position and crash record, and a letter per change (d done, h leased by another, l lease lost, b out of range); or only the stored join number if it differs from `join`
+--! returns: now, last and first offset, the group's position and crash record, and a letter per change (d done, h
+--!   leased by another, l lease lost, b out of range); or only the stored join number if it differs from `join`
 -- Applies changes to a consumer group's position in a stream partition, in order. A position is stored as `join offset
 -- epoch leased_until holder`, where `join` is the number that the group got when it joined the stream.
 --
@@ -24,15 +25,21 @@ local pruned_through = last_offset - redis.call('XLEN', events)
 local crash_field = group .. '\ncrashes'
 local stored_position, stored_crashes = unpack(redis.call('HMGET', positions, group, crash_field))
 local crashes = stored_crashes
-local stored_join, offset, epoch, leased_until, holder = string.match(stored_position or '', '^(%d+) (%d+) (%d+) (%d+) (.*)$')
+local stored_join, offset, epoch, leased_until, holder =
+  string.match(stored_position or '', '^(%d+) (%d+) (%d+) (%d+) (.*)$')
 if stored_join ~= join then
   local is_stored_join_later = tonumber(stored_join or 0) > tonumber(join)
-  if from == '' or is_stored_join_later and stored_join ~= seen_join then return { stored_join or '' } end
-  if not is_stored_join_later then offset, leased_until, holder = from == 's' and pruned_through or last_offset, 0, '' end
+  if from == '' or (is_stored_join_later and stored_join ~= seen_join) then return { stored_join or '' } end
+  if not is_stored_join_later then
+    offset = from == 's' and pruned_through or last_offset
+    leased_until, holder = 0, ''
+  end
 end
 offset, epoch, leased_until = math.min(tonumber(offset), last_offset), tonumber(epoch or 0), tonumber(leased_until)
 
-local function next_epoch() return math.max(epoch + 1, now_us) end
+local function next_epoch()
+  return math.max(epoch + 1, now_us)
+end
 
 local function acquire_lease(expected_epoch, lease_ms, new_holder)
   local is_same_holder = holder == new_holder
@@ -44,7 +51,13 @@ local function acquire_lease(expected_epoch, lease_ms, new_holder)
 end
 
 local function seek(target)
-  target = target == 'start' and pruned_through or target == 'end' and last_offset or tonumber(target)
+  if target == 'start' then
+    target = pruned_through
+  elseif target == 'end' then
+    target = last_offset
+  else
+    target = tonumber(target)
+  end
   if target < 0 or target > last_offset then return 'b' end
   offset, epoch, holder, crashes = target, next_epoch(), '', false
   return 'd'
@@ -70,7 +83,9 @@ local function apply_change(kind, expected_epoch, number, new_holder)
 end
 
 local letters = ''
-for arg_index = args_read + 1, #ARGV, 4 do letters = letters .. apply_change(unpack(ARGV, arg_index, arg_index + 3)) end
+for arg_index = args_read + 1, #ARGV, 4 do
+  letters = letters .. apply_change(unpack(ARGV, arg_index, arg_index + 3))
+end
 local position = string.format('%s %.0f %.0f %.0f %s', join, offset, epoch, leased_until, holder)
 if position ~= stored_position then redis.call('HSET', positions, group, position) end
 if crashes and crashes ~= stored_crashes then redis.call('HSET', positions, crash_field, crashes) end

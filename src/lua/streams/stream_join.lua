@@ -8,6 +8,7 @@
 local record = redis.call('HGET', streams, stream)
 if not record then return false end
 local is_member = false
+-- Finds the group's line, and removes it if the group is leaving. A callback that returns nil keeps the line.
 local new_record = string.gsub(record, '%d+ [se] ([^\n]+)\n', function(name)
   if name ~= group then return nil end
   is_member = true
@@ -17,7 +18,8 @@ end)
 if is_member == (from ~= '') then return record end
 if from ~= '' then
   local join_number = string.match(record, ' (%d+)\n') + 1
-  new_record = string.gsub(new_record, ' %d+\n', ' ' .. join_number .. '\n', 1) .. join_number .. ' ' .. from .. ' ' .. group .. '\n'
+  local group_line = join_number .. ' ' .. from .. ' ' .. group .. '\n'
+  new_record = string.gsub(new_record, ' %d+\n', ' ' .. join_number .. '\n', 1) .. group_line
 end
 redis.call('HSET', streams, stream, new_record)
 return new_record

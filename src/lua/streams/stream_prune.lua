@@ -1,7 +1,8 @@
 --! keys: meta events positions
 --! args: through_offset max_events force limit known_join ...3
 --! flags: allow-oom
---! returns: the number of events removed, 1 if more remain to remove, and per group how many of them were unacknowledged; or only the last join number if it is later than `known_join`
+--! returns: the number of events removed, 1 if more remain to remove, and per group how many of them were
+--!   unacknowledged; or only the last join number if it is later than `known_join`
 -- Removes the oldest events of a partition: those up to `through_offset`, and all but the newest `max_events` (if
 -- given). Each group has three arguments: name, join and from. A group that has no position here yet counts as being at
 -- `from`, so pruning waits for it too.
@@ -19,8 +20,11 @@ for arg_index = args_read + 1, #ARGV, 3 do
 end
 local expired_through = math.max(tonumber(through_offset), max_events == '' and 0 or last_offset - max_events)
 -- Without `force`, events that a group has not acknowledged are retained.
-local removable_count = math.max(0, math.min(expired_through, force == '1' and last_offset or slowest_offset) - pruned_through)
+local removable_through = math.min(expired_through, force == '1' and last_offset or slowest_offset)
+local removable_count = math.max(0, removable_through - pruned_through)
 local count = math.min(removable_count, tonumber(limit))
 if count > 0 then redis.call('XTRIM', events, 'MINID', (pruned_through + count + 1) .. '-0') end
-for index, offset in ipairs(offsets) do offsets[index] = math.max(0, pruned_through + count - offset) end
+for index, offset in ipairs(offsets) do
+  offsets[index] = math.max(0, pruned_through + count - offset)
+end
 return { count, removable_count > count and 1 or 0, offsets }

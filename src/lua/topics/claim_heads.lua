@@ -21,7 +21,8 @@ end
 -- Returns the claimable members of `heads` and their run times. Also returns whether this call created a head in a
 -- partition that the claim does not name, because that partition's worker may be idle.
 local function claimable_heads()
-  local scored_heads, members, run_times, has_head_for_other_worker = redis.call('ZRANGE', heads, 0, HEADS_MAX - 1, 'WITHSCORES'), {}, {}, false
+  local scored_heads = redis.call('ZRANGE', heads, 0, HEADS_MAX - 1, 'WITHSCORES')
+  local members, run_times, has_head_for_other_worker = {}, {}, false
   local is_open = #scored_heads > 0 and partition_barrier()
   for index = 1, #scored_heads, 2 do
     -- A member of `heads` is `<sequence 14><partition 3><id>`, and a partition is a letter and two hex digits.
@@ -38,7 +39,9 @@ end
 -- Counts running jobs by concurrency key. Jobs that this call completed still have their leases, and are not counted.
 local function count_running_by_key()
   local is_completed, running_by_key = {}, {}
-  for _, id in ipairs(completed_leases) do is_completed[id] = true end
+  for _, id in ipairs(completed_leases) do
+    is_completed[id] = true
+  end
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for index, key in ipairs(read('HMGET', concurrency, ids)) do
     if key and not is_completed[ids[index]] then running_by_key[key] = (running_by_key[key] or 0) + 1 end
@@ -49,11 +52,14 @@ end
 -- Picks up to `max_heads` heads, in the form that `lease_jobs` takes. The result also has `unhandled` (heads of types
 -- that the claim does not cover), `is_blocked_by_key` (a key limit blocked a head) and `has_more`.
 local function pick_heads(members, run_times, max_heads, max_per_key)
-  local picked = { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, unhandled = {} }
+  local picked =
+    { ids = {}, entries = {}, definitions = {}, members = {}, taken = { 0, 0 }, skipped = 0, unhandled = {} }
   local running_by_key, head_index, is_truncated = max_per_key and count_running_by_key(), 1, false
   while #picked.ids < max_heads and head_index <= #members and not is_truncated do
     local ids = {}
-    for index = head_index, math.min(#members, head_index + max_heads - #picked.ids - 1) do ids[#ids + 1] = string.sub(members[index], 18) end
+    for index = head_index, math.min(#members, head_index + max_heads - #picked.ids - 1) do
+      ids[#ids + 1] = string.sub(members[index], 18)
+    end
     local definitions, keys = read_definitions(ids), max_per_key and read('HMGET', concurrency, ids) or {}
     is_truncated = #definitions < #ids
     for index, def in ipairs(definitions) do
@@ -83,7 +89,8 @@ local limited_claims = read_limits
 local function start_heads(picked)
   local deleted_ids, has_parked = {}, redis.call('EXISTS', parked) == 1
   for index, def in ipairs(picked.definitions) do
-    if not def then deleted_ids[#deleted_ids + 1] = picked.ids[index]
+    if not def then
+      deleted_ids[#deleted_ids + 1] = picked.ids[index]
     elseif has_parked then
       redis.call('ZREM', parked, parked_member(label_of(type_in(def) or ''), 0, picked.entries[index]))
     end
@@ -97,7 +104,11 @@ end
 -- ready for another worker.
 local function claim_heads(limits)
   local members, run_times, has_head_for_other_worker = claimable_heads()
-  local slots = limits.in_flight and math.max(0, limits.in_flight - redis.call('ZCARD', leases) + #completed_leases) or math.huge
+  local slots = math.huge
+  if limits.in_flight then
+    local running_count = redis.call('ZCARD', leases) - #completed_leases
+    slots = math.max(0, limits.in_flight - running_count)
+  end
   local tokens = limits.rate and available_tokens(limits.rate, limits.debt) or math.huge
   local allowed, requested = math.min(slots, tokens), tonumber(max_jobs)
   local picked = pick_heads(members, run_times, math.min(requested, allowed), limits.per_key)
@@ -110,12 +121,21 @@ local function claim_heads(limits)
   end
   local throttle, is_full, has_heads_left = '', #ids >= requested, picked.has_more or picked.is_blocked_by_key
   -- The throttle reason is K (per-key limit), I (in-flight limit) or R (rate limit, with the ms until the next token).
-  if is_full or not has_heads_left then throttle = ''
-  elseif #ids < allowed then throttle = picked.has_more and '' or 'K'
-  else throttle = slots <= tokens and 'I' or 'R' .. string.format('%.0f', ms_until_token(limits.rate, limits.debt)) end
+  if is_full or not has_heads_left then
+    throttle = ''
+  elseif #ids < allowed then
+    throttle = picked.has_more and '' or 'K'
+  elseif slots <= tokens then
+    throttle = 'I'
+  else
+    throttle = 'R' .. string.format('%.0f', ms_until_token(limits.rate, limits.debt))
+  end
   if throttle ~= '' then count_throttled(string.sub(throttle, 1, 1), 1) end
-  local can_claim_more = #ids < allowed and (picked.has_more or is_full and has_heads_left or false)
-  return { ids, claimed_definitions, previous_run_texts, retry_terms }, can_claim_more, throttle, has_head_for_other_worker
+  local can_claim_more = #ids < allowed and (picked.has_more or (is_full and has_heads_left))
+  return { ids, claimed_definitions, previous_run_texts, retry_terms },
+    can_claim_more,
+    throttle,
+    has_head_for_other_worker
 end
 
 local function claim_and_reply(ack_letters, paused, _, limits_text)
@@ -135,17 +155,31 @@ local function claim_and_reply(ack_letters, paused, _, limits_text)
     fill_heads()
   end
   local deadline = has_secondary_sets and first_score(deadlines)
-  if paused then flags = 'p'
-  elseif max_jobs == '-1' then flags = next(partitions_with_new_head) and 'o' or ''
-  elseif deadline and deadline <= now then flags = 'dm'
+  if paused then
+    flags = 'p'
+  elseif max_jobs == '-1' then
+    flags = next(partitions_with_new_head) and 'o' or ''
+  elseif deadline and deadline <= now then
+    flags = 'dm'
   else
     -- `lease_jobs` uses this flag only to decide whether there are deadlines to remove.
     has_secondary_sets = deadline
     claimed, has_more, throttle, has_head_for_other_worker = claim_heads(limits_text and read_limits(limits_text) or {})
-    flags = (has_more and 'm' or '') .. (has_head_for_other_worker and 'o' or '') .. (limits_text and limits_text ~= BLANK_LIMITS and 'l' or '')
+    local is_limited = limits_text and limits_text ~= BLANK_LIMITS
+    flags = (has_more and 'm' or '') .. (has_head_for_other_worker and 'o' or '') .. (is_limited and 'l' or '')
   end
   has_secondary_sets = is_any_delayed()
   due_at = paused ~= true and (paused or next_due())
   local next_due_text = due_at and string.format('%.0f', due_at) or ''
-  return { ack_letters, string.format('%.0f', now_us), flags, next_due_text, claimed[1], claimed[2], claimed[3], claimed[4], throttle ~= '' and throttle or nil }
+  return {
+    ack_letters,
+    string.format('%.0f', now_us),
+    flags,
+    next_due_text,
+    claimed[1],
+    claimed[2],
+    claimed[3],
+    claimed[4],
+    throttle ~= '' and throttle or nil,
+  }
 end

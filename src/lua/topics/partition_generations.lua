@@ -9,7 +9,9 @@ local function parse_generation(text)
 end
 
 local function greatest_common_divisor(a, b)
-  while b > 0 do a, b = b, a % b end
+  while b > 0 do
+    a, b = b, a % b
+  end
   return a
 end
 
@@ -18,12 +20,19 @@ local function partition_barrier()
   local generations = redis.call('HMGET', meta, 'partitions', 'before')
   local generation, count = parse_generation(generations[1])
   local old_generation, old_count = parse_generation(generations[2])
-  if not old_generation or not generation or not first_in_partition(old_generation) then return function() return true end end
+  if not old_generation or not generation or not first_in_partition(old_generation) then
+    return function()
+      return true
+    end
+  end
   local step, has_old_jobs = greatest_common_divisor(old_count, count), {}
   return function(partition)
     if string.sub(partition, 1, 1) == old_generation then return true end
     for old_number = tonumber(string.sub(partition, 2), 16) % step, old_count - 1, step do
-      if has_old_jobs[old_number] == nil then has_old_jobs[old_number] = first_in_partition(old_generation .. string.format('%02x', old_number)) ~= nil end
+      if has_old_jobs[old_number] == nil then
+        local old_partition = old_generation .. string.format('%02x', old_number)
+        has_old_jobs[old_number] = first_in_partition(old_partition) ~= nil
+      end
       -- @guard redis-new-partition-waits-for-old-jobs
       if has_old_jobs[old_number] then return false end
     end

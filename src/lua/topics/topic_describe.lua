@@ -1,7 +1,8 @@
 --! keys: meta line
 --! args: with_partitions
 --! flags: no-writes
---! returns: empty if the queue is not a topic; else the partition count, the previous count while its jobs remain, now, and per non-empty partition: o if it is old or empty, its number, its length, the id of its head
+--! returns: empty if the queue is not a topic; else the partition count, the previous count while its jobs remain, now,
+--!   and per non-empty partition: o if it is old or empty, its number, its length, the id of its head
 -- Describes the partition queues of a topic.
 --@include lib/now
 --@include topics/first_in_partition

@@ -22,7 +22,8 @@ local function position_of_source(source_id, partition)
   local placement = redis.call('HGET', places, source_id)
   if not placement then return partition, string.rep('0', 14) end
   local source_partition = string.sub(placement, 1, 3)
-  local is_old = string.sub(source_partition, 1, 1) ~= string.sub(partition, 1, 1) and first_in_partition(source_partition)
+  local is_other_generation = string.sub(source_partition, 1, 1) ~= string.sub(partition, 1, 1)
+  local is_old = is_other_generation and first_in_partition(source_partition)
   -- The original position of a job that was moved to the front follows its run time.
   local original_position = #placement > 44 and string.sub(placement, 45, 58) or string.sub(placement, 4, 17)
   return is_old and source_partition or partition, original_position
@@ -41,11 +42,14 @@ local function keep_started_first(partition, member)
   if not run_text or string.find(run_text, '^.|') then return end
   redis.call('ZREM', line, first_member)
   redis.call('ZADD', line, 0, partition .. FRONT_POSITION .. id)
-  redis.call('HSET', places, id, partition .. FRONT_POSITION .. string.sub(placement, 32, 44) .. string.sub(placement, 4, 31))
+  local run_at, original_position = string.sub(placement, 32, 44), string.sub(placement, 4, 31)
+  redis.call('HSET', places, id, partition .. FRONT_POSITION .. run_at .. original_position)
 end
 
 local count, ids, is_in_batch = #ARGV / 5, {}, {}
-for index = 1, count do ids[index] = ARGV[index * 3 - 2] end
+for index = 1, count do
+  ids[index] = ARGV[index * 3 - 2]
+end
 local generation, partitions = parse_generation(redis.call('HGET', meta, 'partitions'))
 if not generation then return { string.rep('m', count), {}, '' } end
 local existing, specs, owners = read('HMGET', defs, ids), {}, {}
@@ -58,8 +62,12 @@ for index = 1, count do
   local name = specs[index].idempotency_key
   if name ~= '' and owners[name] == nil then owners[name] = owner_of(name) end
 end
-for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do redis.call('ZCARD', set) end
-for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do redis.call('HLEN', hash) end
+for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do
+  redis.call('ZCARD', set)
+end
+for _, hash in ipairs({ run, idempotency, keyed, concurrency }) do
+  redis.call('HLEN', hash)
+end
 check_permissions(meta, MOVE_COMMANDS)
 --@if deduplication
 Keys.load(count)
@@ -83,11 +91,18 @@ for index, id in ipairs(ids) do
   elseif not is_admitted(rate_limiter) then
     letters[index] = 'r'
   else
-    local run_at = spec.run_at ~= '' and tonumber(spec.run_at) or now + (spec.delay ~= '' and spec.delay or 0)
+    local run_at = now
+    if spec.run_at ~= '' then
+      run_at = tonumber(spec.run_at)
+    elseif spec.delay ~= '' then
+      run_at = now + spec.delay
+    end
     local run_at_text = string.format('%.0f', run_at)
     local key_hash, source_id = ARGV[count * 3 + index * 2 - 1], ARGV[count * 3 + index * 2]
     letters[index], is_in_batch[id] = run_at > now and 's' or 'q', true
-    add(hash_fields[defs], id, now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. (run_at == now and '' or run_at_text) .. '\n' .. ARGV[index * 3])
+    local stored_run_at = run_at == now and '' or run_at_text
+    local header = now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. stored_run_at
+    add(hash_fields[defs], id, header .. '\n' .. ARGV[index * 3])
     local partition, position = generation .. string.format('%02x', key_hash % partitions), sequence_text
     if source_id ~= '' then
       partition, position = position_of_source(source_id, partition)
@@ -111,12 +126,18 @@ for index, id in ipairs(ids) do
 --@end
   end
 end
-for key, fields in pairs(hash_fields) do write('HSET', key, fields) end
-for key, members in pairs(set_members) do write('ZADD', key, members) end
+for key, fields in pairs(hash_fields) do
+  write('HSET', key, fields)
+end
+for key, members in pairs(set_members) do
+  write('ZADD', key, members)
+end
 --@if deduplication
 Keys.save()
 --@end
 local has_head = next(partitions_needing_head) ~= nil
 fill_heads()
 if record_enqueued then record_enqueued(letters) end
-return { table.concat(letters), deduplicated, has_head and 'w' or '', rate_limiter and close_rate_limiter(rate_limiter) }
+local retry_after_ms = nil
+if rate_limiter then retry_after_ms = close_rate_limiter(rate_limiter) end
+return { table.concat(letters), deduplicated, has_head and 'w' or '', retry_after_ms }

@@ -10,7 +10,8 @@
 
 -- The time of the first due job in `set` that is the head of its partition. Checks the first 1,000 due jobs.
 local function first_due_head(set)
-  local due_members, head_by_partition = redis.call('ZRANGEBYSCORE', set, '-inf', now_text, 'WITHSCORES', 'LIMIT', 0, 1000), {}
+  local due_members = redis.call('ZRANGEBYSCORE', set, '-inf', now_text, 'WITHSCORES', 'LIMIT', 0, 1000)
+  local head_by_partition = {}
   for index = 1, #due_members, 2 do
     -- A member is `<sequence 14>0:<id>`. See topics/partition_queue.lua for the layouts of `places` and `line`.
     local id = string.sub(due_members[index], 17)

@@ -8,7 +8,8 @@ local ack_results = {}
 -- compact encoding, which added 0.3 ms to a call with 200 jobs (measured 2026-11-30).
 local completed_leases = {}
 -- The states that a job can be in after each kind of ack, used to recognise a resend. See STATES_AFTER in rules.ts.
-local STATES_AFTER = { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', release = 'QWK', requeue = 'QW', wait = 'WQK' }
+local STATES_AFTER =
+  { complete = 'C', retry = 'WQK', dead = 'D', cancel = 'K', release = 'QWK', requeue = 'QW', wait = 'WQK' }
 
 -- Returns the result of an ack whose token does not hold the lease: g, l, or s if the ack is a resend.
 local function unapplied_result(id, run_text, token, kind)
@@ -35,7 +36,9 @@ end
 -- Completes jobs that are not retained. The arguments are pairs of id and token.
 local function ack_unretained(count)
   local ids, completed_ids, completed_count, result_offset, args = {}, {}, 0, #ack_results, ARGV
-  for index = 1, count do ids[index] = args[args_read + index * 2 - 1] end
+  for index = 1, count do
+    ids[index] = args[args_read + index * 2 - 1]
+  end
   local run_texts = read('HMGET', run, ids)
   for index = 1, count do
     local id, run_text, token = ids[index], run_texts[index], args[args_read + index * 2]

@@ -11,8 +11,16 @@ local function read_other_acks(count)
   local acks = {}
   for offset = args_read, args_read + 10 * (count - 1), 10 do
     local ack = {
-      kind = ARGV[offset + 1], id = ARGV[offset + 2], token = ARGV[offset + 3], keep_ms = ARGV[offset + 4], duration = ARGV[offset + 5],
-      outcome = ARGV[offset + 6], crashes = ARGV[offset + 7], failure = ARGV[offset + 8], terms = ARGV[offset + 9], extra = ARGV[offset + 10],
+      kind = ARGV[offset + 1],
+      id = ARGV[offset + 2],
+      token = ARGV[offset + 3],
+      keep_ms = ARGV[offset + 4],
+      duration = ARGV[offset + 5],
+      outcome = ARGV[offset + 6],
+      crashes = ARGV[offset + 7],
+      failure = ARGV[offset + 8],
+      terms = ARGV[offset + 9],
+      extra = ARGV[offset + 10],
     }
     local is_extra_valid = ack.kind ~= 'retry' or tonumber(ack.extra)
     if ack.kind == 'release' then is_extra_valid = ack.extra == '' or tonumber(ack.extra) end

@@ -9,15 +9,20 @@ local function ack_retained()
   local keep_ms, keep_output_ms, count = ARGV[args_read + 1], ARGV[args_read + 2], tonumber(ARGV[args_read + 3])
   args_read = args_read + 3
   local ids = {}
-  for index = 1, count do ids[index] = ARGV[args_read + index * 4 - 3] end
+  for index = 1, count do
+    ids[index] = ARGV[args_read + index * 4 - 3]
+  end
 --@if dependencies
   -- Completions with keep_ms 0 come here too, because a parent must be stored with its output for its children.
   local is_retained, parent_texts = keep_ms ~= '0', {}
-  for index, parent_text in ipairs(read('HMGET', parents, ids)) do parent_texts[ids[index]] = parent_text end
+  for index, parent_text in ipairs(read('HMGET', parents, ids)) do
+    parent_texts[ids[index]] = parent_text
+  end
   if not is_retained then keep_ms = '' end
 --@end
   local run_texts = read('HMGET', run, ids)
-  local completed_ids, run_fields, output_fields, completed_members, job_expiries, output_expiries = {}, {}, {}, {}, {}, {}
+  local completed_ids, run_fields, output_fields = {}, {}, {}
+  local completed_members, job_expiries, output_expiries = {}, {}, {}
   local retained_until = keep_ms ~= '' and string.format('%.0f', now + keep_ms)
   local output_retained_until = keep_output_ms ~= '' and string.format('%.0f', now + keep_output_ms)
   for index, id in ipairs(ids) do
@@ -38,24 +43,31 @@ local function ack_retained()
         local pair_end = #run_fields + 2
         -- The marks are x (cancellation was requested: the state is X, byte 88) and u (the output is undefined).
         local marks = string.byte(run_text, 1) == 88 and 'x' or ''
-        if output == '=u' and keep_output_ms == '' then marks, output = marks .. 'u', '' end
+        if output == '=u' and keep_output_ms == '' then
+          marks, output = marks .. 'u', ''
+        end
         -- The record ends with `|<sequence 14>|<started 13>,<updated 13>,<run_at 13>`. Replace the state and `updated`.
         local before_updated, after_updated = string.sub(run_text, 2, -28), string.sub(run_text, -14)
         local sequence = string.sub(run_text, -56, -43)
-        run_fields[pair_end - 1], run_fields[pair_end] = id, 'C' .. before_updated .. now_text .. after_updated .. '|' .. marks .. duration .. '|'
+        run_fields[pair_end - 1] = id
+        run_fields[pair_end] = 'C' .. before_updated .. now_text .. after_updated .. '|' .. marks .. duration .. '|'
         completed_members[pair_end - 1], completed_members[pair_end] = sequence, id
         if output ~= '' then
           add(output_fields, id, string.sub(output, 2))
           if keep_output_ms ~= '' then add(output_expiries, output_retained_until, id) end
         end
-        if keep_ms ~= '' then job_expiries[pair_end - 1], job_expiries[pair_end] = retained_until, id end
+        if keep_ms ~= '' then
+          job_expiries[pair_end - 1], job_expiries[pair_end] = retained_until, id
+        end
       end
     else
       ack_results[#ack_results + 1] = unapplied_result(id, run_text, token, 'complete')
     end
   end
   args_read = args_read + count * 4
-  for _, id in ipairs(completed_ids) do completed_leases[#completed_leases + 1] = id end
+  for _, id in ipairs(completed_ids) do
+    completed_leases[#completed_leases + 1] = id
+  end
   write('HSET', run, run_fields)
   write('HSET', outputs, output_fields)
   write('ZADD', completed, completed_members)

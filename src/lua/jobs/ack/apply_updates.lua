@@ -16,7 +16,9 @@ local function count_update_arguments(count)
   local offset, has_checkpoints = args_read, false
   for _ = 1, count do
     local line_count, checkpoint_count = string.match(ARGV[offset + 5] or '', '^(%d+)%+?(%d*)$')
-    if not line_count or not tonumber(ARGV[offset + 4]) then error({ err = 'HOLDFAST_ARGUMENTS invalid job update' }) end
+    if not line_count or not tonumber(ARGV[offset + 4]) then
+      error({ err = 'HOLDFAST_ARGUMENTS invalid job update' })
+    end
     offset = offset + 5 + line_count
     if checkpoint_count ~= '' then
       check_checkpoints(offset + 1, checkpoint_count)
@@ -45,22 +47,30 @@ local function append_log_lines(stored_log, first_arg, count, max_lines)
   local stored_epoch, stored_number, stored_count, body = '', 0, 0, ''
   if stored_log then
     local epoch, number, line_count, body_start = string.match(stored_log, '^(%d+) (%d+) (%d+)\n()')
-    if epoch then stored_epoch, stored_number, stored_count, body = epoch, tonumber(number), tonumber(line_count), string.sub(stored_log, body_start) end
+    if epoch then
+      stored_epoch, stored_number, stored_count = epoch, tonumber(number), tonumber(line_count)
+      body = string.sub(stored_log, body_start)
+    end
   end
   local new_lines, last_line_id = unstored_lines(first_arg, count, stored_epoch, stored_number)
   if not last_line_id then return nil end
   local surplus, retained_start = stored_count + #new_lines - max_lines, 1
   if surplus >= stored_count then
     body = ''
-    for _ = 1, surplus - stored_count do table.remove(new_lines, 1) end
+    for _ = 1, surplus - stored_count do
+      table.remove(new_lines, 1)
+    end
     stored_count = 0
   else
-    for _ = 1, surplus do retained_start = string.find(body, '\n', retained_start, true) + 1 end
+    for _ = 1, surplus do
+      retained_start = string.find(body, '\n', retained_start, true) + 1
+    end
     stored_count = stored_count - math.max(0, surplus)
   end
   -- The empty element makes the last line end with a line feed.
   new_lines[#new_lines + 1] = ''
-  return last_line_id .. ' ' .. (stored_count + #new_lines - 1) .. '\n' .. string.sub(body, retained_start) .. table.concat(new_lines, '\n')
+  local log_header = last_line_id .. ' ' .. (stored_count + #new_lines - 1) .. '\n'
+  return log_header .. string.sub(body, retained_start) .. table.concat(new_lines, '\n')
 end
 
 -- Applies each update whose token holds the lease. Returns a letter per update: a applied, l lease lost, g gone.
@@ -73,10 +83,15 @@ local function apply_updates(count)
     local run_text = redis.call('HGET', run, id)
     if run_text and holds_lease(run_text, token) then
       letters[index] = 'a'
-      if checkpoint_count ~= '' then checkpoint_store().record(id, ARGV, first_line_arg + line_count, checkpoint_count) end
+      if checkpoint_count ~= '' then
+        checkpoint_store().record(id, ARGV, first_line_arg + line_count, checkpoint_count)
+      end
       if progress_value ~= '' then add(progress_fields, id, progress_value) end
-      local log = line_count ~= '0' and append_log_lines(redis.call('HGET', logs, id), first_line_arg, tonumber(line_count), tonumber(max_lines))
-      if log then redis.call('HSET', logs, id, log) end
+      if line_count ~= '0' then
+        local stored_log = redis.call('HGET', logs, id)
+        local log = append_log_lines(stored_log, first_line_arg, tonumber(line_count), tonumber(max_lines))
+        if log then redis.call('HSET', logs, id, log) end
+      end
     else
       letters[index] = (run_text or redis.call('HEXISTS', defs, id) == 1) and 'l' or 'g'
     end

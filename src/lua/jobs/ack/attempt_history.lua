@@ -16,7 +16,9 @@ local function split_attempts(id, text)
   end
   local fields = {}
   if ring_count > 0 then add(fields, id, table.concat(first_lines)) end
-  for field, line in pairs(ring_fields) do add(fields, field, line) end
+  for field, line in pairs(ring_fields) do
+    add(fields, field, line)
+  end
   write('HSET', history, fields)
   return ring_count
 end
@@ -35,10 +37,14 @@ end
 -- Deletes the counters and ring fields. The caller deletes the strings under the ids.
 local function delete_attempts(ids)
   local counters, fields = {}, {}
-  for index, id in ipairs(ids) do counters[index] = id .. '#' end
+  for index, id in ipairs(ids) do
+    counters[index] = id .. '#'
+  end
   for index, ring_count in ipairs(read('HMGET', history, counters)) do
     if ring_count then fields[#fields + 1] = counters[index] end
-    for slot = 1, math.min(ring_count or 0, NEWEST_ATTEMPTS) do fields[#fields + 1] = counters[index] .. (slot - 1) end
+    for slot = 1, math.min(ring_count or 0, NEWEST_ATTEMPTS) do
+      fields[#fields + 1] = counters[index] .. (slot - 1)
+    end
   end
   write('HDEL', history, fields)
 end

@@ -8,11 +8,13 @@
 local function delete_hash_fields(ids)
   write('HDEL', defs, ids)
   write('HDEL', run, ids)
-  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then return end
+  if redis.call('EXISTS', failures, terms, history, outputs, progress, logs, keyed, concurrency, steps) == 0 then
+    return
+  end
   if redis.call('EXISTS', steps) == 1 then checkpoint_store().drop(ids) end
   if redis.call('EXISTS', history) == 1 then delete_attempts(ids) end
-  for _, column in ipairs({ failures, terms, history, outputs, progress, logs, concurrency }) do
-    if redis.call('EXISTS', column) == 1 then write('HDEL', column, ids) end
+  for _, hash in ipairs({ failures, terms, history, outputs, progress, logs, concurrency }) do
+    if redis.call('EXISTS', hash) == 1 then write('HDEL', hash, ids) end
   end
   if redis.call('EXISTS', keyed) == 0 then return end
   -- `keyed` maps an id to its idempotency key, and `idempotency` maps the key back to the id.
@@ -40,7 +42,9 @@ local has_left_partition = {}
 local function delete_records(ids)
 --@if topic
   leave_partitions(ids)
-  for _, id in ipairs(ids) do has_left_partition[id] = true end
+  for _, id in ipairs(ids) do
+    has_left_partition[id] = true
+  end
   write('HDEL', places, ids)
 --@end
   free_keys(ids)
@@ -71,8 +75,20 @@ end
 
 -- Appends the job's current attempt to its history.
 local function add_attempt(id, job, outcome, duration, failure)
-  local line = job.attempts .. '|' .. job.token .. '|' .. job.started .. '|' .. now_text .. '|'
-    .. outcome .. '|' .. duration .. '|' .. failure .. '\n'
+  local line = job.attempts
+    .. '|'
+    .. job.token
+    .. '|'
+    .. job.started
+    .. '|'
+    .. now_text
+    .. '|'
+    .. outcome
+    .. '|'
+    .. duration
+    .. '|'
+    .. failure
+    .. '\n'
   store_attempt(id, line)
 end
 

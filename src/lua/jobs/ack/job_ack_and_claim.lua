@@ -1,8 +1,11 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked key_order key_state key_expiry
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked key_order
+--!   key_state key_expiry
 --! args: limit worker nonce lease_ms ordinal update_count unretained_count retained_groups other_count ...
 --! topic_fast_path: topics/ack_fast_path
 --! flags: allow-oom
---! returns: ack results, then the claim (see jobs/claim/claim_and_reply.lua) with two more flags: w, a client waits for results; o, a follow-up was released
+--! returns: ack results, then the claim (see jobs/claim/claim_and_reply.lua) with two more flags: w, a client waits for
+--!   results; o, a follow-up was released
 -- Applies final job updates and acks, then claims up to `limit` jobs (-1: no claim).
 --
 -- Four sections follow the named arguments, and `ackAndClaimArguments` in backends/redis/jobs/ack.ts encodes them: job
@@ -24,8 +27,12 @@
 -- per job, and any other ack has 10. `args_read` is the number of arguments that the decoders have consumed.
 local update_arguments = update_count ~= '0' and count_update_arguments(tonumber(update_count)) or 0
 local other_acks_offset = args_read + update_arguments + unretained_count * 2
-for _ = 1, tonumber(retained_groups) do other_acks_offset = other_acks_offset + 3 + 4 * ARGV[other_acks_offset + 3] end
-if #ARGV ~= other_acks_offset + other_count * 10 then return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim') end
+for _ = 1, tonumber(retained_groups) do
+  other_acks_offset = other_acks_offset + 3 + 4 * ARGV[other_acks_offset + 3]
+end
+if #ARGV ~= other_acks_offset + other_count * 10 then
+  return redis.error_reply('HOLDFAST_ARGUMENTS job_ack_and_claim')
+end
 local updates_offset = args_read
 args_read = other_acks_offset
 local other_acks = read_other_acks(tonumber(other_count))
@@ -38,11 +45,17 @@ check_permissions(meta, is_plain_fifo and PLAIN_MOVE_COMMANDS or MOVE_COMMANDS)
 
 if update_arguments > 0 then apply_updates(tonumber(update_count)) end
 ack_unretained(tonumber(unretained_count))
-for _ = 1, tonumber(retained_groups) do ack_retained() end
-for _, ack in ipairs(other_acks) do ack_results[#ack_results + 1] = ack_other(ack, false) end
+for _ = 1, tonumber(retained_groups) do
+  ack_retained()
+end
+for _, ack in ipairs(other_acks) do
+  ack_results[#ack_results + 1] = ack_other(ack)
+end
 
 -- These acks may have put jobs back into any of the waiting keys.
-if #other_acks > 0 or dedupe_state.has_released then has_secondary_sets, has_ready = true, true end
+if #other_acks > 0 or dedupe_state.has_released then
+  has_secondary_sets, has_ready = true, true
+end
 local reply = claim_and_reply(table.concat(ack_results), paused, placeholder_count, limits_text)
 write('ZREM', leases, completed_leases)
 -- The third element of the reply holds the flags.

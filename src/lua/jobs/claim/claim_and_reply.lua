@@ -11,7 +11,9 @@ local types = nil
 local function claim_and_reply(ack_letters, paused, placeholder_count, limits_text)
   local flags, ids, definitions, previous_run_texts, retry_terms, throttle = '', {}, {}, {}, {}, ''
   local claim_limited, is_limited, has_more, extra_flags = nil, false, nil, ''
-  if (limits_text or types) and not paused then claim_limited, is_limited = limited_claims(limits_text) end
+  if (limits_text or types) and not paused then
+    claim_limited, is_limited = limited_claims(limits_text)
+  end
   if paused then
     flags = 'p'
   elseif limit ~= '-1' then
@@ -26,9 +28,11 @@ local function claim_and_reply(ack_letters, paused, placeholder_count, limits_te
     if deadline and deadline <= now then
       flags = 'd'
     elseif claim_limited then
-      ids, definitions, previous_run_texts, retry_terms, has_more, throttle, extra_flags = claim_limited(tonumber(limit), placeholder_count)
+      ids, definitions, previous_run_texts, retry_terms, has_more, throttle, extra_flags =
+        claim_limited(tonumber(limit), placeholder_count)
     elseif limit ~= '0' then
-      ids, definitions, previous_run_texts, retry_terms = lease_jobs(read_claimable(tonumber(limit), placeholder_count), placeholder_count)
+      local claimable = read_claimable(tonumber(limit), placeholder_count)
+      ids, definitions, previous_run_texts, retry_terms = lease_jobs(claimable, placeholder_count)
     end
   end
   if claim_limited then
@@ -40,5 +44,15 @@ local function claim_and_reply(ack_letters, paused, placeholder_count, limits_te
   -- A paused queue reports only the end of its pause, because a worker would otherwise wake up for nothing.
   local due_at = paused ~= true and (paused or next_due())
   local next_due_text = due_at and string.format('%.0f', due_at) or ''
-  return { ack_letters, string.format('%.0f', now_us), flags, next_due_text, ids, definitions, previous_run_texts, retry_terms, throttle ~= '' and throttle or nil }
+  return {
+    ack_letters,
+    string.format('%.0f', now_us),
+    flags,
+    next_due_text,
+    ids,
+    definitions,
+    previous_run_texts,
+    retry_terms,
+    throttle ~= '' and throttle or nil,
+  }
 end

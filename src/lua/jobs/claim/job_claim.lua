@@ -1,4 +1,5 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked key_order key_state key_expiry feed
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines terms concurrency parked key_order
+--!   key_state key_expiry feed
 --! args: limit worker nonce lease_ms ordinal ...
 --! flags: allow-oom
 --! returns: as job_ack_and_claim, without ack results
@@ -11,7 +12,9 @@
 local completed_leases = {}
 --@include jobs/claim/claim_and_reply
 if #ARGV > args_read then types = {} end
-for arg_index = args_read + 1, #ARGV do types[ARGV[arg_index]] = true end
+for arg_index = args_read + 1, #ARGV do
+  types[ARGV[arg_index]] = true
+end
 local paused, placeholder_count, limits_text, _, has_dependencies = check_claim_keys()
 -- A queue with the feed enabled is also marked as having dependencies, so only such queues load the feed.
 if not has_dependencies then return claim_and_reply('', paused, placeholder_count, limits_text) end

@@ -17,7 +17,9 @@ local function previous_runs(ids, is_ready, count)
       positions[#positions + 1] = index
     end
   end
-  for index, run_text in ipairs(read('HMGET', run, ready_ids)) do runs[positions[index]] = run_text end
+  for index, run_text in ipairs(read('HMGET', run, ready_ids)) do
+    runs[positions[index]] = run_text
+  end
   return runs, ready_ids
 end
 
@@ -27,12 +29,22 @@ local function read_claimable(limit, placeholder_count)
   local entries, is_ready, fifo_taken, taken = first_waiting(limit, placeholder_count)
   local ids, sub = {}, string.sub
   -- An entry is `<run_at 13><sequence 14><id>`.
-  for index = 1, #entries do ids[index] = sub(entries[index], 28) end
+  for index = 1, #entries do
+    ids[index] = sub(entries[index], 28)
+  end
   local definitions = read_definitions(ids)
   local runs, ready_ids = previous_runs(ids, is_ready, #definitions)
   if #definitions < #entries then taken = { #ready_ids, fifo_taken[#definitions] or #definitions } end
   local skipped = taken[2] - (#definitions - #ready_ids)
-  return { entries = entries, ids = ids, definitions = definitions, runs = runs, ready_ids = ready_ids, taken = taken, skipped = skipped }
+  return {
+    entries = entries,
+    ids = ids,
+    definitions = definitions,
+    runs = runs,
+    ready_ids = ready_ids,
+    taken = taken,
+    skipped = skipped,
+  }
 end
 
 -- Leases the jobs. Returns their ids, definitions, previous runs and retry terms, all in the same order. The last two
@@ -55,7 +67,8 @@ local function lease_jobs(claimable, placeholder_count)
         local tens = (ordinal_base + leased_count - last_digit) / 10
         token_prefix = tens == 0 and token_owner or token_owner .. tens
       end
-      ids[leased_count], definitions[leased_count], previous_run_texts[leased_count] = id, def, claimable.runs[index] or ''
+      ids[leased_count], definitions[leased_count] = id, def
+      previous_run_texts[leased_count] = claimable.runs[index] or ''
       local previous_run = claimable.runs[index] and parse_run(claimable.runs[index])
       if previous_run then
         has_run, epoch = true, epoch_after(previous_run.token)
@@ -64,15 +77,29 @@ local function lease_jobs(claimable, placeholder_count)
       local pair_end = leased_count * 2
       run_fields[pair_end - 1] = id
       -- The `run` record is `R<token>|<attempts>|<crashes>|<sequence>|<started>,<updated>,<run_at>`.
-      run_fields[pair_end] = 'R' .. epoch .. token_prefix .. DIGITS[last_digit + 1] .. counts_text .. sub(entry, 14, 27) .. times_text .. sub(entry, 1, 13)
+      run_fields[pair_end] = 'R'
+        .. epoch
+        .. token_prefix
+        .. DIGITS[last_digit + 1]
+        .. counts_text
+        .. sub(entry, 14, 27)
+        .. times_text
+        .. sub(entry, 1, 13)
       lease_members[pair_end - 1], lease_members[pair_end] = expires_at, id
     end
   end
   local retry_terms = has_run and read('HMGET', terms, ids) or {}
   local claimed_count = #claimable.definitions
-  if claimed_count == 0 and placeholder_count == 0 and not claimable.update_parked then return ids, definitions, {}, {} end
+  if claimed_count == 0 and placeholder_count == 0 and not claimable.update_parked then
+    return ids, definitions, {}, {}
+  end
   local is_plain_fifo = not (has_secondary_sets or has_ready or placeholder_count > 0 or claimable.update_parked)
-  if is_plain_fifo then check_permissions(meta, PLAIN_MOVE_COMMANDS, 2) else check_permissions(meta, MOVE_COMMANDS) end
+  -- After its first write, a plain claim sends only ZADD and LTRIM, the first two of `PLAIN_MOVE_COMMANDS`.
+  if is_plain_fifo then
+    check_permissions(meta, PLAIN_MOVE_COMMANDS, 2)
+  else
+    check_permissions(meta, MOVE_COMMANDS)
+  end
   write('HSET', run, run_fields)
   remove_claimed(claimable.taken, claimable.skipped, placeholder_count)
   if claimable.update_parked then claimable.update_parked(claimable) end
@@ -82,7 +109,9 @@ local function lease_jobs(claimable, placeholder_count)
   if has_secondary_sets and redis.call('EXISTS', deadlines) == 1 then write('ZREM', deadlines, ids) end
   write('ZADD', leases, lease_members)
   if move_feed then
-    for _, id in ipairs(ids) do move_feed.add_move(id, 'R') end
+    for _, id in ipairs(ids) do
+      move_feed.add_move(id, 'R')
+    end
   end
   return ids, definitions, has_run and previous_run_texts or {}, retry_terms
 end

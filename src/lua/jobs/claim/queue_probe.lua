@@ -1,7 +1,8 @@
 --! keys: lanes ...8
 --! args:
 --! flags: no-writes
---! returns: per queue: 1 if a claim has work now, ms until a job is due or a pause ends or empty, ms until the first lease expires or empty; at the end, the registry version
+--! returns: per queue: 1 if a claim has work now, ms until a job is due or a pause ends or empty, ms until the first
+--!   lease expires or empty; at the end, the registry version
 -- Checks many queues on one server in one call. Each queue has eight keys: meta, fifo, ready, scheduled, retrying,
 -- leases, deadlines, parked.
 --
@@ -19,10 +20,12 @@ for first_key = 2, #KEYS, 8 do
   local meta, fifo, ready, scheduled, retrying, leases, deadlines, parked = unpack(KEYS, first_key, first_key + 7)
   local pause = redis.call('HGET', meta, 'paused')
   local is_paused = is_pause_active(pause)
-  local scheduled_at, retry_at, lease_expiry, deadline = earliest_time(scheduled), earliest_time(retrying), earliest_time(leases), earliest_time(deadlines)
-  local next_due = scheduled_at and retry_at and math.min(scheduled_at, retry_at) or scheduled_at or retry_at
+  local scheduled_at, retry_at = earliest_time(scheduled), earliest_time(retrying)
+  local lease_expiry, deadline = earliest_time(leases), earliest_time(deadlines)
+  local next_due = scheduled_at or retry_at
+  if scheduled_at and retry_at then next_due = math.min(scheduled_at, retry_at) end
   if is_paused then next_due = pause_end_of(pause) end
-  local has_due = next_due and next_due <= now or deadline and deadline <= now
+  local has_due = (next_due and next_due <= now) or (deadline and deadline <= now)
   local is_ready = not is_paused and (redis.call('EXISTS', fifo, ready, parked) > 0 or has_due)
   reply[#reply + 1] = is_ready and 1 or 0
   reply[#reply + 1] = next_due and string.format('%.0f', next_due - now) or ''

@@ -11,7 +11,8 @@ local function read_definitions(ids)
       definitions[previous_count + index] = def
       if def then bytes = bytes + #def end
     end
-    chunk_size = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / (bytes / #definitions + 1))))
+    local average_bytes = bytes / #definitions + 1
+    chunk_size = math.max(1, math.min(250, math.floor((BYTES_MAX - bytes) / average_bytes)))
   end
   return definitions
 end

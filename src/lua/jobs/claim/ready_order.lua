@@ -31,11 +31,23 @@ local function first_waiting(limit, placeholder_count)
   local entries, is_ready, fifo_taken, ready_index, fifo_index = {}, {}, {}, 1, 1
   while #entries < limit do
     -- The placeholder of a removed job is an entry without an id: only 13 digits of time and 14 of sequence.
-    while fifo_entries[fifo_index] and #fifo_entries[fifo_index] == 27 do fifo_index = fifo_index + 1 end
-    local entry, score, fifo_entry = ready_entries[ready_index], tonumber(ready_entries[ready_index + 1]), fifo_entries[fifo_index]
+    while fifo_entries[fifo_index] and #fifo_entries[fifo_index] == 27 do
+      fifo_index = fifo_index + 1
+    end
+    local entry, score = ready_entries[ready_index], tonumber(ready_entries[ready_index + 1])
+    local fifo_entry = fifo_entries[fifo_index]
     local position = #entries + 1
-    -- The score is the negated priority.
-    local is_ready_first = entry and (score < 0 or (not fifo_entry and is_fifo_fully_read) or (score == 0 and fifo_entry and entry < fifo_entry))
+    -- The score is the negated priority. Jobs in `fifo` have priority 0, and ties go to the older entry.
+    local is_ready_first
+    if not entry then
+      is_ready_first = false
+    elseif score < 0 then
+      is_ready_first = true
+    elseif fifo_entry then
+      is_ready_first = score == 0 and entry < fifo_entry
+    else
+      is_ready_first = is_fifo_fully_read
+    end
     if is_ready_first then
       ready_index = ready_index + 2
       entries[position], is_ready[position] = entry, score

@@ -1,7 +1,9 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: force keep_ms failure ...
 --! flags: allow-oom
---! returns: one letter per id: c cancelled, r cancellation requested, t already finished, n not found, x corrupt; then ! if a follow-up was released
+--! returns: one letter per id: c cancelled, r cancellation requested, t already finished, n not found, x corrupt; then
+--!   ! if a follow-up was released
 -- Cancels waiting jobs. For a running job it requests cancellation, or with `force` revokes the lease. `force` is 0, 1,
 -- or `1=CODE` to dead-letter the jobs with that code and `failure`.
 --@include lib/now

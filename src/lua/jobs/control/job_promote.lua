@@ -10,7 +10,9 @@
 --@include steps/checkpoint_store
 --@include lib/permissions
 --@include lib/never
-for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do redis.call('ZCARD', set) end
+for _, set in ipairs({ ready, scheduled, retrying, aside, deadlines, stepped }) do
+  redis.call('ZCARD', set)
+end
 redis.call('HLEN', steps)
 check_permissions(defs, MOVE_COMMANDS)
 local letters = {}
@@ -23,8 +25,12 @@ for index, id in ipairs(ARGV) do
   else
     local header = parse_header(def)
     local member = delayed_member(id, header)
-    local scheduled_at = redis.call('ZSCORE', scheduled, member)
-    if scheduled_at == NEVER or redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
+    local scheduled_at, removed_count = redis.call('ZSCORE', scheduled, member), 0
+    -- A job with the score NEVER waits for its parents or its deduplication key, and cannot be promoted.
+    if scheduled_at ~= NEVER then
+      removed_count = redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member)
+    end
+    if removed_count == 0 then
       letters[index] = 'i'
     else
       local job = run_text and parse_run(run_text) or first_run(header)

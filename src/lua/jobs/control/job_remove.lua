@@ -1,4 +1,5 @@
---! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
+--! keys: meta defs run fifo ready scheduled retrying aside leases deadlines idempotency keyed dedupe failures terms
+--!   history outputs progress logs steps stepped completed cancelled dlq keep keep_outputs concurrency parked
 --! args: ...
 --! flags: allow-oom
 --! returns: one letter per id: m removed, r running, n not found; then ! if a follow-up was released
@@ -14,8 +15,11 @@ check_permissions(meta, MOVE_COMMANDS)
 local letters = {}
 for index, id in ipairs(ARGV) do
   local def, run_text = redis.call('HGET', defs, id), redis.call('HGET', run, id)
-  local is_job_running = def and is_running(run_text)
-  letters[index] = is_job_running and 'r' or def and 'm' or 'n'
-  if not is_job_running then remove_job(id, def, run_text) end
+  if def and is_running(run_text) then
+    letters[index] = 'r'
+  else
+    letters[index] = def and 'm' or 'n'
+    remove_job(id, def, run_text)
+  end
 end
 return table.concat(letters) .. released_mark()

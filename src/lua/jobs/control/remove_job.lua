@@ -11,7 +11,9 @@ local function remove_job(id, def, run_text)
   local header = def and parse_header(def)
   if not header then
     -- Without a definition, only the sets keyed by id can be cleaned. `aside` is the secondary index of waiting jobs.
-    for _, set in ipairs({ aside, deadlines, leases }) do redis.call('ZREM', set, id) end
+    for _, set in ipairs({ aside, deadlines, leases }) do
+      redis.call('ZREM', set, id)
+    end
   elseif not (run_text and string.find(run_text, '^[CKD]')) then
     -- The job is not completed (C), cancelled (K) or dead-lettered (D), so it is still waiting.
     unplace(id, header, run_text and parse_run(run_text))

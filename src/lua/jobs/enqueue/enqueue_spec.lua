@@ -2,6 +2,7 @@
 -- priority may be empty. A job with a concurrency key has the prefix `@<bytes> <concurrency key> `. An empty spec means
 -- all defaults. `packSpec` in backends/redis/jobs/definition.ts encodes it.
 local SPEC = '^(%-?%d+) (%-?%d*) (%d*) (%-?%d*) (.*)$'
+local DEFAULT_SPEC = '0    '
 -- Sequences have 14 digits.
 local SEQUENCE_MAX = 99999999999999
 local ENQUEUE_COMMANDS = { 'RPUSH', 'HSET', 'ZADD' }
@@ -16,8 +17,19 @@ end
 local function parse_spec(spec)
   local concurrency_key, placement = '', spec
   local key_bytes, key_start = string.match(spec, '^@(%d+) ()')
-  if key_bytes then concurrency_key, placement = string.sub(spec, key_start, key_start + key_bytes - 1), string.sub(spec, key_start + key_bytes + 1) end
-  local priority, run_at, delay, deadline, idempotency_key = string.match(placement == '' and '0    ' or placement, SPEC)
+  if key_bytes then
+    concurrency_key = string.sub(spec, key_start, key_start + key_bytes - 1)
+    placement = string.sub(spec, key_start + key_bytes + 1)
+  end
+  local priority, run_at, delay, deadline, idempotency_key =
+    string.match(placement == '' and DEFAULT_SPEC or placement, SPEC)
   if not priority or deadline == '-' or run_at == '-' then error({ err = 'HOLDFAST_ARGUMENTS job_enqueue' }) end
-  return { priority = priority, run_at = run_at, delay = delay, deadline = deadline, idempotency_key = idempotency_key, concurrency_key = concurrency_key }
+  return {
+    priority = priority,
+    run_at = run_at,
+    delay = delay,
+    deadline = deadline,
+    idempotency_key = idempotency_key,
+    concurrency_key = concurrency_key,
+  }
 end

@@ -1,7 +1,8 @@
 --! keys: defs run leases terms stepped
 --! args: owner first_rank count
 --! flags: no-writes
---! returns: now_us; the number of leases scanned; ids, definitions, runs and terms of the jobs whose token contains `owner`; per job, non-nil if it has checkpoints
+--! returns: now_us; the number of leases scanned; ids, definitions, runs and terms of the jobs whose token contains
+--!   `owner`; per job, non-nil if it has checkpoints
 -- Finds the jobs of a claim whose reply was lost, one page of leases at a time. `owner` is `:worker:nonce.`.
 --@include lib/now
 --@include lib/batch
@@ -14,4 +15,12 @@ for index, run_text in ipairs(read('HMGET', run, leased_ids)) do
     has_checkpoints[#ids] = redis.call('ZSCORE', stepped, leased_ids[index])
   end
 end
-return { string.format('%.0f', now_us), #leased_ids, ids, read('HMGET', defs, ids), runs, read('HMGET', terms, ids), has_checkpoints }
+return {
+  string.format('%.0f', now_us),
+  #leased_ids,
+  ids,
+  read('HMGET', defs, ids),
+  runs,
+  read('HMGET', terms, ids),
+  has_checkpoints,
+}

@@ -8,7 +8,9 @@
 --@include jobs/lease/lease_token
 local ids, renewed, letters = {}, {}, {}
 local expires_at = string.format('%.0f', now + lease_ms)
-for arg_index = args_read + 1, #ARGV, 2 do ids[#ids + 1] = ARGV[arg_index] end
+for arg_index = args_read + 1, #ARGV, 2 do
+  ids[#ids + 1] = ARGV[arg_index]
+end
 local run_texts = read('HMGET', run, ids)
 for index, id in ipairs(ids) do
   local run_text, token = run_texts[index], ARGV[args_read + index * 2]

@@ -1,7 +1,9 @@
 --! keys: meta defs run scheduled retrying leases failures terms outputs progress history dedupe
 --! args: detail ...
 --! flags: no-writes
---! returns: per id, nil or: definition, run, set (s scheduled, w retrying, q neither), due time there, lease expiry, failure, terms, output, progress, attempts, number of attempts after the first ones, 1 if the queue has dependencies, the job that it is a follow-up of
+--! returns: per id, nil or: definition, run, set (s scheduled, w retrying, q neither), due time there, lease expiry,
+--!   failure, terms, output, progress, attempts, number of attempts after the first ones, 1 if the queue has
+--!   dependencies, the job that it is a follow-up of
 -- Reads jobs. `detail` selects the detail: 1 includes payload and output, 0 omits them, and h omits them but includes
 -- the attempt history.
 --@include lib/never
@@ -10,7 +12,9 @@ local NEWEST_ATTEMPTS = 50
 local function read_attempts(id)
   local text, ring_count = redis.call('HGET', history, id) or '', tonumber(redis.call('HGET', history, id .. '#') or 0)
   local fields = {}
-  for attempt = math.max(0, ring_count - NEWEST_ATTEMPTS), ring_count - 1 do fields[#fields + 1] = id .. '#' .. attempt % NEWEST_ATTEMPTS end
+  for attempt = math.max(0, ring_count - NEWEST_ATTEMPTS), ring_count - 1 do
+    fields[#fields + 1] = id .. '#' .. attempt % NEWEST_ATTEMPTS
+  end
   if #fields > 0 then text = text .. table.concat(redis.call('HMGET', history, unpack(fields))) end
   return text, ring_count
 end
@@ -30,15 +34,32 @@ for arg_index = args_read + 1, #ARGV do
     local member = sequence .. priority .. ':' .. id
     local scheduled_at = redis.call('ZSCORE', scheduled, member)
     local retry_at = not scheduled_at and redis.call('ZSCORE', retrying, member)
+    local set_letter = 'q'
+    if scheduled_at then
+      set_letter = 's'
+    elseif retry_at then
+      set_letter = 'w'
+    end
     -- The payload follows the first three lines of the definition.
     if detail ~= '1' then def = string.match(def, '^[^\n]*\n[^\n]*\n[^\n]*\n') end
     local attempts, ring_count = '', 0
-    if detail == 'h' then attempts, ring_count = read_attempts(id) end
+    if detail == 'h' then
+      attempts, ring_count = read_attempts(id)
+    end
     reply[#reply + 1] = {
-      def, redis.call('HGET', run, id), scheduled_at and 's' or retry_at and 'w' or 'q', scheduled_at or retry_at or '', redis.call('ZSCORE', leases, id),
-      redis.call('HGET', failures, id), redis.call('HGET', terms, id),
-      detail == '1' and redis.call('HGET', outputs, id), redis.call('HGET', progress, id), attempts, ring_count,
-      has_dependencies, scheduled_at == NEVER and deduplication_key_owner(id),
+      def,
+      redis.call('HGET', run, id),
+      set_letter,
+      scheduled_at or retry_at or '',
+      redis.call('ZSCORE', leases, id),
+      redis.call('HGET', failures, id),
+      redis.call('HGET', terms, id),
+      detail == '1' and redis.call('HGET', outputs, id),
+      redis.call('HGET', progress, id),
+      attempts,
+      ring_count,
+      has_dependencies,
+      scheduled_at == NEVER and deduplication_key_owner(id),
     }
   else
     reply[#reply + 1] = false

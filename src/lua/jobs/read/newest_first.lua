@@ -3,9 +3,13 @@
 local RUNNING_MAX = 10000
 
 local function flatten_newest_first(jobs)
-  table.sort(jobs, function(a, b) return a.sequence > b.sequence end)
+  table.sort(jobs, function(a, b)
+    return a.sequence > b.sequence
+  end)
   local rows = {}
-  for _, job in ipairs(jobs) do add(rows, job.id, job.sequence) end
+  for _, job in ipairs(jobs) do
+    add(rows, job.id, job.sequence)
+  end
   return rows
 end
 
@@ -27,14 +31,20 @@ local function fifo_before(fifo, before, limit)
   while low < high do
     local middle = math.floor((low + high) / 2)
     local sequence = tonumber(string.sub(redis.call('LINDEX', fifo, middle), 14, 27)) or 0
-    if sequence >= before then high = middle else low = middle + 1 end
+    if sequence >= before then
+      high = middle
+    else
+      low = middle + 1
+    end
   end
   while high > 0 and #rows < limit * 2 do
     local from = math.max(0, high - 500)
     local entries = redis.call('LRANGE', fifo, from, high - 1)
     for index = #entries, 1, -1 do
       local entry = entries[index]
-      if #entry > 27 and #rows < limit * 2 then add(rows, string.sub(entry, 28), tonumber(string.sub(entry, 14, 27)) or 0) end
+      if #entry > 27 and #rows < limit * 2 then
+        add(rows, string.sub(entry, 28), tonumber(string.sub(entry, 14, 27)) or 0)
+      end
     end
     high = from
   end
@@ -45,6 +55,8 @@ end
 local function indexed_before(set, before, limit)
   local max_score = string.format('(%.0f', before)
   local rows = redis.call('ZREVRANGEBYSCORE', set, max_score, '-inf', 'WITHSCORES', 'LIMIT', 0, limit)
-  for index = 2, #rows, 2 do rows[index] = tonumber(rows[index]) end
+  for index = 2, #rows, 2 do
+    rows[index] = tonumber(rows[index])
+  end
   return rows
 end

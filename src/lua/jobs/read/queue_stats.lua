@@ -1,7 +1,9 @@
 --! keys: ...11
 --! args:
 --! flags: no-writes
---! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of the oldest runnable job or empty, now, scheduled jobs that wait for parents or for their key, due scheduled jobs, due retry_wait jobs
+--! returns: per queue: paused, orphans, queued, scheduled, retry_wait, running, completed, cancelled, dlq, run time of
+--!   the oldest runnable job or empty, now, scheduled jobs that wait for parents or for their key, due scheduled jobs,
+--!   due retry_wait jobs
 -- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift. Each queue has
 -- eleven keys: meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits.
 --@include lib/now
@@ -41,15 +43,19 @@ local function oldest_in_parked(set, oldest)
   for _ = 1, PARKED_GROUPS_MAX do
     local member = redis.call('ZRANGEBYLEX', set, from, '+', 'LIMIT', 0, 1)[1]
     if not member then break end
-    oldest, from = earlier(oldest, string.sub(member, 51, 63)), '(' .. string.sub(member, 1, 50) .. ':'
+    oldest = earlier(oldest, string.sub(member, 51, 63))
+    -- `:` sorts after every digit, so this skips the rest of the group.
+    from = '(' .. string.sub(member, 1, 50) .. ':'
   end
   return oldest
 end
 
 local counts = {}
 for first_key = 1, #KEYS, 11 do
-  local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits = unpack(KEYS, first_key, first_key + 10)
-  local pause, placeholders, orphans, follow_ups = unpack(redis.call('HMGET', meta, 'paused', 'removed', 'orphans', 'follow_ups'))
+  local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, waits =
+    unpack(KEYS, first_key, first_key + 10)
+  local pause, placeholders, orphans, follow_ups =
+    unpack(redis.call('HMGET', meta, 'paused', 'removed', 'orphans', 'follow_ups'))
   local parked_count = redis.call('ZCARD', parked)
   local oldest = oldest_in_ready(ready, oldest_in_fifo(fifo))
   if parked_count > 0 then oldest = oldest_in_parked(parked, oldest) end
@@ -63,8 +69,11 @@ for first_key = 1, #KEYS, 11 do
   end
   counts[#counts + 1] = is_pause_active(pause) and 1 or 0
   counts[#counts + 1] = tonumber(orphans or 0) or 0
-  counts[#counts + 1] = redis.call('LLEN', fifo) + redis.call('ZCARD', ready) + parked_count - (tonumber(placeholders or 0) or 0)
-  for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do counts[#counts + 1] = redis.call('ZCARD', set) end
+  local fifo_count = redis.call('LLEN', fifo) - (tonumber(placeholders or 0) or 0)
+  counts[#counts + 1] = fifo_count + redis.call('ZCARD', ready) + parked_count
+  for _, set in ipairs({ scheduled, retrying, leases, completed, cancelled, dlq }) do
+    counts[#counts + 1] = redis.call('ZCARD', set)
+  end
   counts[#counts + 1] = oldest or ''
   counts[#counts + 1] = now_text
   counts[#counts + 1] = redis.call('HLEN', waits) + (tonumber(follow_ups or 0) or 0)

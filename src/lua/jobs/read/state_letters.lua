@@ -19,10 +19,15 @@ local function state_letters(ids)
       local member = header and delayed_member(ids[index], header)
       local is_retry = header and run_text and redis.call('ZSCORE', retrying, member)
       local due_at = header and not is_retry and redis.call('ZSCORE', scheduled, member)
-      if not header then letter = 'n'
-      elseif is_retry then letter = 'w'
-      elseif due_at then letter = due_at == NEVER and 'h' or 's'
-      else letter = 'q' end
+      if not header then
+        letter = 'n'
+      elseif is_retry then
+        letter = 'w'
+      elseif due_at then
+        letter = due_at == NEVER and 'h' or 's'
+      else
+        letter = 'q'
+      end
     end
     letters[index] = letter
   end

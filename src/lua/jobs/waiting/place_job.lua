@@ -15,7 +15,8 @@ local function index_waiting(id, header, run_at)
   local placement = redis.call('HGET', places, id)
   if not placement then return end
   -- A placement is `<partition 3><position 14><sequence 14><run_at 13>…` (see topics/partition_queue.lua).
-  redis.call('HSET', places, id, string.sub(placement, 1, 31) .. string.format('%013.0f', run_at) .. string.sub(placement, 45))
+  local before_run_at, after_run_at = string.sub(placement, 1, 31), string.sub(placement, 45)
+  redis.call('HSET', places, id, before_run_at .. string.format('%013.0f', run_at) .. after_run_at)
   partitions_needing_head[string.sub(placement, 1, 3)] = true
 --@end
 end
@@ -34,5 +35,6 @@ local function place_delayed(set, id, header, run_at)
   has_delayed = true
 --@end
   index_waiting(id, header, run_at)
+  -- The feed's states are W (waiting for a retry) and S (scheduled).
   if move_feed then move_feed.add_move(id, set == retrying and 'W' or 'S') end
 end

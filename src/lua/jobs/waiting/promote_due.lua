@@ -5,10 +5,14 @@
 -- partition queue, so it does not move. Its partition may need a new head.
 local function promote_due(set, limit)
   local due_members, ids = redis.call('ZRANGEBYSCORE', set, '-inf', now, 'LIMIT', 0, limit), {}
-  for index, member in ipairs(due_members) do ids[index] = string.match(member, '^[^:]*:(.*)$') or '' end
+  for index, member in ipairs(due_members) do
+    ids[index] = string.match(member, '^[^:]*:(.*)$') or ''
+  end
   if move_feed then
     -- Record the change to `queued` (Q) for the job event feed.
-    for _, id in ipairs(ids) do move_feed.add_move(id, 'Q') end
+    for _, id in ipairs(ids) do
+      move_feed.add_move(id, 'Q')
+    end
   end
   -- `places` maps each id to its position in the topic. The first three characters are the partition.
   for _, placement in ipairs(read('HMGET', places, ids)) do

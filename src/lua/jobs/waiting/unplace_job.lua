@@ -15,7 +15,8 @@ local function unplace(id, header)
   if redis.call('EXISTS', parked) == 0 then return end
   local job_type = type_in(redis.call('HGET', defs, id) or '') or ''
   -- A head is parked when no worker handles its type. Characters 32 to 44 of its placement are the run time.
-  redis.call('ZREM', parked, parked_member(label_of(job_type), 0, string.sub(placement, 32, 44) .. header.sequence .. id))
+  local entry = string.sub(placement, 32, 44) .. header.sequence .. id
+  redis.call('ZREM', parked, parked_member(label_of(job_type), 0, entry))
 end
 --@else
 -- Deletes `fifo` if it holds only placeholders, so that an existing `fifo` always has a runnable job.
@@ -41,7 +42,11 @@ local function index_in_fifo(entry)
   while low <= high do
     local probed_entry = redis.call('LINDEX', fifo, index)
     if string.sub(probed_entry, 1, 27) == sort_key then return probed_entry == entry and index end
-    if string.sub(probed_entry, 1, 27) < sort_key then low = index + 1 else high = index - 1 end
+    if string.sub(probed_entry, 1, 27) < sort_key then
+      low = index + 1
+    else
+      high = index - 1
+    end
     local sequence, guess = tonumber(string.match(string.sub(probed_entry, 14, 27), '^%d+$') or 0), (low + high) / 2
     probes = probes + 1
     if probes == 1 then
@@ -72,11 +77,14 @@ end
 -- Removes a job from whichever key it waits in. `job` is nil for a job that never ran.
 local function unplace(id, header, job)
   local member = delayed_member(id, header)
-  if redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member) == 0 then
-    local run_at = job and job.run_at or (header.run_at ~= '' and header.run_at) or header.created
+  local delayed_count = redis.call('ZREM', scheduled, member) + redis.call('ZREM', retrying, member)
+  if delayed_count == 0 then
+    local run_at = job and job.run_at or header.run_at
+    if run_at == '' then run_at = header.created end
     local entry = ready_entry(id, header, run_at)
-    local is_found = redis.call('ZREM', ready, entry) == 1 or unpark(id, header, entry)
-    if not is_found then remove_from_fifo(entry) end
+    local is_removed = redis.call('ZREM', ready, entry) == 1
+    if not is_removed then is_removed = unpark(id, header, entry) end
+    if not is_removed then remove_from_fifo(entry) end
   end
   redis.call('ZREM', aside, id)
   redis.call('ZREM', deadlines, id)
