@@ -1,4 +1,4 @@
-/** The client methods that change a job before it starts, and that find the jobs holding a key. */
+/** The client methods that change a job before it starts, and that find the jobs holding a deduplication key. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { JobEdit } from '../../backends/protocol/index.ts'
@@ -83,10 +83,11 @@ async function update(id: JobId, changes: UpdateOptions, { namespace, backend, d
   if (job === null) throw notFound(id, namespace)
   if (target !== null && target.type !== job.type)
     throw invalidArgument('job', `expected the definition of '${job.type}'; got the definition of '${target.type}'`)
+  // Only the jobs of a topic have a `keyHash`. Their priority is always 0.
   if (job.keyHash !== undefined && edit.priority !== undefined) {
-    const { priority, ...others } = edit
+    const { priority, ...withoutPriority } = edit
     if (priority !== 0) throw conflictsWithTopic('priority')
-    edit = others
+    edit = withoutPriority
   }
   // The job's parents, schedule and trace are stored in its metadata, and must survive the change.
   const origin = originOf(job.metadata)
@@ -104,7 +105,7 @@ function parseChanges(id: JobId, changes: UpdateOptions, { payloadBytesMax, now 
     ...(input !== undefined && { payload: encodeValue(input, 'input', payloadBytesMax) }),
     ...(priority !== undefined && { priority: parsePriority(priority) }),
     ...(delay !== undefined && { delayMs: parseDuration(delay, 'delay') }),
-    ...(runAt !== undefined && startAt(parseRunAt(runAt, 'runAt', now()))),
+    ...(runAt !== undefined && toTiming(parseRunAt(runAt, 'runAt', now()))),
     ...(metadata !== undefined && { metadata: parseMetadata(metadata) }),
   }
   if (Object.keys(fields).length > 0) return { id, ...fields }
@@ -112,7 +113,7 @@ function parseChanges(id: JobId, changes: UpdateOptions, { payloadBytesMax, now 
 }
 
 /** `parseRunAt` returns null for a time in the past. */
-const startAt = (runAt: number | null): Pick<JobEdit, 'runAt' | 'delayMs'> =>
+const toTiming = (runAt: number | null): Pick<JobEdit, 'runAt' | 'delayMs'> =>
   runAt === null ? { delayMs: 0 } : { runAt }
 
 function alreadyStarted(jobId: JobId, state: JobState): HoldfastError {

@@ -11,17 +11,15 @@ import { withLane } from '../../core/lane-aliases.ts'
 export type AcceptedResult = Exclude<EnqueueResult, { readonly outcome: 'refused' | 'misplaced' }>
 
 /** `isTopic` is true if an ordinary job targeted a topic, and false if a topic job targeted an ordinary queue. */
-export const misplaced = (queue: string, isTopic: boolean): HoldfastError =>
-  isTopic
-    ? invalidArgument('queue', `${queue} is a topic. Set topic and key in the enqueue options or the job definition`, {
-        ...withLane({ queue }),
-      })
-    : invalidArgument(
-        'topic',
-        `the topic ${queue} is not registered. Register it with connect(url, { topics: { '${queue}': { partitions: 8 } } })`,
-        { ...withLane({ queue }) },
-      )
-
+export function misplaced(queue: string, isTopic: boolean): HoldfastError {
+  const details = { ...withLane({ queue }) }
+  if (isTopic) {
+    const problem = `${queue} is a topic. Set topic and key in the enqueue options or the job definition`
+    return invalidArgument('queue', problem, details)
+  }
+  const fix = `Register it with connect(url, { topics: { '${queue}': { partitions: 8 } } })`
+  return invalidArgument('topic', `the topic ${queue} is not registered. ${fix}`, details)
+}
 /** Returns the result, or throws if the job was rejected. */
 export function accepted(result: EnqueueResult): AcceptedResult {
   if (result.outcome !== 'created') requireAccepted([result])
@@ -35,17 +33,18 @@ export function accepted(result: EnqueueResult): AcceptedResult {
  */
 export function requireAccepted(results: readonly EnqueueResult[]): void {
   for (const result of results) if (result.outcome === 'misplaced') throw misplaced(queueOf(result.id), result.isTopic)
-  const waits = results.filter((result) => result.outcome === 'refused')
-  const [first] = waits
+  const rateLimited = results.filter((result) => result.outcome === 'refused')
+  const [first] = rateLimited
   if (first === undefined) return
   const queue = queueOf(first.id)
-  const retryAfterMs = Math.max(...waits.map((wait) => wait.retryAfterMs))
-  const problem = `queue ${queue} exceeded its enqueueRate: ${waits.length} of ${results.length} jobs were rejected. Retry in ${retryAfterMs} ms`
+  const retryAfterMs = Math.max(...rateLimited.map((result) => result.retryAfterMs))
+  const rejected = `${rateLimited.length} of ${results.length} jobs were rejected`
+  const problem = `queue ${queue} exceeded its enqueueRate: ${rejected}. Retry in ${retryAfterMs} ms`
   throw new HoldfastError('ENQUEUE_RATE_EXCEEDED', problem, {
     details: {
       ...withLane({ queue }),
       retryAfterMs,
-      refused: waits.length,
+      refused: rateLimited.length,
       stored: results.map((result) => (result.outcome === 'refused' ? null : result.id)),
     },
   })

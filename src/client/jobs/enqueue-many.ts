@@ -42,7 +42,7 @@ function storeAll(
   requests: readonly EnqueueRequest[],
 ): Promise<readonly EnqueueResult[]> {
   const isGraph = requests.some(({ as }) => as !== undefined) || definitions.some(({ after }) => after !== undefined)
-  if (!isGraph) return store(definitions, context)
+  if (!isGraph) return storeIndependentJobs(definitions, context)
   return storeGraph(
     toStages(definitions.map((job, index) => ({ job, name: requests[index]?.as ?? null }))),
     context,
@@ -64,38 +64,39 @@ async function prepareAll(
   { definition: context }: EnqueueManyContext,
 ): Promise<readonly JobDefinition[]> {
   const sizeGuard = new BatchSizeGuard(context.payloadBytesMax)
-  const checked = new Map<number, EnqueueTarget>()
+  const targetsWithSchema = new Map<number, EnqueueTarget>()
   const definitions = requests.map((request, index) => {
-    const definition = inEntry(index, () => {
+    const definition = withEntryIndex(index, () => {
       refuseUnknown(request, REQUEST_KEYS, 'request')
       const target = toTarget(request.job as JobContract | string)
-      if (target.input !== null) checked.set(index, target)
+      if (target.input !== null) targetsWithSchema.set(index, target)
       return prepareJob(target, request.input, request.options ?? {}, context)
     })
     sizeGuard.takeJob(definition, request.as !== undefined)
     return definition
   })
-  if (checked.size > 0) await checkAll(checked, definitions)
+  if (targetsWithSchema.size > 0) await validateInputs(targetsWithSchema, definitions)
   return definitions
 }
 
-async function store(
+async function storeIndependentJobs(
   definitions: readonly JobDefinition[],
   { backend }: EnqueueManyContext,
 ): Promise<readonly EnqueueResult[]> {
-  const all: EnqueueResult[] = []
+  const allResults: EnqueueResult[] = []
   const size = backend.backend.limits.enqueueJobs
   for (const jobs of chunksOf(definitions, weightOf, { size })) {
     const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
-    all.push(...results)
-    requireAccepted(all)
+    allResults.push(...results)
+    requireAccepted(allResults)
   }
-  return all
+  return allResults
 }
 
 /** `resend`: some of the ids may be stored already. */
 type GraphContext = EnqueueManyContext & { readonly resend?: boolean }
 
+/** Stores a graph stage by stage, so that a later stage can use the results of its parents in earlier stages. */
 async function storeGraph(
   stages: Stages,
   context: GraphContext,
@@ -104,25 +105,31 @@ async function storeGraph(
   const debounced = new Set(
     definitions.flatMap(({ id, deduplication }) => (deduplication?.kind === 'debounce' ? id : [])),
   )
-  const isOwn = new Set(definitions.map(({ id }) => id))
+  const batchIds = new Set(definitions.map(({ id }) => id))
   const results = new Map<JobId, EnqueueResult>()
   // Register with parents outside the batch first, because a missing parent must be detected before any job is written.
-  const registered = await registerWithParents(stages.flat().map(withParents), context, (parent) => !isOwn.has(parent))
-  let from = 0
+  const registered = await registerWithParents(
+    stages.flat().map(withParents),
+    context,
+    (parent) => !batchIds.has(parent),
+  )
+  let stageStart = 0
   for (const { length } of stages) {
-    const stage = registered.slice(from, from + length)
-    from += length
+    const stage = registered.slice(stageStart, stageStart + length)
+    stageStart += length
     const jobs = await withExistingParents(stage, results, context)
-    for (const result of await storeStage(jobs, results, debounced, context)) results.set(result[0], result[1])
+    for (const [id, result] of await storeStage(jobs, results, debounced, context)) results.set(id, result)
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
-    const mayHaveFinished = (parent: JobId): boolean => stateOf(results.get(parent)) !== 'waiting'
-    const separate = jobs.filter(({ id }) => !isStoredWithParents(results.get(id)))
-    context.dependencyResolver.checkParents(dependenciesOf(separate).filter(({ parent }) => mayHaveFinished(parent)))
+    const mayHaveFinished = (parent: JobId): boolean => resultState(results.get(parent)) !== 'waiting'
+    const storedSeparately = jobs.filter(({ id }) => !isStoredWithParents(results.get(id)))
+    context.dependencyResolver.checkParents(
+      dependenciesOf(storedSeparately).filter(({ parent }) => mayHaveFinished(parent)),
+    )
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }
 
-const stateOf = (result: EnqueueResult | undefined): string | null =>
+const resultState = (result: EnqueueResult | undefined): string | null =>
   result !== undefined && 'state' in result ? result.state : null
 
 const isStoredWithParents = (result: EnqueueResult | undefined): boolean =>
@@ -135,7 +142,7 @@ async function withExistingParents(
   context: EnqueueManyContext,
 ): Promise<readonly JobDefinition[]> {
   const existing = new Set<JobId>()
-  const existingIdOf = (parent: JobId): JobId => {
+  const resolveParentId = (parent: JobId): JobId => {
     const result = results.get(parent)
     if (result?.outcome !== 'deduplicated') return parent
     existing.add(result.id)
@@ -143,7 +150,7 @@ async function withExistingParents(
   }
   const redirected = jobs.map((job) => {
     if (job.after?.parents.some((parent) => results.get(parent)?.outcome === 'deduplicated') !== true) return job
-    return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(existingIdOf) } })
+    return withParents({ ...job, after: { ...job.after, parents: job.after.parents.map(resolveParentId) } })
   })
   return existing.size === 0 ? jobs : registerWithParents(redirected, context, (parent) => existing.has(parent))
 }
@@ -153,20 +160,20 @@ async function withExistingParents(
  */
 async function storeStage(
   jobs: readonly JobDefinition[],
-  before: ReadonlyMap<JobId, EnqueueResult>,
+  earlierResults: ReadonlyMap<JobId, EnqueueResult>,
   debounced: ReadonlySet<JobId>,
   context: GraphContext,
 ): Promise<readonly (readonly [JobId, EnqueueResult])[]> {
-  const all: EnqueueResult[] = []
+  const allResults: EnqueueResult[] = []
   const size = context.backend.backend.limits.enqueueJobs
-  for (const some of chunksOf(jobs, weightOf, { size })) {
-    const { results } = await context.backend.ask('job.enqueue', { jobs: some, resend: context.resend ?? false })
-    all.push(...results)
+  for (const chunk of chunksOf(jobs, weightOf, { size })) {
+    const { results } = await context.backend.ask('job.enqueue', { jobs: chunk, resend: context.resend ?? false })
+    allResults.push(...results)
     if (results.some(({ outcome }) => outcome === 'refused'))
-      await rollBack([...before.values(), ...all], debounced, context)
+      await rollBack([...earlierResults.values(), ...allResults], debounced, context)
     requireAccepted(results)
   }
-  return all.map((result, index) => [jobs[index]?.id ?? '', result])
+  return allResults.map((result, index) => [jobs[index]?.id ?? '', result])
 }
 
 /**
@@ -187,7 +194,8 @@ async function rollBack(
   throw new HoldfastError('INTERNAL', 'a rate-limited job graph produced no error')
 }
 
-function inEntry<T>(index: number, work: () => T): T {
+/** Runs `work`, and adds the position of the request in the batch to any HoldfastError that it throws. */
+function withEntryIndex<T>(index: number, work: () => T): T {
   try {
     return work()
   } catch (error) {
@@ -200,16 +208,16 @@ function inEntry<T>(index: number, work: () => T): T {
 }
 
 /** Validates sequentially, because an asynchronous schema may call a server. */
-async function checkAll(
+async function validateInputs(
   targets: ReadonlyMap<number, EnqueueTarget>,
   definitions: readonly JobDefinition[],
 ): Promise<void> {
   for (const [index, target] of targets) {
     try {
-      const checking = validateJob(target, definitions[index] as JobDefinition)
-      if (checking !== undefined) await checking
+      const validation = validateJob(target, definitions[index] as JobDefinition)
+      if (validation !== undefined) await validation
     } catch (error) {
-      inEntry(index, () => {
+      withEntryIndex(index, () => {
         throw error
       })
     }

@@ -44,20 +44,20 @@ export const enqueueTx = (
   request: EnqueueTxRequest,
 ): Promise<EnqueueResult> =>
   throughTransaction(context.backend, transaction, {
-    now: (caller) => enqueueNow(context, caller, request),
-    later: (caller) => enqueueLater(context, caller, request, transaction as object),
+    writeSync: (caller) => enqueueSync(context, caller, request),
+    writeAsync: (caller) => enqueueAsync(context, caller, request, transaction as object),
   })
 
-interface Writes<T> {
-  readonly now: (caller: SynchronousTransaction) => T
-  readonly later: (caller: AsynchronousTransaction) => Promise<T>
+interface TransactionWrites<T> {
+  readonly writeSync: (caller: SynchronousTransaction) => T
+  readonly writeAsync: (caller: AsynchronousTransaction) => Promise<T>
 }
 
-/** Calls `now` for a synchronous transaction, where errors are thrown, and `later` for an asynchronous one. */
+/** Calls `writeSync` for a synchronous transaction, where errors are thrown, and `writeAsync` otherwise. */
 export function throughTransaction<T>(
   backend: BackendActor,
   transaction: unknown,
-  { now, later }: Writes<T>,
+  { writeSync, writeAsync }: TransactionWrites<T>,
 ): Promise<T> {
   let caller: CallerTransaction
   try {
@@ -66,9 +66,11 @@ export function throughTransaction<T>(
     // @guard enqueue-requires-open-transaction
     caller.requireOpen()
   } catch (problem) {
-    return rejectFirst(backend, problem)
+    return rejectInvalidTransaction(backend, problem)
   }
-  return caller.isSynchronous ? Promise.resolve(now(caller)) : rejectLast(transaction as object, later(caller))
+  return caller.isSynchronous
+    ? Promise.resolve(writeSync(caller))
+    : rejectAfterOtherCalls(transaction as object, writeAsync(caller))
 }
 
 /** The unsettled calls in each transaction. */
@@ -78,7 +80,7 @@ const pendingCalls = new WeakMap<object, Set<Promise<unknown>>>()
  * Delays the rejection of a call until the other calls in its transaction have settled. The caller rolls back as soon
  * as `Promise.all` rejects, and a statement that another call sent after the rollback would commit on its own.
  */
-async function rejectLast<T>(transaction: object, call: Promise<T>): Promise<T> {
+async function rejectAfterOtherCalls<T>(transaction: object, call: Promise<T>): Promise<T> {
   const calls = pendingCalls.get(transaction) ?? new Set()
   pendingCalls.set(transaction, calls.add(call))
   try {
@@ -92,22 +94,22 @@ async function rejectLast<T>(transaction: object, call: Promise<T>): Promise<T> 
 }
 
 /** If the store does not support transactions, that error takes precedence over an invalid transaction argument. */
-async function rejectFirst(backend: BackendActor, problem: unknown): Promise<never> {
+async function rejectInvalidTransaction(backend: BackendActor, problem: unknown): Promise<never> {
   const store = backend.transactional()
   throw toHoldfastError(store, problem)
 }
 
-function enqueueNow(
+function enqueueSync(
   { backend, definition, spans }: EnqueueTxContext,
   caller: SynchronousTransaction,
   request: EnqueueTxRequest,
 ): EnqueueResult {
-  const store = storeOf(backend, caller)
+  const store = transactionalStore(backend, caller)
   const target = toTarget(request.job)
   const prepared = prepareWithParents(target, request, definition)
-  const checking = validateJob(target, prepared)
-  if (checking !== undefined) {
-    checking.catch(() => {}) // The validation result is no longer needed.
+  const validation = validateJob(target, prepared)
+  if (validation !== undefined) {
+    validation.catch(() => {}) // The validation result is no longer needed.
     throw refuse(
       `the schema of '${target.type}' is asynchronous, but the transaction is synchronous. Validate the input before the transaction`,
     )
@@ -133,17 +135,17 @@ function prepareWithParents(
   return withParents(prepared)
 }
 
-async function enqueueLater(
+async function enqueueAsync(
   { backend, definition, dependencyResolver, spans }: EnqueueTxContext,
   caller: AsynchronousTransaction,
   request: EnqueueTxRequest,
   transaction: object,
 ): Promise<EnqueueResult> {
-  const store = storeOf(backend, caller)
+  const store = transactionalStore(backend, caller)
   const target = toTarget(request.job)
   const prepared = prepareWithParents(target, request, definition)
-  const checking = validateJob(target, prepared)
-  if (checking !== undefined) await checking
+  const validation = validateJob(target, prepared)
+  if (validation !== undefined) await validation
   try {
     const probing = caller.probe()
     if (probing !== null) await probing
@@ -162,7 +164,7 @@ async function enqueueLater(
 /** The last write of a unique or debounced job in each transaction. */
 const lastWrites = new WeakMap<object, Promise<unknown>>()
 
-/** A transaction's lock on a deduplication key does not exclude its own concurrent enqueues, so they take turns. */
+/** A transaction's lock on a deduplication key does not exclude its own concurrent enqueues, so they run in order. */
 function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Promise<T> {
   const result = lastWrites.get(transaction)?.then(write, write) ?? write()
   const done = (): void => {
@@ -173,7 +175,7 @@ function afterEarlierWrites<T>(transaction: object, write: () => Promise<T>): Pr
   return result
 }
 
-export function storeOf(backend: BackendActor, caller: CallerTransaction): TransactionalEnqueue {
+export function transactionalStore(backend: BackendActor, caller: CallerTransaction): TransactionalEnqueue {
   const store = backend.transactional()
   requireDialect(caller, store.dialect)
   return store

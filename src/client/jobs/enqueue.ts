@@ -142,11 +142,12 @@ function toDefinition(
     traceId,
     keepResult,
   } = options
-  const { queue, keyHash } = placeOf(target, input, options)
+  const { queue, keyHash } = resolveDestination(target, input, options)
   const metadata = parseMetadata(options.metadata)
   const retry = options.retry === undefined ? null : parseJobRetry(options.retry)
-  const explicit = maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)
-  const fromDefinition = typeof target.retry === 'object' ? target.retry?.attempts : undefined
+  const explicitAttempts =
+    maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)
+  const definitionAttempts = typeof target.retry === 'object' ? target.retry?.attempts : undefined
   const definition: JobDefinition = {
     id: `${queue}/${context.ulid()}`,
     type: target.type,
@@ -157,8 +158,9 @@ function toDefinition(
     delayMs: delay === undefined ? 0 : parseDuration(delay, 'delay'),
     deadlineAt: deadline === undefined ? null : parseInstant(deadline, 'deadline'),
     timeoutMs: timeout === undefined ? target.timeoutMs : parseTimeout(timeout, 'timeout'),
-    maxAttempts: explicit ?? retry?.attempts ?? fromDefinition ?? DEFAULTS.attempts,
-    maxAttemptsFixed: explicit !== null || retry !== null,
+    maxAttempts: explicitAttempts ?? retry?.attempts ?? definitionAttempts ?? DEFAULTS.attempts,
+    // A limit that the enqueue sets takes precedence over the worker's retry policy.
+    maxAttemptsFixed: explicitAttempts !== null || retry !== null,
     retry,
     maxCrashes:
       maxCrashes === undefined ? target.maxCrashes : parseInteger(maxCrashes, 'maxCrashes', 1, LIMITS.attempts),
@@ -202,7 +204,7 @@ export function parseMetadata(value: unknown): Readonly<Record<string, unknown>>
   refuseOrigin(value as Readonly<Record<string, unknown>>)
   const encoded = encodeValue(value, 'metadata', LIMITS.metadataBytes)
   // The value has Dates, undefined or other non-JSON values. Convert it to JSON, or reject it.
-  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), asJson)))
+  if (typeof encoded !== 'string') return parseMetadata(JSON.parse(JSON.stringify(decodeValue(encoded), rejectNonJson)))
   return Object.freeze(JSON.parse(encoded) as Record<string, unknown>)
 }
 
@@ -210,12 +212,13 @@ export function parseMetadata(value: unknown): Readonly<Record<string, unknown>>
  * A `JSON.stringify` replacer that rejects values that JSON would silently lose. `this` is the object that holds the
  * value.
  */
-function asJson(this: object, key: string, value: unknown): unknown {
-  const optionValue: unknown = Reflect.get(this, key)
+function rejectNonJson(this: object, key: string, value: unknown): unknown {
+  // `value` has already been through `toJSON`, which would hide a Buffer, so read the original from its holder.
+  const original: unknown = Reflect.get(this, key)
   const isLost =
-    typeof optionValue === 'number'
-      ? !Number.isFinite(optionValue)
-      : typeof optionValue === 'bigint' || isBox(optionValue)
+    typeof original === 'number'
+      ? !Number.isFinite(original)
+      : typeof original === 'bigint' || isNonJsonContainer(original)
   if (!isLost) return value
   throw new HoldfastError(
     'INVALID_PAYLOAD',
@@ -226,30 +229,30 @@ function asJson(this: object, key: string, value: unknown): unknown {
   )
 }
 
-const isBox = (value: unknown): boolean =>
+const isNonJsonContainer = (value: unknown): boolean =>
   types.isMap(value) || types.isSet(value) || types.isAnyArrayBuffer(value) || ArrayBuffer.isView(value)
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
-function traceIdIn(place: unknown): string | null {
-  if (!isRecord(place)) return null
-  const { traceId, trace_id: other } = place
+function readTraceId(source: unknown): string | null {
+  if (!isRecord(source)) return null
+  const { traceId, trace_id: snakeCaseId } = source
   if (isText(traceId, LIMITS.nameChars)) return traceId
-  return isText(other, LIMITS.nameChars) ? other : null
+  return isText(snakeCaseId, LIMITS.nameChars) ? snakeCaseId : null
 }
 
 /** Finds the default trace id in the job's metadata, its input or the input's `metadata` property. */
 function findTraceId(metadata: Readonly<Record<string, unknown>> | null, input: unknown): string | null {
-  return traceIdIn(metadata) ?? traceIdIn(input) ?? (isRecord(input) ? traceIdIn(input.metadata) : null)
+  return readTraceId(metadata) ?? readTraceId(input) ?? (isRecord(input) ? readTraceId(input.metadata) : null)
 }
 
-type JobPlace = Pick<JobDefinition, 'queue' | 'keyHash'>
+type Destination = Pick<JobDefinition, 'queue' | 'keyHash'>
 
-type Target = Pick<JobContract, 'type' | 'queue' | 'topic' | 'key'>
+type TopicTarget = Pick<JobContract, 'type' | 'queue' | 'topic' | 'key'>
 
 /** Determines a job's queue and, for a topic, the hash of its ordering key. The store checks that the topic exists. */
-function placeOf(target: Target, input: unknown, options: EnqueueOptions): JobPlace {
+function resolveDestination(target: TopicTarget, input: unknown, options: EnqueueOptions): Destination {
   const { queue, priority, key } = options
   const topic = options.topic ?? target.topic
   if (topic === undefined) {
@@ -259,10 +262,10 @@ function placeOf(target: Target, input: unknown, options: EnqueueOptions): JobPl
   }
   if (queue !== undefined) throw conflictsWithTopic('queue')
   if (priority !== undefined && priority !== 0) throw conflictsWithTopic('priority')
-  return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? keyFrom(target, input))) }
+  return { queue: parseName(topic, 'topic'), keyHash: hashOfKey(parseTopicKey(key ?? computeTopicKey(target, input))) }
 }
 
-function keyFrom({ type, key }: Target, input: unknown): unknown {
+function computeTopicKey({ type, key }: TopicTarget, input: unknown): unknown {
   if (key === undefined)
     throw invalidArgument(
       'key',

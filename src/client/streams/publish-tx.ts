@@ -10,7 +10,7 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { UnplacedEvent } from '../../definitions/stream.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import type { AsynchronousTransaction, SynchronousTransaction } from '../../transactions/caller-transaction.ts'
-import { storeOf, throughTransaction, toHoldfastError } from '../jobs/enqueue-tx.ts'
+import { throughTransaction, toHoldfastError, transactionalStore } from '../jobs/enqueue-tx.ts'
 import type { StreamLog } from './stream-log.ts'
 
 interface Prepared {
@@ -26,8 +26,8 @@ type Positions = readonly TransactionalPublished[]
  */
 export const publishTx = (backend: BackendActor, transaction: unknown, prepare: () => Prepared): Promise<Positions> =>
   throughTransaction(backend, transaction, {
-    now: (caller) => traced(prepare(), (prepared) => publishSync(backend, caller, prepared)),
-    later: async (caller) => traced(prepare(), (prepared) => publishAsync(backend, caller, prepared)),
+    writeSync: (caller) => traced(prepare(), (prepared) => publishSync(backend, caller, prepared)),
+    writeAsync: async (caller) => traced(prepare(), (prepared) => publishAsync(backend, caller, prepared)),
   })
 
 const traced = <T>({ log, events }: Prepared, store: (prepared: Prepared) => T): T =>
@@ -43,7 +43,7 @@ function withPartitionHashes({ log, events }: Prepared): readonly TransactionalE
 }
 
 function publishSync(backend: BackendActor, caller: SynchronousTransaction, prepared: Prepared): Positions {
-  const store = storeOf(backend, caller)
+  const store = transactionalStore(backend, caller)
   const events = withPartitionHashes(prepared)
   const [event] = events
   if (event === undefined) return []
@@ -62,7 +62,7 @@ async function publishAsync(
   caller: AsynchronousTransaction,
   prepared: Prepared,
 ): Promise<Positions> {
-  const store = storeOf(backend, caller)
+  const store = transactionalStore(backend, caller)
   const events = withPartitionHashes(prepared)
   const [event] = events
   if (event === undefined) return []

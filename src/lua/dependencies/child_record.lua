@@ -34,19 +34,19 @@ local function index_parents(id, text)
   local sequence, inline = string.match(text, INLINE_PARENTS)
   if not inline then return text end
   local entry_without_parents = string.sub(text, 1, -#sequence - #inline - 3)
-  local ids, open, pinned = {}, {}, ''
+  local ids, open_members, pinned = {}, {}, ''
   for parent in string.gmatch(inline, '%S+') do
     ids[#ids + 1] = parent
   end
   for index, record in ipairs(read('HMGET', parents, ids)) do
     -- In a parent record, C means completed, and the mark t means that its retention has expired.
     if not record or not string.find(record, '^C') then
-      add(open, 0, id .. ' ' .. queue .. '/' .. ids[index])
+      add(open_members, 0, id .. ' ' .. queue .. '/' .. ids[index])
     elseif string.find(record, '^C%l*t') then
       pinned = pinned .. ' ' .. ids[index]
     end
   end
-  write('ZADD', open_parents, open)
+  write('ZADD', open_parents, open_members)
   if pinned ~= '' then redis.call('HSET', released, id, queue .. '/' .. id .. pinned) end
   redis.call('HSET', waits, id, entry_without_parents)
   return entry_without_parents

@@ -3,11 +3,11 @@
 -- The hook that jobs/ack/ack_retained.lua calls after jobs complete in a queue with dependencies. This is where a
 -- completed parent releases its children.
 
--- Releases the children of completed parents whose children are all inline and still waiting. `texts` holds the
+-- Releases the children of completed parents whose children are all inline and still waiting. `parent_texts` holds the
 -- parents' entries by id. Returns the ids of all other parents.
-local function complete_inline_parents(texts, is_retained)
+local function complete_inline_parents(parent_texts, is_retained)
   local child_ids, is_listed, inline_of, indexed, finished, records = {}, {}, {}, {}, {}, {}
-  for id, text in pairs(texts) do
+  for id, text in pairs(parent_texts) do
     -- Almost every parent with inline children has exactly this form.
     -- It means unfinished (-), has children (n), no checks, and not a replay.
     local inline = string.match(text, '^%-n 0  (.+)$')
@@ -43,11 +43,11 @@ local function complete_inline_parents(texts, is_retained)
   return indexed
 end
 
--- `texts` holds the entries of these jobs in `parents`, by id.
-local function after_jobs_completed(ids, texts, is_retained)
+-- `parent_texts` holds the entries of these jobs in `parents`, by id.
+local function after_jobs_completed(ids, parent_texts, is_retained)
   local finished, unretained, childless = {}, {}, {}
   for _, id in ipairs(ids) do
-    local text = texts[id]
+    local text = parent_texts[id]
     -- The third field of a parent record is the job that this one replays. The mark n means that it has children.
     local replayed = text and string.match(text, '^%S+ %S+ (%S+)')
     if replayed then resolve_by_replay(replayed, id) end

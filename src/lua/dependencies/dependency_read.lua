@@ -9,28 +9,28 @@ local OPEN_MAX = 1000
 local queue = string.match(parents, '{[^:]*:([^}]*)}')
 
 -- Dependencies within one batch are stored inline. See parent_record.lua and child_record.lua.
-local function inline_parents(id, open)
+local function inline_parents(id, pending_parents)
   -- The inline parents follow the seventh field of a `waits` entry. A parent record starts with C once it completes.
   local parent_ids = string.match(redis.call('HGET', waits, id) or '', '^%S+ %S+ %S+ %S+ %S+ %S+ %d+ (.+)$')
   for parent in string.gmatch(parent_ids or '', '%S+') do
     if not string.find(redis.call('HGET', parents, parent) or '', '^C') then
-      open[#open + 1] = queue .. '/' .. parent
+      pending_parents[#pending_parents + 1] = queue .. '/' .. parent
     end
   end
 end
 
 local function inline_children(id)
-  local found = {}
+  local child_names = {}
   -- The inline children follow the third field of a parent record.
   local child_ids = string.match(redis.call('HGET', parents, id) or '', '^%S+ %S+ %S* (.+)$')
   for child in string.gmatch(child_ids or '', '%S+') do
-    found[#found + 1] = queue .. '/' .. child
+    child_names[#child_names + 1] = queue .. '/' .. child
   end
-  table.sort(found)
-  return found
+  table.sort(child_names)
+  return child_names
 end
 
-local function page_of(all)
+local function select_page(all)
   local page = {}
   for _, child in ipairs(all) do
     if child > after and #page < tonumber(limit) then page[#page + 1] = child end
@@ -38,17 +38,17 @@ local function page_of(all)
   return page
 end
 
-local found = {}
-for at = args_read + 1, #ARGV do
-  local id, open = ARGV[at], {}
+local results = {}
+for arg_index = args_read + 1, #ARGV do
+  local id, pending_parents = ARGV[arg_index], {}
   -- A job's members start with its id and a space, and `!` is the character after the space.
   local range_start, range_end = '[' .. id .. ' ', '(' .. id .. '!'
   for _, member in ipairs(redis.call('ZRANGEBYLEX', open_parents, range_start, range_end, 'LIMIT', 0, OPEN_MAX)) do
-    open[#open + 1] = string.sub(member, #id + 2)
+    pending_parents[#pending_parents + 1] = string.sub(member, #id + 2)
   end
-  inline_parents(id, open)
+  inline_parents(id, pending_parents)
   local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, range_start, range_end)
-  local page = count > 0 and children_of(id, after, tonumber(limit)) or page_of(inline)
-  found[#found + 1] = { open, #inline + count, page }
+  local page = count > 0 and children_of(id, after, tonumber(limit)) or select_page(inline)
+  results[#results + 1] = { pending_parents, #inline + count, page }
 end
-return found
+return results

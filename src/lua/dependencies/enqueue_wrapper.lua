@@ -16,10 +16,10 @@ for index = 1, #all_args - 1 - all_args[#all_args] do
 end
 
 -- The arguments of the writes at the end.
-local wait_entries, polling, open, child_entries, records = {}, {}, {}, {}, {}
+local wait_entries, polling, open_members, child_entries, records = {}, {}, {}, {}, {}
 local is_stored, is_inline = {}, {}
--- The reply's letters are rebuilt in pieces. `after` is the position of the first letter that is not copied yet.
-local letters, after = {}, 1
+-- The reply's letters are rebuilt in pieces. `next_letter` is the position of the first letter that is not copied yet.
+local letters, next_letter = {}, 1
 local first_poll = string.format('%.0f', now + 2000)
 
 -- Returns the number of ids in the space-separated list if all of them are in `known`, or else nil.
@@ -37,16 +37,16 @@ local function full_id(id)
 end
 
 local function store_dependencies(text, reply, sequence)
-  local at, only_child = string.match(text, '^(%d+)|(.+)$')
+  local short_position, only_child = string.match(text, '^(%d+)|(.+)$')
   -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
   -- Its letter in the reply is q (queued), s (scheduled) or f (follow-up).
   if not string.find(reply, '^[qsf]', tonumber(string.match(text, '^%d+'))) then return end
-  if at and is_stored[only_child] then
-    is_inline[job_args[at * 3 - 2]] = true
+  if short_position and is_stored[only_child] then
+    is_inline[job_args[short_position * 3 - 2]] = true
     -- The parent record: unfinished (-), has children (n), no checks, not a replay, and one inline child.
-    return add(records, job_args[at * 3 - 2], '-n 0  ' .. only_child)
+    return add(records, job_args[short_position * 3 - 2], '-n 0  ' .. only_child)
   end
-  if at then text = at .. ' - 0 0 - ||' .. only_child end
+  if short_position then text = short_position .. ' - 0 0 - ||' .. only_child end
   local position, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
   local id = job_args[position * 3 - 2]
   if parent_ids ~= '' then
@@ -54,14 +54,14 @@ local function store_dependencies(text, reply, sequence)
     local waiting = '0 ' .. policy .. ' - ' .. priority .. ' ' .. delay .. ' ' .. run_at
     local count = count_known(parent_ids, is_stored)
     if count then
-      letters[#letters + 1] = string.sub(reply, after, position - 1) .. 'h'
-      after = position + 1
+      letters[#letters + 1] = string.sub(reply, next_letter, position - 1) .. 'h'
+      next_letter = position + 1
     end
     if count and count <= INLINE_PARENTS_MAX and count_known(parent_ids, is_inline) then
       waiting = waiting .. ' ' .. string.format('%014.0f', sequence + position) .. ' ' .. parent_ids
     else
       for parent in string.gmatch(parent_ids, '%S+') do
-        add(open, 0, id .. ' ' .. full_id(parent))
+        add(open_members, 0, id .. ' ' .. full_id(parent))
       end
     end
     add(wait_entries, id, waiting)
@@ -91,13 +91,13 @@ for position in string.gmatch(reply[1], '()[qsf]') do
 end
 -- The sequence before the first job of this call, without the flags of lib/sequence_flags.lua.
 local sequence = redis.call('HGET', meta, 'sequence') % 1000000000000000 - #reply[1]
-for at = #job_args + 1, #all_args - 1 do
-  store_dependencies(all_args[at], reply[1], sequence)
+for arg_index = #job_args + 1, #all_args - 1 do
+  store_dependencies(all_args[arg_index], reply[1], sequence)
 end
-reply[1] = table.concat(letters) .. string.sub(reply[1], after)
+reply[1] = table.concat(letters) .. string.sub(reply[1], next_letter)
 write('HSET', waits, wait_entries)
 write('HSET', parents, records)
-for key, list in pairs({ [questions] = polling, [open_parents] = open, [children] = child_entries }) do
+for key, list in pairs({ [questions] = polling, [open_parents] = open_members, [children] = child_entries }) do
   write('ZADD', key, list)
 end
 redis.call('HSET', meta, 'linked', 1)

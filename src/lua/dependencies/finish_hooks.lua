@@ -17,7 +17,7 @@ local function drop_waits(ids)
 end
 
 -- Removes a finished child from its parent. Returns whether the parent has other children.
-local function without_child(id, parent, child)
+local function remove_child(id, parent, child)
   if parent.inline ~= '' then
     local remaining = {}
     for other in string.gmatch(parent.inline, '%S+') do
@@ -53,7 +53,7 @@ local function free_parents(ids)
     -- expired.
     local parent = text ~= 'Cnt 0  ' .. child and (still_pinned[id] or parse_parent(text))
     local has_other_children = false
-    if parent then has_other_children = without_child(id, parent, child) end
+    if parent then has_other_children = remove_child(id, parent, child) end
     if has_other_children then
       still_pinned[id] = parent
     else

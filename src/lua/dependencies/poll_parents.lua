@@ -1,7 +1,7 @@
 --@include dependencies/child_record
 -- Finds the children that are due to poll their parents, in case a notification was lost. If all parents of a child are
 -- inline (same queue and same batch), the script checks them itself.
-local BACKOFF_MAX_MS, OPEN_MAX, UNFINISHED_POLL_MS, SCAN_MAX = 3600000, 2000, 60000, 100
+local BACKOFF_MAX_MS, OPEN_PARENTS_MAX, UNFINISHED_POLL_MS, SCAN_MAX = 3600000, 2000, 60000, 100
 
 local function next_check(checks)
   return string.format('%.0f', now + math.min(BACKOFF_MAX_MS, 2000 * 2 ^ checks))
@@ -43,17 +43,17 @@ local function stop_polling(id)
 end
 
 local function postpone_poll(id, text)
-  local checks, rest = string.match(text, '^(%d%d?) (.*)$')
-  redis.call('HSET', waits, id, math.min(checks + 1, 12) .. ' ' .. rest)
+  local checks, other_fields = string.match(text, '^(%d%d?) (.*)$')
+  redis.call('HSET', waits, id, math.min(checks + 1, 12) .. ' ' .. other_fields)
   redis.call('ZADD', questions, next_check(checks + 1), id)
 end
 
 -- Returns up to `limit` children that must poll, each with its pending parents, and whether more may be due.
 local function polling_children(limit)
   local due = redis.call('ZRANGEBYSCORE', questions, '-inf', now, 'LIMIT', 0, SCAN_MAX)
-  local polling, open = {}, 0
+  local polling, open_count = {}, 0
   for index, id in ipairs(due) do
-    if #polling >= limit or open >= OPEN_MAX then return polling, false end
+    if #polling >= limit or open_count >= OPEN_PARENTS_MAX then return polling, false end
     local text = redis.call('HGET', waits, id)
     -- A blocked child has a valid `waits` entry and is in the index of waiting jobs (`aside`). It has no `run` record,
     -- or the record without a token (`Q|`) that job_edit.lua writes.
@@ -70,7 +70,7 @@ local function polling_children(limit)
         entry[position + 1] = string.sub(member, #id + 2)
       end
       polling[#polling + 1] = entry
-      open = open + #members
+      open_count = open_count + #members
       postpone_poll(id, text)
     end
   end

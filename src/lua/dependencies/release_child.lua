@@ -20,14 +20,14 @@ end
 
 -- Places a child as if it had been enqueued now. Its definition is not read, because that includes the payload.
 local function release(id, header, delay, run_at)
-  local at = run_at ~= '-' and tonumber(run_at) or now + delay
+  local due_at = run_at ~= '-' and tonumber(run_at) or now + delay
   redis.call('ZREM', scheduled, delayed_member(id, header))
-  header.run_at = string.format('%.0f', at)
+  header.run_at = string.format('%.0f', due_at)
   redis.call('HSET', run, id, format_run(first_run(header)))
-  if at > now then
-    place_delayed(scheduled, id, header, at)
+  if due_at > now then
+    place_delayed(scheduled, id, header, due_at)
   else
-    place_ready(id, header, at)
+    place_ready(id, header, due_at)
   end
 end
 
@@ -35,15 +35,15 @@ end
 -- `parent_ids[i]` is a parent in this queue for which the child `ids[i]` no longer waits.
 local function record_pinned_parents(ids, parent_ids)
   if #parent_ids == 0 then return end
-  local before, texts, records = read('HMGET', released, ids), {}, {}
+  local stored_texts, released_texts, records = read('HMGET', released, ids), {}, {}
   for index, text in ipairs(read('HMGET', parents, parent_ids)) do
     local id = ids[index]
     -- An uppercase state means that the parent has finished, and the mark t that its retention has expired.
     if text and string.find(text, '^%u%l*t') then
-      texts[id] = (texts[id] or before[index] or queue .. '/' .. id) .. ' ' .. parent_ids[index]
+      released_texts[id] = (released_texts[id] or stored_texts[index] or queue .. '/' .. id) .. ' ' .. parent_ids[index]
     end
   end
-  for id, text in pairs(texts) do
+  for id, text in pairs(released_texts) do
     add(records, id, text)
   end
   write('HSET', released, records)

@@ -2,7 +2,8 @@
 -- Releases children that were enqueued in the same batch as all of their parents. Such jobs store each other's ids
 -- inline, in their entries in `waits` and `parents`.
 
--- Releases children that have no pending parents. `found` holds the entry in `waits` and the sequence of each.
+-- Releases children that have no pending parents. `waiting_children` holds the entry in `waits` and the sequence of
+-- each.
 local function release_all(ids, waiting_children)
 --@if topic
   for _, id in ipairs(ids) do
@@ -41,10 +42,10 @@ end
 
 -- Returns the child's pinned parents, or nil while any parent is pending.
 -- `finished` has the parents that just completed.
-local function pinned_parents(child, finished, texts, is_retained)
+local function pinned_parents(child, finished, parent_texts, is_retained)
   local pinned = ''
   for parent in string.gmatch(child.inline, '%S+') do
-    local text = texts[parent] or ''
+    local text = parent_texts[parent] or ''
     -- @guard redis-child-waits-for-all-parents
     if not finished[parent] and not string.find(text, '^C') then return end
     -- In a parent record, C means completed, and the mark t means that its retention has expired.
@@ -53,25 +54,25 @@ local function pinned_parents(child, finished, texts, is_retained)
   return pinned
 end
 
--- Releases the children in `found` whose last parent has completed.
+-- Releases the children in `waiting_children` whose last parent has completed.
 local function release_same_batch(waiting_children, finished, is_retained)
-  local other_parents, texts, records, ready_ids, done, queue_prefix = {}, {}, {}, {}, {}, queue .. '/'
+  local other_parents, parent_texts, records, ready_ids, fully_released, queue_prefix = {}, {}, {}, {}, {}, queue .. '/'
   for _, child in pairs(waiting_children) do
-    local before = #other_parents
+    local previous_count = #other_parents
     for id in string.gmatch(child.inline, '%S+') do
       if not finished[id] then other_parents[#other_parents + 1] = id end
     end
-    if #other_parents == before then child.pinned = is_retained and '' or ' ' .. child.inline end
+    if #other_parents == previous_count then child.pinned = is_retained and '' or ' ' .. child.inline end
   end
   for index, text in ipairs(read('HMGET', parents, other_parents)) do
-    texts[other_parents[index]] = text
+    parent_texts[other_parents[index]] = text
   end
   for id, child in pairs(waiting_children) do
-    local pinned = child.pinned or pinned_parents(child, finished, texts, is_retained)
+    local pinned = child.pinned or pinned_parents(child, finished, parent_texts, is_retained)
     if pinned then ready_ids[#ready_ids + 1] = id end
     -- A child with pinned parents stays in `questions`, so that polling still finds those parents.
     if pinned == '' then
-      done[#done + 1] = id
+      fully_released[#fully_released + 1] = id
     elseif pinned then
       add(records, id, queue_prefix .. id .. pinned)
     end
@@ -80,6 +81,6 @@ local function release_same_batch(waiting_children, finished, is_retained)
   release_all(ready_ids, waiting_children)
   write('HSET', released, records)
   write('HDEL', waits, ready_ids)
-  write('ZREM', questions, done)
+  write('ZREM', questions, fully_released)
   has_secondary_sets, has_ready = true, true
 end

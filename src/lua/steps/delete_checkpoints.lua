@@ -6,7 +6,7 @@ local next_check = string.format('%.0f', now + 24 * 3600 * 1000)
 -- meanwhile. Maintenance deletes the rest.
 local deletions_left = 20000
 
-local function clear(header)
+local function delete_job_checkpoints(header)
   local id_suffix, fields, digest_fields = ' ' .. header.id, { 'h ' .. header.id }, {}
   for number = 1, header.last do
     fields[number + 1] = 'r' .. number .. id_suffix
@@ -34,7 +34,7 @@ function Checkpoints.drop(ids)
   for index, header_text in ipairs(read('HMGET', steps, fields)) do
     local header = header_text and parse_checkpoint_header(ids[index], header_text)
     if header and deletions_left > 0 then
-      clear(header)
+      delete_job_checkpoints(header)
     elseif header and not header.is_deleted then
       redis.call('HSET', steps, fields[index], '-' .. header_text)
       redis.call('ZADD', stepped, 0, header.id)
@@ -50,7 +50,7 @@ function Checkpoints.sweep()
     if deletions_left <= 0 then break end
     local header = parse_checkpoint_header(id, redis.call('HGET', steps, 'h ' .. id))
     if header.is_deleted or redis.call('HEXISTS', defs, id) == 0 then
-      clear(header)
+      delete_job_checkpoints(header)
     else
       add(next_checks, next_check, id)
     end

@@ -7,7 +7,7 @@ function Checkpoints.open(id)
   -- @guard redis-new-job-drops-stale-checkpoints
   if header.is_deleted then
     -- This data belongs to an earlier job with the same id.
-    clear(header)
+    delete_job_checkpoints(header)
     header = parse_checkpoint_header(id, nil)
   end
   open_headers[id] = header

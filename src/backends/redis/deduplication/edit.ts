@@ -20,10 +20,10 @@ export async function edit(
   { id, payload, priority, runAt, delayMs, metadata }: Request<'job.edit'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.edit'>> {
-  const name = localId(id)
-  if (name === null) return { outcome: 'not_found' }
+  const parsedId = localId(id)
+  if (parsedId === null) return { outcome: 'not_found' }
   const args = [
-    name.local,
+    parsedId.local,
     payload === undefined ? '' : valueArgument(payload),
     priority ?? '',
     runAt ?? '',
@@ -31,11 +31,12 @@ export async function edit(
     metadata === undefined ? '' : JSON.stringify(metadata),
   ]
   const [letter, stateLetter] = textOf(
-    await session.runOnJobs('job_edit', name.queue, args, (reply) => textOf(reply) === 'n'),
+    await session.runOnJobs('job_edit', parsedId.queue, args, (reply) => textOf(reply) === 'n'),
   )
   const outcome = unlessCorrupt(meaningOf(OUTCOMES, letter), id)
   const state = outcome === 'not_found' ? null : meaningOf(STATES, stateLetter)
   if (outcome === 'not_found' || state === null) return { outcome: 'not_found' }
-  if (letter === 'm' && state !== 'waiting') onReady(name.queue)
+  // The letter m means that the job moved, because its priority or run time changed.
+  if (letter === 'm' && state !== 'waiting') onReady(parsedId.queue)
   return { outcome, state }
 }

@@ -5,26 +5,26 @@ import { listOf, textOf } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 
 /** The field of a key in the `dedupe` hash. A job type contains no line feed, so two keys never share a field. */
-const fieldOf = (kind: Deduplication['kind'], type: string, key: string): string =>
+const dedupeField = (kind: Deduplication['kind'], type: string, key: string): string =>
   `${kind === 'throttle' ? 't' : 'u'}\n${type}\n${key}`
 
-function settingsOf(rule: Deduplication, mayBeResent: boolean): string {
+function packRuleSettings(rule: Deduplication, mayBeResent: boolean): string {
   if (rule.kind === 'debounce') return `${mayBeResent ? 'r' : 'd'}${rule.waitMs} ${rule.maxWaitMs ?? ''} ${rule.sender}`
   return rule.kind === 'throttle' ? `t${rule.forMs}  ` : 'u0  '
 }
 
 /** Adds the deduplication rule to a job's spec, in the form that `unique_rules.lua` decodes. */
 export function packRule(type: string, rule: Deduplication, mayBeResent: boolean, spec = ''): string {
-  const field = fieldOf(rule.kind, type, rule.key)
+  const field = dedupeField(rule.kind, type, rule.key)
   if (rule.kind === 'unique' && spec === '') return field
-  return `#${settingsOf(rule, mayBeResent)} ${Buffer.byteLength(field)} ${field} ${spec}`
+  return `#${packRuleSettings(rule, mayBeResent)} ${Buffer.byteLength(field)} ${field} ${spec}`
 }
 
 export async function keyHolders(
   session: RedisSession,
   { queue, type, key }: Request<'job.keyHolders'>,
 ): Promise<Reply<'job.keyHolders'>> {
-  const fields = [fieldOf('unique', type, key), fieldOf('throttle', type, key)]
+  const fields = [dedupeField('unique', type, key), dedupeField('throttle', type, key)]
   const ids = listOf(await session.runOnJobs('job_key_holders', queue, fields, (reply) => listOf(reply).length === 0))
   return { ids: ids.map((id) => `${queue}/${textOf(id)}`) }
 }

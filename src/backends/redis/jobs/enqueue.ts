@@ -22,7 +22,7 @@ export interface EnqueueContext {
 }
 
 /** The state of an existing job may still have to be read: the job itself (null), or the owner of its key (`unread`). */
-type Result = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
+type PendingResult = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
 
 export function enqueue(context: EnqueueContext, request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
   const [job] = request.jobs
@@ -39,10 +39,11 @@ async function enqueueOne(context: EnqueueContext, job: JobDefinition): Promise<
   if (packSpec(job) !== '' || id[slash] !== '/' || !id.startsWith(queue)) return enqueueMany(context, { jobs: [job] })
   const registering = context.registry.register(queue)
   if (registering !== null) await registering
-  const list = context.queues.listFor(queue)
-  const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], list))
+  const wakeKey = context.queues.listFor(queue)
+  const reply = textOf(await context.session.run('job_add', queue, [id.slice(slash + 1), packDefinition(job)], wakeKey))
+  // job_add.lua lists the letters. Without q (queued), the job exists or needs the general script.
   if (!reply.startsWith('q')) return enqueueMany(context, { jobs: [job] })
-  if (list === null && reply.includes('w')) context.queues.ready(queue)
+  if (wakeKey === null && reply.includes('w')) context.queues.ready(queue)
   if (reply.includes('n')) await context.registry.onFirstJob(queue)
   return { results: [{ outcome: 'created', id, state: 'queued' }] }
 }
@@ -57,31 +58,34 @@ async function enqueueMany(
         details: { outcome: 'refused' },
       })
   }
-  const results: Result[] = jobs.map(() => null)
+  const results: PendingResult[] = jobs.map(() => null)
   const calls = groupByQueue(jobs, ({ id }) => id).flatMap(({ queue, items }) => {
-    const storing: Promise<void>[] = []
-    const ordered = items.filter(({ item }) => item.keyHash !== undefined)
-    const others = ordered.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
-    const parts = partsOf(others, resend)
-    if (others.some(({ item }) => hasDebounce(item)))
-      storing.push(storeOneByOne(context, queue, parts, { jobs, results }))
-    else for (const chunk of parts) storing.push(store(context, queue, { chunk, jobs, results }))
-    if (ordered.length > 0)
-      storing.push(storeInOrder(context, queue, { chunk: ordered.map((each) => packed(each, resend)), jobs, results }))
-    return storing
+    const writes: Promise<void>[] = []
+    const topicJobs = items.filter(({ item }) => item.keyHash !== undefined)
+    const queueJobs = topicJobs.length === 0 ? items : items.filter(({ item }) => item.keyHash === undefined)
+    const chunks = splitIntoChunks(queueJobs, resend)
+    if (queueJobs.some(({ item }) => hasDebounce(item)))
+      writes.push(storeSequentially(context, queue, chunks, { jobs, results }))
+    else for (const chunk of chunks) writes.push(storeBatch(context, queue, { chunk, jobs, results }))
+    if (topicJobs.length > 0)
+      writes.push(
+        storeTopicJobs(context, queue, { chunk: topicJobs.map((each) => packJob(each, resend)), jobs, results }),
+      )
+    return writes
   })
   await awaitAll(calls)
   return { results: results.every(isFinal) ? results : await withExistingJobs(context, results, jobs) }
 }
 
-interface Storing {
-  readonly chunk: readonly Packed[]
+/** The jobs of one script call (`chunk`). Each has its index in the request's `jobs` and `results`. */
+interface Batch {
+  readonly chunk: readonly PackedJob[]
   readonly jobs: readonly JobDefinition[]
-  readonly results: Result[]
+  readonly results: PendingResult[]
 }
 
 /** Runs the enqueue script. If any job has dependencies, it first registers the queue so that polling finds it. */
-async function send(
+async function runEnqueueScript(
   { session, registry }: EnqueueContext,
   queue: string,
   {
@@ -95,121 +99,132 @@ async function send(
   },
 ): Promise<RedisReply> {
   const dependencies = jobs.some(hasDependencies) ? dependencyArguments(jobs) : null
-  const hasKeys = jobs.some(({ deduplication }) => deduplication !== undefined)
-  if (dependencies === null && hasKeys) return session.enqueueWithKeys(queue, args, wakeKey)
+  const hasDeduplication = jobs.some(({ deduplication }) => deduplication !== undefined)
+  if (dependencies === null && hasDeduplication) return session.enqueueWithKeys(queue, args, wakeKey)
   if (dependencies === null)
     return session.run(session.isTopic(queue) ? 'topic_enqueue' : 'job_enqueue', queue, args, wakeKey)
   const registering = registry.registerDependencies(queue)
   if (registering !== null) await registering
-  return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasKeys)
+  return session.enqueueWithDependencies(queue, [...args, ...dependencies], hasDeduplication)
 }
 
-const jobsOf = ({ chunk, jobs }: Storing): readonly JobDefinition[] =>
+const chunkJobs = ({ chunk, jobs }: Batch): readonly JobDefinition[] =>
   chunk.map(({ index }) => jobs[index] as JobDefinition)
 
 /** A loop, because `flatMap` took a tenth of the time of a bulk enqueue. */
-function argumentsOf(chunk: readonly Packed[]): readonly RedisArgument[] {
+function chunkArguments(chunk: readonly PackedJob[]): readonly RedisArgument[] {
   const args: RedisArgument[] = []
   for (const { local, spec, body } of chunk) args.push(local, spec, body)
   return args
 }
 
 /** Stores one batch. Results for jobs that already existed are filled in later, because their states must be read. */
-async function store(context: EnqueueContext, queue: string, storing: Storing): Promise<void> {
+async function storeBatch(context: EnqueueContext, queue: string, batch: Batch): Promise<void> {
   const { session, registry, queues } = context
-  if (session.isTopic(queue)) return misplace(context, storing, true)
+  if (session.isTopic(queue)) return reportMisplaced(context, batch, { isTopic: true })
   const registering = registry.register(queue)
   if (registering !== null) await registering
-  const args = argumentsOf(storing.chunk)
-  const stored = jobsOf(storing)
-  const list = stored.some(hasDependencies) ? null : queues.listFor(queue)
+  const args = chunkArguments(batch.chunk)
+  const batchJobs = chunkJobs(batch)
+  const wakeKey = batchJobs.some(hasDependencies) ? null : queues.listFor(queue)
   let reply: readonly RedisReply[]
   try {
-    reply = listOf(await send(context, queue, { jobs: stored, args, wakeKey: list }))
+    reply = listOf(await runEnqueueScript(context, queue, { jobs: batchJobs, args, wakeKey }))
   } catch (error) {
     if (replyWordOf(error) !== 'HOLDFAST_TOPIC') throw error
     session.markTopic(queue)
-    return misplace(context, storing, true)
+    return reportMisplaced(context, batch, { isTopic: true })
   }
-  readStored(reply, queue, storing)
+  readEnqueueReply(reply, queue, batch)
+  // The flags are w (a worker must be woken) and n (these are the queue's first jobs).
   const flags = textOf(reply[2])
-  if (list === null && flags.includes('w')) queues.ready(queue)
+  if (wakeKey === null && flags.includes('w')) queues.ready(queue)
   if (flags.includes('n')) await registry.onFirstJob(queue)
 }
 
 /** Stores one batch after the other, because the last input of a debounce key must be applied last. */
-async function storeOneByOne(
+async function storeSequentially(
   context: EnqueueContext,
   queue: string,
-  parts: Iterable<readonly Packed[]>,
-  request: Omit<Storing, 'chunk'>,
+  chunks: Iterable<readonly PackedJob[]>,
+  request: Omit<Batch, 'chunk'>,
 ): Promise<void> {
-  for (const chunk of parts) await store(context, queue, { ...request, chunk })
+  for (const chunk of chunks) await storeBatch(context, queue, { ...request, chunk })
 }
 
 /** Stores the jobs of a topic one batch at a time, to preserve their order. */
-async function storeInOrder(context: EnqueueContext, queue: string, all: Storing): Promise<void> {
+async function storeTopicJobs(context: EnqueueContext, queue: string, all: Batch): Promise<void> {
   const { session, queues } = context
   const { jobs, results } = all
-  for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, bytesOf)) {
-    if (!(await session.detectTopic(queue))) return misplace(context, all, false)
-    const orders = chunk.flatMap(({ index }) => {
+  for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, estimateBytes)) {
+    if (!(await session.detectTopic(queue))) return reportMisplaced(context, all, { isTopic: false })
+    // Per job, topic_enqueue.lua takes the hash of its ordering key and the id of the job that it replays.
+    const topicArguments = chunk.flatMap(({ index }) => {
       const { keyHash = 0, replayOf = null } = jobs[index] ?? {}
       const source = replayOf === null ? null : localId(replayOf)
       return [keyHash, source?.queue === queue ? source.local : '']
     })
-    const args = argumentsOf(chunk)
-    const stored = jobsOf({ ...all, chunk })
-    const reply = listOf(await send(context, queue, { jobs: stored, args: [...args, ...orders], wakeKey: null }))
-    readStored(reply, queue, { chunk, jobs, results })
+    const args = chunkArguments(chunk)
+    const batchJobs = chunkJobs({ ...all, chunk })
+    const reply = listOf(
+      await runEnqueueScript(context, queue, { jobs: batchJobs, args: [...args, ...topicArguments], wakeKey: null }),
+    )
+    readEnqueueReply(reply, queue, { chunk, jobs, results })
     if (textOf(reply[2]).includes('w')) queues.ready(queue)
   }
 }
 
 /** Reports jobs as sent to the wrong kind of queue. A resent job that is already stored keeps its normal result. */
-async function misplace({ statesOf }: EnqueueContext, storing: Storing, isTopic: boolean): Promise<void> {
-  const { chunk, jobs, results } = storing
+async function reportMisplaced(
+  { statesOf }: EnqueueContext,
+  batch: Batch,
+  { isTopic }: { readonly isTopic: boolean },
+): Promise<void> {
+  const { chunk, jobs, results } = batch
   const ids = chunk.map(({ index }) => jobs[index]?.id ?? '')
   const states = await statesOf(ids)
-  chunk.forEach(({ index }, place) => {
-    if (states[place] === null) results[index] = { outcome: 'misplaced', id: ids[place] ?? '', isTopic }
+  chunk.forEach(({ index }, position) => {
+    if (states[position] === null) results[index] = { outcome: 'misplaced', id: ids[position] ?? '', isTopic }
   })
 }
 
-function stateOf(letter: string, job: JobDefinition | undefined): JobState {
+function createdState(letter: string, job: JobDefinition | undefined): JobState {
   if (letter === 'q') return 'queued'
   return letter === 'f' || (job !== undefined && hasParents(job)) ? 'waiting' : 'scheduled'
 }
 
-function readStored(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Storing): void {
-  const letters = textOf(reply[0])
-  const owners = listOf(reply[1])
-  const states = reply[4] === undefined ? null : textOf(reply[4])
-  let owner = 0
-  chunk.forEach(({ index }, place) => {
+/** Fills in `results` from the reply, which job_enqueue.lua describes. A job whose id exists (letter e) stays null. */
+function readEnqueueReply(reply: readonly RedisReply[], queue: string, { chunk, jobs, results }: Batch): void {
+  const [letterText, ownerList, , retryAfterMs, ownerStates] = reply
+  const letters = textOf(letterText)
+  const owners = listOf(ownerList)
+  const states = ownerStates === undefined ? null : textOf(ownerStates)
+  let ownerIndex = 0
+  chunk.forEach(({ index }, position) => {
     const id = jobs[index]?.id ?? ''
-    const letter = letters[place]
+    const letter = letters[position]
+    // dependencies/enqueue_wrapper.lua adds the letter h: this call also stored all parents of the job.
     if (letter === 'h') results[index] = { outcome: 'created', id, state: 'waiting', isStoredWithParents: true }
     else if (letter === 'q' || letter === 's' || letter === 'f')
-      results[index] = { outcome: 'created', id, state: stateOf(letter, jobs[index]) }
+      results[index] = { outcome: 'created', id, state: createdState(letter, jobs[index]) }
     else if (letter === 'd') {
-      const ownerId = `${queue}/${textOf(owners[owner])}`
+      const ownerId = `${queue}/${textOf(owners[ownerIndex])}`
       results[index] =
         states === null
           ? { outcome: 'unread', id: ownerId }
-          : { outcome: 'deduplicated', id: ownerId, state: meaningOf(STATES, states[owner]) ?? 'completed' }
-      owner += 1
+          : { outcome: 'deduplicated', id: ownerId, state: meaningOf(STATES, states[ownerIndex]) ?? 'completed' }
+      ownerIndex += 1
     } else if (letter === 'm') results[index] = { outcome: 'misplaced', id, isTopic: false }
-    else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(reply[3]) }
+    else if (letter === 'r') results[index] = { outcome: 'refused', id, retryAfterMs: numberOf(retryAfterMs) }
   })
 }
 
-const isFinal = (result: Result): result is EnqueueResult => result !== null && result.outcome !== 'unread'
+const isFinal = (result: PendingResult): result is EnqueueResult => result !== null && result.outcome !== 'unread'
 
 /** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
 async function withExistingJobs(
   { statesOf }: EnqueueContext,
-  results: readonly Result[],
+  results: readonly PendingResult[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
   const existing = results.map((result, index) => {
@@ -231,7 +246,7 @@ async function withExistingJobs(
 // stores keeps its dependencies inline, which needs no extra entries and no polling. Each batch is yielded as soon as
 // it is full, so that the server works on it while the next one is encoded.
 
-interface Packed {
+interface PackedJob {
   readonly index: number
   readonly local: string
   readonly spec: string
@@ -247,14 +262,14 @@ const DEPENDENCY_BYTES = 100
 /** A debounced job takes about 15 commands of its own, so a batch has at most about 100 of them. */
 const DEBOUNCE_BYTES = 5_000
 
-const bytesOf = ({ body, dependencies, isDebounced }: Packed): number =>
+const estimateBytes = ({ body, dependencies, isDebounced }: PackedJob): number =>
   (typeof body === 'number' ? 8 : body.length) + dependencies * DEPENDENCY_BYTES + (isDebounced ? DEBOUNCE_BYTES : 0)
 
 type Items = QueueGroup<JobDefinition>['items']
 
 const hasDebounce = ({ deduplication }: JobDefinition): boolean => deduplication?.kind === 'debounce'
 
-const packed = ({ item, local, index }: Items[number], mayBeResent: boolean): Packed => ({
+const packJob = ({ item, local, index }: Items[number], mayBeResent: boolean): PackedJob => ({
   index,
   local,
   spec:
@@ -267,11 +282,11 @@ const packed = ({ item, local, index }: Items[number], mayBeResent: boolean): Pa
 })
 
 /** The jobs for one call, and their size. */
-class Part {
-  readonly jobs: Packed[] = []
+class Chunk {
+  readonly jobs: PackedJob[] = []
   bytes = 0
 
-  add(jobs: readonly Packed[], bytes: number): void {
+  add(jobs: readonly PackedJob[], bytes: number): void {
     this.jobs.push(...jobs)
     this.bytes += bytes
   }
@@ -281,36 +296,38 @@ class Part {
   }
 }
 
-function* partsOf(items: Items, mayBeResent: boolean): Generator<readonly Packed[]> {
-  const places = new Map<JobId, number>()
+function* splitIntoChunks(items: Items, mayBeResent: boolean): Generator<readonly PackedJob[]> {
+  const positionById = new Map<JobId, number>()
   if (items.some(({ item }) => item.children !== undefined))
-    items.forEach(({ item }, place) => {
-      places.set(item.id, place)
+    items.forEach(({ item }, position) => {
+      positionById.set(item.id, position)
     })
-  let [part, graph, reach] = [new Part(), new Part(), 0]
-  for (const [place, each] of items.entries()) {
-    const job = packed(each, mayBeResent)
-    const bytes = bytesOf(job)
-    if (part.jobs.length > 0 && !part.hasRoom(graph.jobs.length + 1, graph.bytes + bytes)) {
-      yield part.jobs
-      part = new Part()
+  let [chunk, graph, lastChildPosition] = [new Chunk(), new Chunk(), 0]
+  for (const [position, each] of items.entries()) {
+    const job = packJob(each, mayBeResent)
+    const bytes = estimateBytes(job)
+    if (chunk.jobs.length > 0 && !chunk.hasRoom(graph.jobs.length + 1, graph.bytes + bytes)) {
+      yield chunk.jobs
+      chunk = new Chunk()
     }
-    if (places.size === 0) {
-      part.jobs.push(job)
-      part.bytes += bytes
+    if (positionById.size === 0) {
+      chunk.jobs.push(job)
+      chunk.bytes += bytes
       continue
     }
     // A graph that is too large for one call is split where the call is full.
     if (!graph.hasRoom(1, bytes)) {
       if (graph.jobs.length > 0) yield graph.jobs
-      graph = new Part()
+      graph = new Chunk()
     }
     graph.add([job], bytes)
-    for (const child of each.item.children ?? []) reach = Math.max(reach, places.get(child) ?? 0)
-    if (place < reach) continue
-    part.add(graph.jobs, graph.bytes)
-    graph = new Part()
+    for (const child of each.item.children ?? [])
+      lastChildPosition = Math.max(lastChildPosition, positionById.get(child) ?? 0)
+    // The graph is complete once no job in it has a child further on.
+    if (position < lastChildPosition) continue
+    chunk.add(graph.jobs, graph.bytes)
+    graph = new Chunk()
   }
-  part.add(graph.jobs, graph.bytes)
-  if (part.jobs.length > 0) yield part.jobs
+  chunk.add(graph.jobs, graph.bytes)
+  if (chunk.jobs.length > 0) yield chunk.jobs
 }

@@ -6,7 +6,7 @@ import type { RedisReply } from '../connection/servers.ts'
 import type { ControlContext } from '../jobs/control.ts'
 import { listOf, meaningOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
-import { numbersOf, pauseArguments, pauseDetails, rateArgument, rateOf, setting } from './settings.ts'
+import { parseNumbers, parsePauseNote, pauseArguments, rateArgument, settingArgument, toRateLimit } from './settings.ts'
 
 const CHANGES_PER_CALL = 100
 /** Counting the jobs of a key takes up to two binary searches. */
@@ -26,26 +26,26 @@ export async function changeKeys(
 
 const changeArguments = (change: KeyChange): readonly string[] => [
   change.key,
-  setting(change.maxInFlight, String),
+  settingArgument(change.maxInFlight, String),
   rateArgument(change.rate),
-  setting(change.weight, String),
+  settingArgument(change.weight, String),
   ...pauseArguments(change),
 ]
 
 export async function listKeys(session: RedisSession, request: Request<'key.list'>): Promise<Reply<'key.list'>> {
-  const { queue, keys: named, limit } = request
+  const { queue, keys: requestedKeys, limit } = request
   await session.detectTopic(queue)
   const keys: KeyUsage[] = []
   let isPartial = false
   const readPage = async (count: number, after: string, names: readonly string[]): Promise<string> => {
     const reply = await session.run('key_list', queue, [count, after, KEY_WAITING_MAX, ...names])
     const [next, partial, now, rows] = listOf(reply)
-    keys.push(...listOf(rows).map((row) => usageOf(listOf(row), numberOf(now))))
+    keys.push(...listOf(rows).map((row) => parseKeyUsage(listOf(row), numberOf(now))))
     isPartial ||= numberOf(partial) === 1
     return textOf(next)
   }
-  if (named !== null) {
-    for (const names of chunksOf(named, KEYS_PER_CALL, () => 0)) await readPage(0, '', names)
+  if (requestedKeys !== null) {
+    for (const names of chunksOf(requestedKeys, KEYS_PER_CALL, () => 0)) await readPage(0, '', names)
     return { keys, cursor: null, isPartial }
   }
   let cursor = checkedCursor(request.cursor)
@@ -55,13 +55,14 @@ export async function listKeys(session: RedisSession, request: Request<'key.list
 }
 
 function checkedCursor(cursor: string | null): string {
+  // A cursor is the first half of a key's SHA-1 digest.
   if (cursor === null || /^[0-9a-f]{20}$/.test(cursor)) return cursor ?? ''
   throw invalidArgument('cursor', 'expected the cursor of the previous page', { outcome: 'refused' })
 }
 
 const BLOCKERS: Readonly<Record<string, KeyBlocker>> = { p: 'paused', m: 'maxInFlight', r: 'rate' }
 
-function usageOf(row: readonly RedisReply[], now: number): KeyUsage {
+function parseKeyUsage(row: readonly RedisReply[], now: number): KeyUsage {
   const [key, waiting, running, readyAt, blocker, blockedUntil, override, pausedSince, note] = row
   const [oldest, until, since] = [optionalNumber(readyAt), optionalNumber(blockedUntil), optionalNumber(pausedSince)]
   return {
@@ -71,13 +72,13 @@ function usageOf(row: readonly RedisReply[], now: number): KeyUsage {
     oldestReadyMs: oldest === null ? null : Math.max(0, now - oldest),
     blockedBy: textOf(blocker) === '' ? null : meaningOf(BLOCKERS, textOf(blocker)),
     blockedForMs: until === null ? null : until - now,
-    pause: since === null ? null : { ...pauseDetails(textOf(note)), since, ...(until !== null && { until }) },
-    override: overrideOf(textOf(override)),
+    pause: since === null ? null : { ...parsePauseNote(textOf(note)), since, ...(until !== null && { until }) },
+    override: parseOverride(textOf(override)),
   }
 }
 
-function overrideOf(text: string): KeyOverride | null {
+function parseOverride(text: string): KeyOverride | null {
   if (text.trim() === '') return null
-  const [maxInFlight = null, limit, perMs, burst, weight = null] = numbersOf(text)
-  return { maxInFlight, rate: rateOf([limit, perMs, burst]), weight }
+  const [maxInFlight = null, limit, perMs, burst, weight = null] = parseNumbers(text)
+  return { maxInFlight, rate: toRateLimit([limit, perMs, burst]), weight }
 }

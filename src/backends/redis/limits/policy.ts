@@ -18,7 +18,7 @@ import type { ControlContext } from '../jobs/control.ts'
 import { listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import { maintainKeys } from './maintain-keys.ts'
-import { numbersOf, pauseArguments, pauseDetails, rateArgument, rateOf, setting } from './settings.ts'
+import { parseNumbers, parsePauseNote, pauseArguments, rateArgument, settingArgument, toRateLimit } from './settings.ts'
 
 export async function policy(
   { session, registry, onReady }: ControlContext,
@@ -36,10 +36,10 @@ export async function policy(
     const { paused, pause } = change
     if (paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)) onReady(change.queue)
   }
-  const policies = await Promise.all((await registry.list()).map((queue) => policyOf(session, queue)))
+  const policies = await Promise.all((await registry.list()).map((queue) => readPolicy(session, queue)))
   return {
     policies: policies.flatMap((each) => each ?? []),
-    usage: await Promise.all(usage.map((queue) => usageOf(session, queue))),
+    usage: await Promise.all(usage.map((queue) => readUsage(session, queue))),
     ...(isIndexing && { isIndexing }),
   }
 }
@@ -49,28 +49,30 @@ function changeArguments(change: PolicyChange): readonly string[] {
   const [paused = '', ...pause] = pauseArguments(change)
   return [
     paused,
-    setting(maxInFlight, String),
+    settingArgument(maxInFlight, String),
     rateArgument(rate),
-    setting(maxPerKey, String),
-    setting(enqueueRate, ({ limit, perMs }) => `${limit} ${perMs}`),
+    settingArgument(maxPerKey, String),
+    settingArgument(enqueueRate, ({ limit, perMs }) => `${limit} ${perMs}`),
     ...pause,
-    setting(fair, (is) => (is ? '1' : '')),
+    settingArgument(fair, (isFair) => (isFair ? '1' : '')),
     rateArgument(ratePerKey),
   ]
 }
 
+/** Fields of the queue's `meta` hash. `gate` is the enqueue rate limit. queue_policy.lua describes their formats. */
 const POLICY_FIELDS = ['paused', 'limits', 'gate', 'fair', 'key_rate']
 
-async function policyOf(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
+/** Returns null if the queue is not paused and has no limits. */
+async function readPolicy(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
   const meta = session.keys(queue).key('meta')
   const fields = listOf(await session.servers.command('HMGET', meta, [meta, ...POLICY_FIELDS]))
   const [paused = null, limits = null, enqueueRate = null, fair = null, keyRate = null] = fields.map(optionalText)
   const policy: QueuePolicy = {
     queue,
-    ...(await pauseOf(session, meta, paused)),
-    ...limitsOf(limits),
-    enqueueRate: enqueueRateOf(enqueueRate),
-    ...(keyRate !== null && { ratePerKey: rateOf(numbersOf(keyRate)) }),
+    ...(await readPause(session, meta, paused)),
+    ...parseLimits(limits),
+    enqueueRate: parseEnqueueRate(enqueueRate),
+    ...(keyRate !== null && { ratePerKey: toRateLimit(parseNumbers(keyRate)) }),
     ...(fair !== null && { fair: true }),
   }
   const settings = [policy.maxInFlight, policy.rate, policy.maxPerKey, policy.enqueueRate, keyRate, fair]
@@ -78,25 +80,25 @@ async function policyOf(session: RedisSession, queue: string): Promise<QueuePoli
 }
 
 /** Returns no details if an older release, which stores only a flag, paused the queue. */
-async function pauseOf(
+async function readPause(
   session: RedisSession,
   meta: string,
   text: string | null,
 ): Promise<Pick<QueuePolicy, 'paused' | 'pause'>> {
   const [, since, note = ''] = /^(\d+) (.+)$/s.exec(text ?? '') ?? []
   if (since === undefined) return { paused: text !== null }
-  const pause = { ...pauseDetails(note), since: Number(since) }
+  const pause = { ...parsePauseNote(note), since: Number(since) }
   const hasEnded = pause.until !== undefined && pause.until <= (await serverTimeMs(session, meta))
   return hasEnded ? { paused: false } : { paused: true, pause }
 }
 
-function limitsOf(text: string | null): QueueLimits {
+function parseLimits(text: string | null): QueueLimits {
   if (text === null) return NO_LIMITS
-  const [maxInFlight = null, limit, perMs, burst, maxPerKey = null] = numbersOf(text)
-  return { ...NO_LIMITS, maxInFlight, rate: rateOf([limit, perMs, burst]), maxPerKey }
+  const [maxInFlight = null, limit, perMs, burst, maxPerKey = null] = parseNumbers(text)
+  return { ...NO_LIMITS, maxInFlight, rate: toRateLimit([limit, perMs, burst]), maxPerKey }
 }
 
-function enqueueRateOf(text: string | null): RateLimit | null {
+function parseEnqueueRate(text: string | null): RateLimit | null {
   if (text === null) return null
   const [limit = 0, perMs = 0] = text.split(' ').map(Number)
   return { limit, perMs, burst: limit }
@@ -110,23 +112,23 @@ const REASONS: readonly ThrottleReason[] = [
   'ENQUEUE_RATE_EXCEEDED',
 ]
 
-async function usageOf(session: RedisSession, queue: string): Promise<QueueUsage> {
+async function readUsage(session: RedisSession, queue: string): Promise<QueueUsage> {
   const reply = listOf(await session.run('queue_usage', queue, [FULL_KEYS_MAX]))
-  const [inFlight, parked, tokens, enqueueTokens, full, ...counts] = reply
+  const [inFlight, parked, tokens, enqueueTokens, fullKeys, ...counts] = reply
   return {
     queue,
     inFlight: numberOf(inFlight),
     tokens: optionalNumber(tokens),
     enqueueTokens: optionalNumber(enqueueTokens),
-    fullKeys: listOf(full).map(textOf),
+    fullKeys: listOf(fullKeys).map(textOf),
     parked: numberOf(parked),
     throttles: counts
-      .flatMap((count, index) => throttleOf(REASONS[index], count))
+      .flatMap((count, index) => parseThrottleCount(REASONS[index], count))
       .sort((a, b) => (a.reason < b.reason ? -1 : 1)),
   }
 }
 
-function throttleOf(reason: ThrottleReason | undefined, reply: RedisReply): readonly ThrottleCount[] {
+function parseThrottleCount(reason: ThrottleReason | undefined, reply: RedisReply): readonly ThrottleCount[] {
   const text = optionalText(reply)
   if (text === null || reason === undefined) return []
   const [count = 0, firstAt = 0, lastAt = 0] = text.split(' ').map(Number)
