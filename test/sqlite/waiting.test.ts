@@ -30,7 +30,7 @@ const register = (child: string) =>
 function endUnseen(ending: Pick<JobFinish, 'id' | 'from' | 'to' | 'retentionMs'>): void {
   const { connection } = store
   const ns = connection.database.prepare('SELECT ns FROM holdfast_namespace').pluck().get() as number
-  const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, true)])
+  const plan = write('job_finish', [finishRow({ ...FINISH_DEFAULTS, token: null, ...ending }, { hasDependents: true })])
   expect(connection.write(() => connection.sql.run(plan, { ns, now: clock.now() })).written).toEqual([true])
 }
 

@@ -18,7 +18,7 @@ import { queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { isDeduplicated } from '../sql/deduplication/deduplicate.ts'
 import { type Planned, type PlannedType, plansOf } from '../sql/handlers.ts'
-import { hintsOf } from '../sql/jobs/wake-hints.ts'
+import { queuesToWake } from '../sql/jobs/wake-hints.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
 import { openDatabase, openedInTime } from './connection/connect.ts'
 import type { PostgresDatabase } from './connection/database.ts'
@@ -163,7 +163,7 @@ export class PostgresBackend implements Backend {
     else if (finishNotifications.isAwaited) finishNotifications.announceFinished(queuesWithFinishedJobs(type, request))
     // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
-    for (const queue of hintsOf(type, request, reply as Reply<T>)) wake.ready(queue)
+    for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of queuesWithJobsLeft(request, reply as Reply<T>)) wake.jobsLeft(queue)
     for (const queue of queuesForOthers(reply as Reply<T>)) wake.foundJobsForOthers(queue)

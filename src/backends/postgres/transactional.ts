@@ -50,7 +50,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   constructor(private readonly options: PostgresTransactionalOptions) {}
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
-    const { results } = yield* this.execute(enqueue({ jobs: [job], resend: false }, true))
+    const { results } = yield* this.execute(enqueue({ jobs: [job], resend: false }, { isAdmitted: true }))
     const [result] = results
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result

@@ -81,11 +81,11 @@ export function* atomically<T>(plan: () => Plan<T>, isClaiming = false): Plan<T>
 }
 
 /** Returns the items whose row was written. */
-export const applied = <T>(items: readonly T[], { written }: Pick<Written, 'written'>): readonly T[] =>
+export const writtenItems = <T>(items: readonly T[], { written }: Pick<Written, 'written'>): readonly T[] =>
   items.filter((_, index) => written[index] === true)
 
 /** Returns the items whose row was not written. */
-export function missed<T>(items: readonly T[], { written }: Written): readonly T[] {
+export function unwrittenItems<T>(items: readonly T[], { written }: Written): readonly T[] {
   return items.filter((_, index) => written[index] !== true)
 }
 

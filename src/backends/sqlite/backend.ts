@@ -19,7 +19,7 @@ import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { FinishListeners, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges } from '../shared/local.ts'
-import { hintsOf } from '../sql/jobs/wake-hints.ts'
+import { queuesToWake } from '../sql/jobs/wake-hints.ts'
 import { type ConnectionOptions, MEMORY_PATH } from './connection/connection.ts'
 import type { Call } from './connection/group-commit.ts'
 import { LongReads } from './connection/long-reads.ts'
@@ -141,7 +141,7 @@ export class SqliteBackend implements Backend {
 
   private hintAfter<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): void {
     if (this.listeners.size === 0) return
-    for (const queue of hintsOf(type, request, reply)) this.hint(queue)
+    for (const queue of queuesToWake(type, request, reply)) this.hint(queue)
     for (const queue of this.limitedQueues.freedBy(type, request, reply)) this.hint(queue)
   }
 

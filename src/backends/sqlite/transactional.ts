@@ -48,7 +48,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
     const scope = yield* this.scope()
-    const { results } = yield* runPlan(enqueue({ jobs: [job], resend: false }, true), scope)
+    const { results } = yield* runPlan(enqueue({ jobs: [job], resend: false }, { isAdmitted: true }), scope)
     const [result] = results
     if (result === undefined) throw new HoldfastError('INTERNAL', 'the enqueue returned no result')
     return result

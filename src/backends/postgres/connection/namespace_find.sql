@@ -2,4 +2,5 @@
 --! args: name text
 SELECT ns
 FROM holdfast.namespace
+-- Every statement is sent the namespace, and the server needs one use of that parameter to know its type.
 WHERE name = :name AND :ns::integer IS NOT NULL

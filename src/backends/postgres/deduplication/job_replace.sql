@@ -19,16 +19,19 @@ SET
   trace_id = input.trace_id,
   replay_of = input.replay_of,
   keep_result_ms = input.keep_result_ms,
+  -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
   payload = CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload::json END,
   payload_bytes = CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
   concurrency_key = input.concurrency_key,
   deduplication = input.deduplication,
+  -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
   parked = false,
   own_key = NULL
 FROM unnest(:rows) WITH ORDINALITY AS input (
   id, state, updated_at, priority, run_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed, max_crashes,
   retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, deduplication, i
 )
+-- An epoch of 0 means that the job was never claimed.
 WHERE job.lease_epoch = 0
   --@include by_id
 RETURNING input.i, input.updated_at AS now

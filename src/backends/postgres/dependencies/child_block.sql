@@ -17,8 +17,10 @@ SET
   state = 'waiting',
   linked = true,
   parked = job.line IS NOT NULL,
+  -- Character 1 is the label under which a fair queue parks jobs that have no key.
   concurrency_key = nullif(job.concurrency_key, E'\x01')
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
+-- An epoch of 0 means that the job was never claimed.
 WHERE job.lease_epoch = 0
   --@include by_id
 RETURNING input.i, 0 AS now

@@ -13,6 +13,7 @@ pinned AS (
   SET
     keep_until = NULL,
     output_until = NULL,
+    -- Move the record out of its daily partition: to `archive_undated` (-1) if that exists, or else to day 0.
     expiry_day = CASE WHEN to_regclass('holdfast.archive_undated') IS NULL THEN 0 ELSE -1 END
   FROM before_pin AS input
   WHERE true

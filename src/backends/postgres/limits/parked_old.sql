@@ -4,6 +4,7 @@ SELECT id, token
 FROM holdfast.job
 WHERE ns = :ns
   AND lane = :queue
+  -- The range covers the type's own label, and its labels that also name a key (see `deferred-types.ts`).
   AND concurrency_key >= :key
   AND concurrency_key < :key || E'\x02'
   AND state = 'queued'

@@ -4,6 +4,7 @@
 SELECT
   EXISTS (
     SELECT FROM holdfast.job_signal
+    -- Every statement is sent the namespace, and the server needs one use of that parameter to know its type.
     WHERE job_seq = :seq AND key = :key AND :ns::integer IS NOT NULL
   )::integer AS is_known,
   count(*) AS waiting,

@@ -31,6 +31,7 @@ ready AS MATERIALIZED (
       coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
     FROM holdfast.job AS job
     WHERE job.ns = :ns AND job.lane = :queue AND job.line = topic.first_line + requested.partition
+    -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
     ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
     LIMIT 1
   ) AS head

@@ -10,6 +10,7 @@ CROSS JOIN LATERAL (
     job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
   FROM holdfast.job AS job
   WHERE job.ns = :ns AND job.lane = input.lane AND job.line = input.line
+  -- False sorts first, so a job that has been claimed before (an epoch above 0) stays the head.
   ORDER BY (job.lease_epoch = 0), (coalesce(job.place, job.seq)), job.seq
   LIMIT 1
 ) AS head

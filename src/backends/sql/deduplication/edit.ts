@@ -1,6 +1,6 @@
 /** Changes a job that has not started. The job is locked first, so a concurrent claim gets all changes or none. */
 import type { EditResult, JobEdit } from '../../protocol/index.ts'
-import { type ChildRow, waitsIn } from '../dependencies/release.ts'
+import { type ChildRow, parseWaits } from '../dependencies/release.ts'
 import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
 import type { LockedRow } from '../steps/checkpoints.ts'
@@ -30,6 +30,6 @@ function* hasStarted({ id, state, awaits }: LockedRow): Plan<boolean> {
 /** Sets the delay that starts when the job's parents have finished. A follow-up has no parents, and is unchanged. */
 function* setDelayAfterParents(id: string, delayMs: number | null): Plan<void> {
   const [child] = yield* read<ChildRow>('child_find', [{ id }])
-  const waits = waitsIn(child?.waits ?? null, id)
+  const waits = parseWaits(child?.waits ?? null, id)
   if (waits.parents.length > 0) yield* change('child_set', [{ id, waits: writeObject({ ...waits, delayMs }) }])
 }

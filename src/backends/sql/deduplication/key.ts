@@ -59,6 +59,7 @@ export class Key {
   constructor(readonly row: KeyRow) {
     const { owner_id: ownerId, expires_at: expiresAt, now } = row
     const isThrottling = expiresAt !== null && expiresAt > now
+    // A throttle key outlives its job, so its owner may be finished or deleted. `refreshStates` reads the real state.
     const throttleOwnerState = isThrottling ? (row.owner_state ?? 'completed') : null
     this.expiresAt = isThrottling ? expiresAt : null
     this.owner = this.storedHolder(ownerId, row.name.startsWith(THROTTLE_PREFIX) ? throttleOwnerState : row.owner_state)
@@ -98,9 +99,11 @@ export class Key {
     const { now } = this.row
     const newestHolder = this.followUp ?? this.owner
     const lastId = this.senders.find(([sender]) => sender === rule.sender)?.[1] ?? ''
+    // The job ids of one sender increase, so an id that is not above its last one was already applied or replaced.
     const isSuperseded = lastId >= job.id
     // @guard sql-resend-keeps-newer-input
     if (newestHolder !== null && mayBeResend && isSuperseded) return toResult('deduplicated', newestHolder)
+    // Keep the most recent senders, and leave room for this one.
     const otherSenders = this.senders.filter(([sender]) => sender !== rule.sender).slice(1 - DEBOUNCE_SENDERS_MAX)
     this.senders = [...otherSenders, [rule.sender, isSuperseded ? lastId : job.id]]
     if (newestHolder !== null && newestHolder.replaceableSince !== null) {
@@ -121,6 +124,7 @@ export class Key {
     const deduplication = followUpOf === undefined ? rule : { ...rule, followUpOf }
     // The wait of a new job counts from its insert.
     const startTime = holder.isNew ? { runAt: null, delayMs: rule.waitMs } : { runAt, delayMs: 0 }
+    // A replacement keeps the children of the job that it replaces.
     const { children: _, ...fields } = job
     const children = holder.job?.children
     holder.job = { ...fields, ...startTime, ...(children && { children }), id: holder.id, deduplication }

@@ -78,8 +78,9 @@ export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
 const DEFERRED_PER_CALL_MAX = 5_000
 
 /**
- * PostgreSQL only. Updates the deferred keys that are no longer locked, and returns the released follow-ups. The enqueue
- * that held a lock and the ack that skipped it both call this after their commit, so the later of the two succeeds.
+ * PostgreSQL only. Updates the deferred keys that are no longer locked, and returns the released follow-ups. The
+ * enqueue that held a lock and the ack that skipped it both call this after their commit, so the later of the two
+ * succeeds.
  */
 export function* releaseDeferred(): Plan<readonly JobId[]> {
   if ((yield* read('deduplication_any_deferred', [{}])).length === 0) return []

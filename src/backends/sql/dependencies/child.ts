@@ -18,7 +18,7 @@ import { FINISH_DEFAULTS, type JobFinish } from '../jobs/finish.ts'
 import { writeObject } from '../jobs/row.ts'
 import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
 import { finishJobs } from './parent.ts'
-import { type ChildRow, type Waits, waitsIn } from './release.ts'
+import { type ChildRow, parseWaits, type Waits } from './release.ts'
 
 /** Returns the exponential backoff before the next dependency poll, given the number of earlier polls. */
 export const pollBackoff = (earlierPolls: number): number =>
@@ -27,7 +27,7 @@ export const pollBackoff = (earlierPolls: number): number =>
 export const isWaiting = ({ after }: JobDefinition): boolean => after !== undefined && after.parents.length > 0
 
 /** Returns the parameters of `child_block` for a job that was just inserted. */
-export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
+export function childBlockRow({ id, queue, after, runAt, delayMs }: JobDefinition): Row {
   const waits: Waits = {
     parents: after?.parents ?? [],
     onFailure: after?.onFailure ?? 'cancel',
@@ -36,7 +36,7 @@ export function holdRow({ id, queue, after, runAt, delayMs }: JobDefinition): Ro
   return { id, queue, waits: writeObject(waits), in_ms: pollBackoff(0) }
 }
 
-export const blockingParentsIn = (text: string | null, id: JobId): readonly JobId[] => waitsIn(text, id).parents
+export const parseBlockingParents = (text: string | null, id: JobId): readonly JobId[] => parseWaits(text, id).parents
 
 export const notifyChildren = ({
   notifications,
@@ -80,7 +80,7 @@ class Child {
   private hasChanged = false
 
   constructor(readonly row: ChildRow) {
-    this.waits = waitsIn(row.waits, row.id)
+    this.waits = parseWaits(row.waits, row.id)
   }
 
   notify(notification: ParentNotification, lostAfterMs: number): NotificationOutcome {

@@ -6,9 +6,9 @@ import { isTerminal, type JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, type Dependency, type ParentStatus, type Reply, type Request } from '../../protocol/index.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from '../jobs/control.ts'
 import { readState } from '../jobs/row.ts'
-import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
-import { blockingParentsIn, pollBackoff } from './child.ts'
-import { childrenIn, FINISHED, inOrder, type ParentRow, RESOLVED, withChildren } from './parent.ts'
+import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write } from '../plan.ts'
+import { parseBlockingParents, pollBackoff } from './child.ts'
+import { byParentAndChild, childrenByParent, FINISHED, type ParentRow, RESOLVED, withChildren } from './parent.ts'
 import { markNotified } from './release.ts'
 
 interface ParentStatusRow {
@@ -46,7 +46,7 @@ function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): 
   const statuses = yield* checkParents(ids)
   const unregistered = statuses.filter(({ is_noted }) => is_noted === 0)
   const liveIds = unregistered.filter(isLive).map(({ id }) => id)
-  const unmarkedIds = missed(liveIds, yield* write('parent_mark', liveIds.map(markRow)))
+  const unmarkedIds = unwrittenItems(liveIds, yield* write('parent_mark', liveIds.map(parentMarkRow)))
   const recheckedStatuses = yield* checkParents(unmarkedIds)
   const lockedIds = recheckedStatuses.filter(isLive).map(({ id }) => id)
   const rows = new Map(
@@ -56,14 +56,14 @@ function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): 
   const finishedParents = [...unregistered, ...recheckedStatuses].filter((row) => !isLive(row))
   yield* change('parent_pin', byId(finishedParents.map(({ id }) => id)))
   const newDependencies = dependencies
-    .toSorted(inOrder)
+    .toSorted(byParentAndChild)
     .flatMap((dependency) => dependencyRows(dependency, rows.get(dependency.parent)))
   yield* change('dependency_add', newDependencies)
   return { rows, lockedIds }
 }
 
 /** Returns the parameters of `parent_mark` that skip a locked job instead of waiting for it. */
-export const markRow = (id: JobId): Row => ({ id, waits: 0 })
+export const parentMarkRow = (id: JobId): Row => ({ id, waits: 0 })
 
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
@@ -90,7 +90,7 @@ export const dueDependencyWork = ({
   atomically(function* () {
     const deliveries = notified
       .flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
-      .sort(inOrder)
+      .sort(byParentAndChild)
     yield* change('dependency_notified', deliveries)
     yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
     const parentsToForget = yield* withoutNewChildren(forget, finishedChildren)
@@ -133,7 +133,7 @@ function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
   const nextPolls = waiting.map(({ id, asked }) => ({ id, in_ms: pollBackoff(asked + 1) }))
   yield* change('child_defer', nextPolls)
-  return waiting.map(({ id, waits }) => ({ child: id, parents: blockingParentsIn(waits, id) }))
+  return waiting.map(({ id, waits }) => ({ child: id, parents: parseBlockingParents(waits, id) }))
 }
 
 interface ExpiringParentRow {
@@ -149,7 +149,7 @@ function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring
   const dependencies = yield* read<Dependency>('dependency_list', pages)
   const nextChecks = rows.map(({ id, looks }) => ({ id, in_ms: pollBackoff(looks) }))
   yield* change('parent_defer', nextChecks)
-  const children = childrenIn(dependencies)
+  const children = childrenByParent(dependencies)
   return rows.map(({ id, ended_ago_ms }) => ({
     parent: id,
     finishedAgoMs: ended_ago_ms,

@@ -1,6 +1,6 @@
 /**
- * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children or a
- * deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
+ * Finishes jobs, including those that other jobs depend on. The first statement skips jobs with registered children or
+ * a deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
  * children to notify and frees the keys.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
@@ -8,7 +8,18 @@ import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protoc
 import { queueOf } from '../../shared/retention.ts'
 import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
 import { finishRow, type JobFinish } from '../jobs/finish.ts'
-import { atomically, byId, change, groupBy, missed, type Plan, type Row, read, type Written, write } from '../plan.ts'
+import {
+  atomically,
+  byId,
+  change,
+  groupBy,
+  type Plan,
+  type Row,
+  read,
+  unwrittenItems,
+  type Written,
+  write,
+} from '../plan.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
@@ -31,7 +42,7 @@ export interface FinishResult extends Written {
 export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
   const finishRows = finishes.map((jobFinish) => finishRow(jobFinish))
   const firstWrite = yield* write('job_finish', finishRows)
-  const skipped = missed(finishes, firstWrite)
+  const skipped = unwrittenItems(finishes, firstWrite)
   const relatedRows = yield* read<RelatedRow>('parent_find', byId(skipped.map(({ id }) => id)))
   if (relatedRows.length === 0) return { ...firstWrite, finishedParents: [] }
   const rows = new Map(relatedRows.map((row) => [row.id, row]))
@@ -76,7 +87,9 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
     'job_finish',
     // @guard sql-retention-keeps-needed-parent
     finishes.map((jobFinish) =>
-      finishRow(isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : jobFinish, true),
+      finishRow(isPinned(jobFinish) ? { ...jobFinish, retentionMs: null, outputRetentionMs: null } : jobFinish, {
+        hasDependents: true,
+      }),
     ),
   )
   const appliedFinishes = finishes.filter((_, index) => outcome.written[index] === true)
@@ -110,11 +123,14 @@ function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotificati
   const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
   const pages = parents.map((id) => ({ id, news: FINISHED, limit }))
   const dependencies = yield* read<Dependency>('dependency_pending', pages)
-  const children = childrenIn(dependencies)
+  const children = childrenByParent(dependencies)
   const fullyNotified = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
   if (dependencies.length === 0) return { fullyNotified, released: [] }
   const releasedIds = yield* removeCompletedParents(dependencies)
-  yield* change('dependency_notified', dependencies.map(({ parent, child }) => ({ parent, child })).sort(inOrder))
+  yield* change(
+    'dependency_notified',
+    dependencies.map(({ parent, child }) => ({ parent, child })).sort(byParentAndChild),
+  )
   yield* markNotified([...children.keys()].sort())
   return { fullyNotified, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
 }
@@ -126,7 +142,7 @@ const releasedJobsEntry = (parent: JobId, released: readonly JobId[]): readonly 
 const compare = (a: string, b: string): number => Number(a > b) - Number(a < b)
 
 /** Every transaction writes dependency rows in this order, which prevents deadlocks. */
-export const inOrder = (a: Dependency, b: Dependency): number =>
+export const byParentAndChild = (a: Dependency, b: Dependency): number =>
   compare(a.parent, b.parent) || compare(a.child, b.child)
 
 /**
@@ -170,7 +186,7 @@ function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
 export function* withChildren(parents: readonly ParentRow[]): Plan<readonly FinishedParent[]> {
   const pages = parents.map(({ id, news }) => ({ id, news, limit: CHILDREN_MAX }))
   const dependencies = yield* read<Dependency>('dependency_pending', pages)
-  const children = childrenIn(dependencies)
+  const children = childrenByParent(dependencies)
   return parents.flatMap(({ id, state, news }) => {
     const pending = children.get(id)
     if (pending === undefined) return []
@@ -179,7 +195,7 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Fini
 }
 
 /** Groups children by parent. */
-export function childrenIn(dependencies: readonly Dependency[]): ReadonlyMap<JobId, readonly JobId[]> {
+export function childrenByParent(dependencies: readonly Dependency[]): ReadonlyMap<JobId, readonly JobId[]> {
   const byParent = groupBy(dependencies, ({ parent }) => parent)
   return new Map([...byParent].map(([parent, group]) => [parent, group.map(({ child }) => child)]))
 }

@@ -14,7 +14,7 @@ export interface Waits {
   readonly unknownSince?: number
 }
 
-export const waitsIn = (text: string | null, id: JobId): Waits =>
+export const parseWaits = (text: string | null, id: JobId): Waits =>
   readObject<Waits>(text, id, 'waits') ?? { parents: [], onFailure: 'cancel', delayMs: 0 }
 
 export interface ChildRow {
@@ -36,7 +36,7 @@ export function* removeCompletedParents(dependencies: readonly Dependency[]): Pl
   const updatedChildren = rows
     .filter(({ state }) => state === 'waiting')
     .map(({ id, waits: text }) => {
-      const waits = waitsIn(text, id)
+      const waits = parseWaits(text, id)
       const parents = waits.parents.filter((parent) => completedParents.get(id)?.has(parent) !== true)
       return { id, waits: { ...waits, parents } }
     })

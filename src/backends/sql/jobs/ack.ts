@@ -7,7 +7,18 @@ import type { Ack, AckResult, FinishedParent } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { applied, atomically, byId, change, groupBy, missed, type Plan, type Row, read, write } from '../plan.ts'
+import {
+  atomically,
+  byId,
+  change,
+  groupBy,
+  type Plan,
+  type Row,
+  read,
+  unwrittenItems,
+  write,
+  writtenItems,
+} from '../plan.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState, writeObject } from './row.ts'
 import { storeFinalUpdates } from './update.ts'
@@ -27,13 +38,13 @@ interface GroupResult {
 }
 
 /** The reaper passes `ifExpired`, which applies an ack only if the job's lease has expired. */
-export function* applyAcks(acks: readonly Ack[], ifExpired = false): Plan<AppliedAcks> {
+export function* applyAcks(acks: readonly Ack[], { ifExpired = false } = {}): Plan<AppliedAcks> {
   const ackResults = new Map<Ack, AckResult>()
   const parents: FinishedParent[] = []
   for (const group of groupAcks(acks)) {
     const { written, finishedParents = [] } = yield* applyWithUpdates(group, ifExpired)
     parents.push(...finishedParents)
-    for (const ack of applied(group, { written })) ackResults.set(ack, 'applied')
+    for (const ack of writtenItems(group, { written })) ackResults.set(ack, 'applied')
     yield* trimAttemptHistory(group.filter((ack) => ackResults.has(ack)))
     const unapplied = group.filter((ack) => !ackResults.has(ack))
     for (const [ack, ackResult] of yield* explainUnapplied(unapplied, { ifExpired, parents }))
@@ -133,8 +144,8 @@ function* explainUnapplied(
   }
   const outcome = yield* finishJobs(cancelled.map((ack) => ({ ...cancelledFinish(ack), ifExpired })))
   parents.push(...outcome.finishedParents)
-  for (const ack of applied(cancelled, outcome)) ackResults.set(ack, 'cancelled')
-  for (const ack of missed(cancelled, outcome)) ackResults.set(ack, 'leaseLost')
+  for (const ack of writtenItems(cancelled, outcome)) ackResults.set(ack, 'cancelled')
+  for (const ack of unwrittenItems(cancelled, outcome)) ackResults.set(ack, 'leaseLost')
   return ackResults
 }
 
@@ -144,10 +155,10 @@ const isAlreadyApplied = (ack: Ack, { state }: FoundRow): boolean => statesAfter
 function* complete(acks: readonly Complete[]): Plan<GroupResult> {
   const unretained = acks.filter(({ retentionMs }) => retentionMs === 0)
   const deleted = yield* write('job_delete', unretained.map(deletionRow))
-  const deletedAcks = new Set(applied(unretained, deleted))
+  const deletedAcks = new Set(writtenItems(unretained, deleted))
   const undeleted = acks.filter((ack) => !deletedAcks.has(ack))
   const finished = yield* finishJobs(undeleted.map(completedFinish))
-  const unapplied = new Set(missed(undeleted, finished))
+  const unapplied = new Set(unwrittenItems(undeleted, finished))
   return { written: acks.map((ack) => !unapplied.has(ack)), finishedParents: finished.finishedParents }
 }
 

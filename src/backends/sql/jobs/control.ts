@@ -4,7 +4,7 @@ import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { applied, atomically, byId, missed, type Plan, read, write } from '../plan.ts'
+import { atomically, byId, type Plan, read, unwrittenItems, write, writtenItems } from '../plan.ts'
 import { wake } from '../steps/checkpoints.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -67,10 +67,10 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
     else finishes.push(cancellationFinish(row, options))
   }
   const requested = yield* write('cancel_request', byId(runningIds))
-  for (const id of applied(runningIds, requested)) outcomes.set(id, 'requested')
+  for (const id of writtenItems(runningIds, requested)) outcomes.set(id, 'requested')
   const finished = yield* finishJobs(finishes)
   options.parents.push(...finished.finishedParents)
-  for (const { id } of applied(finishes, finished)) outcomes.set(id, 'cancelled')
+  for (const { id } of writtenItems(finishes, finished)) outcomes.set(id, 'cancelled')
   return outcomes
 }
 
@@ -91,7 +91,7 @@ export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promo
     yield* wake(distinctIds)
     return yield* write('job_promote', byId(distinctIds))
   })
-  const unpromotedIds = missed(distinctIds, outcome)
+  const unpromotedIds = unwrittenItems(distinctIds, outcome)
   const existingIds = new Set((yield* read<FoundRow>('job_find', byId(unpromotedIds))).map(({ id }) => id))
   // A duplicate id finds the job already promoted.
   const promotedIds = new Set(distinctIds.filter((id) => !unpromotedIds.includes(id)))

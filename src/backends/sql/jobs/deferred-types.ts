@@ -16,38 +16,42 @@ export const AFTER_LABELS = '\u0002'
 /** The label under which a fair queue parks the jobs that have no key. No type has an empty name. */
 export const NO_KEY = MARK
 
-export const labelOf = (type: string): string => MARK + type
+/** The `type` in the `key_state` rows of keys and of `NO_KEY`. Labels form a separate rotation for each job type. */
+export const MAIN_ROTATION = ''
+
+export const typeLabel = (type: string): string => MARK + type
 export const isLabel = (key: string): boolean => key.startsWith(MARK)
-export const keyedLabelOf = (type: string, key: string | null): string => labelOf(type) + MARK + (key ?? '')
+export const keyedLabel = (type: string, key: string | null): string => typeLabel(type) + MARK + (key ?? '')
 
 /** Returns the key and its labels for these types. */
-export const placesOf = (key: string, types: readonly string[]): string[] => [
+export const keyWithLabels = (key: string, types: readonly string[]): string[] => [
   key,
-  ...types.map((type) => keyedLabelOf(type, key)),
+  ...types.map((type) => keyedLabel(type, key)),
 ]
 
-/** Returns the type in a label, or an empty string for a key and for `NO_KEY`. */
-export const typeIn = (keyOrLabel: string): string => (isLabel(keyOrLabel) ? (keyOrLabel.split(MARK)[1] ?? '') : '')
+/** Returns the type in a label, or `MAIN_ROTATION` for a key and for `NO_KEY`. */
+export const labelType = (keyOrLabel: string): string =>
+  isLabel(keyOrLabel) ? (keyOrLabel.split(MARK)[1] ?? MAIN_ROTATION) : MAIN_ROTATION
 
 /** Returns the concurrency key of the jobs that are parked under a key or a keyed label. */
-export const keyIn = (keyOrLabel: string): string | null =>
+export const concurrencyKeyOf = (keyOrLabel: string): string | null =>
   isLabel(keyOrLabel) ? keyOrLabel.split(MARK)[2] || null : keyOrLabel
 
 /** True for a label that has a type but no key. The jobs under it may have any keys. */
 export const isTypeLabel = (keyOrLabel: string): boolean =>
-  keyOrLabel !== NO_KEY && keyOrLabel === labelOf(typeIn(keyOrLabel))
+  keyOrLabel !== NO_KEY && keyOrLabel === typeLabel(labelType(keyOrLabel))
 
 const LABELS_PER_READ = 16
 
 /** Lists up to `limit` types of which a queue has deferred jobs. It skips the remaining labels of each type. */
-export function* deferredTypesOf(queue: string, limit = Number.POSITIVE_INFINITY): Plan<readonly string[]> {
+export function* listDeferredTypes(queue: string, limit = Number.POSITIVE_INFINITY): Plan<readonly string[]> {
   const types = new Set<string>()
   for (let after = NO_KEY; types.size < limit; ) {
     const rows = yield* read<{ key: string }>('parked_keys', [{ queue, after, limit: LABELS_PER_READ }])
-    const pageTypes = rows.filter(({ key }) => isLabel(key)).map(({ key }) => typeIn(key))
+    const pageTypes = rows.filter(({ key }) => isLabel(key)).map(({ key }) => labelType(key))
     for (const type of pageTypes) types.add(type)
     if (pageTypes.length < LABELS_PER_READ) break
-    after = labelOf(pageTypes.at(-1) ?? '') + AFTER_LABELS
+    after = typeLabel(pageTypes.at(-1) ?? '') + AFTER_LABELS
   }
   return [...types].slice(0, limit)
 }

@@ -3,10 +3,10 @@ import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
-import { holdRow, isWaiting } from '../dependencies/child.ts'
-import { markRow } from '../dependencies/dependencies.ts'
+import { childBlockRow, isWaiting } from '../dependencies/child.ts'
+import { parentMarkRow } from '../dependencies/dependencies.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
-import { applied, atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write, writtenItems } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
 import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
@@ -16,7 +16,7 @@ import { corrupt, readState } from './row.ts'
 const TRIES_MAX = 10
 
 /** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
-export function* enqueue(request: Request<'job.enqueue'>, isAdmitted = false): Plan<Reply<'job.enqueue'>> {
+export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false } = {}): Plan<Reply<'job.enqueue'>> {
   const { jobs, resend, skipLocked: skipsLocked = false } = request
   const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
   const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueAll(batch, options)
@@ -44,13 +44,13 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   }
   if (mayBeResend) addResults(yield* findFinished(jobs))
   const newJobs = jobs.filter((job) => !results.has(job))
-  const { created, left: notInserted } = yield* store(newJobs, isAdmitted)
+  const { created, notInserted } = yield* store(newJobs, { isAdmitted })
   addResults(created)
   if (mayBeResend) addResults(yield* deleteCopies([...created.keys()]))
-  addResults(yield* findKnown(notInserted))
+  addResults(yield* findExisting(notInserted))
   // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `store`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
-  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store, findKnown, mayBeResend }))
+  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store, findExisting, mayBeResend }))
   const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job))
   addResults(yield* retryFreedKeys(jobsWithFreedKeys, options))
   return jobs.map((job) => results.get(job) ?? missingResult(job))
@@ -72,10 +72,10 @@ function* retryFreedKeys(jobs: readonly JobDefinition[], options: EnqueueOptions
 }
 
 /**
- * Inserts new jobs. `left` in the result lists the others: duplicates, jobs for a queue with an enqueue rate limit, and
+ * Inserts new jobs. `notInserted` lists the others: duplicates, jobs for a queue with an enqueue rate limit, and
  * misplaced jobs (a topic job for a plain queue, or the reverse).
  */
-function store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
+function store(jobs: readonly JobDefinition[], { isAdmitted }: Pick<EnqueueOptions, 'isAdmitted'>): Plan<Stored> {
   return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : insertJobs(jobs, isAdmitted)
 }
 
@@ -89,10 +89,10 @@ const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
 function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   const stored = yield* insertJobs(jobs, isAdmitted)
   const created = jobs.filter((job) => stored.created.has(job))
-  yield* change('child_block', created.filter(isWaiting).map(holdRow))
+  yield* change('child_block', created.filter(isWaiting).map(childBlockRow))
   yield* continueSources(created)
   const parents = created.filter(({ children = [] }) => children.length > 0)
-  const parentMarks = parents.map(({ id }) => markRow(id))
+  const parentMarks = parents.map(({ id }) => parentMarkRow(id))
   yield* write('parent_mark', parentMarks)
   const dependencies = parents.flatMap(({ id, children = [] }) =>
     children.map((child) => ({ parent: id, child, told: 0 })),
@@ -108,7 +108,7 @@ function* insertJobs(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<
   const topicJobs = yield* insertWith('topic_enqueue', jobs.filter(isForTopic), isAdmitted)
   return {
     created: new Map([...queueJobs.created, ...topicJobs.created]),
-    left: [...queueJobs.left, ...topicJobs.left],
+    notInserted: [...queueJobs.notInserted, ...topicJobs.notInserted],
   }
 }
 
@@ -120,8 +120,11 @@ function* insertWith(
   const toRow = name === 'job_enqueue' ? enqueueRow : topicRow
   const rows = jobs.map((job) => toRow(job, isAdmitted))
   const outcome = yield* write(name, rows)
-  const written = applied(jobs, outcome)
-  return { created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])), left: missed(jobs, outcome) }
+  const written = writtenItems(jobs, outcome)
+  return {
+    created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])),
+    notInserted: unwrittenItems(jobs, outcome),
+  }
 }
 
 /** Returns the parameters of `topic_enqueue`. A replay takes the position of its `source` in the partition. */
@@ -152,7 +155,7 @@ function* deleteCopies(created: readonly JobDefinition[]): Plan<Results> {
   const copies = yield* findFinished(created)
   const withdrawal = { ...FINISH_DEFAULTS, token: null, to: 'cancelled', retentionMs: 0 } as const
   const rows = [...copies.keys()].flatMap(({ id }) =>
-    ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, true)),
+    ['queued', 'scheduled', 'waiting'].map((from) => finishRow({ ...withdrawal, id, from }, { hasDependents: true })),
   )
   // @guard sql-enqueue-withdraws-duplicate
   yield* write('job_finish', rows)
@@ -175,7 +178,7 @@ type TakenKeyRow = KeyRow & { readonly state: string }
 /**
  * Finds existing jobs by id or idempotency key. An id match takes precedence: it means that this enqueue was resent.
  */
-function* findKnown(jobs: readonly JobDefinition[]): Plan<Results> {
+function* findExisting(jobs: readonly JobDefinition[]): Plan<Results> {
   const results = new Map<JobDefinition, EnqueueResult>()
   const jobRows = yield* read<{ id: string; state: string }>('job_find', byId(jobs.map(({ id }) => id)))
   const states = new Map(jobRows.map(({ id, state }) => [id, readState(state, id)]))

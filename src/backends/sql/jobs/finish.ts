@@ -56,7 +56,7 @@ export const retainedOutput = (
  * Returns the parameters of `job_finish`. Without `hasDependents`, the statement skips jobs whose outcome affects other
  * jobs (see `parent.ts`).
  */
-export function finishRow({ attempt, ...jobFinish }: JobFinish, hasDependents = false): Row {
+export function finishRow({ attempt, ...jobFinish }: JobFinish, { hasDependents = false } = {}): Row {
   const isRetained = jobFinish.retentionMs === null || jobFinish.retentionMs > 0
   return {
     id: jobFinish.id,

@@ -3,19 +3,21 @@
 import type { Claim, ClaimedJob, ExpiredLease, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
-import { change, missed, type Plan, read, write } from '../plan.ts'
+import { change, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { applyAcks } from './ack.ts'
 import { CLAIM_COLUMN, type JobRow, readLeased, type TimedRow } from './row.ts'
-import { knownIds, leaseName } from './update.ts'
+import { findExistingIds, leaseMapKey } from './update.ts'
 
 export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<'lease.renew'>> {
   const renewals = leases.map(({ id, token }) => ({ id, token, lease_ms: leaseMs }))
   const rows = yield* read<{ id: string; token: string; cancel_requested: number }>('lease_renew', renewals)
   // Two jobs may have the same token, so the map key includes the job id.
-  const renewed = new Map(rows.map((row) => [leaseName(row), row]))
-  const existingIds = yield* knownIds(leases.filter((lease) => !renewed.has(leaseName(lease))).map(({ id }) => id))
+  const renewed = new Map(rows.map((row) => [leaseMapKey(row), row]))
+  const existingIds = yield* findExistingIds(
+    leases.filter((lease) => !renewed.has(leaseMapKey(lease))).map(({ id }) => id),
+  )
   const outcomes = leases.map((lease) => {
-    const row = renewed.get(leaseName(lease))
+    const row = renewed.get(leaseMapKey(lease))
     if (row !== undefined) return row.cancel_requested === 1 ? 'cancelRequested' : 'renewed'
     return existingIds.has(lease.id) ? 'leaseLost' : 'gone'
   })
@@ -27,14 +29,16 @@ export function* renew({ leases, leaseMs }: Request<'lease.renew'>): Plan<Reply<
  * saw it is skipped. Reaping clears the token, so a late ack from the old worker is rejected.
  */
 export function* reap({ decisions, limit }: Request<'lease.reap'>): Plan<Reply<'lease.reap'>> {
-  const { ackResults, finishedParents } = yield* applyAcks(decisions, true)
+  const { ackResults, finishedParents } = yield* applyAcks(decisions, { ifExpired: true })
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')
     .map(({ id, token }) => ({ id, token }))
   const clearedTokens = yield* write('lease_clear_token', tokens)
-  yield* change('archive_clear_token', missed(tokens, clearedTokens))
+  // A job that the reaper dead-lettered or cancelled has moved to the archive, together with its token.
+  yield* change('archive_clear_token', unwrittenItems(tokens, clearedTokens))
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit }])
-  // The reaper has no token of its own to resend. A job that is no longer leased counts as lost, whatever its state.
+  // The reaper acts with the worker's token, so `alreadyApplied` may mean that the worker's own ack came first. This
+  // call did not reap the job in that case, and reports the lease as lost.
   return {
     ackResults: ackResults.map((ackResult) => (ackResult === 'alreadyApplied' ? 'leaseLost' : ackResult)),
     expired: rows.map(readExpired),

@@ -62,7 +62,10 @@ function isSlow({ query: { type, queue }, liveStates, candidateSeqs }: Filter): 
 
 /** Returns false if the query is fast regardless of what the store contains. */
 export function maySearch({ type, queue, states }: ListQuery): boolean {
-  return type !== null || (states?.some((state) => !isTerminal(state) && state !== 'running') ?? queue !== null)
+  if (type !== null) return true
+  if (states === null) return queue !== null
+  // Finished jobs have indexes for every filter, and running jobs are always few.
+  return states.some((state) => !isTerminal(state) && state !== 'running')
 }
 
 interface SearchBudget {

@@ -3,7 +3,7 @@
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
 import { trimHistory } from '../../shared/retention.ts'
-import { blockingParentsIn } from '../dependencies/child.ts'
+import { parseBlockingParents } from '../dependencies/child.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
 
@@ -13,9 +13,10 @@ export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'jo
   for (const { id, state, waits, is_parent } of rows) {
     const job = jobs.get(id)
     if (job === undefined || !(state === 'waiting' || is_parent === 1)) continue
-    const blockingParents = state === 'waiting' &&
-      job.followUpOf === undefined && { blockingParents: blockingParentsIn(waits, id) }
-    const children = is_parent === 1 && { children: yield* childrenOf(id, childrenAfter) }
+    // A follow-up (a debounced job that waits for its predecessor) is also `waiting`, but has no parents.
+    const waitsForParents = state === 'waiting' && job.followUpOf === undefined
+    const blockingParents = waitsForParents && { blockingParents: parseBlockingParents(waits, id) }
+    const children = is_parent === 1 && { children: yield* readChildren(id, childrenAfter) }
     jobs.set(id, { ...job, ...blockingParents, ...children })
   }
   return { jobs: ids.map((id) => jobs.get(id) ?? null) }
@@ -26,7 +27,7 @@ interface JobDetailRow extends JobRow {
   readonly waits: string | null
 }
 
-function* childrenOf(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
+function* readChildren(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
   const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
   const dependencies = yield* read<{ child: JobId }>('dependency_list', [
     { id, after: after ?? '', limit: after === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX },

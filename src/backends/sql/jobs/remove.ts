@@ -6,7 +6,7 @@ import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../..
 import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { byId, change, missed, type Plan, read, write } from '../plan.ts'
+import { byId, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
 import { FINISH_DEFAULTS } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -47,12 +47,12 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId
   yield* change('parent_drop', byId(finished.map(({ id }) => id)))
   const deletions = pending.map(({ id, state, token }) => ({ id, from: state, token }))
   const pendingRemoval = yield* write('job_delete', deletions)
-  const undeleted = missed(pending, pendingRemoval)
+  const undeleted = unwrittenItems(pending, pendingRemoval)
   const finishFields = { ...FINISH_DEFAULTS, to: 'cancelled', retentionMs: 0, isRemoval: true } as const
   const cancellation = yield* finishJobs(
     undeleted.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })),
   )
-  const unremoved = new Set([...missed(finished, archiveRemoval), ...missed(undeleted, cancellation)])
+  const unremoved = new Set([...unwrittenItems(finished, archiveRemoval), ...unwrittenItems(undeleted, cancellation)])
   return [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
 }
 
@@ -87,6 +87,8 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   )
   const removed = yield* removeUnchanged(expiredRows)
   const last = rows.at(-1)
+  // Jobs are scanned in enqueue order, so once a job is too recent, all later ones are too. `SET_BACK_MS` allows for a
+  // clock that was set back in between.
   const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
   const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
   return { removed: removed.length, cursor: next.order < scans.length ? toPurgeCursor(next) : null }

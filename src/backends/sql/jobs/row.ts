@@ -7,7 +7,7 @@ import { HoldfastError } from '../../../core/errors.ts'
 import type { AttemptOutcome, AttemptRecord, Failure, JobState, Payload, RetryPolicy } from '../../../core/job.ts'
 import { JOB_STATES } from '../../../core/job.ts'
 import type { ClaimedJob, StoredJob } from '../../protocol/index.ts'
-import { partitionIn } from '../topics/partition-queue.ts'
+import { partitionOfLine } from '../topics/partition-queue.ts'
 import { isLabel } from './deferred-types.ts'
 
 /**
@@ -211,7 +211,7 @@ export function readJob(row: JobRow): StoredJob {
     metadata: readObject<Record<string, unknown>>(row.metadata, id, 'metadata'),
     traceId: row.trace_id,
     replayOf: row.replay_of,
-    partition: row.line === null ? null : partitionIn(row.line),
+    partition: row.line === null ? null : partitionOfLine(row.line),
     ...(row.key_hash !== null && { keyHash: row.key_hash }),
     ...(row.deduplication !== null && readDeduplication(row)),
     workerId: row.worker_id,

@@ -4,7 +4,7 @@
  * are numbered, so resending an update is idempotent.
  */
 import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
-import { atomically, byId, change, missed, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write } from '../plan.ts'
 import { addSteps } from '../steps/checkpoints.ts'
 import type { FoundRow } from './row.ts'
 
@@ -15,7 +15,7 @@ export function* updateJobs({ updates }: Request<'job.update'>): Plan<Reply<'job
   // The transaction prevents another worker from claiming the job between the lease check and the checkpoint writes.
   const applied = yield* hasSteps ? atomically(() => storeUpdates(updates)) : storeUpdates(updates)
   const rejectedUpdates = updates.filter((_, index) => applied[index] !== true)
-  const existingIds = yield* knownIds(rejectedUpdates.map(({ id }) => id))
+  const existingIds = yield* findExistingIds(rejectedUpdates.map(({ id }) => id))
   const ackResults = updates.map(({ id }, index): AckResult => {
     if (applied[index] === true) return 'applied'
     return existingIds.has(id) ? 'leaseLost' : 'gone'
@@ -23,12 +23,12 @@ export function* updateJobs({ updates }: Request<'job.update'>): Plan<Reply<'job
   return { ackResults }
 }
 
-export function* knownIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
+export function* findExistingIds(ids: readonly string[]): Plan<ReadonlySet<string>> {
   const rows = yield* read<FoundRow>('job_find', byId(ids))
   return new Set(rows.map(({ id }) => id))
 }
 
-export const leaseName = ({ id, token }: LeaseRef): string => `${id} ${token}`
+export const leaseMapKey = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
 /** Stores the unsent progress, log lines and checkpoints that the acks carry. */
 export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
@@ -39,13 +39,13 @@ export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
 /** Stores updates and returns, for each, whether its lease was still valid. */
 function* storeUpdates(updates: readonly LeasedUpdate[]): Plan<readonly boolean[]> {
   // A multi-row statement can change each job only once.
-  if (new Set(updates.map(leaseName)).size < updates.length) {
+  if (new Set(updates.map(leaseMapKey)).size < updates.length) {
     const applied: boolean[] = []
     for (const update of updates) applied.push(...(yield* storeUpdates([update])))
     return applied
   }
   const outcome = yield* write('job_update', updates.map(updateRow))
-  const refused = new Set(missed(updates, outcome))
+  const refused = new Set(unwrittenItems(updates, outcome))
   const lines = updates.filter((update) => !refused.has(update)).flatMap(lineRows)
   yield* change('log_add', lines)
   yield* addSteps(updates.filter((update) => !refused.has(update)))

@@ -13,7 +13,7 @@ import { queueOf } from '../../shared/retention.ts'
 
 const ANY_QUEUE: readonly null[] = [null]
 
-export function hintsOf<T extends MessageType>(
+export function queuesToWake<T extends MessageType>(
   type: T,
   request: Request<T>,
   reply: Reply<T>,

@@ -6,21 +6,21 @@ import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
 import { nextTokenInMs, takeTokens, tokensAt } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
-import { bucketOf, type EnqueueRateRow, enqueueRateOf } from './policy-row.ts'
+import { type EnqueueRateRow, storedBucket, storedEnqueueRate } from './policy-row.ts'
 
 export type Results = ReadonlyMap<JobDefinition, EnqueueResult>
 
 export interface Stored {
   readonly created: Results
-  readonly left: readonly JobDefinition[]
+  readonly notInserted: readonly JobDefinition[]
 }
 
 export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
 
 /** The functions of `enqueue.ts` that insert new jobs and look up existing ones. */
 interface EnqueueSteps {
-  store(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored>
-  findKnown(jobs: readonly JobDefinition[]): Plan<Results>
+  store(jobs: readonly JobDefinition[], options: { readonly isAdmitted: boolean }): Plan<Stored>
+  findExisting(jobs: readonly JobDefinition[]): Plan<Results>
   readonly mayBeResend: boolean
 }
 
@@ -42,7 +42,7 @@ export function admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan
 function* admitToQueue(
   enqueueRate: EnqueueRateRow | undefined,
   requested: readonly JobDefinition[],
-  { store, findKnown, mayBeResend }: EnqueueSteps,
+  { store, findExisting, mayBeResend }: EnqueueSteps,
 ): Plan<Results> {
   const isTopic = (enqueueRate?.partitions ?? null) !== null
   const jobs = requested.filter((job) => isForTopic(job) === isTopic)
@@ -64,13 +64,13 @@ function* admitToQueue(
     keys.add(idempotencyKey)
     return isFirst
   })
-  const rate = enqueueRateOf(enqueueRate)
-  let bucket = bucketOf(enqueueRate)
+  const rate = storedEnqueueRate(enqueueRate)
+  let bucket = storedBucket(enqueueRate)
   const tokens = rate === null ? distinctJobs.length : tokensAt(rate, bucket, enqueueRate.now)
-  const { created } = yield* store(distinctJobs.slice(0, tokens), true)
+  const { created } = yield* store(distinctJobs.slice(0, tokens), { isAdmitted: true })
   for (const [job, result] of created) results.set(job, result)
   const remainingJobs = jobs.filter((job) => !results.has(job))
-  for (const [job, result] of yield* findKnown(remainingJobs)) results.set(job, result)
+  for (const [job, result] of yield* findExisting(remainingJobs)) results.set(job, result)
   if (rate === null) return results
   if (created.size > 0) {
     bucket = takeTokens(rate, bucket, enqueueRate.now, created.size)

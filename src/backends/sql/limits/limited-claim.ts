@@ -2,9 +2,9 @@
  * Claims jobs from a queue that has limits. The transaction locks the queue's policy row, so claims run one at a time
  * and the counts are still correct when the leases are written. Running jobs are counted from their leases.
  *
- * A claim parks each job whose concurrency key is at its limit: the job stays queued, but leaves the ready index. Later claims look up parked jobs by key, and only when
- * the key has a free slot. A claim also parks each job whose type its worker cannot handle, under a label for that
- * type. Only claims for the type read those jobs again.
+ * A claim parks each job whose concurrency key is at its limit: the job stays queued, but leaves the ready index. Later
+ * claims look up parked jobs by key, and only when the key has a free slot. A claim also parks each job whose type its
+ * worker cannot handle, under a label for that type. Only claims for the type read those jobs again.
  *
  * Cost, for n claimed jobs, R running jobs and K keys with parked jobs: O(R) to count, min(K, KEYS_MAX) lookups by key,
  * O(n) to lease, and at most SCANNED_MAX jobs parked. A job is parked at most once each time its key fills up, so a
@@ -14,11 +14,11 @@
  */
 import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
-import { AFTER_LABELS, isLabel, labelOf } from '../jobs/deferred-types.ts'
+import { AFTER_LABELS, isLabel, typeLabel } from '../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../plan.ts'
 import { claimByKey } from './keys/key-claim.ts'
 import { dropUnusedRows, isAnyParked, runningCounts } from './policy.ts'
-import { bucketOf, limitsOf, type QueueRow } from './policy-row.ts'
+import { type QueueRow, storedBucket, storedLimits } from './policy-row.ts'
 import { byReadiness, type Candidate, type Lease, type QueueClaim, type QueueClaimResult } from './queue-claim.ts'
 
 /** The most keys with parked jobs that one claim checks. The next claim continues after the last one. */
@@ -49,9 +49,9 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   // The queue was paused or its limits were removed in the meantime. The next claim sees the new policy.
   if (row === undefined || row.paused === 1 || row.limited === 0) return { ...EMPTY_RESULT, more: row?.paused !== 1 }
   if (row.by_key === 1) return yield* claimByKey(queueClaim, row, lease)
-  const limits = limitsOf(row, undefined)
+  const limits = storedLimits(row, undefined)
   const { inFlight, keys } = yield* runningCounts(queue)
-  const allowance = allowanceOf(limits, bucketOf(row), inFlight, row.now)
+  const allowance = allowanceOf(limits, storedBucket(row), inFlight, row.now)
   const allowed = Math.min(requested, allowance.slots, allowance.tokens)
   const picker = new JobPicker(queueClaim, keys, limits.maxPerKey ?? Number.POSITIVE_INFINITY)
   const keyCursor = allowed > 0 ? yield* picker.pick(allowed, row.parked_after) : row.parked_after
@@ -59,7 +59,7 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   const hasReady = picker.isTruncated || (yield* read('ready_keys', [{ queue, limit: 1, offset: 0 }])).length > 0
   const hasParked = yield* isAnyParked(queue, AFTER_LABELS)
   const outcome = { requested, granted: picker.picked.length, hasReady, hasParked }
-  let bucket = bucketOf(row)
+  let bucket = storedBucket(row)
   if (limits.rate !== null && jobs.length > 0) bucket = takeTokens(limits.rate, bucket, row.now, jobs.length)
   const reason = throttleOf(allowance, outcome)
   if (reason !== null) yield* change('throttle_add', [{ queue, reason, count: 1 }])
@@ -138,7 +138,7 @@ class JobPicker {
    */
   private eligibleKeys(keys: readonly string[], isTruncated: boolean): readonly string[] {
     if (this.types === null) return keys
-    const handledLabels = [...this.types].map(labelOf)
+    const handledLabels = [...this.types].map(typeLabel)
     const listed = new Set(keys)
     return [
       ...keys.filter((key) => !isLabel(key)),
@@ -191,7 +191,7 @@ class JobPicker {
     const { seq, type, key, parked_under: parkedUnder } = candidate
     const isUnhandled = this.types !== null && !this.types.has(type)
     if (isUnhandled || (key !== null && this.running(key) >= this.maxPerKey)) {
-      const label = isUnhandled ? labelOf(type) : null
+      const label = isUnhandled ? typeLabel(type) : null
       if (parkedUnder === (label ?? key)) return
       // The job moves to another key or label. Its old one may have more jobs that were not read.
       this.isTruncated ||= parkedUnder !== undefined

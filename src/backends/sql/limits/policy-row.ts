@@ -1,6 +1,6 @@
 /**
- * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. An `EnqueueRateRow`
- * (named after its table) holds the enqueue rate limit and, for a topic, the partition count.
+ * Row types for queue policies, and their conversion. A `QueueRow` holds the pause and the claim limits. An
+ * `EnqueueRateRow` (table `gate` or `topic`) holds the enqueue rate limit and, for a topic, the partition count.
  */
 
 import type { QueueLimits, QueuePolicy, RateLimit } from '../../protocol/index.ts'
@@ -59,13 +59,13 @@ export interface EnqueueRateRow {
   readonly now: number
 }
 
-export const bucketOf = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>): Bucket => ({
+export const storedBucket = (row: Pick<EnqueueRateRow, 'rate_debt' | 'rate_at'>): Bucket => ({
   debt: row.rate_debt,
   at: row.rate_at,
 })
 
 /** Returns the enqueue rate limit, or null for a topic that has none. */
-export const enqueueRateOf = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
+export const storedEnqueueRate = ({ rate_limit: limit, rate_per_ms: perMs }: EnqueueRateRow): RateLimit | null =>
   limit === 0 ? null : { limit, perMs, burst: limit }
 
 /** Returns the parameters of `gate_set`, or of `topic_set_enqueue_rate` for a topic. */
@@ -74,13 +74,13 @@ export function enqueueRateRow(queue: string, rate: RateLimit | null, bucket: Bu
   return { queue, rate_limit: limit, rate_per_ms: perMs, rate_debt: bucket.debt, rate_at: bucket.at }
 }
 
-export function limitsOf(row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): QueueLimits {
-  const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
+export function storedLimits(row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): QueueLimits {
+  const enqueueRate = rateRow === undefined ? null : storedEnqueueRate(rateRow)
   if (row === undefined) return { ...NO_LIMITS, enqueueRate }
-  const ratePerKey = rateOf(row.key_rate_limit, row.key_rate_per_ms, row.key_rate_burst)
+  const ratePerKey = toRateLimit(row.key_rate_limit, row.key_rate_per_ms, row.key_rate_burst)
   return {
     maxInFlight: row.max_in_flight,
-    rate: rateOf(row.rate_limit, row.rate_per_ms, row.rate_burst),
+    rate: toRateLimit(row.rate_limit, row.rate_per_ms, row.rate_burst),
     maxPerKey: row.max_per_key,
     enqueueRate,
     ...(ratePerKey !== null && { ratePerKey }),
@@ -88,11 +88,11 @@ export function limitsOf(row: QueueRow | undefined, rateRow: EnqueueRateRow | un
   }
 }
 
-const rateOf = (limit: number | null, perMs: number | null, burst: number | null): RateLimit | null =>
+const toRateLimit = (limit: number | null, perMs: number | null, burst: number | null): RateLimit | null =>
   limit === null || perMs === null || burst === null ? null : { limit, perMs, burst }
 
 /** Returns who paused the queue, why and when. Returns null if it is not paused or these details were not stored. */
-export function pauseOf(row: QueueRow | undefined): NonNullable<QueuePolicy['pause']> | null {
+export function storedPause(row: QueueRow | undefined): NonNullable<QueuePolicy['pause']> | null {
   if (row === undefined || row.paused === 0 || row.pause_since === null) return null
   const { pause_by: by, pause_reason: reason, pause_since: since, pause_until: until } = row
   return { by, reason, since, ...(until !== null && { until }) }

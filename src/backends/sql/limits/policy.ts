@@ -17,17 +17,17 @@ import {
   tokensAt,
 } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
-import { indexBacklog, statusOf } from './keys/key-index.ts'
+import { indexBacklog, readKeyStatus } from './keys/key-index.ts'
 import { KeyTable } from './keys/key-table.ts'
 import {
-  bucketOf,
   type EnqueueRateRow,
-  enqueueRateOf,
   enqueueRateRow,
-  limitsOf,
-  pauseOf,
   type QueueRow,
   queueRow,
+  storedBucket,
+  storedEnqueueRate,
+  storedLimits,
+  storedPause,
 } from './policy-row.ts'
 
 /** Waits for the claims in progress. Null if the dialect runs one writer at a time. */
@@ -41,8 +41,11 @@ export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence:
     })
   }
   let isIndexing = false
-  for (const { queue, fair } of changes)
-    if (fair === true && (yield* atomically(() => indexBacklog(queue)))) isIndexing = true
+  for (const { queue, fair } of changes) {
+    if (fair !== true) continue
+    const hasMore = yield* atomically(() => indexBacklog(queue))
+    isIndexing ||= hasMore
+  }
   const rows = yield* read<QueueRow>('queue_list', [{}])
   const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
   const queueUsage: QueueUsage[] = []
@@ -58,9 +61,9 @@ function policiesOf(rows: readonly QueueRow[], enqueueRates: readonly EnqueueRat
   const queues = [...new Set([...rows, ...enqueueRates].map(({ lane }) => lane))]
   return queues.flatMap((queue) => {
     const row = findQueue(rows, queue)
-    const limits = limitsOf(row, findQueue(enqueueRates, queue))
+    const limits = storedLimits(row, findQueue(enqueueRates, queue))
     const paused = row?.paused === 1
-    const pause = pauseOf(row)
+    const pause = storedPause(row)
     return paused || isLimited(limits) ? [{ queue, paused, ...(pause !== null && { pause }), ...limits }] : []
   })
 }
@@ -70,12 +73,12 @@ function* pauseStateAfter(
   row: QueueRow | undefined,
   requested: PolicyChange,
 ): Plan<Pick<QueuePolicy, 'paused' | 'pause'>> {
-  const before = pauseOf(row)
+  const before = storedPause(row)
   const paused = requested.paused ?? row?.paused === 1
   // An older release pauses without details. Such a pause has no end, so no other pause is longer.
   const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
   if (!paused || keepsOldPause) return { paused }
-  const { now } = row ?? (yield* statusOf(requested.queue))
+  const { now } = row ?? (yield* readKeyStatus(requested.queue))
   const pause = pauseAfter(before, requested, now)
   return { paused, ...(pause !== null && { pause }) }
 }
@@ -90,7 +93,7 @@ export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
 export function* dropUnusedRows(queue: string): Plan<void> {
   yield* change('queue_drop', [{ queue }])
   const enqueueRates = yield* read<EnqueueRateRow>('gate_list', [{}])
-  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && enqueueRateOf(enqueueRate) !== null))
+  if (!enqueueRates.some((enqueueRate) => enqueueRate.lane === queue && storedEnqueueRate(enqueueRate) !== null))
     yield* change('throttle_drop', [{ queue }])
 }
 
@@ -98,7 +101,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const { queue } = requested
   const [row] = yield* read<QueueRow>('limit_lock', [{ queue }])
   const [rateRow] = yield* read<EnqueueRateRow>('gate_lock', [{ queue }])
-  const before = limitsOf(row, rateRow)
+  const before = storedLimits(row, rateRow)
   const after = applyLimitChange(before, requested)
   const pauseState = yield* pauseStateAfter(row, requested)
   const isFair = after.fair === true
@@ -108,7 +111,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const hasParked = row?.limited === 1 && (yield* isAnyParked(queue))
   const needsLimitedClaim = limitsClaims(after) || hasParked || mustRescan || row?.by_key === 1
   if (pauseState.paused || needsLimitedClaim) {
-    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, bucketOf(row))
+    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
     const policy = { queue, ...pauseState, ...after }
     yield* change('queue_set', [{ ...queueRow(policy, bucket), limited: Number(needsLimitedClaim) }])
     if (mustRescan) yield* change('queue_rescan', [{ queue }])
@@ -117,7 +120,7 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   const isTopic = (rateRow?.partitions ?? null) !== null
   if (after.enqueueRate !== null || isTopic || isFair) {
     const rate = after.enqueueRate
-    const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, bucketOf(rateRow))
+    const bucket = rateRow === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(rateRow))
     yield* change(isTopic ? 'topic_set_enqueue_rate' : 'gate_set', [enqueueRateRow(queue, rate, bucket)])
     if (mustRescan) yield* change('gate_fair', [{ queue, fair: Number(isFair) }])
   } else if (rateRow !== undefined) yield* change('gate_drop', [{ queue }])
@@ -150,7 +153,7 @@ interface ThrottleRow {
 }
 
 function* readUsage(queue: string, row: QueueRow | undefined, rateRow: EnqueueRateRow | undefined): Plan<QueueUsage> {
-  const limits = row === undefined ? NO_LIMITS : limitsOf(row, rateRow)
+  const limits = row === undefined ? NO_LIMITS : storedLimits(row, rateRow)
   const { rate } = limits
   const { inFlight, keys } = yield* runningCounts(queue)
   const table = new KeyTable(queue, limits, row?.now ?? 0)
@@ -160,14 +163,14 @@ function* readUsage(queue: string, row: QueueRow | undefined, rateRow: EnqueueRa
   const fullKeys = [...keys].filter(isFull).map(([key]) => key)
   // A fair queue parks every ready job, so the count would say nothing about its limits.
   const [parked] = row?.fair === 1 ? [] : yield* read<{ jobs: number }>('parked_count', [{ queue }])
-  const enqueueRate = rateRow === undefined ? null : enqueueRateOf(rateRow)
+  const enqueueRate = rateRow === undefined ? null : storedEnqueueRate(rateRow)
   const throttles = yield* read<ThrottleRow>('throttle_list', [{ queue }])
   return {
     queue,
     inFlight,
-    tokens: row === undefined || rate === null ? null : tokensAt(rate, bucketOf(row), row.now),
+    tokens: row === undefined || rate === null ? null : tokensAt(rate, storedBucket(row), row.now),
     enqueueTokens:
-      rateRow === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, bucketOf(rateRow), rateRow.now),
+      rateRow === undefined || enqueueRate === null ? null : tokensAt(enqueueRate, storedBucket(rateRow), rateRow.now),
     fullKeys: fullKeys.sort().slice(0, FULL_KEYS_MAX),
     parked: parked?.jobs ?? 0,
     throttles: throttles.map(({ reason, count, first_at, last_at }) => ({

@@ -7,7 +7,7 @@ import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type Type
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { deferredTypesOf, labelOf } from '../jobs/deferred-types.ts'
+import { listDeferredTypes, typeLabel } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
@@ -74,7 +74,7 @@ function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]>
   for (const { lane: queue, limited } of queues) {
     const limit = DEFERRED_TYPES_MAX - deferred.length
     if (limited === 0 || limit === 0) continue
-    for (const type of yield* deferredTypesOf(queue, limit)) deferred.push({ queue, type })
+    for (const type of yield* listDeferredTypes(queue, limit)) deferred.push({ queue, type })
   }
   return deferred
 }
@@ -136,7 +136,7 @@ function* deadLetterType(
   request: Request<'store.maintain'>,
   selection: { readonly before: number; readonly limit: number },
 ): Plan<readonly JobId[]> {
-  const query = { queue, key: labelOf(type), ...selection }
+  const query = { queue, key: typeLabel(type), ...selection }
   const parked = yield* read<{ id: JobId; token: string | null }>('parked_old', [query])
   const heads = (yield* readyHeads(queue)).filter((head) => head.type === type && head.updated_at <= selection.before)
   const rows = [...parked, ...heads.map(({ id, token }) => ({ id, token }))].slice(0, selection.limit)

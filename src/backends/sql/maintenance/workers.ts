@@ -7,7 +7,7 @@ import { type Reply, type Request, SERIES_BUCKETS, type SeriesBucket, type Serie
 import { readWorker, writeWorker } from '../../shared/worker-record.ts'
 import { corrupt } from '../jobs/row.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
-import { type NextCheckRow, nextCheckIn } from '../schedules/schedule.ts'
+import { msUntilNextCheck, type NextCheckRow } from '../schedules/schedule.ts'
 
 export function* heartbeat({
   workers,
@@ -19,7 +19,7 @@ export function* heartbeat({
   const heartbeats = workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs }))
   const rows = yield* read<NextCheckRow>('worker_heartbeat', heartbeats)
   if (series.length > 0) yield* addSeries(series)
-  const scheduleInMs = nextCheckIn(rows.at(-1))
+  const scheduleInMs = msUntilNextCheck(rows.at(-1))
   return { recorded: workers.length, ...(scheduleInMs !== null && { scheduleInMs }) }
 }
 

@@ -22,7 +22,13 @@ export function* changeSchedules({ changes }: Request<'schedule.change'>): Plan<
   for (const batch of batchesOf(changes)) {
     const batchOutcomes = yield* atomically(() => applyChanges(batch))
     if (batchOutcomes !== null) outcomes.push(...batchOutcomes)
-    else for (const update of batch) outcomes.push(...((yield* atomically(() => applyChanges([update]))) ?? REFUSED))
+    else {
+      // A queue rejected a job, which undid the whole batch. Apply the changes one by one to find out which it was.
+      for (const update of batch) {
+        const updateOutcomes = yield* atomically(() => applyChanges([update]))
+        outcomes.push(...(updateOutcomes ?? REFUSED))
+      }
+    }
   }
   return { outcomes }
 }
@@ -40,7 +46,8 @@ function* applyChanges(changes: readonly ScheduleChange[]): Plan<readonly Schedu
   if (mayEnqueue) yield* change('savepoint_set', [{}])
   const written = new Set(yield* writeAll(applicable))
   const jobs = [...written].flatMap((update) => update.jobs ?? [])
-  if (jobs.length > 0 && !(yield* enqueueAll(jobs))) {
+  const areAccepted = jobs.length === 0 ? true : yield* enqueueAll(jobs)
+  if (!areAccepted) {
     // @guard sql-rejected-tick-rolls-back
     yield* change('savepoint_undo', [{}])
     return null
@@ -87,7 +94,7 @@ export interface NextCheckRow {
 }
 
 /** Returns the milliseconds until the next schedule check, or null if no schedule needs one. */
-export const nextCheckIn = (row: NextCheckRow | undefined): number | null =>
+export const msUntilNextCheck = (row: NextCheckRow | undefined): number | null =>
   row === undefined || row.next_at === null ? null : Math.max(0, row.next_at - row.now)
 
 export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'schedule.list'>> {
@@ -97,7 +104,7 @@ export function* listSchedules(query: Request<'schedule.list'>): Plan<Reply<'sch
     id === null ? [] : [{ id, revision, checkAt, body: readPayload(body, id, 'body') }],
   )
   const schedules = query.ids === undefined ? stored : filterSchedules(stored, query, nowMs)
-  return { schedules, nowMs, nextInMs: nextCheckIn(rows[0]) }
+  return { schedules, nowMs, nextInMs: msUntilNextCheck(rows[0]) }
 }
 
 function readPage({ ids, due, after, limit }: ScheduleQuery): Plan<readonly PageRow[]> {

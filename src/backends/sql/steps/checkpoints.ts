@@ -26,7 +26,9 @@ export function* addSteps(updates: readonly (LeaseRef & JobUpdate)[]): Plan<void
   yield* change('step_add', rows)
 }
 
-/** A signal row whose key has this prefix names a replay that continues the finished job. No other key starts with it. */
+/**
+ * A signal row whose key has this prefix names a replay that continues the finished job. No other key starts with it.
+ */
 const REPLAY_KEY = '>'
 
 /** Gives new replays the checkpoints and signals of their sources, and records each replay under its source. */
@@ -132,7 +134,9 @@ export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.sig
   return { outcomes }
 }
 
-/** PostgreSQL archives the unconsumed signals of a job in one value, which must stay below the 256 MB limit of jsonb. */
+/**
+ * PostgreSQL archives the unconsumed signals of a job in one value, which must stay below the 256 MB limit of jsonb.
+ */
 const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
 
 function* storeSignal({ id, name, key, value }: NewSignal): Plan<SignalOutcome> {
@@ -165,6 +169,7 @@ export function* wake(ids: readonly JobId[]): Plan<void> {
   const suspended = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
   const rows = suspended.map(({ seq, signals }): Row => {
     const number = signals + 1
+    // Each signal needs a distinct key. `wakes` is 0, because the promotion that follows queues the job.
     return { seq, number, key: `~${number}`, name: '', value: '', wakes: 0 }
   })
   yield* write('signal_add', rows)

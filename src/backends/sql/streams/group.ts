@@ -31,7 +31,7 @@ interface StoredGroup {
 }
 
 /** Returns the groups of these streams, ordered by name within each stream. */
-export function* groupsOf(streamIds: readonly number[]): Plan<readonly StoredGroup[]> {
+export function* readGroups(streamIds: readonly number[]): Plan<readonly StoredGroup[]> {
   const groups: (StoredGroup & { readonly positions: StoredPosition[] })[] = []
   const parameters = streamIds.map((stream_id) => ({ stream_id }))
   for (const row of yield* read<GroupRow>('group_list', parameters)) {
@@ -56,8 +56,10 @@ type GroupReply = Reply<'stream.group'>
 
 export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
   const { stream, group: name, changes } = request
-  if (!(yield* tryFastPath(changes, { stream, name }))) {
+  const isApplied = yield* tryFastPath(changes, { stream, name })
+  if (!isApplied) {
     const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream }])
+    // The result is not needed. The call gives waiting events their offsets, which must happen outside the transaction.
     if (streamRow !== undefined) yield* listPartsWithOffsets([streamRow.stream_id])
     return yield* atomically(() => changeLocked(request))
   }
@@ -72,7 +74,9 @@ export function* changeGroups(request: GroupRequest): Plan<GroupReply> {
  */
 function* tryFastPath(changes: readonly GroupChange[], group: Row): Plan<boolean> {
   const rows = fastPathRows(changes)?.map((row) => ({ ...group, ...row }))
-  return rows !== undefined && (yield* write('group_ack_and_renew', rows)).written.every(Boolean)
+  if (rows === undefined) return false
+  const { written } = yield* write('group_ack_and_renew', rows)
+  return written.every(Boolean)
 }
 
 interface FastPathRow {
@@ -135,6 +139,7 @@ function positionRow({ offset, epoch, holder, until, crashRecord }: StoredPositi
 
 export function* prune(request: Request<'stream.prune'>): Plan<Reply<'stream.prune'>> {
   const [streamRow] = yield* read<StreamRow>('stream_find', [{ stream: request.stream }])
+  // The result is not needed. The call gives waiting events their offsets, which must happen outside the transaction.
   if (streamRow !== undefined) yield* listPartsWithOffsets([streamRow.stream_id])
   return yield* atomically(() => pruneLocked(request))
 }
@@ -151,7 +156,7 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
   const pruning = new PruneCounter(request)
   const [locked] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
   if (locked === undefined) return pruning.reply
-  const groups = yield* groupsOf([locked.stream_id])
+  const groups = yield* readGroups([locked.stream_id])
   const parts = yield* listParts([locked.stream_id])
   const retainedFrom = yield* firstRecentOffsets(parts, request)
   const expired = parts.flatMap(({ part, partition, first, last }) => {

@@ -1,9 +1,9 @@
 /** Creates, describes and reads streams. Publishing, which assigns offsets, is implemented by each dialect. */
-import type { EventRead, EventPage, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
+import type { EventPage, EventRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
 import { readPayload } from '../jobs/row.ts'
 import type { Fence } from '../limits/policy.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
-import { groupsOf } from './group.ts'
+import { readGroups } from './group.ts'
 import { assignOffsets, listPartsWithOffsets, type StreamRow } from './partition.ts'
 
 export function* describeStreams(
@@ -18,7 +18,7 @@ export function* describeStreams(
   const rows = yield* read<StreamRow>(names === null ? 'stream_list' : 'stream_find', parameters)
   const ids = [...new Set(rows.map(({ stream_id }) => stream_id))]
   // Read the groups before the partitions, so that no acknowledged offset appears to be past the end of its partition.
-  const groups = yield* groupsOf(ids)
+  const groups = yield* readGroups(ids)
   const parts = yield* listPartsWithOffsets(ids)
   const streams = rows.map(({ stream_id, stream, keep_ms, keep_events, now }): Stream => {
     const isOfStream = (row: { readonly stream_id: number }): boolean => row.stream_id === stream_id

@@ -17,9 +17,17 @@ import {
 import type { JobRow } from '../jobs/row.ts'
 import type { Candidate, QueueClaim } from '../limits/limited-claim.ts'
 import { runningCounts } from '../limits/policy.ts'
-import { bucketOf, type EnqueueRateRow, limitsOf, type QueueRow } from '../limits/policy-row.ts'
+import { type EnqueueRateRow, type QueueRow, storedBucket, storedLimits } from '../limits/policy-row.ts'
 import { change, type Plan, read } from '../plan.ts'
-import { allLines, isOld, linesIn, linesOf, openHeads, partitionIn, type TopicLines } from './partition-queue.ts'
+import {
+  allLines,
+  currentLines,
+  isOld,
+  openHeads,
+  partitionOfLine,
+  type TopicLines,
+  toTopicLines,
+} from './partition-queue.ts'
 
 export interface HeadRow
   extends Candidate,
@@ -36,10 +44,10 @@ export interface HeadClaimResult {
 }
 
 /** Returns the partitions that the claim requests, or null if the claim does not treat the queue as a topic. */
-export const partitionsOf = ({ partitions }: Claim, queue: string): readonly number[] | null =>
+export const requestedPartitions = ({ partitions }: Claim, queue: string): readonly number[] | null =>
   partitions !== undefined && Object.hasOwn(partitions, queue) ? (partitions[queue] ?? null) : null
 
-export const headsIn = (queue: string, lines: readonly number[]): Plan<readonly HeadRow[]> =>
+export const readHeads = (queue: string, lines: readonly number[]): Plan<readonly HeadRow[]> =>
   read<HeadRow>(
     'partition_head_list',
     lines.map((line) => ({ queue, line })),
@@ -55,14 +63,14 @@ export function* claimHeads(
 ): Plan<HeadClaimResult> {
   const { claim, queue, requested, load } = queueClaim
   const [policy] = yield* read<QueueRow>('limit_lock', [{ queue }])
-  const topic = linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
+  const topic = toTopicLines((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
   if (topic === null || policy?.paused === 1) return NOTHING_CLAIMED
-  const ready = (yield* eligibleHeads(topic, partitionsOf(claim, queue) ?? []))
+  const ready = (yield* eligibleHeads(topic, requestedPartitions(claim, queue) ?? []))
     .filter(({ state, type }) => state === 'queued' && claim.types?.includes(type) !== false)
     .sort((a, b) => a.run_at - b.run_at || a.seq - b.seq)
-  const limits = policy === undefined ? NO_LIMITS : limitsOf(policy, undefined)
+  const limits = policy === undefined ? NO_LIMITS : storedLimits(policy, undefined)
   const { inFlight, keys } = limitsClaims(limits) ? yield* runningCounts(queue) : NONE_RUNNING
-  const bucket = bucketOf(policy ?? { rate_debt: 0, rate_at: 0 })
+  const bucket = storedBucket(policy ?? { rate_debt: 0, rate_at: 0 })
   const allowance = allowanceOf(limits, bucket, inFlight, topic.now)
   const maxJobs = Math.min(requested, allowance.slots, allowance.tokens)
   const picked: Candidate[] = []
@@ -101,9 +109,9 @@ export function* claimHeads(
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */
 function* eligibleHeads(topic: TopicLines, requested: readonly number[]): Plan<readonly HeadRow[]> {
   const { queue, partitions, before, firstLine } = topic
-  if (before === null) return yield* headsIn(queue, linesOf(topic, requested))
-  const heads = yield* headsIn(queue, allLines(topic))
+  if (before === null) return yield* readHeads(queue, currentLines(topic, requested))
+  const heads = yield* readHeads(queue, allLines(topic))
   if (!heads.some(({ line }) => isOld(topic, line)))
     yield* change('topic_set', [{ queue, partitions, partitions_before: null, first_line: firstLine }])
-  return openHeads(topic, heads).filter(({ line }) => requested.includes(partitionIn(line)))
+  return openHeads(topic, heads).filter(({ line }) => requested.includes(partitionOfLine(line)))
 }

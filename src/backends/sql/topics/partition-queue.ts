@@ -16,16 +16,16 @@ export interface TopicLines {
 }
 
 /** Returns null if the queue is not a topic. */
-export function linesIn(enqueueRate: EnqueueRateRow | undefined): TopicLines | null {
+export function toTopicLines(enqueueRate: EnqueueRateRow | undefined): TopicLines | null {
   if (enqueueRate === undefined || enqueueRate.partitions === null) return null
   const { lane: queue, partitions, partitions_before: before, first_line, now } = enqueueRate
   return { queue, partitions, before, firstLine: first_line ?? 0, now }
 }
 
-export const partitionIn = (line: number): number => line % PARTITIONS_MAX
+export const partitionOfLine = (line: number): number => line % PARTITIONS_MAX
 
 /** Returns the first line that the next repartition will use. */
-export const nextLines = ({ firstLine }: TopicLines): number => firstLine + PARTITIONS_MAX
+export const nextFirstLine = ({ firstLine }: TopicLines): number => firstLine + PARTITIONS_MAX
 
 export const isOld = ({ firstLine }: TopicLines, line: number): boolean => line < firstLine
 
@@ -36,7 +36,7 @@ export const isOld = ({ firstLine }: TopicLines, line: number): boolean => line 
 export const isLate = ({ firstLine, before }: TopicLines, line: number): boolean =>
   line < (before === null ? firstLine : firstLine - PARTITIONS_MAX)
 
-export const linesOf = (
+export const currentLines = (
   { partitions, firstLine }: TopicLines,
   partitionNumbers: readonly number[],
 ): readonly number[] =>
@@ -45,7 +45,7 @@ export const linesOf = (
 /** Returns the lines of the previous partition count, followed by the current ones. */
 export function allLines(topic: TopicLines): readonly number[] {
   const oldPartitions = countTo(topic.before ?? 0).map((partition) => topic.firstLine - PARTITIONS_MAX + partition)
-  return [...oldPartitions, ...linesOf(topic, countTo(topic.partitions))]
+  return [...oldPartitions, ...currentLines(topic, countTo(topic.partitions))]
 }
 
 const countTo = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index)
@@ -63,15 +63,15 @@ interface Head {
 export function openHeads<H extends Head>(topic: TopicLines, heads: readonly H[]): readonly H[] {
   const { partitions: count, before } = topic
   if (before === null) return heads
-  const oldPartitions = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionIn(line)))
+  const oldPartitions = new Set(heads.filter(({ line }) => isOld(topic, line)).map(({ line }) => partitionOfLine(line)))
   const blockedOldPartitions = new Set(
     heads
       .filter((head) => !isOld(topic, head.line) && head.lease_epoch > 0)
-      .flatMap(({ line }) => partitionsBefore(partitionIn(line), { before, count })),
+      .flatMap(({ line }) => partitionsBefore(partitionOfLine(line), { before, count })),
   )
   return heads.filter(({ line, lease_epoch }) => {
     if (lease_epoch > 0) return true
-    const partition = partitionIn(line)
+    const partition = partitionOfLine(line)
     if (isOld(topic, line)) {
       // @guard sql-new-partition-waits-for-old-jobs
       return !blockedOldPartitions.has(partition)

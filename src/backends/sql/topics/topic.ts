@@ -1,14 +1,15 @@
 /**
  * Registers, repartitions and describes topics, and provides the topic queries that maintenance and statistics use.
- * Each partition has a queue of jobs, which the tables call a line. Its first job is the head (see `partition-queue.ts`).
+ * Each partition has a queue of jobs, which the tables call a line. Its first job is the head (see
+ * `partition-queue.ts`).
  */
 import { isTerminal } from '../../../core/job.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
 import type { EnqueueRateRow } from '../limits/policy-row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
-import { type HeadRow, headsIn } from './heads.ts'
-import { isLate, isOld, linesIn, nextLines, partitionIn, type TopicLines } from './partition-queue.ts'
+import { type HeadRow, readHeads } from './heads.ts'
+import { isLate, isOld, nextFirstLine, partitionOfLine, type TopicLines, toTopicLines } from './partition-queue.ts'
 
 export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
   for (const topicChange of changes)
@@ -20,11 +21,11 @@ export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>
 }
 
 export function* listTopics(): Plan<readonly TopicLines[]> {
-  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((enqueueRate) => linesIn(enqueueRate) ?? [])
+  return (yield* read<EnqueueRateRow>('gate_list', [{}])).flatMap((enqueueRate) => toTopicLines(enqueueRate) ?? [])
 }
 
 function* lockTopic(queue: string): Plan<TopicLines | null> {
-  return linesIn((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
+  return toTopicLines((yield* read<EnqueueRateRow>('gate_lock', [{ queue }]))[0])
 }
 
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
@@ -41,7 +42,7 @@ function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
   const topic = yield* lockTopic(queue)
   if (topic === null || topic.partitions === partitions) return
   if ((yield* nonEmptyLines(queue)).some(({ line }) => isOld(topic, line))) return
-  const newLayout = { partitions_before: topic.partitions, first_line: nextLines(topic) }
+  const newLayout = { partitions_before: topic.partitions, first_line: nextFirstLine(topic) }
   yield* change('topic_set', [{ queue, partitions, ...newLayout }])
 }
 
@@ -62,7 +63,7 @@ function* describe(topic: TopicLines, isRequested: boolean): Plan<Topic> {
   const summary = { topic: queue, partitions, partitionsBefore: isDraining ? before : null }
   if (!isRequested) return summary
   const depths = new Map(counts.map(({ line, depth }) => [line, depth]))
-  const heads = yield* headsIn(queue, [...depths.keys()])
+  const heads = yield* readHeads(queue, [...depths.keys()])
   const backlogs = heads.map((head) =>
     toPartitionBacklog(head, { isOld: isOld(topic, head.line), depth: depths.get(head.line) ?? 1 }),
   )
@@ -73,7 +74,7 @@ function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' 
   const { id, lease_epoch, worker_id: workerId, now, created_at } = head
   return {
     ...line,
-    partition: partitionIn(head.line),
+    partition: partitionOfLine(head.line),
     head: {
       id,
       state: readState(head.state, id),
@@ -87,7 +88,7 @@ function toPartitionBacklog(head: HeadRow, line: Pick<PartitionBacklog, 'isOld' 
 /** Returns the head of each non-empty partition of a topic. */
 export function* allHeads(queue: string): Plan<readonly HeadRow[]> {
   const lines = (yield* nonEmptyLines(queue)).map(({ line }) => line)
-  return yield* headsIn(queue, lines)
+  return yield* readHeads(queue, lines)
 }
 
 /** Returns the partition heads of a topic that are ready to run. */

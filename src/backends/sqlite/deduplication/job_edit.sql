@@ -2,6 +2,8 @@
 -- `sets_metadata` = 0. A job that a claim had set aside (`parked`) returns to the ready index with its real concurrency
 -- key (`own_key`), unless it belongs to a topic (`line`). The state has its own statement, because setting it to
 -- `waiting` again would fire a feed trigger.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 UPDATE holdfast_job
 SET
   state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),

@@ -1,5 +1,7 @@
--- Gives an unclaimed job the fields of a later debounced enqueue. The concurrency key may change, so a parked job is
--- unparked. The state has its own statement, because setting it to `waiting` again would fire a feed trigger.
+-- Debounces a job: overwrites its payload and options with those of a later enqueue that has the same deduplication
+-- key.
+-- Only a job that was never claimed (`lease_epoch = 0`) is changed.
+-- The state is set separately, and only if it changes. Setting `waiting` again would fire the trigger of the job feed.
 UPDATE holdfast_job
 SET state = :state, updated_at = :updated_at
 WHERE ns = :ns AND id = :id AND lease_epoch = 0 AND state <> :state;
@@ -22,6 +24,7 @@ SET
   payload = :payload,
   concurrency_key = :concurrency_key,
   deduplication = :deduplication,
+  -- The concurrency key may have changed, so a job that was parked under the old key returns to the ready index.
   parked = 0,
   own_key = NULL
 WHERE ns = :ns AND id = :id AND lease_epoch = 0

@@ -15,6 +15,7 @@ SELECT
     WHERE link.ns = :ns AND link.parent = :id
   ),
   :now, :now + :keep_ms, :now + :keep_output_ms, :now + :leave_ms
+-- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
 ON CONFLICT (ns, id) DO UPDATE SET
   lane = excluded.lane,

@@ -10,6 +10,7 @@ WHERE ns = ?
     (
       SELECT seq
       FROM holdfast_job INDEXED BY holdfast_job_started
+      -- An epoch above 0 means that the job has been claimed before.
       WHERE ns = ? AND lane = ? AND line = ? AND lease_epoch > 0
     ),
     (

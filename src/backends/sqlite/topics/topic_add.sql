@@ -6,5 +6,6 @@ SELECT
   coalesce(gate.rate_at, 0)
 FROM (SELECT 1)
 LEFT JOIN holdfast_gate AS gate ON gate.ns = :ns AND gate.lane = :queue
+-- Without a WHERE clause, SQLite could parse the ON of ON CONFLICT as a join condition.
 WHERE true
 ON CONFLICT DO NOTHING

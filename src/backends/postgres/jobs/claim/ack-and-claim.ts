@@ -7,7 +7,7 @@ import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '.
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
-import { claimHeads, type HeadClaimResult, partitionsOf } from '../../../sql/topics/heads.ts'
+import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
 import {
   type AckAndClaimRow,
   ackAndClaimQueues,
@@ -39,7 +39,7 @@ function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndCla
 
 /** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
 function isTopicFirst(claim: Claim): boolean {
-  const [isFirst, ...laterAreTopics] = claim.queues.map((queue) => partitionsOf(claim, queue) !== null)
+  const [isFirst, ...laterAreTopics] = claim.queues.map((queue) => requestedPartitions(claim, queue) !== null)
   return isFirst === true && laterAreTopics.includes(false)
 }
 
@@ -52,7 +52,7 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
   // Ordinals must be unique within the claim, and ordinary queues that are served afterwards start at 0.
   const firstOrdinal = isTopicFirst(claim) ? claim.limit : 0
   for (const queue of claim.queues) {
-    if (partitionsOf(claim, queue) === null) continue
+    if (requestedPartitions(claim, queue) === null) continue
     const requested = load.isFull ? 0 : claim.limit - jobs.length
     // With no capacity left, the only purpose of continuing is to find out whether more jobs are ready.
     if (requested === 0 && more) break
@@ -76,7 +76,7 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
 
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
-  const partitions = partitionsOf(claim, queue)
+  const partitions = requestedPartitions(claim, queue)
   const args = { ...claimArgs(claim, requested, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
   const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
   if (batch.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)

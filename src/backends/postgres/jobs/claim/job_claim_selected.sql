@@ -1,6 +1,7 @@
 -- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
--- `job_claim`, and is read by position. A job is unparked, unless it belongs to a topic (`line`). A `concurrency_key`
--- that sorts below character 2 is a type label, and is replaced with the job's real key from `own_key`.
+-- `job_claim`, and is read by position. A job is unparked, unless it belongs to a topic (`line`).
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,

@@ -1,5 +1,6 @@
--- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. A `concurrency_key` that
--- sorts below character 2 is a type label, and the job's real key is then in `own_key`.
+-- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 --! args: queue text, limit bigint, offset bigint
 SELECT
   seq, type,

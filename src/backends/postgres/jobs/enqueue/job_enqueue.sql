@@ -56,6 +56,7 @@ inserted_jobs AS (
     CASE WHEN eligible_at > now THEN 'scheduled' ELSE 'queued' END,
     type, priority, now, now, eligible_at, deadline_at, timeout_ms, max_attempts, max_attempts_fixed <> 0, max_crashes,
     retry::json, metadata::json, trace_id, replay_of, keep_result_ms,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
     deduplication,

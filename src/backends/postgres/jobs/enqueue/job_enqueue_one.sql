@@ -15,6 +15,7 @@ SELECT
   CASE WHEN coalesce(:run_at, now + :delay_ms) > now THEN 'scheduled' ELSE 'queued' END,
   :type, :priority, now, now, coalesce(:run_at, now + :delay_ms), :deadline_at, :timeout_ms, :max_attempts,
   :max_attempts_fixed <> 0, :max_crashes, :retry::json, :metadata::json, :trace_id, :replay_of, :keep_result_ms,
+  -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
   CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
   CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
   :concurrency_key, :deduplication,
@@ -24,6 +25,7 @@ FROM (
 ) AS input
 WHERE :id IS NOT NULL
   AND (
+    -- NULL if the queue has no row in `gate`, which counts as an ordinary queue.
     SELECT gate.topic OR gate.fair
     FROM holdfast.gate AS gate
     WHERE gate.ns = input.ns AND gate.lane = :queue

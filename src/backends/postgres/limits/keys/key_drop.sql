@@ -1,4 +1,5 @@
--- Deletes the state of idle keys. The lateral subquery forces one lookup per key, whatever the table statistics say.
+-- Deletes the state of idle concurrency keys. The lateral subquery forces one lookup per key, whatever the table
+-- statistics say.
 --! args: queue text
 --! rows: key text
 DELETE FROM holdfast.key_state

@@ -1,4 +1,4 @@
--- Lists the keys with parked jobs whose pause or rate limit has ended.
+-- Lists the concurrency keys with parked jobs whose pause or rate limit has ended.
 --! args: queue text, until bigint, limit bigint
 SELECT key
 FROM holdfast.key_state

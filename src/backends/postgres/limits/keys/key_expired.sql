@@ -1,4 +1,4 @@
--- Lists the keys whose pause has ended and whose token bucket is full again.
+-- Lists the concurrency keys whose pause has ended and whose token bucket is full again.
 --! args: queue text, until bigint, limit bigint
 SELECT key
 FROM holdfast.key_state

@@ -1,4 +1,4 @@
--- Reads the state of the given keys.
+-- Reads the state of the given concurrency keys.
 --! args: queue text
 --! rows: key text
 SELECT stored.*

@@ -1,4 +1,5 @@
--- Lists the keys that have parked jobs and are neither paused nor rate limited, in the order in which to serve them.
+-- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
+-- serve them.
 -- `type` is empty, or selects the jobs that were deferred for workers with that handler.
 --! args: queue text, limit bigint
 --! rows: type text

@@ -13,6 +13,7 @@ WHERE ctid = ANY (ARRAY(
     FROM holdfast.key_state
     WHERE ns = :ns
       AND lane = :queue
+      -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
       AND type = ''
       AND rank_priority = :rank_priority
       AND rank_at = 0

@@ -1,4 +1,4 @@
--- Stores the state of keys. The caller holds the lock on the queue's policy.
+-- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
 --! args: queue text
 --! rows: key text, rank_priority bigint, rank_at bigint, rank_seq bigint, served bigint, wake_at bigint
 --! rows: limited_until bigint, rate_debt bigint, rate_at bigint, rate_of text, settings text, type text

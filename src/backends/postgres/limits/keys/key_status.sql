@@ -24,6 +24,7 @@ SELECT
     (
       SELECT key
       FROM holdfast.key_state
+      -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
       WHERE ns = :ns AND lane = :queue AND key > E'\x01' AND key < E'\x02'
       ORDER BY key
       LIMIT 1

@@ -57,6 +57,7 @@ inserted_events AS (
   INSERT INTO holdfast.event (place, at, part, type, key, payload, payload_bytes, trace)
   SELECT
     reserved.before + input.nth, reserved.at, reserved.part, input.type, input.key,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(input.payload, 2) <> E'\\x' THEN input.payload END,
     CASE WHEN left(input.payload, 2) = E'\\x' THEN decode(substr(input.payload, 3), 'hex') END,
     input.trace

@@ -1,11 +1,11 @@
-/** Changes the overrides and pauses of keys, and removes the state of idle keys. */
+/** Changes the overrides and pauses of concurrency keys, and removes the state of idle keys. */
 import type { Reply, Request } from '../../../protocol/index.ts'
 import { limitsClaims } from '../../../shared/limits.ts'
-import { deferredTypesOf, placesOf } from '../../jobs/deferred-types.ts'
+import { keyWithLabels, listDeferredTypes } from '../../jobs/deferred-types.ts'
 import { atomically, change, type Plan, read } from '../../plan.ts'
 import { dropUnusedRows, type Fence } from '../policy.ts'
 import type { QueueRow } from '../policy-row.ts'
-import { KEYS_PER_BATCH, KeyIndex, keysAfter, keysIn, statusOf } from './key-index.ts'
+import { KEYS_PER_BATCH, KeyIndex, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
 
 /**
  * Runs `plan` under the lock on the queue's policy. If claims do not serve the queue by key yet, a second transaction
@@ -31,11 +31,11 @@ export function* changeKeys({ queue, changes }: Request<'key.change'>, fence: Fe
   return yield* withKeyedQueue(queue, fence, function* (row) {
     const index = new KeyIndex(row)
     const { table } = index
-    const keys = keysIn(changes)
+    const keys = pluckKeys(changes)
     yield* table.load(keys)
     for (const keyChange of changes) table.get(keyChange.key).apply(keyChange, table.now)
-    const types = yield* deferredTypesOf(queue)
-    yield* table.refresh(keys.flatMap((key) => placesOf(key, types)))
+    const types = yield* listDeferredTypes(queue)
+    yield* table.refresh(keys.flatMap((key) => keyWithLabels(key, types)))
     yield* index.save()
     return {}
   })
@@ -48,8 +48,10 @@ export function* maintainKeys(queues: readonly QueueRow[], limit: number, fence:
   // @guard sql-late-hint-reopens-keys
   for (const { lane } of yield* read<{ lane: string }>('hint_queues', [{}])) keyedQueues.add(lane)
   let hasMore = false
-  for (const queue of keyedQueues)
-    if (yield* withKeyedQueue(queue, fence, (row) => maintainQueue(row, limit))) hasMore = true
+  for (const queue of keyedQueues) {
+    const queueHasMore = yield* withKeyedQueue(queue, fence, (row) => maintainQueue(row, limit))
+    hasMore ||= queueHasMore
+  }
   return hasMore
 }
 
@@ -59,14 +61,15 @@ function* maintainQueue(row: QueueRow, rowsMax: number): Plan<boolean> {
   const limit = Math.min(rowsMax, KEYS_PER_BATCH)
   const index = new KeyIndex(row)
   const { limits } = index.table
-  const expired = keysIn(yield* read('key_expired', [{ queue, until: now, limit }]))
+  const expired = pluckKeys(yield* read('key_expired', [{ queue, until: now, limit }]))
   yield* index.table.refresh(expired)
-  const status = yield* statusOf(queue)
-  const hasMore = (yield* index.update(status, KEYS_PER_BATCH, true)) || expired.length >= limit
+  const status = yield* readKeyStatus(queue)
+  const hasUnindexedKeys = yield* index.update(status, KEYS_PER_BATCH, { isScanning: true })
+  const hasMore = hasUnindexedKeys || expired.length >= limit
   // The queue becomes an ordinary one again once nothing needs its per-key state.
   const mayBeUnused = limits.fair !== true && (limits.ratePerKey ?? null) === null && !hasMore
   const isUnused =
-    mayBeUnused && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* statusOf(queue)).has_hints === 0
+    mayBeUnused && (yield* keysAfter(queue, '', 1)).length === 0 && (yield* readKeyStatus(queue)).has_hints === 0
   if (isUnused) index.set({ by_key: 0 })
   yield* index.save()
   if (isUnused && row.paused === 0 && !limitsClaims(limits)) yield* dropUnusedRows(queue)

@@ -1,14 +1,16 @@
 /**
- * Claims jobs from a queue that is served by key: one that is fair, has `ratePerKey`, or has keys with overrides or
- * pauses. The cost depends on the number of claimed and running jobs, but not on the backlog or the number of keys.
+ * Claims jobs from a queue that is served by concurrency key: one that is fair, has `ratePerKey`, or has keys with
+ * overrides or pauses.
+ *
+ * The cost depends on the number of claimed and running jobs, but not on the backlog or the number of keys.
  */
 import { NEVER } from '../../../shared/key-flow.ts'
 import { allowanceOf, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../../shared/limits.ts'
 import { change, type Plan } from '../../plan.ts'
 import { runningCounts } from '../policy.ts'
-import { bucketOf, type QueueRow } from '../policy-row.ts'
+import { type QueueRow, storedBucket } from '../policy-row.ts'
 import type { Lease, QueueClaim, QueueClaimResult } from '../queue-claim.ts'
-import { KEYS_PER_BATCH, KeyIndex, statusOf } from './key-index.ts'
+import { KEYS_PER_BATCH, KeyIndex, readKeyStatus } from './key-index.ts'
 import { KeyPicker } from './key-picker.ts'
 
 /** The caller holds the lock on `row`. */
@@ -16,14 +18,14 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   const { queue, requested } = queueClaim
   const index = new KeyIndex(row)
   const { limits, now } = index.table
-  const status = yield* statusOf(queue)
+  const status = yield* readKeyStatus(queue)
   const hasUnindexedKeys = yield* index.update(status, Math.max(KEYS_PER_BATCH, requested))
   const { maxInFlight, rate, maxPerKey, ratePerKey } = limits
   // Fairness alone is no limit, so workers keep prefetching and running jobs need not be counted.
   const hasQueueLimit = (maxInFlight ?? rate ?? maxPerKey ?? ratePerKey ?? null) !== null
   const isLimited = hasQueueLimit || (status.limited_until ?? 0) > now
   const { inFlight, keys } = isLimited ? yield* runningCounts(queue) : { inFlight: 0, keys: new Map<string, number>() }
-  let bucket = bucketOf(row)
+  let bucket = storedBucket(row)
   const allowance = allowanceOf(limits, bucket, inFlight, now)
   const picker = new KeyPicker(queueClaim, index.table, keys, Math.min(requested, allowance.slots, allowance.tokens))
   yield* picker.pick(status)
@@ -33,7 +35,7 @@ export function* claimByKey(queueClaim: QueueClaim, row: QueueRow, lease: Lease)
   index.set({ rate_debt: bucket.debt, rate_at: bucket.at })
   yield* index.save()
   const hasReady = picker.hasReady || hasUnindexedKeys
-  const wakeAt = isLimited && !hasReady ? (yield* statusOf(queue)).wake_at : null
+  const wakeAt = isLimited && !hasReady ? (yield* readKeyStatus(queue)).wake_at : null
   const outcome = { requested, granted: picked.length, hasReady, hasParked: wakeAt !== null || picker.hasBlocked }
   const reason = throttleOf(allowance, outcome)
   const result = { jobs, more: mayClaimMore(allowance, outcome), isLimited, isForOthers }

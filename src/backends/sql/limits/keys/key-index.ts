@@ -1,17 +1,18 @@
 /**
- * Keeps `key_state` in step with the parked jobs of a queue. Claims and maintenance each do one bounded batch of:
+ * Keeps `key_state` in step with the jobs that are parked under each concurrency key (see `key-table.ts`).
+ * Claims and maintenance each do one bounded batch of:
  *
  * - Hints. An enqueue into a fair queue parks its jobs and inserts a hint per key, in the same transaction. It locks
  *   nothing that a claim needs. A hint is deleted only before the key's jobs are read, so a job that commits after its
  *   key was removed as empty still has its hint.
  * - Ready jobs. Retries, due jobs and an existing backlog are in the ready index. A fair queue parks them by key.
  * - Keys whose pause or rate limit has ended.
- * - A scan over all keys. Claims run it after a policy change. Maintenance always runs it, which removes keys whose jobs
- *   were cancelled, and finds jobs that were parked without a hint.
+ * - A scan over all keys. Claims run it after a policy change. Maintenance always runs it, which removes keys whose
+ *   jobs were cancelled, and finds jobs that were parked without a hint.
  */
-import { isTypeLabel, keyedLabelOf, NO_KEY } from '../../jobs/deferred-types.ts'
+import { isTypeLabel, keyedLabel, NO_KEY } from '../../jobs/deferred-types.ts'
 import { change, type Plan, read } from '../../plan.ts'
-import { limitsOf, type QueueRow } from '../policy-row.ts'
+import { type QueueRow, storedLimits } from '../policy-row.ts'
 import type { Candidate } from '../queue-claim.ts'
 import { KeyTable } from './key-table.ts'
 
@@ -30,7 +31,7 @@ export interface KeyStatus {
   readonly now: number
 }
 
-export function* statusOf(queue: string): Plan<KeyStatus> {
+export function* readKeyStatus(queue: string): Plan<KeyStatus> {
   const [status] = yield* read<KeyStatus>('key_status', [{ queue }])
   return status ?? { has_ready: 0, has_hints: 0, has_deferred: 0, wake_at: null, limited_until: null, now: 0 }
 }
@@ -38,14 +39,14 @@ export function* statusOf(queue: string): Plan<KeyStatus> {
 /** Orders keys by their UTF-8 bytes, as both databases do. */
 export const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b))
 
-export const keysIn = (rows: readonly { readonly key: string }[]): string[] => rows.map(({ key }) => key)
+export const pluckKeys = (rows: readonly { readonly key: string }[]): string[] => rows.map(({ key }) => key)
 
 /** Returns the first keys after `after` that have parked jobs or state. `withSettings` ignores other state. */
-export function* keysAfter(queue: string, after: string, limit: number, withSettings = false): Plan<string[]> {
+export function* keysAfter(queue: string, after: string, limit: number, { withSettings = false } = {}): Plan<string[]> {
   const page = { queue, after, limit, with_settings: Number(withSettings) }
   const parked = yield* read<{ key: string }>('parked_keys', [page])
   const stored = yield* read<{ key: string }>('key_page', [page])
-  return [...new Set(keysIn([...parked, ...stored]))].sort(byBytes).slice(0, limit)
+  return [...new Set(pluckKeys([...parked, ...stored]))].sort(byBytes).slice(0, limit)
 }
 
 interface KeyBatch {
@@ -66,14 +67,14 @@ export class KeyIndex {
 
   constructor(private readonly row: QueueRow) {
     this.queue = row.lane
-    this.table = new KeyTable(row.lane, limitsOf(row, undefined), row.now, row.last_turn)
+    this.table = new KeyTable(row.lane, storedLimits(row, undefined), row.now, row.last_turn)
   }
 
   /** Does one batch of the pending work. Returns true if there may be more. */
-  *update(status: KeyStatus, limit: number, isScanning = this.row.is_rescanning === 1): Plan<boolean> {
+  *update(status: KeyStatus, limit: number, { isScanning = this.row.is_rescanning === 1 } = {}): Plan<boolean> {
     const { queue, table } = this
     const isDue = status.wake_at !== null && status.wake_at <= table.now
-    const due = isDue ? keysIn(yield* read('key_due', [{ queue, until: table.now, limit }])) : []
+    const due = isDue ? pluckKeys(yield* read('key_due', [{ queue, until: table.now, limit }])) : []
     const jobsMax = limit * JOBS_PER_KEY
     const parked = table.isFair && status.has_ready === 1 ? yield* this.parkReady(jobsMax) : []
     const hints = status.has_hints === 1 ? yield* this.takeHints(limit) : NO_KEYS
@@ -102,13 +103,15 @@ export class KeyIndex {
   private *takeHints(limit: number): Plan<KeyBatch> {
     const after = this.row.parked_after
     const hints = yield* read<{ key: string; seq: number }>('hint_take', [{ queue: this.queue, after, limit }])
-    const keys = keysIn(hints.toSorted((a, b) => a.seq - b.seq))
+    const keys = pluckKeys(hints.toSorted((a, b) => a.seq - b.seq))
     const isFull = keys.length >= limit
     this.set({ parked_after: isFull ? (keys.toSorted().at(-1) ?? '') : '' })
     return { keys, hasMore: isFull || after !== '' }
   }
 
-  /** Also moves jobs that were deferred under their type alone to keyed labels. The cursor waits until all have moved. */
+  /**
+   * Also moves jobs that were deferred under their type alone to keyed labels. The cursor waits until all have moved.
+   */
   private *scan(limit: number): Plan<KeyBatch> {
     const { queue } = this
     const scannedKeys = yield* keysAfter(queue, this.row.scan_after, limit)
@@ -118,7 +121,7 @@ export class KeyIndex {
       'parked_first',
       labels.map((key) => ({ queue, key, limit: perLabel })),
     )
-    const moves = jobs.map(({ seq, type, key }) => ({ seq, label: keyedLabelOf(type, key) }))
+    const moves = jobs.map(({ seq, type, key }) => ({ seq, label: keyedLabel(type, key) }))
     yield* change('job_park', moves)
     const keys = [...scannedKeys.filter((key) => !isTypeLabel(key)), ...moves.map(({ label }) => label)]
     if (moves.length >= perLabel) return { keys, hasMore: true }
@@ -148,7 +151,10 @@ export function* indexBacklog(queue: string): Plan<boolean> {
   if (row?.by_key !== 1) return false
   const index = new KeyIndex(row)
   // Hints are left to claims. Producers can add them as fast as they are taken, and the caller waits for the end.
-  const hasMore = yield* index.update({ ...(yield* statusOf(queue)), has_hints: 0, wake_at: null }, 2 * KEYS_PER_BATCH)
+  const hasMore = yield* index.update(
+    { ...(yield* readKeyStatus(queue)), has_hints: 0, wake_at: null },
+    2 * KEYS_PER_BATCH,
+  )
   yield* index.save()
   return hasMore
 }

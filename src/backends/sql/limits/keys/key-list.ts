@@ -1,21 +1,24 @@
-/** Lists a queue's keys with their usage, for `hf.keys`. It takes no lock, so the figures may be a moment apart. */
+/**
+ * Lists a queue's concurrency keys with their usage, for `hf.keys`. It takes no lock, so the figures may be a moment
+ * apart.
+ */
 import { invalidArgument } from '../../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyUsage, type Reply, type Request } from '../../../protocol/index.ts'
 import { keyBlockerOf } from '../../../shared/key-flow.ts'
 import {
   AFTER_LABELS,
-  deferredTypesOf,
-  keyedLabelOf,
-  keyIn,
-  labelOf,
-  placesOf,
-  typeIn,
+  concurrencyKeyOf,
+  keyedLabel,
+  keyWithLabels,
+  labelType,
+  listDeferredTypes,
+  typeLabel,
 } from '../../jobs/deferred-types.ts'
 import { groupBy, type Plan, read } from '../../plan.ts'
 import { runningCounts } from '../policy.ts'
-import { limitsOf, type QueueRow } from '../policy-row.ts'
+import { type QueueRow, storedLimits } from '../policy-row.ts'
 import { byReadiness, type Candidate } from '../queue-claim.ts'
-import { byBytes, keysAfter, keysIn, statusOf } from './key-index.ts'
+import { byBytes, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
 import { KeyTable } from './key-table.ts'
 
 /** How many ready jobs, and how many jobs under type labels, are examined. Those jobs are not indexed by key. */
@@ -24,19 +27,19 @@ const CURSOR_PREFIX = 'k.'
 
 export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
   const row = (yield* read<QueueRow>('queue_list', [{}])).find(({ lane }) => lane === queue)
-  const { now } = row ?? (yield* statusOf(queue))
-  const table = new KeyTable(queue, limitsOf(row, undefined), now)
+  const { now } = row ?? (yield* readKeyStatus(queue))
+  const table = new KeyTable(queue, storedLimits(row, undefined), now)
   const { keys: running } = yield* runningCounts(queue)
-  const types = yield* deferredTypesOf(queue)
+  const types = yield* listDeferredTypes(queue)
   const { unindexedJobs, isPartial } = yield* readUnindexedJobs(queue, types)
   const unindexedKeys = [...running.keys(), ...unindexedJobs.keys()].filter((key) => key !== null)
   const listedKeys = keys ?? (yield* readKeyPage({ queue, types, unindexedKeys }, parseCursor(cursor), limit + 1))
   const page = keys ?? listedKeys.slice(0, limit)
   yield* table.load(page)
   const rowsPerKey = (maxJobs: number) =>
-    [...new Set(page)].flatMap((key) => placesOf(key, types)).map((key) => ({ queue, key, limit: maxJobs }))
+    [...new Set(page)].flatMap((key) => keyWithLabels(key, types)).map((key) => ({ queue, key, limit: maxJobs }))
   const counts = yield* read<{ key: string; jobs: number }>('key_count', rowsPerKey(KEY_WAITING_MAX))
-  const parked = groupBy(counts, ({ key }) => keyIn(key))
+  const parked = groupBy(counts, ({ key }) => concurrencyKeyOf(key))
   const firstJobs = groupBy(yield* read<Candidate>('parked_first', rowsPerKey(1)), ({ key }) => key)
   const usage = page.map((key): KeyUsage => {
     const state = table.get(key)
@@ -84,10 +87,10 @@ function* readKeyPage(
   after: string,
   limit: number,
 ): Plan<readonly string[]> {
-  const keys = [...(yield* keysAfter(queue, after, limit, true)), ...unindexedKeys]
+  const keys = [...(yield* keysAfter(queue, after, limit, { withSettings: true })), ...unindexedKeys]
   for (const type of types) {
-    const labels = keysIn(yield* read('parked_keys', [{ queue, after: keyedLabelOf(type, after), limit }]))
-    keys.push(...labels.filter((label) => typeIn(label) === type).flatMap((label) => keyIn(label) ?? []))
+    const labels = pluckKeys(yield* read('parked_keys', [{ queue, after: keyedLabel(type, after), limit }]))
+    keys.push(...labels.filter((label) => labelType(label) === type).flatMap((label) => concurrencyKeyOf(label) ?? []))
   }
   return [...new Set(keys)].filter((key) => byBytes(key, after) > 0).sort(byBytes)
 }
@@ -101,7 +104,7 @@ function* readUnindexedJobs(
   const limit = Math.ceil(UNINDEXED_JOBS_MAX / Math.max(1, types.length))
   const deferred = yield* read<Candidate>(
     'parked_first',
-    types.map((type) => ({ queue, key: labelOf(type), limit })),
+    types.map((type) => ({ queue, key: typeLabel(type), limit })),
   )
   const hasLongLabel = [...groupBy(deferred, ({ type }) => type).values()].some(({ length }) => length >= limit)
   return {

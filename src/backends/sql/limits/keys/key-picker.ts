@@ -1,17 +1,18 @@
 /**
- * Picks the jobs of one claim for `claimByKey`. It reads the next keys from `key_state`, and a few of the jobs that are
- * parked (indexed) under each. A fair queue takes them in weighted round robin. Any other queue merges them with its
- * ready jobs in run order, and parks the ready jobs whose key is blocked. Labels are explained in `deferred-types.ts`.
+ * Picks the jobs of one claim for `claimByKey`. It reads the next concurrency keys from `key_state`, and a few of the
+ * jobs that are parked (indexed) under each. A fair queue takes them in weighted round robin. Any other queue merges
+ * them with its ready jobs in run order, and parks the ready jobs whose key is blocked. Labels are explained in
+ * `deferred-types.ts`.
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
 import type { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { keyAllowance } from '../../../shared/key-flow.ts'
-import { deferredTypesOf, isLabel, keyedLabelOf } from '../../jobs/deferred-types.ts'
+import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
 import { change, groupBy, type Plan, read } from '../../plan.ts'
 import { byReadiness, type Candidate, type QueueClaim } from '../queue-claim.ts'
 import type { KeyStatus } from './key-index.ts'
-import { byRank, type KeyRow, type KeyState, type KeyTable, type Rank, rankIn, rankOf } from './key-table.ts'
+import { byRank, jobRank, type KeyRow, type KeyState, type KeyTable, type Rank, storedRank } from './key-table.ts'
 
 /** A claim stops after this much work that starts no job: parking a job, or removing a key that has become empty. */
 const SKIPPED_MAX = 1_000
@@ -43,7 +44,7 @@ export class KeyPicker {
   /** The keys with parked jobs that the claim has visited, including those at their concurrency limit. */
   private readonly visitedKeys: KeyState[] = []
   /** The rotations to read: the main one, and one for each of the worker's types that has deferred jobs. */
-  private readonly rotations = ['']
+  private readonly rotations = [MAIN_ROTATION]
   private skippedCount = 0
   private keysRead = 0
   private hasMoreKeys = true
@@ -70,7 +71,7 @@ export class KeyPicker {
   }
 
   *pick(status: KeyStatus): Plan<void> {
-    const deferredTypes = status.has_deferred === 1 ? yield* deferredTypesOf(this.table.queue) : []
+    const deferredTypes = status.has_deferred === 1 ? yield* listDeferredTypes(this.table.queue) : []
     this.rotations.push(...deferredTypes.filter((type) => this.types?.has(type) !== false))
     const firstRound = yield* this.openKeys()
     if (this.table.isFair) yield* this.rotate(firstRound)
@@ -85,7 +86,10 @@ export class KeyPicker {
     let round = firstRound
     let nextRound: KeySource[] = []
     while (this.hasRoom()) {
-      for (const source of round) if (yield* this.serveTurn(source)) nextRound.push(source)
+      for (const source of round) {
+        const usedWholeTurn = yield* this.serveTurn(source)
+        if (usedWholeTurn) nextRound.push(source)
+      }
       if (!this.hasRoom()) return
       if (this.hasMoreKeys) round = yield* this.openKeys()
       else if (nextRound.length === 0) return
@@ -98,10 +102,11 @@ export class KeyPicker {
     const { state } = source
     while (this.hasRoom() && this.isOpen(source)) {
       if (needsRead(source)) yield* this.readMore()
-      if (!this.takeFrom(source)) return false
+      const hadJob = this.takeFrom(source)
+      if (!hadJob) return false
       // A job that was parked for another worker counts too, so that a backlog of such jobs delays no other key.
       state.served += 1
-      if (state.served < state.owner.weight) continue
+      if (state.served < state.limitSource.weight) continue
       this.table.endTurn(state)
       return true
     }
@@ -121,14 +126,17 @@ export class KeyPicker {
         head = job
       }
       // A key that has not been read yet may have a job that runs before `head`.
-      const mayHaveEarlierJob = head === undefined || this.lastRank === null || byRank(this.lastRank, rankOf(head)) < 0
+      const mayHaveEarlierJob = head === undefined || this.lastRank === null || byRank(this.lastRank, jobRank(head)) < 0
       if (this.hasMoreKeys && mayHaveEarlierJob) yield* this.openKeys()
       else if (headSource === undefined) return
       else this.takeFrom(headSource)
     }
   }
 
-  /** Reads the next page of keys, and for each about as many jobs as it will start, plus one that shows whether it has more. */
+  /**
+   * Reads the next page of keys, and for each about as many jobs as it will start, plus one that shows whether it has
+   * more.
+   */
   private *openKeys(): Plan<readonly KeySource[]> {
     const { table, keysRead: offset } = this
     const maxPerKey = table.limits.maxPerKey ?? Number.POSITIVE_INFINITY
@@ -139,14 +147,14 @@ export class KeyPicker {
       'key_next',
       this.rotations.map((type) => ({ queue: table.queue, type, limit })),
     )
-    const page = rows.toSorted((a, b) => byRank(rankIn(a), rankIn(b))).slice(offset, limit)
+    const page = rows.toSorted((a, b) => byRank(storedRank(a), storedRank(b))).slice(offset, limit)
     this.keysRead += page.length
     this.hasMoreKeys = rows.length >= limit
     const states = yield* table.adopt(page)
     this.lastRank = states.at(-1)?.rank ?? this.lastRank
     this.visitedKeys.push(...states)
     const opened = states.filter((state) => !this.isBlocked(state)).map(newSource)
-    const shareOf = ({ state }: KeySource): number => (table.isFair ? state.owner.weight : 1)
+    const shareOf = ({ state }: KeySource): number => (table.isFair ? state.limitSource.weight : 1)
     const totalShares = opened.reduce((sum, source) => sum + shareOf(source), 0)
     for (const source of opened)
       source.limit =
@@ -157,11 +165,13 @@ export class KeyPicker {
     return opened
   }
 
-  /** Reads further in every source that has run out. Doubling keeps the number of statements small. */
+  /** Reads further in every source that has run out. A growing limit keeps the number of statements small. */
   private *readMore(): Plan<void> {
     const sources = this.sources.filter(needsRead)
-    for (const source of sources)
-      source.limit = source.limit === 0 ? this.room + 1 : source.limit * (source.state === null ? 4 : 2)
+    for (const source of sources) {
+      const growthFactor = source.state === null ? 4 : 2
+      source.limit = source.limit === 0 ? this.room + 1 : source.limit * growthFactor
+    }
     yield* this.readJobs(sources)
   }
 
@@ -194,7 +204,7 @@ export class KeyPicker {
     const state = job.key === null ? null : this.table.get(job.key)
     if (this.types !== null && !this.types.has(job.type)) {
       this.isForOthers = true
-      this.park(job, keyedLabelOf(job.type, job.key))
+      this.park(job, keyedLabel(job.type, job.key))
     } else if (state !== null && this.isBlocked(state)) this.park(job, state.key)
     else {
       if (state !== null) this.running.set(state.key, (this.running.get(state.key) ?? 0) + 1)
@@ -222,7 +232,7 @@ export class KeyPicker {
     yield* table.load(toPark.map(({ parkUnder }) => parkUnder))
     for (const { job, parkUnder } of toPark) {
       const state = table.get(parkUnder)
-      if (state.rank === null || byRank(rankOf(job), state.rank) < 0) table.setHead(state, job)
+      if (state.rank === null || byRank(jobRank(job), state.rank) < 0) table.setHead(state, job)
       this.visitedKeys.push(state)
     }
   }
@@ -237,8 +247,8 @@ export class KeyPicker {
   }
 
   /** How many more jobs the key's limits allow to start. */
-  private startsAllowed({ owner }: KeyState): number {
-    return keyAllowance(owner, this.running.get(owner.key) ?? 0, this.table.now)
+  private startsAllowed({ limitSource }: KeyState): number {
+    return keyAllowance(limitSource, this.running.get(limitSource.key) ?? 0, this.table.now)
   }
 
   private isBlocked(state: KeyState): boolean {

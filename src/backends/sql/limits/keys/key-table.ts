@@ -1,10 +1,14 @@
 /**
- * The state of a queue's keys during one transaction. Keys are loaded from `key_state` on demand, changed in memory, and
- * saved together. Writers hold the lock on the queue's policy, so nothing else changes these rows meanwhile.
+ * The state of a queue's concurrency keys during one transaction. Keys are loaded from `key_state` on demand, changed
+ * in memory, and saved together. Writers lock the queue's policy, so nothing else changes these rows meanwhile.
+ *
+ * A *parked* job is ready to run, but is indexed under its concurrency key instead of in the queue's ready index. A job
+ * that was skipped because a worker had no handler for it is parked under a *label*, a string that combines its type
+ * and its key (see `deferred-types.ts`). A label has a row like a key, but follows the limits of the key that it names.
  *
  * A key with parked jobs has a rank. Claims serve keys in rank order, and never read a key while `wake_at` is set. In a
  * fair queue the rank is a turn number, so the least recently served key is next. Otherwise it is the position of the
- * key's first job in the queue's order. Labels (see `deferred-types.ts`) have rows too, and follow the limits of their key.
+ * key's first job in the queue's order.
  */
 import type { KeyChange, QueueLimits, RateLimit } from '../../../protocol/index.ts'
 import {
@@ -19,21 +23,21 @@ import {
   pauseAfter,
 } from '../../../shared/key-flow.ts'
 import { type Bucket, FULL_BUCKET, NO_LIMITS, takeTokens } from '../../../shared/limits.ts'
-import { isLabel, keyIn, typeIn } from '../../jobs/deferred-types.ts'
+import { concurrencyKeyOf, isLabel, labelType, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
 import { corrupt } from '../../jobs/row.ts'
 import { change, type Plan, type Row, read } from '../../plan.ts'
 import type { Candidate } from '../queue-claim.ts'
 
-/** Lower ranks are served first. In a fair queue, a rank is `[TURN, 0, turn number]`. */
+/** Lower ranks are served first. In a fair queue, a rank is `[FAIR_PRIORITY, 0, turn number]`. */
 export type Rank = readonly [negatedPriority: number, runAt: number, seq: number]
 
 /** `0 - priority` avoids the negative zero that `-priority` would give. */
-export const rankOf = ({ priority, run_at, seq }: Candidate): Rank => [0 - priority, run_at, seq]
+export const jobRank = ({ priority, run_at, seq }: Candidate): Rank => [0 - priority, run_at, seq]
 
 export const byRank = (a: Rank, b: Rank): number => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
 
-/** The first part of every rank in a fair queue. No job priority maps to it. */
-const TURN = -(2 ** 40)
+/** Takes the place of the priority in the ranks of a fair queue. It is outside the range of job priorities. */
+const FAIR_PRIORITY = -(2 ** 40)
 
 export interface KeyRow {
   readonly key: string
@@ -44,7 +48,7 @@ export interface KeyRow {
   readonly served: number | null
   /** When the key's pause or rate limit allows the next start. Null if the key is not blocked. */
   readonly wake_at: number | null
-  /** Until then, the key has a limit, a pause or a token bucket that is not full. */
+  /** When the key's pause has ended and its token bucket is full again. `NEVER` if it has a limit of its own. */
   readonly limited_until: number | null
   readonly rate_debt: number | null
   readonly rate_at: number | null
@@ -54,7 +58,7 @@ export interface KeyRow {
   readonly settings: string | null
 }
 
-export const rankIn = (row: KeyRow): Rank => [row.rank_priority ?? 0, row.rank_at ?? 0, row.rank_seq ?? 0]
+export const storedRank = (row: KeyRow): Rank => [row.rank_priority ?? 0, row.rank_at ?? 0, row.rank_seq ?? 0]
 
 const NO_SETTINGS: KeySettings = { override: null, pause: null }
 
@@ -78,8 +82,8 @@ export class KeyState implements KeyLimits, KeySettings {
   rank: Rank | null = null
   /** How many jobs the key has started in its current turn. */
   served = 0
-  /** The state that holds the limits: that of the key in a keyed label, and otherwise this one. */
-  owner: KeyState = this
+  /** The state whose limits apply. A key refers to itself, and a label refers to the key that it names. */
+  limitSource: KeyState = this
 
   constructor(
     readonly key: string,
@@ -93,7 +97,7 @@ export class KeyState implements KeyLimits, KeySettings {
     this.pause = activePause(pause, now)
     if (stored.rate_of !== null && stored.rate_of === rateSignature(this.rate))
       this.bucket = { debt: stored.rate_debt ?? 0, at: stored.rate_at ?? 0 }
-    if (stored.rank_seq !== null) this.rank = rankIn(stored)
+    if (stored.rank_seq !== null) this.rank = storedRank(stored)
     this.served = stored.served ?? 0
   }
 
@@ -129,14 +133,15 @@ export class KeyState implements KeyLimits, KeySettings {
     const hasSettings = override !== null || pause !== null
     if (rank === null && !hasDebt && !hasSettings) return null
     const hasOwnLimit = override !== null && (override.maxInFlight !== null || override.rate !== null)
-    const limitedUntil = hasOwnLimit ? NEVER : Math.max(fullAt, pause === null ? 0 : (pause.until ?? NEVER))
+    const pausedUntil = pause === null ? 0 : (pause.until ?? NEVER)
+    const limitedUntil = hasOwnLimit ? NEVER : Math.max(fullAt, pausedUntil)
     return {
       key,
       rank_priority: rank?.[0] ?? null,
       rank_at: rank?.[1] ?? null,
       rank_seq: rank?.[2] ?? null,
       served: rank === null || this.served === 0 ? null : this.served,
-      wake_at: rank === null ? null : blockedUntil(this.owner, now),
+      wake_at: rank === null ? null : blockedUntil(this.limitSource, now),
       limited_until: limitedUntil > now ? limitedUntil : null,
       rate_debt: hasDebt ? bucket.debt : null,
       rate_at: hasDebt ? bucket.at : null,
@@ -165,7 +170,8 @@ function addTurn(ranges: TurnRange[], oldTurn: number, newTurn: number): void {
 }
 
 /** Returns the keys that the labels among `keys` contain. */
-const ownersOf = (keys: readonly string[]): string[] => keys.filter(isLabel).flatMap((label) => keyIn(label) ?? [])
+const keysNamedByLabels = (keys: readonly string[]): string[] =>
+  keys.filter(isLabel).flatMap((label) => concurrencyKeyOf(label) ?? [])
 
 export class KeyTable {
   private readonly states = new Map<string, KeyState>()
@@ -188,20 +194,20 @@ export class KeyTable {
   private add(key: string, row: KeyRow | null): KeyState {
     const state = new KeyState(key, isLabel(key) ? NO_LIMITS : this.limits, row, this.now)
     this.states.set(key, state)
-    const [owner] = ownersOf([key])
-    if (owner !== undefined) state.owner = this.get(owner)
+    const [namedKey] = keysNamedByLabels([key])
+    if (namedKey !== undefined) state.limitSource = this.get(namedKey)
     return state
   }
 
   /** Returns the states for rows that the caller has read. */
   *adopt(rows: readonly KeyRow[]): Plan<readonly KeyState[]> {
-    yield* this.load(ownersOf(rows.map(({ key }) => key)))
+    yield* this.load(keysNamedByLabels(rows.map(({ key }) => key)))
     return rows.map((row) => this.states.get(row.key) ?? this.add(row.key, row))
   }
 
   *load(keys: readonly string[]): Plan<void> {
-    // Owners come first, because `add` looks them up.
-    const missing = [...new Set([...ownersOf(keys), ...keys])].filter((key) => !this.states.has(key))
+    // The keys that labels name come first, because `add` looks them up.
+    const missing = [...new Set([...keysNamedByLabels(keys), ...keys])].filter((key) => !this.states.has(key))
     const storedRows = yield* read<KeyRow>(
       'key_find',
       missing.map((key) => ({ queue: this.queue, key })),
@@ -213,24 +219,26 @@ export class KeyTable {
   /** Moves a key of a fair queue to the end of the rotation. */
   endTurn(state: KeyState): void {
     this.lastTurn += 1
-    state.rank = [TURN, 0, this.lastTurn]
+    state.rank = [FAIR_PRIORITY, 0, this.lastTurn]
     state.served = 0
   }
 
   /** Sets the rank of a key, given its first parked job. A key that is already in the rotation keeps its turn. */
   setHead(state: KeyState, head: Candidate | undefined): void {
     if (head === undefined) state.rank = null
-    else if (!this.isFair) state.rank = rankOf(head)
+    else if (!this.isFair) state.rank = jobRank(head)
     else if (!this.hasTurn(state)) this.endTurn(state)
   }
 
   /** True if the key is in the rotation of a fair queue. A key loses its turn when its pause or rate limit ends. */
-  hasTurn({ rank, stored, owner }: KeyState): boolean {
-    const isWaking = (stored?.wake_at ?? null) !== null && blockedUntil(owner, this.now) === null
-    return this.isFair && rank?.[0] === TURN && !isWaking
+  hasTurn({ rank, stored, limitSource }: KeyState): boolean {
+    const isWaking = (stored?.wake_at ?? null) !== null && blockedUntil(limitSource, this.now) === null
+    return this.isFair && rank?.[0] === FAIR_PRIORITY && !isWaking
   }
 
-  /** Updates the ranks of keys from their parked jobs. Keys that are new to a fair queue get their turns in this order. */
+  /**
+   * Updates the ranks of keys from their parked jobs. Keys that are new to a fair queue get their turns in this order.
+   */
   *refresh(keys: readonly string[]): Plan<void> {
     const distinct = [...new Set(keys)]
     yield* this.load(distinct)
@@ -253,17 +261,19 @@ export class KeyTable {
         if (stored !== null) idle.push({ queue, key })
         continue
       }
-      const type = typeIn(key)
+      const type = labelType(key)
       const columns = stored === null ? Object.keys(row) : changedColumns(row, stored)
-      const isInMainRotation = row.rank_priority === TURN && row.wake_at === null && type === ''
+      const isInMainRotation = row.rank_priority === FAIR_PRIORITY && row.wake_at === null && type === MAIN_ROTATION
       const hasOnlyNewTurn = isInMainRotation && columns.length === 1 && columns[0] === 'rank_seq'
+      // A fair claim changes only the turn of most keys. `key_rotate` moves a whole range of such keys with one index
+      // scan, whereas `key_save` looks up each key.
       if (hasOnlyNewTurn) addTurn(rotated, stored?.rank_seq ?? 0, row.rank_seq ?? 0)
       else if (columns.length > 0) changed.push({ queue, type, ...row })
     }
     rotated.sort((a, b) => a.first_turn - b.first_turn)
     yield* change(
       'key_rotate',
-      rotated.map((range) => ({ queue, rank_priority: TURN, ...range })),
+      rotated.map((range) => ({ queue, rank_priority: FAIR_PRIORITY, ...range })),
     )
     yield* change('key_save', changed)
     yield* change('key_drop', idle)

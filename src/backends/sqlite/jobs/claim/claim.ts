@@ -16,7 +16,7 @@ import { type ClaimLease, type ClaimRow, readClaimed } from '../../../sql/jobs/r
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
-import { claimHeads, partitionsOf } from '../../../sql/topics/heads.ts'
+import { claimHeads, requestedPartitions } from '../../../sql/topics/heads.ts'
 
 /**
  * A claim on more than FEW_QUEUES queues stops as soon as it is full. If the first FIRST_QUEUES queues do not fill it,
@@ -73,7 +73,7 @@ function* claimJobs(claim: Claim, { now, resend }: { now: number; resend: boolea
     if (firstDueAt !== null && firstDueAt <= now) yield* promoteDue([queue], MOVED_PER_CLAIM_MAX)
     const expiry = { queues: [queue], limit: MOVED_PER_CLAIM_MAX, keepDead: claim }
     deadlined.push(...(yield* deadLetterExpired(expiry)))
-    if (partitionsOf(claim, queue) !== null) {
+    if (requestedPartitions(claim, queue) !== null) {
       const queueClaim = { claim, queue, requested: limit - jobs.length, ordinal: jobs.length, load }
       const claimed = yield* claimHeads(queueClaim, leaseCandidates)
       jobs.push(...claimed.jobs)

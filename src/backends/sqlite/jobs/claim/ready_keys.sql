@@ -1,9 +1,11 @@
--- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. A `concurrency_key` that
--- sorts below character 2 is a type label, and the job's real key is then in `own_key`.
+-- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 SELECT
   seq, type,
   CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,
   priority, run_at, octet_length(payload) AS bytes
+-- This partial index is already in claim order. Naming it rules out a plan that sorts the queue.
 FROM holdfast_job INDEXED BY holdfast_job_ready
 WHERE ns = :ns AND lane = :queue AND state = 'queued' AND parked = 0
 ORDER BY priority DESC, run_at, seq

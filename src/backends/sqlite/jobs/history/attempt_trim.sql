@@ -17,6 +17,7 @@ WHERE job_seq = (SELECT seq FROM holdfast_job WHERE ns = :ns AND id = :id)
     LIMIT 1 OFFSET :newest - 1
   );
 
+-- `changes()` is the number of rows that the DELETE above has removed.
 UPDATE holdfast_job
 SET left_out = coalesce(left_out, 0) + changes()
 WHERE ns = :ns AND id = :id AND changes() > 0

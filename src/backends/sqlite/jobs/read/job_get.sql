@@ -1,5 +1,4 @@
--- Reads a live or archived job in full. A `concurrency_key` that sorts below character 2 is a type label. For such jobs
--- and for topic jobs, the real key is in `own_key`. `line` is a topic job's partition queue.
+-- Reads a live or archived job in full. `waits` lists the parents that the job is waiting for.
 --@include select_unfinished,
   lease_expires_at, NULL AS finished_at, NULL AS dlq_code, payload, NULL AS output,
   (

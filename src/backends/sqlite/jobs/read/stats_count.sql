@@ -205,6 +205,7 @@ SELECT
         AND lane = parked_queue.lane
         AND state = 'queued'
         AND parked = 1
+        -- This excludes NULL, and therefore topic jobs.
         AND concurrency_key >= ''
       LIMIT :limit
     )

@@ -1,4 +1,5 @@
--- Lists the queues that have hints, with one index lookup per queue.
+-- Lists the queues that have hints, with one index lookup per queue. A hint is a row that tells claims that an enqueue
+-- has parked jobs under a concurrency key.
 WITH RECURSIVE queues (lane) AS (
   SELECT min(lane)
   FROM holdfast_key_hint

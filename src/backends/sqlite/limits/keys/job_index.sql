@@ -3,6 +3,7 @@
 --! bind: ns, id
 UPDATE holdfast_job
 SET parked = 1, concurrency_key = coalesce(concurrency_key, char(1))
+-- `|| ''` here and `+ 0` below hide the column from the planner, so that it looks the job up by id.
 WHERE ns = ? AND id = ? AND state || '' = 'queued';
 
 --! bind: ns, id

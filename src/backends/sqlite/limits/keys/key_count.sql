@@ -1,4 +1,4 @@
--- Counts the jobs parked under each key, up to the limit.
+-- Counts the jobs parked under each concurrency key, up to the limit.
 SELECT :key AS key, count(*) AS jobs
 FROM (
   SELECT 1

@@ -1,3 +1,3 @@
--- Deletes the state of idle keys.
+-- Deletes the state of idle concurrency keys.
 DELETE FROM holdfast_key_state
 WHERE ns = :ns AND lane = :queue AND key = :key

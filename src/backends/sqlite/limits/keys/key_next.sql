@@ -1,4 +1,5 @@
--- Lists the keys that have parked jobs and are neither paused nor rate limited, in the order in which to serve them.
+-- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
+-- serve them.
 -- `type` is empty, or selects the jobs that were deferred for workers with that handler.
 SELECT key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of, settings
 FROM holdfast_key_state INDEXED BY holdfast_key_state_next

@@ -1,4 +1,4 @@
--- Lists the keys that have state, in order. `with_settings` keeps only those with an override or a pause.
+-- Lists the concurrency keys that have state, in order. `with_settings` keeps only those with an override or a pause.
 SELECT key
 FROM holdfast_key_state
 WHERE ns = :ns

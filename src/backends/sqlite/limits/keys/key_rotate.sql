@@ -3,6 +3,7 @@ UPDATE holdfast_key_state INDEXED BY holdfast_key_state_next
 SET rank_seq = rank_seq + :shift
 WHERE ns = :ns
   AND lane = :queue
+  -- An empty type selects the main rotation, as opposed to the rotations of deferred job types.
   AND type = ''
   AND rank_priority = :rank_priority
   AND rank_at = 0

@@ -1,4 +1,4 @@
--- Stores the state of keys. The caller holds the lock on the queue's policy.
+-- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
 --! bind: ns, queue, key, rank_priority, rank_at, rank_seq, served, wake_at, limited_until, rate_debt, rate_at, rate_of
 --! bind: settings, type
 INSERT INTO holdfast_key_state (

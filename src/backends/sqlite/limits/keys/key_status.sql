@@ -14,6 +14,7 @@ SELECT
   EXISTS (
     SELECT 1
     FROM holdfast_key_state
+    -- This range holds the labels of deferred jobs, which start with character 1 (see `deferred-types.ts`).
     WHERE ns = :ns AND lane = :queue AND key > char(1) AND key < char(2)
   ) AS has_deferred,
   (

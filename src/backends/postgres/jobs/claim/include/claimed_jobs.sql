@@ -1,5 +1,6 @@
--- The claimed jobs, as rows of kind 1. `claim.ts` reads the columns by position. A binary payload is returned as hex. A
--- `concurrency_key` that sorts below character 2 is a type label, and the job's real key is then in `own_key`.
+-- The claimed jobs, as rows of kind 1. `claim.ts` reads the columns by position. A binary payload is returned as hex.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 SELECT
   1 AS kind, claimed.ordinal AS i, seq, id, type, lane,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,

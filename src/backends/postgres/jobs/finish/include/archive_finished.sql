@@ -1,6 +1,8 @@
 -- Archives the jobs in `finished` (the deleted job rows with their outcomes), updates the counters and frees unretained
 -- keys. It copies the attempts and logs of `recorded` jobs by index. delete_history.sql deletes those rows in the same
 -- statement, but they are still visible here.
+-- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
+-- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
 archived AS (
   INSERT INTO holdfast.archive (
     seq, created_at, updated_at, run_at, lease_epoch, finished_at, deadline_at, timeout_ms, keep_result_ms, started_at,
@@ -50,6 +52,7 @@ archived AS (
       )
     END,
     payload, payload_bytes, progress, progress_bytes,
+    -- A value that starts with `\x` is hex-encoded bytes. Any other value is JSON.
     CASE WHEN left(output, 2) <> E'\\x' THEN output::json END,
     CASE WHEN left(output, 2) = E'\\x' THEN decode(substr(output, 3), 'hex') END,
     left_out, line, place, key_hash,
