@@ -65,7 +65,7 @@ export const SCRIPT_NAMES = [
   'stream_join',
   'stream_leave',
   'stream_describe',
-  'stream_make',
+  'stream_create',
   'stream_prune',
   'stream_publish',
   'topic_change',
@@ -76,7 +76,7 @@ export const SCRIPT_NAMES = [
   'topic_stats',
   'wake_push',
   'worker_heartbeat',
-  'worker_gone',
+  'worker_remove',
   'worker_list',
 ] as const
 

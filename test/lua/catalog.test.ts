@@ -73,12 +73,12 @@ const DRAINING: Readonly<Record<string, string>> = {
   stream_group: 'acknowledged events can be pruned; writes one position per group and partition',
   stream_join: 'removing a group unblocks pruning; writes one line per group',
   stream_leave: 'removes the position of a group',
-  stream_make: 'consumers declare a stream before they read or prune it; writes one line per stream',
+  stream_create: 'consumers declare a stream before they read or prune it; writes one line per stream',
   stream_prune: 'removes events',
   topic_repair: 'a partition without a head could never drain',
   wake_push: 'wakes a worker to drain the queue; writes one byte per queue',
   worker_heartbeat: 'operators need to see the workers just then; overwrites one record per worker',
-  worker_gone: 'removes workers that have left',
+  worker_remove: 'removes workers that have left',
 }
 
 describe('the catalog', () => {

@@ -365,7 +365,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     stream_join: ['orders', 'billing', ''],
     stream_leave: ['billing', 9],
     stream_describe: ['billing', 'none'],
-    stream_make: ['orders', 3, '1000 -'],
+    stream_create: ['orders', 3, '1000 -'],
     stream_prune: [3, '', 0, 100, 2, 'billing', 1, 's'],
     stream_publish: ['n1', 0, 'type\nkey', 'j1', 'type', 'u'],
     topic_change: [8],
@@ -376,7 +376,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     topic_stats: [],
     wake_push: [1],
     worker_heartbeat: [60_000, 'w1', '{}', 'w2', '{}'],
-    worker_gone: ['gone', 'w2'],
+    worker_remove: ['gone', 'w2'],
     worker_list: [60_000, 10],
   }
   return calls[name]

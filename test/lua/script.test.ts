@@ -343,7 +343,7 @@ describe('operator scripts', () => {
       expect(leftMs).toBeGreaterThan(60_000)
       expect(leftMs).toBeLessThanOrEqual(120_000)
     }
-    expect(await queue.run('worker_gone', ['c', 'none'])).toBe(0)
+    expect(await queue.run('worker_remove', ['c', 'none'])).toBe(0)
     expect(await queue.redis.exists(queue.key('workers'), queue.key('beats'))).toBe(0)
   })
 

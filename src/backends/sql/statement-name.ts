@@ -174,9 +174,9 @@ export const SHARED_STATEMENTS = [
   'unknown_type_drop',
   'unknown_type_list',
   'unknown_type_set',
-  'worker_gone',
   'worker_heartbeat',
   'worker_list',
+  'worker_remove',
 ] as const
 
 /**

@@ -4,7 +4,7 @@
 --! returns: the stream's record, or nil if the stream does not exist
 -- Adds a group to a stream, starting at `from`, or removes the group if `from` is empty. The caller updates the group's
 -- position in each partition afterwards.
--- stream_make.lua describes the record.
+-- stream_create.lua describes the record.
 local record = redis.call('HGET', streams, stream)
 if not record then return false end
 local is_member = false

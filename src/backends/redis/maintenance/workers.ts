@@ -12,7 +12,7 @@ export async function heartbeat(
   session: RedisSession,
   { workers, stoppedWorkerIds, forgetAfterMs, series }: Request<'worker.heartbeat'>,
 ): Promise<Reply<'worker.heartbeat'>> {
-  if (stoppedWorkerIds.length > 0) await session.runShared('worker_gone', stoppedWorkerIds)
+  if (stoppedWorkerIds.length > 0) await session.runShared('worker_remove', stoppedWorkerIds)
   let scheduleInMs: number | null = null
   for (const chunk of chunksOf(workers, HEARTBEATS_PER_CALL)) {
     const records = chunk.flatMap((worker) => [worker.id, writeWorker(worker)])

@@ -29,7 +29,7 @@ export interface StreamRecord {
 
 const numberOrNull = (word = '-'): number | null => (word === '-' ? null : Number(word))
 
-/** Parses the format that `stream_make` and `stream_join` write. */
+/** Parses the format that `stream_create` and `stream_join` write. */
 function parseRecord(text: string): StreamRecord {
   const [head = '', ...lines] = text.split('\n').slice(0, -1)
   const [partitions, ageMs, events, joins] = head.split(' ')
@@ -80,7 +80,7 @@ export class StreamRecords {
 
   async make({ stream, partitions, keep }: StreamChange): Promise<void> {
     const retentionText = keep === null ? '' : `${keep.ageMs ?? '-'} ${keep.events ?? '-'}`
-    this.parseAndCache(stream, await this.session.runShared('stream_make', [stream, partitions ?? 1, retentionText]))
+    this.parseAndCache(stream, await this.session.runShared('stream_create', [stream, partitions ?? 1, retentionText]))
   }
 
   /** Adds a group. An existing group is unchanged. */

@@ -15,7 +15,7 @@ export function* heartbeat({
   forgetAfterMs,
   series = [],
 }: Request<'worker.heartbeat'>): Plan<Reply<'worker.heartbeat'>> {
-  yield* change('worker_gone', byId(stoppedWorkerIds))
+  yield* change('worker_remove', byId(stoppedWorkerIds))
   const heartbeats = workers.map((worker) => ({ id: worker.id, info: writeWorker(worker), forget_ms: forgetAfterMs }))
   const rows = yield* read<NextCheckRow>('worker_heartbeat', heartbeats)
   if (series.length > 0) yield* addSeries(series)
