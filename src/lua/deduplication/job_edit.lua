@@ -58,7 +58,7 @@ if is_moved then
 --@if not topic
   -- The job is no longer parked for its type, so it gets its own concurrency key back.
   if is_label(redis.call('HGET', concurrency, id)) then
-    local concurrency_key = own_key(def)
+    local concurrency_key = parse_concurrency_key(def)
     if concurrency_key then
       redis.call('HSET', concurrency, id, concurrency_key)
     else

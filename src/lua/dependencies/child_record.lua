@@ -23,7 +23,7 @@ local WAITS = '^(%d+) ([crw]) (%S+) (%-?%d+) (%d+) (%S+)'
 local INLINE_PARENTS = '^%S+ %S+ %S+ %S+ %S+ %S+ (%d+) (.+)$'
 
 -- Returns up to `limit` members of `open_parents` that belong to a child.
-local function open_parents_of(id, limit)
+local function pending_parent_members(id, limit)
   -- The members start with the id and a space, and `!` is the character after the space.
   return redis.call('ZRANGEBYLEX', open_parents, '[' .. id .. ' ', '(' .. id .. '!', 'LIMIT', 0, limit)
 end

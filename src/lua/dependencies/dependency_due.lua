@@ -42,7 +42,7 @@ for _, id in ipairs(redis.call('ZRANGEBYSCORE', leaving, '-inf', now, 'LIMIT', 0
   if pinned_child_count >= REPORTED_MAX then break end
   local parent = parse_parent(redis.call('HGET', parents, id))
   index_children(id, parent)
-  local entry = children_of(id, '', CHILDREN_MAX)
+  local entry = list_children(id, '', CHILDREN_MAX)
   pinned_child_count = pinned_child_count + #entry
   -- The number between the commas of a `run` record is its last update, which is a finished job's finish time.
   table.insert(entry, 1, string.match(redis.call('HGET', run, id) or '', ',(%d+),') or now_text)

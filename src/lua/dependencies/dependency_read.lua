@@ -48,7 +48,7 @@ for arg_index = args_read + 1, #ARGV do
   end
   inline_parents(id, pending_parents)
   local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, range_start, range_end)
-  local page = count > 0 and children_of(id, after, tonumber(limit)) or select_page(inline)
+  local page = count > 0 and list_children(id, after, tonumber(limit)) or select_page(inline)
   results[#results + 1] = { pending_parents, #inline + count, page }
 end
 return results

@@ -11,7 +11,7 @@ local function drop_waits(ids)
       index_parents(id, text)
       redis.call('HDEL', waits, id)
       redis.call('ZREM', questions, id)
-      write('ZREM', open_parents, open_parents_of(id, CHUNK))
+      write('ZREM', open_parents, pending_parent_members(id, CHUNK))
     end
   end
 end

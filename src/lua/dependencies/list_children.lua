@@ -1,5 +1,5 @@
 -- Returns up to `limit` children of a parent, sorted by id, starting after `after` ('' for the first page).
-local function children_of(id, after, limit)
+local function list_children(id, after, limit)
   local child_ids = {}
   -- Members are sorted by their notification letter first (see parent_record.lua), so read a page from each letter.
   for _, letters in ipairs({ { ' a', ' b' }, { ' b', ' c' }, { ' c', ' d' } }) do

@@ -39,7 +39,7 @@ local function stop_polling(id)
   end
   redis.call('ZREM', questions, id)
   redis.call('HDEL', waits, id)
-  write('ZREM', open_parents, open_parents_of(id, CHUNK))
+  write('ZREM', open_parents, pending_parent_members(id, CHUNK))
 end
 
 local function postpone_poll(id, text)
@@ -65,7 +65,7 @@ local function polling_children(limit)
       postpone_poll(id, text)
     else
       text = index_parents(id, text)
-      local entry, members = { id }, open_parents_of(id, CHUNK)
+      local entry, members = { id }, pending_parent_members(id, CHUNK)
       for position, member in ipairs(members) do
         entry[position + 1] = string.sub(member, #id + 2)
       end

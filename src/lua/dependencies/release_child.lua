@@ -59,7 +59,7 @@ end
 
 -- Like `release_waiting`, but returns nil while the child still has a pending parent.
 local function try_release(id, text)
-  if open_parents_of(id, 1)[1] then return end
+  if pending_parent_members(id, 1)[1] then return end
   return release_waiting(id, text)
 end
 

@@ -127,7 +127,7 @@ local function limited_claims(limits_text)
       if not (types and is_label(group)) then add(group_quotas, digest, is_label(group) and max_jobs or free_slots) end
     end
     for job_type in pairs(#digests > 0 and types or {}) do
-      add(group_quotas, redis.sha1hex(label_of(job_type)), max_jobs)
+      add(group_quotas, redis.sha1hex(type_label(job_type)), max_jobs)
     end
     local per_group_max = math.max(1, math.floor(PARKED_READ_MAX / math.max(1, #group_quotas / 2)))
     for index = 1, #group_quotas, 2 do
@@ -178,11 +178,11 @@ local function limited_claims(limits_text)
   local function group_to_park_under(job, running_by_key, per_key)
     local def, key = job.definition, job.group
     if def and types then
-      local job_type = type_in(def)
-      if job_type and not types[job_type] then return label_of(job_type) end
+      local job_type = parse_job_type(def)
+      if job_type and not types[job_type] then return type_label(job_type) end
     end
     if is_label(key) then
-      key = def and own_key(def)
+      key = def and parse_concurrency_key(def)
       job.restored_key = key or false
     end
     local digest = per_key and key and redis.sha1hex(key)
@@ -201,7 +201,7 @@ local function limited_claims(limits_text)
     local keys = read('HMGET', concurrency, ids)
     for index, entry in ipairs(entries) do
       window[index] = {
-        order = rank_of(scores[index] or 0) .. entry,
+        order = priority_rank(scores[index] or 0) .. entry,
         is_from_fifo = not scores[index],
         group = keys[index] or nil,
       }
@@ -315,9 +315,9 @@ local function limited_claims(limits_text)
 
   -- Returns whether more jobs are parked that the same claim could get.
   local function is_more_parked(is_full)
-    if not types or is_any_keyed(DIGESTS_MAX) then return true end
+    if not types or is_any_parked_by_key(DIGESTS_MAX) then return true end
     for job_type in pairs(is_full and types or {}) do
-      if not is_empty_label(label_of(job_type)) then return true end
+      if not is_empty_label(type_label(job_type)) then return true end
     end
     return false
   end
@@ -366,7 +366,7 @@ local function limited_claims(limits_text)
 
   -- A queue whose only parked jobs wait for other workers does not count as limited.
   local limits = read_limits(limits_text or BLANK_LIMITS)
-  local is_limited = limits_text and (limits_text ~= BLANK_LIMITS or is_any_keyed(DIGESTS_MAX))
+  local is_limited = limits_text and (limits_text ~= BLANK_LIMITS or is_any_parked_by_key(DIGESTS_MAX))
   return function(requested_count, placeholder_count)
     return claim_limited(limits, requested_count, placeholder_count)
   end,

@@ -6,7 +6,7 @@
 -- order, the entry starts at 11, the sequence at 24 and the id at 38.
 local PRIORITY_MAX = 2147483647
 
-local function rank_of(score)
+local function priority_rank(score)
   return string.format('%010.0f', PRIORITY_MAX + score)
 end
 
@@ -20,5 +20,5 @@ local function parked_member(group, priority, entry)
   else
     digest = redis.sha1hex(group)
   end
-  return digest .. rank_of(-priority) .. entry
+  return digest .. priority_rank(-priority) .. entry
 end

@@ -29,7 +29,7 @@ check_permissions(meta, MOVE_COMMANDS)
 
 local old_pause = is_pause_active(stored_pause) and stored_pause
 local pause_ends_at = tonumber(pause_ms) and now + pause_ms
-local is_shorter = old_pause and (pause_ends_at or math.huge) <= (pause_end_of(old_pause) or math.huge)
+local is_shorter = old_pause and (pause_ends_at or math.huge) <= (parse_pause_end(old_pause) or math.huge)
 if paused == '1' and not (only_if_longer == '1' and is_shorter) then
   -- `note` is a JSON array, and a timed pause appends its end time to it. See pause_end.lua.
   local details = pause_ends_at and string.sub(note, 1, -2) .. string.format(',%.0f]', pause_ends_at) or note

@@ -25,9 +25,9 @@ if policy.per_key or policy.has_state then
     if key then running[key] = (running[key] or 0) + 1 end
   end
 end
-local tenant_of = load_keys(policy, names)
+local get_tenant = load_keys(policy, names)
 for key, count in pairs(running) do
-  if count >= (tenant_of(key).max or math.huge) then full_keys[#full_keys + 1] = key end
+  if count >= (get_tenant(key).max or math.huge) then full_keys[#full_keys + 1] = key end
 end
 table.sort(full_keys)
 while #full_keys > tonumber(keys_max) do

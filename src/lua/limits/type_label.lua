@@ -7,7 +7,7 @@
 -- The `limits` field of a queue that has parked jobs but no limits.
 local BLANK_LIMITS = '    '
 
-local function label_of(job_type)
+local function type_label(job_type)
   return '\1' .. job_type
 end
 
@@ -16,13 +16,13 @@ local function is_label(key)
 end
 
 -- Returns the job type, which is the second line of the stored job (`def`).
-local function type_in(def)
+local function parse_job_type(def)
   return string.match(def, '^[^\n]*\n([^\n]*)\n')
 end
 
 -- Reads the job's own concurrency key from its definition, or returns nil. All user text in the options before
 -- `metadata` is escaped, so a plain search is safe.
-local function own_key(def)
+local function parse_concurrency_key(def)
   local options = string.match(def, '^[^\n]*\n[^\n]*\n([^\n]*)\n') or ''
   options = string.sub(options, 1, (string.find(options, '"metadata":', 1, true) or 0) - 1)
   local _, prefix_end = string.find(options, '"concurrencyKey":"', 1, true)
@@ -43,7 +43,7 @@ local function parked_under(member)
   -- In a topic, a job is parked only for lack of a handler. The `concurrency` hash still holds the job's own key, so
   -- the label is built from the job's type.
   local def = member and redis.call('HGET', defs, string.sub(member, 78))
-  local group = def and label_of(type_in(def) or '')
+  local group = def and type_label(parse_job_type(def) or '')
 --@else
   local group = member and redis.call('HGET', concurrency, string.sub(member, 78))
 --@end
@@ -52,7 +52,7 @@ end
 
 -- Returns whether any parked job waits for its concurrency key rather than for a worker. Checks one job from each of
 -- the first `max_groups` groups.
-local function is_any_keyed(max_groups)
+local function is_any_parked_by_key(max_groups)
   local range_start = '-'
   for _ = 1, redis.call('EXISTS', parked) == 1 and max_groups or 0 do
     local member = redis.call('ZRANGEBYLEX', parked, range_start, '+', 'LIMIT', 0, 1)[1]

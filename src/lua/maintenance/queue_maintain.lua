@@ -36,7 +36,7 @@ end
 local paused, _, limits_text = check_keys()
 if dedupe_state.exists then redis.call('ZCARD', throttles) end
 check_permissions(meta, MOVE_COMMANDS)
-if not paused and pause_end_of(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
+if not paused and parse_pause_end(redis.call('HGET', meta, 'paused')) then redis.call('HDEL', meta, 'paused') end
 local promoted_count = promote_due(scheduled, 500) + promote_due(retrying, 500)
 local expired_jobs = redis.call('ZRANGEBYSCORE', keep, '-inf', now, 'LIMIT', 0, limit)
 --@if dependencies

@@ -21,7 +21,9 @@ check_permissions(meta, MOVE_COMMANDS)
 local parked_types, min_member = {}, '-'
 local is_keyed = string.sub(limits_text or '', -1) == 'k'
 for _, label in ipairs(parse_labels(is_keyed and redis.call('HGET', meta, 'labels') or '')) do
-  if #parked_types < tonumber(types_max) and first_under(label) then parked_types[#parked_types + 1] = label.type end
+  if #parked_types < tonumber(types_max) and first_parked_under(label) then
+    parked_types[#parked_types + 1] = label.type
+  end
 end
 while not is_keyed and #parked_types < tonumber(types_max) do
   local member = redis.call('ZRANGEBYLEX', parked, min_member, '+', 'LIMIT', 0, 1)[1]

@@ -66,8 +66,8 @@ local function pick_heads(members, run_times, max_heads, max_per_key)
       local position, key = #picked.ids + 1, keys[index]
       -- Builds `<run_at 13><sequence 14><id>`. The sequence is the second field of the definition.
       local entry = string.format('%013.0f', run_times[head_index]) .. string.sub(def or '', 15, 28) .. ids[index]
-      if def and types and not types[type_in(def)] then
-        add(picked.unhandled, 0, parked_member(label_of(type_in(def) or ''), 0, entry))
+      if def and types and not types[parse_job_type(def)] then
+        add(picked.unhandled, 0, parked_member(type_label(parse_job_type(def) or ''), 0, entry))
       elseif key and (running_by_key[key] or 0) >= max_per_key then
         picked.is_blocked_by_key = true
       else
@@ -92,7 +92,7 @@ local function start_heads(picked)
     if not def then
       deleted_ids[#deleted_ids + 1] = picked.ids[index]
     elseif has_parked then
-      redis.call('ZREM', parked, parked_member(label_of(type_in(def) or ''), 0, picked.entries[index]))
+      redis.call('ZREM', parked, parked_member(type_label(parse_job_type(def) or ''), 0, picked.entries[index]))
     end
   end
   write('ZREM', heads, picked.members)

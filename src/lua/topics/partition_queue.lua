@@ -18,12 +18,12 @@ redis.call('HLEN', places)
 local partitions_needing_head, partitions_with_new_head = {}, {}
 
 -- If a replay was inserted before a started job, that job's original position and sequence follow the run time.
-local function sequence_of(placement)
+local function placement_sequence(placement)
   return #placement > 44 and string.sub(placement, 59, 72) or string.sub(placement, 18, 31)
 end
 
 local function head_member(placement, id)
-  return sequence_of(placement) .. string.sub(placement, 1, 3) .. id
+  return placement_sequence(placement) .. string.sub(placement, 1, 3) .. id
 end
 
 -- Removes jobs from their partition queues, at any position.
@@ -46,7 +46,7 @@ local function is_any_delayed()
 end
 
 local function is_delayed(placement, id)
-  local member = sequence_of(placement) .. '0:' .. id
+  local member = placement_sequence(placement) .. '0:' .. id
   return redis.call('ZSCORE', scheduled, member) or redis.call('ZSCORE', retrying, member)
 end
 

@@ -60,7 +60,7 @@ for index = 1, count do
   specs[index] = parse_spec(ARGV[index * 3 - 1])
 --@end
   local name = specs[index].idempotency_key
-  if name ~= '' and owners[name] == nil then owners[name] = owner_of(name) end
+  if name ~= '' and owners[name] == nil then owners[name] = idempotency_owner(name) end
 end
 for _, set in ipairs({ scheduled, retrying, aside, deadlines }) do
   redis.call('ZCARD', set)

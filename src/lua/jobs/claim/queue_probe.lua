@@ -24,7 +24,7 @@ for first_key = 2, #KEYS, 8 do
   local lease_expiry, deadline = earliest_time(leases), earliest_time(deadlines)
   local next_due = scheduled_at or retry_at
   if scheduled_at and retry_at then next_due = math.min(scheduled_at, retry_at) end
-  if is_paused then next_due = pause_end_of(pause) end
+  if is_paused then next_due = parse_pause_end(pause) end
   local has_due = (next_due and next_due <= now) or (deadline and deadline <= now)
   local is_ready = not is_paused and (redis.call('EXISTS', fifo, ready, parked) > 0 or has_due)
   reply[#reply + 1] = is_ready and 1 or 0

@@ -8,7 +8,7 @@ local SEQUENCE_MAX = 99999999999999
 local ENQUEUE_COMMANDS = { 'RPUSH', 'HSET', 'ZADD' }
 
 -- Returns the job that owns an idempotency key. A job that was deleted by hand no longer owns its key.
-local function owner_of(idempotency_key)
+local function idempotency_owner(idempotency_key)
   local id = redis.call('HGET', idempotency, idempotency_key)
   return id and redis.call('HEXISTS', defs, id) == 1 and id
 end

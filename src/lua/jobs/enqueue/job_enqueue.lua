@@ -38,7 +38,7 @@ local function read_specs(count, can_append)
       if parsed_spec.concurrency_key ~= '' then has_concurrency_key = true end
       local idempotency_key = parsed_spec.idempotency_key
       if idempotency_key ~= '' and idempotency_owners[idempotency_key] == nil then
-        idempotency_owners[idempotency_key] = owner_of(idempotency_key)
+        idempotency_owners[idempotency_key] = idempotency_owner(idempotency_key)
       end
     end
   end

@@ -13,10 +13,10 @@ local function unplace(id, header)
   if not placement then return end
   redis.call('ZREM', heads, head_member(placement, id))
   if redis.call('EXISTS', parked) == 0 then return end
-  local job_type = type_in(redis.call('HGET', defs, id) or '') or ''
+  local job_type = parse_job_type(redis.call('HGET', defs, id) or '') or ''
   -- A head is parked when no worker handles its type. Characters 32 to 44 of its placement are the run time.
   local entry = string.sub(placement, 32, 44) .. header.sequence .. id
-  redis.call('ZREM', parked, parked_member(label_of(job_type), 0, entry))
+  redis.call('ZREM', parked, parked_member(type_label(job_type), 0, entry))
 end
 --@else
 -- Deletes `fifo` if it holds only placeholders, so that an existing `fifo` always has a runnable job.

@@ -1,4 +1,6 @@
 --@include limits/keys/key_pick
+-- The rotation is the order in which concurrency keys take turns (key_order.lua). key_pick.lua defines pick and tenant.
+--
 -- Picks jobs in weighted round robin. A key whose turn has ended goes to the end of the rotation. If the claim is full
 -- in the middle of a turn, the key stays in front and remembers how many jobs it has started.
 
@@ -11,7 +13,11 @@ local function serve_turn(pick, tenant, rounds)
   repeat
     local member = peek(tenant, math.min(weight * rounds, pick.max_jobs) + 1)
     if not member then break end
-    if take_parked(pick, tenant, member) then start_count = start_count + 1 else unhandled_count = unhandled_count + 1 end
+    if take_parked(pick, tenant, member) then
+      start_count = start_count + 1
+    else
+      unhandled_count = unhandled_count + 1
+    end
     local is_turn_over = start_count >= weight or unhandled_count >= UNHANDLED_PER_TURN or not can_start(tenant)
     if not is_turn_over and (pick.count >= pick.max_jobs or pick.is_truncated) and peek(tenant, 2) then
       tenant.turn_starts = start_count > 0 and start_count or nil
@@ -31,15 +37,18 @@ local function serve_plain_turn(pick, digest)
   if not member then return false end
   pick.unparked_members[#pick.unparked_members + 1] = member
   -- `lease_jobs` reads only the run time and sequence of an entry.
-  pick.count, pick.entries[count], pick.ids[count], pick.may_have_run[count] = count, string.sub(member, 51, 77), string.sub(member, 78), true
+  pick.count, pick.may_have_run[count] = count, true
+  pick.entries[count], pick.ids[count] = string.sub(member, 51, 77), string.sub(member, 78)
   return members[2]
 end
 
 -- Reads up to `max_keys` keys. Returns a function that writes the new order of the keys.
 local function pick_fair(policy, pick, max_keys)
   local members, names = redis.call('ZRANGEBYSCORE', key_order, '0', BELOW_BLOCKED, 'LIMIT', 0, max_keys), {}
-  for index = 1, #members do names[index] = string.sub(members[index], 41) end
-  local tenant_of, records = load_keys(policy, names)
+  for index = 1, #members do
+    names[index] = string.sub(members[index], 41)
+  end
+  local get_tenant, records = load_keys(policy, names)
   local visited, reordered_members, drained_members, round, turn = {}, {}, {}, names, last_turn()
   local rounds = math.ceil(pick.max_jobs / math.max(1, #names))
   -- Keys that were not read have their turn before any key has a second one.
@@ -50,8 +59,12 @@ local function pick_fair(policy, pick, max_keys)
     for index = 1, #round do
       if pick.count >= pick.max_jobs or pick.is_truncated then break end
       if not has_plain_turns or records[round[index]] then
-        local tenant = tenant_of(round[index])
-        if round == names then visited[#visited + 1], tenant.member, tenant.digest = tenant, members[index], string.sub(members[index], 1, 40) end
+        local tenant = get_tenant(round[index])
+        -- In the first round, `round` and `members` have the same order.
+        if round == names then
+          visited[#visited + 1] = tenant
+          tenant.member, tenant.digest = members[index], string.sub(members[index], 1, 40)
+        end
         if can_start(tenant) and serve_turn(pick, tenant, rounds) then
           turn = turn + 1
           tenant.turn = turn
@@ -70,9 +83,13 @@ local function pick_fair(policy, pick, max_keys)
   return function()
     for _, tenant in ipairs(visited) do
       local blocked_at = (tenant.rate or tenant.paused_until) and blocked_until(tenant)
-      if tenant.is_drained and not tenant.members[tenant.next_index] then drained_members[#drained_members + 1] = tenant.member
-      elseif blocked_at then add(reordered_members, time_score(policy, blocked_at), tenant.member)
-      elseif tenant.turn then add(reordered_members, tenant.turn, tenant.member) end
+      if tenant.is_drained and not tenant.members[tenant.next_index] then
+        drained_members[#drained_members + 1] = tenant.member
+      elseif blocked_at then
+        add(reordered_members, time_score(policy, blocked_at), tenant.member)
+      elseif tenant.turn then
+        add(reordered_members, tenant.turn, tenant.member)
+      end
     end
     write('ZADD', key_order, reordered_members)
     write('ZREM', key_order, drained_members)

@@ -28,16 +28,22 @@ local function park_by_key(policy, orders, names)
     add(members, '0', digests[key] .. order)
   end
   write('ZADD', parked, members)
-  if policy.is_fair then join_rotation(rotation_members) else reorder_named(policy, distinct) end
+  if policy.is_fair then
+    join_rotation(rotation_members)
+  else
+    reorder_keys_by_name(policy, distinct)
+  end
   return rotation_members
 end
 
 -- In a fair queue, `fifo` and `ready` only receive jobs. Both are indexed in each batch, so that a long `fifo` does not
 -- delay retries.
 local function index_runnable(policy, max_count, placeholder_count)
-  local fifo_entries, ready_members = redis.call('LRANGE', fifo, 0, max_count - 1), redis.call('ZRANGE', ready, 0, max_count - 1, 'WITHSCORES')
-  local orders, ids, aside_members, skipped, default_rank = {}, {}, {}, 0, rank_of(0)
+  local fifo_entries = redis.call('LRANGE', fifo, 0, max_count - 1)
+  local ready_members = redis.call('ZRANGE', ready, 0, max_count - 1, 'WITHSCORES')
+  local orders, ids, aside_members, skipped, default_rank = {}, {}, {}, 0, priority_rank(0)
   for _, entry in ipairs(fifo_entries) do
+    -- An entry is `<run_at 13><sequence 14><id>`. The placeholder of a removed job has no id, so it does not match.
     local sequence = string.match(entry, '^.............(%d%d%d%d%d%d%d%d%d%d%d%d%d%d).')
     if sequence then
       orders[#orders + 1], ids[#ids + 1] = default_rank .. entry, string.sub(entry, 28)
@@ -48,7 +54,8 @@ local function index_runnable(policy, max_count, placeholder_count)
   end
   local malformed = #fifo_entries - skipped - #ids
   for index = 1, #ready_members, 2 do
-    orders[#orders + 1], ids[#ids + 1] = rank_of(tonumber(ready_members[index + 1])) .. ready_members[index], string.sub(ready_members[index], 28)
+    local entry, score = ready_members[index], tonumber(ready_members[index + 1])
+    orders[#orders + 1], ids[#ids + 1] = priority_rank(score) .. entry, string.sub(entry, 28)
   end
   park_by_key(policy, orders, read('HMGET', concurrency, ids))
   write('ZADD', aside, aside_members)
@@ -60,14 +67,23 @@ end
 local function index_parked(policy, max_count)
   local names, last_digest = {}, policy.unindexed
   for _ = 1, max_count do
-    local member = redis.call('ZRANGEBYLEX', parked, last_digest == '' and '-' or '(' .. last_digest .. ':', '+', 'LIMIT', 0, 1)[1]
+    local range_start = last_digest == '' and '-' or '(' .. last_digest .. ':'
+    local member = redis.call('ZRANGEBYLEX', parked, range_start, '+', 'LIMIT', 0, 1)[1]
     last_digest = member and string.sub(member, 1, 40)
     if not last_digest then break end
     local group = parked_under(member)
-    if is_label(group) then add_label(policy, string.match(group, '^\1([^\2]*)')) else names[#names + 1] = group end
+    if is_label(group) then
+      add_label(policy, string.match(group, '^\1([^\2]*)'))
+    else
+      names[#names + 1] = group
+    end
   end
-  reorder_named(policy, names)
-  if last_digest then redis.call('HSET', meta, 'unindexed', last_digest) else redis.call('HDEL', meta, 'unindexed') end
+  reorder_keys_by_name(policy, names)
+  if last_digest then
+    redis.call('HSET', meta, 'unindexed', last_digest)
+  else
+    redis.call('HDEL', meta, 'unindexed')
+  end
   policy.unindexed = last_digest
 end
 
@@ -76,12 +92,20 @@ end
 local function index_keys(policy, max_count)
   if policy.unindexed then index_parked(policy, max_count) end
   local names, due = {}, due_members(policy, key_order, policy.is_fair and BLOCKED or 0, max_count)
-  for index, member in ipairs(due) do names[index] = string.sub(member, 41) end
-  local head_members = policy.is_fair and #due < max_count and redis.call('ZRANGEBYSCORE', key_order, HEAD, HEAD, 'LIMIT', 0, max_count - #due) or {}
-  for _, member in ipairs(head_members) do names[#names + 1] = string.sub(member, 38) end
-  if #names == 0 then return policy.unindexed and true or false end
+  for index, member in ipairs(due) do
+    names[index] = string.sub(member, 41)
+  end
+  local head_members = {}
+  if policy.is_fair and #due < max_count then
+    head_members = redis.call('ZRANGEBYSCORE', key_order, HEAD, HEAD, 'LIMIT', 0, max_count - #due)
+  end
+  for _, member in ipairs(head_members) do
+    names[#names + 1] = string.sub(member, 38)
+  end
+  local has_unindexed = policy.unindexed and true or false
+  if #names == 0 then return has_unindexed end
   write('ZREM', key_order, due)
   write('ZREM', key_order, head_members)
-  reorder_named(policy, names)
-  return #names >= max_count or policy.unindexed and true or false
+  reorder_keys_by_name(policy, names)
+  return #names >= max_count or has_unindexed
 end

@@ -1,7 +1,7 @@
 --@include limits/type_label
 -- The digests of all groups of jobs that are parked under a type start with this prefix (see parked_member.lua).
 local function label_prefix(job_type)
-  return string.sub(redis.sha1hex(label_of(job_type)), 1, 20)
+  return string.sub(redis.sha1hex(type_label(job_type)), 1, 20)
 end
 
 -- In keyed mode, `labels` in `meta` lists the job types that have parked jobs, so that no call scans all keys to find
@@ -9,12 +9,15 @@ end
 local function parse_labels(text)
   local labels = {}
   for last_digest, mark, job_type in string.gmatch(text, '(%x*)(%+?) ([^\n]*)\n') do
-    labels[#labels + 1] = { last_digest = last_digest, is_skipped_next = mark == '+', type = job_type, prefix = label_prefix(job_type) }
+    labels[#labels + 1] =
+      { last_digest = last_digest, is_skipped_next = mark == '+', type = job_type, prefix = label_prefix(job_type) }
   end
   return labels
 end
 
 -- Returns the first job that is parked under a label, after the group with the digest `last_digest` if that is given.
-local function first_under(label, last_digest)
-  return redis.call('ZRANGEBYLEX', parked, last_digest and '(' .. last_digest .. ':' or '[' .. label.prefix, '(' .. label.prefix .. 'g', 'LIMIT', 0, 1)[1]
+local function first_parked_under(label, last_digest)
+  local range_start = last_digest and '(' .. last_digest .. ':' or '[' .. label.prefix
+  -- Digests are hexadecimal, so `g` sorts after every member with this prefix.
+  return redis.call('ZRANGEBYLEX', parked, range_start, '(' .. label.prefix .. 'g', 'LIMIT', 0, 1)[1]
 end

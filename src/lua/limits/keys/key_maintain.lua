@@ -11,7 +11,9 @@
 local BATCH = 200
 local policy = read_key_policy()
 if not policy.is_keyed then return 0 end
-for _, set in ipairs({ ready, aside, parked, key_order, key_expiry, key_settings }) do redis.call('ZCARD', set) end
+for _, set in ipairs({ ready, aside, parked, key_order, key_expiry, key_settings }) do
+  redis.call('ZCARD', set)
+end
 redis.call('HLEN', concurrency)
 local counters = redis.call('HMGET', meta, 'removed', 'orphans')
 for _, counter in ipairs(counters) do
@@ -19,7 +21,8 @@ for _, counter in ipairs(counters) do
     return redis.error_reply('HOLDFAST_DAMAGED a counter of the queue is not a number')
   end
 end
-local has_backlog = policy.is_fair and (has_unindexed_backlog(policy, redis.call('LINDEX', fifo, 0)) or redis.call('EXISTS', ready) == 1)
+local has_backlog = policy.is_fair
+  and (has_unindexed_backlog(policy, redis.call('LINDEX', fifo, 0)) or redis.call('EXISTS', ready) == 1)
 check_permissions(meta, MOVE_COMMANDS)
 
 -- Each step returns whether it has more work. The call then ends, which keeps it short.
@@ -31,8 +34,10 @@ end
 
 local function expire_keys()
   local names, tenants = due_members(policy, key_expiry, '-inf', BATCH), {}
-  local tenant_of = load_keys(policy, names)
-  for index, key in ipairs(names) do tenants[index] = tenant_of(key) end
+  local get_tenant = load_keys(policy, names)
+  for index, key in ipairs(names) do
+    tenants[index] = get_tenant(key)
+  end
   save_keys(policy, tenants)
   unlist_keys(tenants)
   return #names >= BATCH
@@ -47,4 +52,9 @@ local function drop_outdated()
   return #members >= CHUNK
 end
 
-return (index_keys(policy, BATCH) or index_backlog() or expire_keys() or drop_outdated() or leave_keyed_mode(policy)) and 1 or 0
+local has_more = index_keys(policy, BATCH)
+if not has_more then has_more = index_backlog() end
+if not has_more then has_more = expire_keys() end
+if not has_more then has_more = drop_outdated() end
+if not has_more then has_more = leave_keyed_mode(policy) end
+return has_more and 1 or 0

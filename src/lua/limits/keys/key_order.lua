@@ -17,7 +17,9 @@ local function join_rotation(members)
   local turn, added = #members > 0 and last_turn(), 0
   for chunk_start = 1, #members, CHUNK do
     local scored_members = {}
-    for index = chunk_start, math.min(#members, chunk_start + CHUNK - 1) do add(scored_members, turn + index, members[index]) end
+    for index = chunk_start, math.min(#members, chunk_start + CHUNK - 1) do
+      add(scored_members, turn + index, members[index])
+    end
     added = added + redis.call('ZADD', key_order, 'NX', unpack(scored_members))
   end
   return added

@@ -9,7 +9,9 @@ local running_by_key = nil
 -- Jobs that this call completed still have their leases, and are not counted.
 local function count_running()
   local is_completed, counts = {}, {}
-  for _, id in ipairs(completed_leases) do is_completed[id] = true end
+  for _, id in ipairs(completed_leases) do
+    is_completed[id] = true
+  end
   local ids = redis.call('ZRANGE', leases, 0, redis.call('ZCARD', leases))
   for index, key in ipairs(read('HMGET', concurrency, ids)) do
     if key and not is_completed[ids[index]] then counts[key] = (counts[key] or 0) + 1 end
@@ -35,7 +37,9 @@ local function peek(tenant, count)
   if members and (members[tenant.next_index] or tenant.is_drained) then return members[tenant.next_index] end
   if members then count = math.min(2 * #members, SCAN_MAX) end
   local range_start = members and '(' .. members[#members] or '[' .. tenant.digest
-  members = redis.call('ZRANGEBYLEX', parked, range_start, '(' .. tenant.digest .. ':', 'LIMIT', '0', count == 2 and '2' or count)
+  -- Passing the most common count as a string saves Redis from formatting a float.
+  local limit_argument = count == 2 and '2' or count
+  members = redis.call('ZRANGEBYLEX', parked, range_start, '(' .. tenant.digest .. ':', 'LIMIT', '0', limit_argument)
   tenant.members, tenant.next_index, tenant.is_drained = members, 1, #members < count
   return members[1]
 end
@@ -43,7 +47,7 @@ end
 -- Returns whether the claim covers the type of a job. If not, notes that the job must be parked under its type.
 local function is_handled(pick, tenant, order)
   local def = redis.call('HGET', defs, string.sub(order, 38))
-  local job_type = def and type_in(def)
+  local job_type = def and parse_job_type(def)
   pick.bytes = pick.bytes + (def and #def or 0)
   local is_covered = not job_type or types[job_type]
   if not is_covered then pick.unhandled[#pick.unhandled + 1] = { order = order, key = tenant.key, type = job_type } end
@@ -53,7 +57,8 @@ end
 
 local function take(pick, tenant, entry, may_have_run)
   local position = pick.count + 1
-  pick.count, pick.entries[position], pick.ids[position], pick.may_have_run[position] = position, entry, string.sub(entry, 28), may_have_run
+  pick.count, pick.may_have_run[position] = position, may_have_run
+  pick.entries[position], pick.ids[position] = entry, string.sub(entry, 28)
   if tenant.taken == 0 and (tenant.rate or tenant.weight) then pick.changed_keys[#pick.changed_keys + 1] = tenant end
   tenant.taken = tenant.taken + 1
   -- @guard redis-start-takes-key-token

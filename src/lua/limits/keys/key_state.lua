@@ -16,14 +16,19 @@ local function parse_key(policy, key, record)
   if key == '' then return tenant end
   tenant.max, tenant.rate = policy.per_key, policy.rate or nil
   if not record then return tenant end
-  local max, rate_limit, period_ms, burst, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, note = string.match(record, KEY_RECORD)
+  local max, limit, period_ms, burst, weight, turn_starts, debt, debt_time, epoch, paused_since, paused_until, note =
+    string.match(record, KEY_RECORD)
   if not max or #record - #note > 160 then return tenant end
-  tenant.max_override, tenant.rate_override, tenant.weight, tenant.turn_starts = tonumber(max), parse_rate(rate_limit, period_ms, burst), tonumber(weight), tonumber(turn_starts)
+  tenant.max_override, tenant.rate_override = tonumber(max), parse_rate(limit, period_ms, burst)
+  tenant.weight, tenant.turn_starts = tonumber(weight), tonumber(turn_starts)
   tenant.max, tenant.rate = tenant.max_override or tenant.max, tenant.rate_override or tenant.rate
   if tenant.rate and debt ~= '' and debt_time ~= '' and (tenant.rate_override or epoch == policy.epoch) then
     tenant.debt = math.max(0, debt - math.max(0, now - debt_time) * tenant.rate.limit)
   end
-  if (tonumber(paused_until) or 0) > now then tenant.paused_since, tenant.paused_until, tenant.note = paused_since, math.min(tonumber(paused_until), FOREVER), note end
+  if (tonumber(paused_until) or 0) > now then
+    tenant.paused_since, tenant.paused_until, tenant.note =
+      paused_since, math.min(tonumber(paused_until), FOREVER), note
+  end
   return tenant
 end
 
@@ -31,12 +36,15 @@ end
 -- returns the same table. Also returns the stored records by key.
 local function load_keys(policy, names)
   local records, loaded = {}, {}
-  for index, record in ipairs(policy.has_state and read('HMGET', key_state, names) or {}) do records[names[index]] = record end
+  for index, record in ipairs(policy.has_state and read('HMGET', key_state, names) or {}) do
+    records[names[index]] = record
+  end
   return function(key)
     local tenant = loaded[key] or parse_key(policy, key, records[key])
     loaded[key] = tenant
     return tenant
-  end, records
+  end,
+    records
 end
 
 -- Returns when the key's pause and rate limit next allow a start, or nil if they allow one now.

@@ -27,11 +27,20 @@ local function save_keys(policy, tenants)
     if expires_at <= now then
       idle[#idle + 1] = tenant.key
     else
-      add(records, tenant.key, format_override(tenant) .. ' ' .. (tenant.turn_starts or '') .. ' '
-        .. (refill_ms > 0 and string.format('%.0f ', tenant.debt) .. now_text .. ' ' .. policy.epoch or '  ') .. ' '
-        .. (tenant.paused_until and tenant.paused_since .. string.format(' %.0f ', tenant.paused_until) .. tenant.note or '  '))
+      -- key_state.lua describes the record. An absent bucket or pause is three empty fields.
+      local bucket_text, pause_text = '  ', '  '
+      if refill_ms > 0 then bucket_text = string.format('%.0f ', tenant.debt) .. now_text .. ' ' .. policy.epoch end
+      if tenant.paused_until then
+        pause_text = tenant.paused_since .. string.format(' %.0f ', tenant.paused_until) .. tenant.note
+      end
+      local turn_text = tenant.turn_starts or ''
+      add(records, tenant.key, format_override(tenant) .. ' ' .. turn_text .. ' ' .. bucket_text .. ' ' .. pause_text)
     end
-    if expires_at > now and expires_at < FOREVER then add(expiries, time_score(policy, expires_at), tenant.key) else permanent[#permanent + 1] = tenant.key end
+    if expires_at > now and expires_at < FOREVER then
+      add(expiries, time_score(policy, expires_at), tenant.key)
+    else
+      permanent[#permanent + 1] = tenant.key
+    end
   end
   write('HSET', key_state, records)
   write('HDEL', key_state, idle)
@@ -52,24 +61,32 @@ local function reorder_keys(policy, tenants)
     local digest = tenant.digest or redis.sha1hex(tenant.key)
     local first_member, blocked_at = first_parked(digest), blocked_until(tenant)
     old_members[index] = digest .. tenant.key
-    if first_member and blocked_at then add(scored_members, time_score(policy, blocked_at), old_members[index])
-    elseif first_member and policy.is_fair then rotation_members[#rotation_members + 1] = old_members[index]
-    elseif first_member then add(scored_members, HEAD, string.sub(first_member, 41, 77) .. tenant.key) end
+    if first_member and blocked_at then
+      add(scored_members, time_score(policy, blocked_at), old_members[index])
+    elseif first_member and policy.is_fair then
+      rotation_members[#rotation_members + 1] = old_members[index]
+    elseif first_member then
+      add(scored_members, HEAD, string.sub(first_member, 41, 77) .. tenant.key)
+    end
   end
   write('ZREM', key_order, old_members)
   write('ZADD', key_order, scored_members)
   join_rotation(rotation_members)
 end
 
-local function reorder_named(policy, names)
-  local tenant_of, tenants = load_keys(policy, names), {}
-  for index, key in ipairs(names) do tenants[index] = tenant_of(key) end
+local function reorder_keys_by_name(policy, names)
+  local get_tenant, tenants = load_keys(policy, names), {}
+  for index, key in ipairs(names) do
+    tenants[index] = get_tenant(key)
+  end
   reorder_keys(policy, tenants)
 end
 
 -- Ends keyed mode if nothing needs it any more. Returns true if outdated members must be removed first.
 local function leave_keyed_mode(policy)
-  if not policy.is_keyed or policy.is_fair or policy.rate or redis.call('EXISTS', key_state, parked) > 0 then return false end
+  if not policy.is_keyed or policy.is_fair or policy.rate or redis.call('EXISTS', key_state, parked) > 0 then
+    return false
+  end
   redis.call('ZREMRANGEBYRANK', key_order, 0, CHUNK - 1)
   if redis.call('EXISTS', key_order) == 1 then return true end
   redis.call('HDEL', meta, 'key_epoch', 'labels', 'unindexed')
@@ -78,7 +95,9 @@ local function leave_keyed_mode(policy)
     redis.call('HSET', meta, 'limits', limits_text)
   else
     redis.call('HDEL', meta, 'limits', 'starts', 'parked_after')
-    if redis.call('HEXISTS', meta, 'gate') == 0 then redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E') end
+    if redis.call('HEXISTS', meta, 'gate') == 0 then
+      redis.call('HDEL', meta, 'held_I', 'held_R', 'held_K', 'held_E')
+    end
   end
   return false
 end

@@ -10,8 +10,17 @@ local SCAN_MAX, INDEX_MAX, OUTDATED_MAX = 250, 200, 10
 
 local function pick_within(max_jobs, scan_size, placeholder_count)
   local pick = {
-    max_jobs = max_jobs, count = 0, bytes = 0, entries = {}, ids = {}, may_have_run = {}, unparked_members = {},
-    unhandled = {}, changed_keys = {}, taken = { 0, 0 }, skipped = 0,
+    max_jobs = max_jobs,
+    count = 0,
+    bytes = 0,
+    entries = {},
+    ids = {},
+    may_have_run = {},
+    unparked_members = {},
+    unhandled = {},
+    changed_keys = {},
+    taken = { 0, 0 },
+    skipped = 0,
   }
   pick.write_order = (policy.is_fair and pick_fair or pick_ordered)(policy, pick, scan_size, placeholder_count)
   return pick
@@ -39,8 +48,11 @@ end
 local function write_pick(pick)
   local members, labelled, is_type_listed = {}, {}, {}
   for _, job in ipairs(pick.unhandled) do
-    local group = label_of(job.type) .. (policy.is_fair and '\2' .. job.key or '')
-    if not is_type_listed[job.type] then pick.has_new_label = add_label(policy, job.type) or pick.has_new_label end
+    local group = type_label(job.type) .. (policy.is_fair and '\2' .. job.key or '')
+    if not is_type_listed[job.type] then
+      local is_new_label = add_label(policy, job.type)
+      if is_new_label then pick.has_new_label = true end
+    end
     is_type_listed[job.type] = true
     add(members, '0', string.sub(parked_member(group, 0, ''), 1, 40) .. job.order)
     add(labelled, string.sub(job.order, 38), group)
@@ -81,25 +93,40 @@ if max_jobs > 0 then
     has_unread = redis.call('EXISTS', fifo, ready) > 0
   end
   local has_labelled, has_restored = false, false
-  if policy.labels ~= '' then has_labelled, has_restored = restore_labels(policy, max_jobs, false) end
+  if policy.labels ~= '' then
+    has_labelled, has_restored = restore_labels(policy, max_jobs, { is_catching_up = false })
+  end
   if policy.is_fair then placeholder_count = 0 end
   pick = pick_jobs(max_jobs, running, placeholder_count)
   pick.update_parked = write_pick
   ids, definitions, previous_run_texts, retry_terms = lease_jobs(pick, placeholder_count)
   -- The restored jobs belonged to blocked keys, so the next claim needs more of them.
-  if has_labelled and has_restored and #ids < max_jobs then restore_labels(policy, SCAN_MAX, true) end
+  if has_labelled and has_restored and #ids < max_jobs then
+    restore_labels(policy, SCAN_MAX, { is_catching_up = true })
+  end
   has_unread = has_unread or has_labelled or policy.is_indexing or pick.is_truncated or #ids < pick.count
 end
 if limits.rate and #ids > 0 then
   limits.debt = limits.debt + #ids * limits.rate.per
   redis.call('HSET', meta, 'starts', format_bucket(limits.debt))
 end
-local has_waiting = has_unread or redis.call('EXISTS', fifo, ready) > 0 or redis.call('EXISTS', parked, key_order) == 2
+local has_waiting = has_unread
+  or redis.call('EXISTS', fifo, ready) > 0
+  or redis.call('EXISTS', parked, key_order) == 2
   or (max_jobs == 0 and policy.labels ~= '')
+-- The throttle reason is I (in-flight limit), R (rate limit, with the ms until the next token) or K (`key_throttle`).
 local has_more, throttle = false, ''
-if #ids >= requested_count then has_more = has_waiting and #ids < math.min(slots, tokens)
-elseif #ids < max_jobs then has_more, throttle = has_unread, has_unread and '' or key_throttle()
-elseif has_waiting then throttle = slots <= tokens and 'I' or string.format('R%.0f', ms_until_token(limits.rate, limits.debt)) end
+if #ids >= requested_count then
+  has_more = has_waiting and #ids < math.min(slots, tokens)
+elseif #ids < max_jobs then
+  has_more = has_unread
+  if not has_unread then throttle = key_throttle() end
+elseif has_waiting and slots <= tokens then
+  throttle = 'I'
+elseif has_waiting then
+  throttle = string.format('R%.0f', ms_until_token(limits.rate, limits.debt))
+end
 if throttle ~= '' then count_throttled(string.sub(throttle, 1, 1), 1) end
 leave_keyed_mode(policy)
-return ids, definitions, previous_run_texts, retry_terms, has_more, throttle, (policy.labels ~= '' and 't' or '') .. (pick.has_new_label and 'a' or '')
+local flags = (policy.labels ~= '' and 't' or '') .. (pick.has_new_label and 'a' or '')
+return ids, definitions, previous_run_texts, retry_terms, has_more, throttle, flags

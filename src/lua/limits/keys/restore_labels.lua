@@ -10,7 +10,7 @@
 local function next_groups(label, max_count)
   local digests, seen, last_digest = {}, {}, label.last_digest ~= '' and label.last_digest or nil
   while #digests < max_count do
-    local member = last_digest and first_under(label, last_digest) or first_under(label)
+    local member = last_digest and first_parked_under(label, last_digest) or first_parked_under(label)
     last_digest = member and string.sub(member, 1, 40)
     if not last_digest or seen[last_digest] then break end
     digests[#digests + 1], seen[last_digest] = last_digest, true
@@ -22,10 +22,12 @@ end
 local function take_label(label, max_count, restored)
   local digests = next_groups(label, max_count)
   for _, digest in ipairs(digests) do
-    for _, member in ipairs(redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, math.ceil(max_count / #digests))) do
+    local group_max = math.ceil(max_count / #digests)
+    local members = redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, group_max)
+    for _, member in ipairs(members) do
       if restored.bytes >= BYTES_MAX then return end
       local def = redis.call('HGET', defs, string.sub(member, 78)) or ''
-      restored[#restored + 1] = { member = member, key = own_key(def) }
+      restored[#restored + 1] = { member = member, key = parse_concurrency_key(def) }
       restored.bytes, label.last_digest = restored.bytes + #def, digest
     end
   end
@@ -33,7 +35,8 @@ end
 
 -- Restores up to about `max_count` jobs of each type that the claim covers. Returns whether more such jobs remain, and
 -- whether any was restored. With `is_catching_up`, no type is skipped and no key is moved.
-local function restore_labels(policy, max_count, is_catching_up)
+local function restore_labels(policy, max_count, options)
+  local is_catching_up = options.is_catching_up
   local labels, restored = parse_labels(policy.labels), { bytes = 0 }
   for _, label in ipairs(labels) do
     label.is_covered = not types or types[label.type]
@@ -46,21 +49,33 @@ local function restore_labels(policy, max_count, is_catching_up)
   for index, job in ipairs(restored) do
     local id = string.sub(job.member, 78)
     label_members[index], orders[index], names[index] = job.member, string.sub(job.member, 41), job.key or false
-    if job.key then add(concurrency_fields, id, job.key) else keyless_ids[#keyless_ids + 1] = id end
+    if job.key then
+      add(concurrency_fields, id, job.key)
+    else
+      keyless_ids[#keyless_ids + 1] = id
+    end
   end
   write('ZREM', parked, label_members)
   write('HSET', concurrency, concurrency_fields)
   write('HDEL', concurrency, keyless_ids)
   local members, in_front = park_by_key(policy, orders, names), {}
-  for _, member in ipairs(policy.is_fair and not is_catching_up and members or {}) do add(in_front, '0', member) end
+  for _, member in ipairs(policy.is_fair and not is_catching_up and members or {}) do
+    add(in_front, '0', member)
+  end
   write('ZADD', key_order, in_front)
   local labels_text, has_more = '', false
   for _, label in ipairs(labels) do
-    if first_under(label) then
-      labels_text, has_more = labels_text .. label.last_digest .. (label.is_skipped_next and '+ ' or ' ') .. label.type .. '\n', has_more or label.is_covered
+    if first_parked_under(label) then
+      local skip_mark = label.is_skipped_next and '+' or ''
+      labels_text = labels_text .. label.last_digest .. skip_mark .. ' ' .. label.type .. '\n'
+      has_more = has_more or label.is_covered
     end
   end
-  if labels_text == '' then redis.call('HDEL', meta, 'labels') elseif labels_text ~= policy.labels then redis.call('HSET', meta, 'labels', labels_text) end
+  if labels_text == '' then
+    redis.call('HDEL', meta, 'labels')
+  elseif labels_text ~= policy.labels then
+    redis.call('HSET', meta, 'labels', labels_text)
+  end
   policy.labels = labels_text
   return has_more, #restored > 0
 end

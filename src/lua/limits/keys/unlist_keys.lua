@@ -3,7 +3,9 @@
 local function unlist_keys(tenants)
   local members = {}
   for _, tenant in ipairs(tenants) do
-    if not (has_override(tenant) or tenant.paused_until) then members[#members + 1] = redis.sha1hex(tenant.key) .. tenant.key end
+    if not (has_override(tenant) or tenant.paused_until) then
+      members[#members + 1] = redis.sha1hex(tenant.key) .. tenant.key
+    end
   end
   write('ZREM', key_settings, members)
 end
