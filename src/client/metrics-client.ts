@@ -14,8 +14,8 @@ export interface MetricsClient {
   /**
    * Returns metrics in the Prometheus text format. If you passed a prom-client registry to `connect()`, the result
    * includes every metric in that registry. Otherwise, it includes only Holdfast's metrics. Resolves within a second,
-   * even if the store is unavailable. If you did not pass a registry, Holdfast starts counting enqueues only when you
-   * first call `metrics()`.
+   * even if the store is unavailable. If you did not pass a registry, Holdfast starts counting enqueues, snoozes, rate
+   * limit pauses and released attempts only when you first call `metrics()`.
    */
   metrics(): Promise<string>
 }
