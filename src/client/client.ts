@@ -309,6 +309,7 @@ function createServices(platform: Platform) {
   })
   const streams = new StreamOperations({ backend, clock, random, warn, spans, payloadBytesMax })
   const engine: Engine = {
+    namespace,
     ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
     inspect: options.inspect,
@@ -364,7 +365,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...storeCalls(store),
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
-    ...stepCalls({ ...engine, namespace }),
+    ...stepCalls(engine),
     ...deduplicationCalls({ namespace, backend, definition }),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),

@@ -53,6 +53,7 @@ export interface LogRetention {
 
 /** The services and settings that a worker shares with its client. */
 export interface Engine extends ActorServices {
+  readonly namespace: string
   readonly random: Random
   readonly logger: Logger
   readonly retention: Retention

@@ -103,6 +103,7 @@ export class Runtime {
     const env = this.environment()
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, wakeUps: notifier, queues, leaseMs, concurrency, prefetch, pollMs },
+      namespace: this.engine.namespace,
       namesAllQueues: settings.isOneShot,
       partitions: () => this.partitionAssignment.next(),
       mayClaim: () => this.mayClaim,
@@ -142,7 +143,7 @@ export class Runtime {
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
     const { backend, enqueue, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
-    const recall = (queue: string, key: string | undefined): void => recallJobs(clock, queue, 'paused', key)
+    const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
     return {
       ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },

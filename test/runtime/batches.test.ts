@@ -176,6 +176,27 @@ describe('gathering', () => {
     expect(sizes()).toEqual([30, 30, 30])
   })
 
+  it.each(['setPolicy', 'setKeyPolicy', 'a pause in another namespace'])(
+    'keeps the rate limit tokens of a gathering batch on %s',
+    async (change) => {
+      const { client, process, add, batches, pass, sizes, released } = stage()
+      const policy = { ratePerKey: { limit: 3, per: '1h' } } as const
+      await client.setPolicy('default', policy)
+      await add(3, () => item, { concurrencyKey: 'a' })
+      await client.worker({ handlers: [batches({ size: 10, maxWait: '2s' })] })
+      await pass(100)
+      if (change === 'setPolicy') await client.setPolicy('default', policy)
+      else if (change === 'setKeyPolicy') await client.setKeyPolicy('default', 'a', { weight: 2 })
+      else {
+        const platform = { clock: process, timers: process, random: new SeededRandom(2) }
+        const backend = virtualClient(() => ({})).store
+        await connectWith({ ...platform, backend, options: { namespace: 'other' } }).pause('default')
+      }
+      await pass(3_000)
+      expect([sizes(), released]).toEqual([[3], []])
+    },
+  )
+
   it.each(['stop', 'pause'])('releases a gathering batch on %s without using an attempt', async (how) => {
     const { client, world, add, batches, pass, calls, counts } = stage()
     const [id = ''] = await add(5)

@@ -10,6 +10,7 @@ import type { PendingAck, SentCall } from './ack-queue.ts'
 import type { WakeUps } from './notifier.ts'
 
 export interface DispatcherOptions {
+  readonly namespace: string
   readonly backend: BackendActor
   readonly env: AttemptEnvironment
   readonly keeper: Keeper

@@ -77,6 +77,10 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.idleWait = new IdleWait({ ...options, timers, random, wake: () => this.wake() })
   }
 
+  get namespace(): string {
+    return this.options.namespace
+  }
+
   /** The number of running handlers. Handlers that were abandoned after their grace period do not count. */
   get active(): number {
     return this.running
@@ -123,7 +127,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   recall(queue: string, reason: RecallReason, key?: string): void {
     const { queues, env, keeper } = this.options
     if (!queues.includes(queue)) return
-    const matches = jobMatcher(queue, key)
+    const isInScope = jobMatcher(queue, key)
+    // A release does not refund rate limit tokens. Batch jobs and suspected poison jobs wait in the worker even if
+    // their queue has a rate limit, so a policy change treats them as running.
+    const matches = (job: ClaimedJob): boolean =>
+      isInScope(job) && (reason === 'paused' || !(isSuspect(job) || this.batcher?.handles(job) === true))
     const isRecalled = ({ job }: JobActor): boolean => matches(job)
     const claim = this.inFlight.claim ?? this.ackQueue.unansweredClaim
     // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release

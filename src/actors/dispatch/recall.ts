@@ -2,8 +2,8 @@
  * Lets a client recall jobs that workers in this process have claimed but not started, after it paused or limited their
  * queue or concurrency key.
  *
- * Workers are matched by queue name only, because two URLs or pools can lead to the same store. A worker on another
- * store or namespace releases its jobs needlessly and claims them again, which uses no attempt.
+ * Workers are matched by namespace and queue name only, because two URLs or pools can lead to the same store. A worker
+ * on another store releases its jobs needlessly and claims them again, which uses no attempt.
  */
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -11,6 +11,7 @@ import type { Clock } from '../../core/clock.ts'
 export type RecallReason = 'paused' | 'limited'
 
 export interface Recallable {
+  readonly namespace: string
   recall(queue: string, reason: RecallReason, key?: string): void
 }
 
@@ -28,8 +29,14 @@ export function localDispatchers(clock: Clock): Set<Recallable> {
  * Call this after the store has applied the change, so that every later claim sees it. With `key`, only jobs
  * with that concurrency key are recalled.
  */
-export function recallJobs(clock: Clock, queue: string, reason: RecallReason, key?: string): void {
-  for (const dispatcher of localDispatchers(clock)) dispatcher.recall(queue, reason, key)
+export function recallJobs(
+  { clock, namespace }: { readonly clock: Clock; readonly namespace: string },
+  queue: string,
+  reason: RecallReason,
+  key?: string,
+): void {
+  for (const dispatcher of localDispatchers(clock))
+    if (dispatcher.namespace === namespace) dispatcher.recall(queue, reason, key)
 }
 
 /** Returns a predicate for the jobs of a queue, or of one concurrency key in it. */

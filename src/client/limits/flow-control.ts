@@ -64,7 +64,7 @@ export interface FlowControlClient {
   keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
 }
 
-type Context = Pick<Engine, 'backend' | 'clock'>
+type Context = Pick<Engine, 'backend' | 'clock' | 'namespace'>
 
 export const flowControlCalls = (context: Context): FlowControlClient => ({
   pause: async (queue, options = {}) => setPaused(context, parsePause(queue, options)),
@@ -89,7 +89,7 @@ async function setPaused(context: Context, { queue, key, change }: PauseRequest)
     await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', fix })
     await context.backend.ask('key.change', { queue, changes: [{ key, ...change }] })
   }
-  if (change.paused === true) recallJobs(context.clock, queue, 'paused', key)
+  if (change.paused === true) recallJobs(context, queue, 'paused', key)
 }
 
 async function setPolicy(context: Context, change: PolicyChange): Promise<void> {
@@ -100,7 +100,7 @@ async function setPolicy(context: Context, change: PolicyChange): Promise<void> 
     await requireKeySupport(context, queue, { field, feature: field, fix: USE_A_QUEUE })
   }
   let reply = await context.backend.ask('queue.policy', { changes: [change] })
-  recallJobs(context.clock, queue, 'limited')
+  recallJobs(context, queue, 'limited')
   // A store indexes an existing backlog by key in batches. Repeating the change processes the next batch.
   while (reply.isIndexing === true) reply = await context.backend.ask('queue.policy', { changes: [change] })
 }
@@ -108,7 +108,7 @@ async function setPolicy(context: Context, change: PolicyChange): Promise<void> 
 async function setKeyPolicy(context: Context, queue: string, change: KeyChange): Promise<void> {
   await requireKeySupport(context, queue, { field: 'queue', feature: 'setKeyPolicy', fix: USE_A_QUEUE })
   await context.backend.ask('key.change', { queue, changes: [change] })
-  recallJobs(context.clock, queue, 'limited', change.key)
+  recallJobs(context, queue, 'limited', change.key)
 }
 
 async function readPolicy(context: Context, queue: string): Promise<QueuePolicyReport> {
