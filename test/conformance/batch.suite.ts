@@ -53,6 +53,17 @@ export function batchSuite({ harness }: SuiteContext): void {
       expect(sizes()).toEqual([3])
     })
 
+    it.each(['rate', 'ratePerKey'])('collects an overdue backlog that %s releases job by job', async (limit) => {
+      const hf = await harness().connect()
+      await hf.setPolicy('default', { [limit]: { limit: 50, per: '1s', burst: 1 } })
+      await enqueue(hf, 3, () => ({ concurrencyKey: 'a' }))
+      await harness().advance(600_000)
+      const { sizes, handlers } = recorder({ size: 10, maxWait: '10m' })
+      await harness().worker(hf, { handlers, concurrency: 1 })
+      await completed(hf, 3)
+      expect(sizes()).toEqual([3])
+    })
+
     it('stores a result or a failure for each job, and retries only the job that failed', async () => {
       const hf = await harness().connect()
       const ids = await enqueue(hf, 4)

@@ -176,6 +176,34 @@ describe('gathering', () => {
     expect(sizes()).toEqual([30, 30, 30])
   })
 
+  it.each([
+    ['rate', 1, ['default']],
+    ['rate', 4, ['default', 'other']],
+    ['ratePerKey', 1, ['default', 'other']],
+    ['ratePerKey', 4, ['default']],
+  ])('collects an overdue backlog under %s, with %i slots and the queues %j', async (limit, concurrency, queues) => {
+    const { client, world, add, batches, pass, sizes, calls } = stage()
+    await client.setPolicy('default', { [limit]: { limit: 5, per: '1s', burst: 1 } })
+    await add(13, () => item, { concurrencyKey: 'a' })
+    await pass(4_000)
+    const startedAt = world.time
+    await client.worker({ handlers: [batches({ size: 10, maxWait: '3s' })], concurrency, queues })
+    await pass(10_000)
+    expect(sizes()).toEqual([10, 3])
+    // The second batch starts when the backlog ends, after 12 tokens of 200 ms.
+    expect((calls[1]?.at ?? 0) - startedAt).toBeLessThan(2_600)
+  })
+
+  it('does not delay an overdue batch for a rate limit token that would come too late', async () => {
+    const { client, add, batches, pass, sizes } = stage()
+    await client.setPolicy('default', { rate: { limit: 2, per: '1h' } })
+    await add(5)
+    await pass(4_000)
+    await client.worker({ handlers: [batches({ size: 10, maxWait: '3s' })] })
+    await pass(100)
+    expect(sizes()).toEqual([2])
+  })
+
   it.each(['setPolicy', 'setKeyPolicy', 'a pause in another namespace'])(
     'keeps the rate limit tokens of a gathering batch on %s',
     async (change) => {

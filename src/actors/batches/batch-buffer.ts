@@ -64,12 +64,12 @@ export class BatchBuffer {
    * Makes the due batches ready, and the oldest ones while the open batches weigh more than `capacity`. Returns the time
    * at which the next batch is due, or null if none is open.
    */
-  closeDue(now: number, capacity: number, hasBacklog: (queue: string) => boolean): number | null {
+  closeDue(now: number, capacity: number, nextJobAt: (queue: string) => number): number | null {
     let excessWeight = -capacity
     for (const { weight } of this.open.values()) excessWeight += weight
     let nextAt: number | null = null
     for (const [key, batch] of this.open) {
-      const startsAt = batch.startsAt(hasBacklog(batch.queue))
+      const startsAt = batch.startsAt(nextJobAt(batch.queue))
       if (startsAt <= now || excessWeight > 0) {
         excessWeight -= batch.weight
         this.close(key, batch)

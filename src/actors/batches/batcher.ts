@@ -101,7 +101,7 @@ export class Batcher {
   }
 
   /** Called after the jobs of a claim were added. `fillQueue` is the queue of a fill claim, and null for a regular claim. */
-  answered({ more, jobs }: ClaimResult, fillQueue: string | null): void {
+  answered({ more, jobs, throttled = [] }: ClaimResult, fillQueue: string | null): void {
     if (fillQueue !== null && (this.usedSlot || jobs.length === 0)) this.queuesToFill.delete(fillQueue)
     if (more) {
       for (const queue of this.claimedQueues) {
@@ -110,10 +110,14 @@ export class Batcher {
       }
     } else {
       for (const queue of fillQueue === null ? this.demands.keys() : [fillQueue]) {
-        this.demandOf(queue).hasBacklog = false
+        const demand = this.demandOf(queue)
+        demand.hasBacklog = false
+        demand.throttledUntil = Number.POSITIVE_INFINITY
         this.queuesToFill.delete(queue)
       }
     }
+    for (const { queue, inMs } of throttled)
+      if (inMs !== null) this.demandOf(queue).throttledUntil = this.options.env.clock.monotonic() + inMs
     this.claimedQueues.clear()
     this.usedSlot = false
     this.closeDue()
@@ -192,7 +196,7 @@ export class Batcher {
   private closeDue(): void {
     const { env, onChange } = this.options
     const now = env.clock.monotonic()
-    const nextAt = this.buffer.closeDue(now, this.capacity, (queue) => this.demandOf(queue).hasBacklog)
+    const nextAt = this.buffer.closeDue(now, this.capacity, (queue) => this.demandOf(queue).nextJobAt)
     env.timers.clear(this.timer)
     const onDue = (): void => {
       this.closeDue()

@@ -32,9 +32,12 @@ export class OpenBatch {
     this.actors.push(actor)
   }
 
-  /** The jobs of a backlog are all overdue, so a batch that did not wait for further claims would never fill. */
-  startsAt(hasBacklog: boolean): number {
-    return hasBacklog ? this.filledBy : this.dueAt
+  /**
+   * The jobs of a backlog are all overdue, so a batch that did not wait for further claims would never fill. It does
+   * not wait for a job that would arrive too late.
+   */
+  startsAt(nextJobAt: number): number {
+    return nextJobAt < this.filledBy ? this.filledBy : this.dueAt
   }
 
   /** How full the batch is: 0 if it is empty, and 1 if it is full. */

@@ -15,6 +15,8 @@ const SINGLE_SLOTS = 2
 export class QueueDemand {
   /** True if the last claim that returned batch jobs from this queue left more jobs behind. */
   hasBacklog = false
+  /** The monotonic time at which a rate limit allows the next job of a backlog. Infinity if none is waiting. */
+  throttledUntil = Number.POSITIVE_INFINITY
   /** The `size` of the batch handler whose job was claimed last. */
   size = 1
   private jobs = 0
@@ -31,6 +33,11 @@ export class QueueDemand {
 
   addSingle(): void {
     this.add(SINGLE_SLOTS)
+  }
+
+  /** The monotonic time from which the store has another job for this queue. Infinity if none is expected. */
+  get nextJobAt(): number {
+    return this.hasBacklog ? Number.NEGATIVE_INFINITY : this.throttledUntil
   }
 
   get jobsPerSlot(): number {

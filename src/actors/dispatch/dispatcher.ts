@@ -309,11 +309,15 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
     this.claims.recordReply(result, this.options.env.clock.monotonic() - call.sentAt)
     const { filledQueue } = this.claims
-    const mayHaveMore = result.more || filledQueue !== null
+    // A store reports a limit only if it cut the claim short. After a full claim, the batcher needs another claim to
+    // learn whether a backlog is waiting behind a rate limit.
+    const mayHideBacklog =
+      this.batcher !== null && result.limited !== undefined && result.jobs.length >= Math.max(1, call.claim.limit)
+    const mayHaveMore = result.more || mayHideBacklog || filledQueue !== null
     this.wasLastClaimEmpty = result.jobs.length === 0 && !mayHaveMore
     if (mayHaveMore) this.isClaimDue = true
     this.admit(result.jobs, call.sentAt)
-    this.batcher?.answered(result, filledQueue)
+    this.batcher?.answered(mayHideBacklog ? { ...result, more: true } : result, filledQueue)
     if (this.canOverlapAcks && this.claims.shouldPrefetch && this.prefetch.targetSize(this.concurrency) > 0)
       this.sendCall()
     this.fillSlots()
