@@ -171,6 +171,27 @@ export function deduplicationClientSuite({ harness, capabilities }: SuiteContext
       }
     })
 
+    it.each(['another job', 'a replay'])('runs all children after a replay while %s holds the key', async (holder) => {
+      const hf = await harness().connect()
+      const source = await hf.enqueue(sync, { id: 1, version: 1 })
+      await hf.enqueue(task, 'waiting', { after: source, onParentFailure: 'wait' })
+      await hf.enqueue(task, 'cancelled', { after: source })
+      await hf.cancel(source.id)
+      const ran: unknown[] = []
+      const run = () => hf.runUntilEmpty({ handlers: [...handlers, handle(task, (input) => void ran.push(input))] })
+      const { id } = await (holder === 'a replay' ? hf.replay(source.id) : hf.enqueue(sync, { id: 1, version: 2 }))
+      const replay = () => hf.replay(source.id, { children: true, once: true })
+      expect(await replay()).toMatchObject({ id, deduplicated: true })
+      await run()
+      if (holder === 'another job') {
+        expect([ran, (await hf.stats()).total]).toEqual([[], 4])
+        expect(await replay()).toMatchObject({ deduplicated: false })
+        await run()
+        expect(await replay()).toMatchObject({ deduplicated: true })
+      }
+      expect(ran.toSorted()).toEqual(['cancelled', 'waiting'])
+    })
+
     it('replays a throttled job within its period', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(task, 1, { unique: { key: 'k', for: '1h' } })

@@ -21,7 +21,7 @@ import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import { createDependencies } from './parents.ts'
-import { eachJob } from './relatives.ts'
+import { eachJob, readJobs } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
 
 type Context = EnqueueManyContext & ReplayContext
@@ -57,10 +57,17 @@ export async function replayWithChildren(
     return all
   }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> =>
-    storeJobs(await retainParents(await continued(jobs), context.backend, allowMissingParents), context)
+    storeJobs(await retainParents(await continued(jobs), context.backend, allowMissingParents), context, replay.id)
   let plan = new ReplayPlan(source, replay, context)
   const jobs = await plan.build()
   const [result] = await store(existing === undefined ? jobs : jobs.slice(1))
+  if (existing === undefined && result !== undefined && result.id !== replay.id) {
+    // Another job holds the key. Only a replay of the source releases the children that wait for the source, so any
+    // other job must not stand in for it.
+    const holder = (await readJobs([result.id], context.backend)).get(result.id)
+    if (holder?.replayOf !== source.id) return result
+    return replayWithChildren(source, { ...replay, id: holder.id }, context, allowMissingParents)
+  }
   for (let round = 1; round < ROUNDS_MAX && (await plan.isOutdated()); round += 1) {
     plan = new ReplayPlan(source, replay, context)
     await store((await plan.build()).slice(1))

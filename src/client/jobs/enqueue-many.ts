@@ -50,13 +50,17 @@ function storeAll(
   )
 }
 
-/** Stores jobs that can depend on each other by id. A job whose id is already stored is skipped. */
+/**
+ * Stores jobs that can depend on each other by id. A job whose id is already stored is skipped. If another job holds
+ * the key of `requiredId`, the descendants of that job are not stored, and only its result is returned.
+ */
 export const storeJobs = (
   definitions: readonly JobDefinition[],
   context: EnqueueManyContext,
+  requiredId?: JobId,
 ): Promise<readonly EnqueueResult[]> =>
   traced(context.spans, definitions, (jobs) =>
-    storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true }, jobs),
+    storeGraph(toStages(jobs.map((job) => ({ job, name: null }))), { ...context, resend: true, requiredId }, jobs),
   )
 
 async function prepareAll(
@@ -94,7 +98,7 @@ async function storeIndependentJobs(
 }
 
 /** `resend`: some of the ids may be stored already. */
-type GraphContext = EnqueueManyContext & { readonly resend?: boolean }
+type GraphContext = EnqueueManyContext & { readonly resend?: boolean; readonly requiredId?: JobId | undefined }
 
 /** Stores a graph stage by stage, so that a later stage can use the results of its parents in earlier stages. */
 async function storeGraph(
@@ -125,6 +129,8 @@ async function storeGraph(
     context.dependencyResolver.checkParents(
       dependenciesOf(storedSeparately).filter(({ parent }) => mayHaveFinished(parent)),
     )
+    const required = context.requiredId === undefined ? undefined : results.get(context.requiredId)
+    if (required !== undefined && required.id !== context.requiredId) return [required]
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }
