@@ -3,6 +3,7 @@
  * are pure functions, so the wording is the same on every backend.
  */
 
+import { DEADLINE_FAILURE } from '../backends/rules.ts'
 import {
   type AttemptRecord,
   type Failure,
@@ -179,7 +180,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
-    summary: `${summarize(job, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
+    summary: `${summarize(job, attempts, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
   }
 }
 
@@ -275,7 +276,7 @@ function ownerStatus({ workerId }: JobRecord, workers: ExplainContext['workers']
 
 /**
  * Infers the state in which the job was enqueued. `runAt` alone is not enough, because it is overwritten when the
- * parents release the job, on a retry and on a sleep.
+ * parents release the job, on a retry, on a snooze and on a sleep.
  */
 function inferInitialState(
   job: JobRecord,
@@ -285,7 +286,10 @@ function inferInitialState(
   const runsAfterEnqueue = job.runAt > job.createdAt
   // The replay of a job with parents can be ready immediately.
   if (job.state === 'waiting' || (hasParents && (job.replayOf === null || runsAfterEnqueue))) return 'waiting'
-  return runsAfterEnqueue && !wasRetried(job, attempts) && !steps?.suspended.count ? 'scheduled' : 'queued'
+  // A snooze sets `runAt` to a time after the start of the attempt.
+  const wasSnoozed = attempts.some(({ outcome, startedAt }) => outcome === 'released' && job.runAt > startedAt)
+  const wasPostponed = wasSnoozed || wasRetried(job, attempts) || Boolean(steps?.suspended.count)
+  return runsAfterEnqueue && !wasPostponed ? 'scheduled' : 'queued'
 }
 
 function buildTimeline(
@@ -317,7 +321,15 @@ function buildTimeline(
   return events
 }
 
-function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: readonly Blocker[]): string {
+/** A handler that throws `Snooze` or `RateLimited` has run, although the job has used no attempt. */
+const wasReleased = (attempts: readonly AttemptRecord[]): boolean => attempts.at(-1)?.outcome === 'released'
+
+function summarize(
+  job: JobRecord,
+  attempts: readonly AttemptRecord[],
+  { nowMs, steps }: ExplainContext,
+  blockers: readonly Blocker[],
+): string {
   const attemptText = `attempt ${job.attempts} of ${job.maxAttempts}`
   const stepText = job.lastFailure?.step === undefined ? '' : ` in step '${job.lastFailure.step}'`
   const errorDetail = job.lastFailure === null ? '' : `${stepText}: ${firstLine(job.lastFailure.message)}`
@@ -329,7 +341,7 @@ function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
-      return `${waitText(job, steps, nowMs) ?? `${notDueText(job)}; becomes ready in ${timeUntilDue}`}${reason}`
+      return `${waitText(job, steps, nowMs) ?? `${notDueText(job, attempts)}; becomes ready in ${timeUntilDue}`}${reason}`
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {
@@ -343,8 +355,11 @@ function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
     case 'cancelled':
       if (isCancelledWithParent(job)) return `cancelled before it ran; ${error}`
       if (steps?.suspended.isLast === true) return 'cancelled while suspended'
+      if (job.attempts === 0 && wasReleased(attempts)) return 'cancelled while it was waiting to run again'
       return job.attempts === 0 ? 'cancelled before it ran' : `cancelled after ${pluralize(job.attempts, 'attempt')}`
     case 'dlq': {
+      if (wasReleased(attempts) && job.lastFailure?.message === DEADLINE_FAILURE.message)
+        return `dead-lettered with ${job.dlqCode}: the deadline passed while the job was waiting to run again`
       // The last failure often has the code of the dead letter, which is then not repeated.
       const cause = job.lastFailure?.code === job.dlqCode ? errorDetail : error && `; ${error}`
       return fatalText(job, steps) ?? `dead-lettered with ${job.dlqCode ?? 'no code'} after ${attemptText}${cause}`
@@ -354,11 +369,12 @@ function summarize(job: JobRecord, { nowMs, steps }: ExplainContext, blockers: r
   }
 }
 
-/** A debounced job that has not been claimed can still be postponed. */
-const notDueText = ({ deduplication, leaseEpoch }: JobRecord): string =>
-  deduplication?.kind === 'debounce' && leaseEpoch === null
-    ? `debounced with the key ${deduplication.key}`
-    : 'not due yet'
+function notDueText({ deduplication, leaseEpoch }: JobRecord, attempts: readonly AttemptRecord[]): string {
+  if (wasReleased(attempts)) return 'snoozed by its handler, without using an attempt'
+  // A debounced job that has not been claimed can still be postponed.
+  const isDebounced = deduplication?.kind === 'debounce' && leaseEpoch === null
+  return isDebounced ? `debounced with the key ${deduplication.key}` : 'not due yet'
+}
 
 function readySummary({ queue }: JobRecord, error: string, reason: string): string {
   if (error !== '') return `ready to run again after ${error}${reason}`

@@ -107,6 +107,23 @@ function snoozeTests({ harness }: SuiteContext): void {
     expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'DEADLINE_EXCEEDED' })
   })
 
+  it('is explained as a snooze, also after the job was cancelled or missed its deadline', async () => {
+    const hf = await harness().connect()
+    const late = await hf.enqueue(call, { tenant: 'a' }, { deadline: new Date(harness().now() + HOUR) })
+    const cancelled = await hf.enqueue(call, { tenant: 'a' })
+    await hf.runUntilEmpty({ handlers: throwing(new Snooze('2h')) })
+    const snoozed = await hf.explain(late.id)
+    expect(snoozed?.summary).toMatch(/^snoozed by its handler, without using an attempt; becomes ready in/)
+    expect(snoozed?.events[0]).toMatchObject({ kind: 'enqueued', state: 'queued' })
+    await hf.cancel(cancelled.id)
+    expect((await hf.explain(cancelled.id))?.summary).toBe('cancelled while it was waiting to run again')
+    await harness().advance(3 * HOUR)
+    await hf.runUntilEmpty({ handlers: succeeding })
+    expect((await hf.explain(late.id))?.summary).toBe(
+      'dead-lettered with DEADLINE_EXCEEDED: the deadline passed while the job was waiting to run again',
+    )
+  })
+
   it('keeps the job at the head of its partition', async () => {
     const hf = await harness().connect({ topics: { orders: { partitions: 1 } } })
     const order = defineJob<number>('order', { topic: 'orders', key: () => 'a' })
