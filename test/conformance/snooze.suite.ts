@@ -229,6 +229,16 @@ function rateLimitedTests({ harness }: SuiteContext): void {
     expect(await hf.get(id)).toMatchObject({ state: 'completed', attempts: 1 })
   })
 
+  it('leaves a queued job that cannot be updated, and says why', async () => {
+    const hf = await harness().connect()
+    const { id } = await hf.enqueue(call, { tenant: 'a' })
+    await hf.runUntilEmpty({ handlers: throwing(new RateLimited('1h')) })
+    await expect(hf.update(id, { priority: 1 })).rejects.toMatchObject({
+      code: 'INVALID_STATE',
+      message: expect.stringContaining('already started once and is waiting to run again (its state is queued)'),
+    })
+  })
+
   it('pauses the whole topic for a job with a key', async () => {
     const hf = await harness().connect({ topics: { orders: { partitions: 2 } } })
     const order = defineJob<number>('order', { topic: 'orders', key: () => 'a', concurrencyKey: () => 'a' })

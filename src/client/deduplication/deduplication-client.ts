@@ -117,9 +117,13 @@ const toTiming = (runAt: number | null): Pick<JobEdit, 'runAt' | 'delayMs'> =>
   runAt === null ? { delayMs: 0 } : { runAt }
 
 function alreadyStarted(jobId: JobId, state: JobState): HoldfastError {
+  const started =
+    state === 'running'
+      ? 'the job is running'
+      : `the job was already started once and is waiting to run again (its state is ${state})`
   const problem = isTerminal(state)
     ? `the job has finished (${state}) and cannot be updated. Use replay(id, { input }) to run it with another input`
-    : `the job has already started (it is ${state}) and cannot be updated. Cancel it and enqueue a new job`
+    : `${started}, so it cannot be updated. Cancel it and enqueue a new job`
   return new HoldfastError('INVALID_STATE', problem, { details: { jobId, state } })
 }
 
