@@ -1,7 +1,7 @@
 /** Validates the batch options of `handleBatch()` and `inThread()`. */
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseFlag, parseInteger, refuseUnknown } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** How a worker groups jobs into batches. */
 export interface BatchOptions {
@@ -37,7 +37,8 @@ const WAIT_MS_MAX = 3_600_000
 export function parseBatch(options: BatchOptions, field: string): BatchSettings {
   refuseUnknown(options, OPTIONS, field)
   const size = parseInteger(options.size, `${field}.size`, 1, SIZE_MAX)
-  const maxWaitMs = options.maxWait === undefined ? 0 : parseDuration(options.maxWait, `${field}.maxWait`)
+  const maxWaitMs =
+    options.maxWait === undefined ? 0 : parseSpan(options.maxWait, `${field}.maxWait`, { maxMs: WAIT_MS_MAX })
   if (maxWaitMs > WAIT_MS_MAX)
     throw invalidArgument(`${field}.maxWait`, `expected at most 1h; got ${maxWaitMs} ms`, { max: WAIT_MS_MAX })
   return Object.freeze({ size, maxWaitMs, byKey: parseFlag(options.byKey, `${field}.byKey`) })

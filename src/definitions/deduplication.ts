@@ -5,7 +5,7 @@
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { isText, LIMITS, refuseUnknown, show } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
 
 /** The key of a unique or debounced job. A number and its decimal string are the same key. */
 export type DeduplicationKey = string | number | bigint
@@ -154,7 +154,7 @@ function parseUnique<Key>(value: unknown, parseKey: ParseKey<Key>): { readonly k
   const options = value as UniqueOptions<unknown>
   const key = parseKey(options.key, 'unique.key')
   if (options.for === undefined) return { key }
-  const forMs = parseDuration(options.for, 'unique.for')
+  const forMs = parseSpan(options.for, 'unique.for', { minMs: 1 })
   if (forMs > 0) return { key, for: forMs }
   throw invalidArgument('unique.for', 'expected at least 1 ms. Omit it to drop duplicates until the job has finished')
 }

@@ -6,7 +6,7 @@ import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** Where a handler module runs, and its resource limits. Sizes are in MiB (2^20 bytes). */
 export interface IsolationOptions {
@@ -74,7 +74,7 @@ const parseLimit = (value: number | undefined, field: string, [min, max]: readon
 
 function parseIdleTimeout(value: Duration | undefined): number | null {
   if (value === undefined) return null
-  const ms = parseDuration(value, 'idleTimeout')
+  const ms = parseSpan(value, 'idleTimeout', { minMs: 1, maxMs: IDLE_MS_MAX })
   if (ms >= 1 && ms <= IDLE_MS_MAX) return ms
   throw invalidArgument('idleTimeout', `expected 1 ms to ${IDLE_MS_MAX} ms`, { min: 1, max: IDLE_MS_MAX })
 }

@@ -400,10 +400,16 @@ export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandl
 export function handle<Input, Parsed, Output, Context = AppContext, Returned = Output>(
   contract: JobContract<Input, Parsed, Output, Returned>,
   handler: (input: Parsed, context: JobContext<Context>) => Returned | Promise<Returned>,
-): InlineHandler<Context> {
+): InlineHandler<Context>
+export function handle(contract: JobContract, handler: unknown, extra?: unknown): InlineHandler {
   requireDefinition(contract, 'handle')
+  // Other extra arguments stay ignored, because released programs may pass them.
+  if (typeof extra === 'object' && extra !== null && Reflect.get(extra, 'batch') !== undefined) {
+    const fix = 'Use handleBatch(job, handler, { size, maxWait }) to receive many jobs in one call'
+    throw invalidArgument(`handle('${contract.type}').batch`, `handle() has no options. ${fix}`)
+  }
   if (typeof handler !== 'function') throw invalidArgument(`handle('${contract.type}')`, 'expected a function')
-  return { kind: 'inline', contract: contract as JobContract, run: handler as InlineHandler<Context>['run'] }
+  return { kind: 'inline', contract, run: handler as InlineHandler['run'] }
 }
 
 /** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */

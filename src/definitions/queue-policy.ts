@@ -21,7 +21,7 @@ import {
   parseText,
   refuseUnknown,
 } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** A rate limit of `limit` jobs per period `per`. The period is 1 ms to 30 days. */
 export interface EnqueueRate {
@@ -67,7 +67,7 @@ export interface QueuePolicyOptions {
  * `explain()`.
  */
 export interface PauseOptions {
-  /** Pauses only the jobs with this `concurrencyKey`. Default: the whole queue. */
+  /** Pauses only the jobs with this `concurrencyKey`. Omit it to pause the whole queue. Undefined is rejected. */
   readonly key?: string
   /** The pause ends by itself after this time, at least 1 ms. By default, the pause lasts until you call `resume()`. */
   readonly for?: Duration
@@ -79,7 +79,7 @@ export interface PauseOptions {
 
 /** Options of `resume()`. */
 export interface ResumeOptions {
-  /** Resumes only this `concurrencyKey`. If omitted, the queue itself is resumed. */
+  /** Resumes only this `concurrencyKey`. If omitted, the queue itself is resumed. Undefined is rejected. */
   readonly key?: string
 }
 
@@ -122,7 +122,7 @@ export interface PauseRequest {
 
 export function parsePause(queue: unknown, options: PauseOptions | number): PauseRequest {
   const { key, for: duration, reason, by } = checkOptions(options, PAUSE_OPTIONS)
-  const forMs = duration === undefined ? undefined : parseDuration(duration, 'for')
+  const forMs = duration === undefined ? undefined : parseSpan(duration, 'for', { minMs: 1 })
   if (forMs !== undefined && forMs < 1)
     throw invalidArgument('for', 'expected at least 1 ms. Omit it to pause until resume() is called', { min: 1 })
   const pause = {
@@ -142,6 +142,12 @@ function checkOptions(options: PauseOptions | number, allowedOptions: ReadonlySe
   // `queues.map(hf.pause)` and `queues.map(hf.resume)` pass the array index as the second argument.
   if (typeof options === 'number') return {}
   refuseUnknown(options, allowedOptions, 'options')
+  // A missing tenant id must not pause or resume every tenant.
+  if ('key' in options && options.key === undefined)
+    throw invalidArgument(
+      'key',
+      'expected a concurrency key; got undefined. Omit the option to address the whole queue',
+    )
   return options
 }
 
@@ -163,7 +169,7 @@ function parseRate(value: StartRate | null, field: string, allowedOptions: Reado
   if (value === null) return null
   refuseUnknown(value, allowedOptions, field)
   const limit = parseInteger(value.limit, `${field}.limit`, 1, LIMITS.queuePolicy)
-  const perMs = parseDuration(value.per, `${field}.per`)
+  const perMs = parseSpan(value.per, `${field}.per`, { minMs: 1, maxMs: LIMITS.ratePeriodMs })
   if (perMs < 1 || perMs > LIMITS.ratePeriodMs) {
     throw invalidArgument(`${field}.per`, 'expected 1 ms to 30 days', { min: 1, max: LIMITS.ratePeriodMs })
   }

@@ -2,7 +2,7 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
-import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../core/time/instant.ts'
 import type { EnqueueOptions } from '../definitions/job-definition.ts'
 import { parseCron, parseTimeZone } from './cron.ts'
@@ -101,7 +101,7 @@ export function parseTiming(options: ScheduleOptions, now: number, parsedCron?: 
     return { rule: { cron: parsedCron ?? parseCron(cron), timeZone: zone }, ...bounds }
   }
   if (timeZone !== undefined) throw invalidArgument('timeZone', 'applies only to cron; every is a fixed interval')
-  const everyMs = parseDuration(every, 'every')
+  const everyMs = parseSpan(every, 'every', { minMs: EVERY_MS_MIN })
   if (everyMs < EVERY_MS_MIN) {
     const hint = typeof every === 'number' ? " ms; write seconds as text, such as '10s'" : ''
     throw invalidArgument('every', `expected at least 1 s; got ${show(every)}${hint}`)

@@ -49,7 +49,7 @@ export type WaitEnd = { readonly spanMs: number } | { readonly until: number }
 
 function parseWaitEnd(value: unknown, field: string): WaitEnd {
   if (types.isDate(value)) return { until: parseInstant(value, field) }
-  const spanMs = parseSpan(value, field, WAIT_MS_MAX)
+  const spanMs = parseSpan(value, field, { maxMs: WAIT_MS_MAX })
   if (spanMs > WAIT_MS_MAX) throw invalidArgument(field, `expected at most 10 years; got ${show(value)}`)
   return { spanMs }
 }

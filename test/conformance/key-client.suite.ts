@@ -224,6 +224,8 @@ function apiTests({ harness, capabilities }: SuiteContext): void {
       ['weight', () => hf.setKeyPolicy(QUEUE, 'a', { weight: 1_001 })],
       ['maxInFlight', () => hf.setKeyPolicy(QUEUE, 'a', { maxInFlight: 0 })],
       ['key', () => hf.pause(QUEUE, { key: null as never })],
+      ['key', () => hf.pause(QUEUE, { key: undefined as never })],
+      ['key', () => hf.resume(QUEUE, { key: undefined as never })],
       ['for', () => hf.pause(QUEUE, { for: 0 })],
       ['for', () => hf.pause(QUEUE, { key: 'a', for: 'soon' as never })],
       ['options', () => hf.resume(QUEUE, 'a' as never)],
@@ -245,6 +247,7 @@ function apiTests({ harness, capabilities }: SuiteContext): void {
     ]
     for (const [field, attempt] of cases)
       await expect((async () => attempt())(), field).rejects.toMatchObject({ details: { field } })
+    await expect(hf.setPolicy(QUEUE, { ratePerKey: { limit: 5 } as never })).rejects.toThrow('from 1 ms to 30 days')
     expect([await hf.policies(), (await hf.keys(QUEUE)).keys, (await hf.stats()).total]).toEqual([[], [], 0])
   })
 

@@ -77,10 +77,17 @@ describe('options', () => {
     [{}, /\.size: /],
     [{ size: 10_001 }, /\.size: .*10,?000/],
     [{ size: 2, maxWait: '2h' }, /\.maxWait: expected at most 1h/],
+    [{ size: 2, maxWait: 'soon' }, /\.maxWait: expected a duration from 0 ms to 1 hour,/],
     [{ size: 2, byKey: 'yes' }, /\.byKey: expected true or false/],
     [{ size: 2, maxwait: 1 }, /did you mean maxWait/],
   ])('rejects %j', (options, message) => {
     expect(() => handleBatch(item, () => undefined, options as BatchOptions)).toThrow(message)
+  })
+
+  it('points from a batch option of handle() to handleBatch(), and ignores other extra arguments', () => {
+    const handleWith = (extra: unknown) => Reflect.apply(handle, undefined, [item, () => undefined, extra])
+    expect(() => handleWith({ batch: { size: 2 } })).toThrow(/handle\('item'\)\.batch: .*Use handleBatch/)
+    for (const extra of [0, null, { concurrency: 2 }]) expect(handleWith(extra)).toMatchObject({ kind: 'inline' })
   })
 
   it('rejects a size of 0 for a thread, a job in a topic and a rehearsal', async () => {

@@ -47,27 +47,49 @@ function parseDurationText(text: string): number {
   return counts.reduce((sum, count, index) => sum + Number(count ?? 0) * (UNITS[index]?.ms ?? 0), 0)
 }
 
+/** The durations that an option accepts. The defaults are 0 and 100 years. */
+interface DurationRange {
+  readonly minMs?: number
+  readonly maxMs?: number
+}
+
+const FULL_RANGE: DurationRange = {}
+
 /**
  * Parses a duration into milliseconds, from 0 to 100 years. If the value is invalid, throws INVALID_DURATION with
  * `field` in the message. If your setting also accepts a word such as `forever`, pass that word as `keyword` so that
  * the error message mentions it.
  */
 export function parseDuration(value: unknown, field = 'duration', keyword?: string): number {
-  return parseSpan(value, field, LIMITS.durationMs, keyword)
+  return parseSpan(value, field, FULL_RANGE, keyword)
 }
 
-const YEAR_MS = 365 * 86_400_000
+const LIMIT_UNITS = [
+  ['year', 365 * 86_400_000],
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['second', 1_000],
+] as const
 
-/** Like `parseDuration`, but the error message names a lower limit, in whole years. The caller enforces that limit. */
-export function parseSpan(value: unknown, field: string, limitMs: number, keyword?: string): number {
+/** Shows a limit in the largest unit that fits, rounded down. */
+function showLimit(limitMs: number): string {
+  const unit = LIMIT_UNITS.find(([, unitMs]) => limitMs >= unitMs)
+  if (unit === undefined) return `${limitMs} ms`
+  const count = Math.floor(limitMs / unit[1])
+  return `${count} ${unit[0]}${count === 1 ? '' : 's'}`
+}
+
+/** Like `parseDuration`, but the error message names a narrower range. The caller enforces that range. */
+export function parseSpan(value: unknown, field: string, range: DurationRange, keyword?: string): number {
   const rawValue = unwrapToJson(value)
   const ms = typeof rawValue === 'string' ? parseDurationText(rawValue) : rawValue
   // A positive duration never rounds down to 0, which some options read as "no limit".
   if (typeof ms === 'number' && ms >= 0 && ms <= LIMITS.durationMs) return Math.round(ms) || Math.ceil(ms)
+  const { minMs = 0, maxMs: limitMs = LIMITS.durationMs } = range
   const digits = typeof rawValue === 'string' ? rawValue.trim() : ''
   const expected = WITHOUT_UNIT.test(digits)
     ? `a unit, such as '${digits}s' or '${digits}ms'`
-    : `milliseconds from 0 to ${Math.floor(limitMs / YEAR_MS)} years, or text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'`
+    : `a duration from ${showLimit(minMs)} to ${showLimit(limitMs)}, as milliseconds or as text in weeks, days, hours, minutes, seconds or ms such as '30s', '5 minutes' or '1h30m'`
   throw new HoldfastError(
     'INVALID_DURATION',
     `${field}: expected ${expected}${keyword === undefined ? '' : `, or '${keyword}'`}; got ${show(rawValue)}`,
@@ -82,7 +104,7 @@ const LEASE_MS_MIN = 100
 
 /** Parses a lease duration of at least 100 ms. Throws INVALID_DURATION or INVALID_ARGUMENT naming `field`. */
 export function parseLease(value: unknown, field: string): number {
-  const leaseMs = parseDuration(value, field)
+  const leaseMs = parseSpan(value, field, { minMs: LEASE_MS_MIN })
   if (leaseMs >= LEASE_MS_MIN) return leaseMs
   throw invalidArgument(field, `expected at least ${LEASE_MS_MIN} ms`, { min: LEASE_MS_MIN })
 }
