@@ -54,6 +54,8 @@ const REPLAY_OPTIONS = new Set([
   'allowMissingParents',
 ])
 
+const isDelayed = ({ state }: StoredJob): boolean => state === 'scheduled' || state === 'retry_wait'
+
 export class JobOperations {
   readonly #context: JobOperationsContext
 
@@ -219,10 +221,14 @@ export class JobOperations {
   }
 
   async retryNow(id: JobId): Promise<void> {
-    const job = await this.#requireJob(id)
+    const before = await this.#requireJob(id)
     const { outcomes } = await this.#context.backend.ask('job.promote', { ids: [id] })
     if (outcomes[0] === 'promoted') return
     if (outcomes[0] === 'not_found') throw this.#notFound(id)
+    const job = isDelayed(before) ? await this.#requireJob(id) : before
+    // The job became due after the first read, or the reply to a first request was lost. Either way it was made ready.
+    const hasStarted = job.leaseEpoch !== before.leaseEpoch
+    if (isDelayed(before) && (hasStarted || !isTerminal(job.state))) return
     const hint = isTerminal(job.state) ? '. Use replay to run a finished job again' : ''
     const problem = `the job is ${job.state}; only a scheduled or retrying job can be made ready${hint}`
     throw new HoldfastError('INVALID_STATE', problem, { details: { jobId: id, state: job.state } })
