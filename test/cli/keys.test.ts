@@ -77,6 +77,18 @@ it('pause and resume apply to one key, and keys lists it page by page', async ()
   expect(await text('queues')).toContain('resumes in 2 h')
 })
 
+it('resume says if the key was not paused, and if keys stay paused', async () => {
+  const { text } = await cliOn('resume')
+  await text('enqueue', 'sync', '1', '--queue', 'api')
+  await text('pause', 'api', '--key', 'a')
+  expect(await text('resume', 'api', '--key', 'typo')).toBe('key typo of queue api was not paused\n')
+  expect(await text('resume', 'api')).toBe(
+    'queue api is active\n1 key is still paused. List the keys with: holdfast keys api\n',
+  )
+  expect(await text('resume', 'api', '--key', 'a')).toBe('key a of queue api is resumed\n')
+  expect(await text('resume', 'api')).toBe('queue api is active\n')
+})
+
 it('limit does not blame a per-key limit for a job that waits for a handler', async () => {
   const { url, text } = await cliOn('handlers')
   const hf = await connect(url, { logger: silent })

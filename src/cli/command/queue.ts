@@ -1,5 +1,12 @@
 /** Commands about queues: `queues`, `stats`, `pause`, `resume`. */
-import { JOB_STATES, type QueuePolicy, type QueueStats } from '../../index.ts'
+import {
+  type Holdfast,
+  isHoldfastError,
+  JOB_STATES,
+  type KeyListOptions,
+  type QueuePolicy,
+  type QueueStats,
+} from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import { defined, durationFlag, nameFlag, textFlag } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
@@ -10,6 +17,7 @@ import { shorten, showExactSpan, showNumber, showSpan } from '../output/text.ts'
 import { userName } from '../user-name.ts'
 
 const PAUSE_CHARS = 80
+const KEY_PAGE = { limit: 500 }
 
 export const queuesCommand: Command = {
   name: 'queues',
@@ -74,28 +82,62 @@ export const statsCommand: Command = {
   },
 }
 
-async function setPaused(context: CommandContext, paused: boolean): Promise<ExitCode> {
-  const { flags } = context
+const findTarget = (context: CommandContext, store: Holdfast): Promise<string> =>
+  findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
+
+const subjectOf = (queue: string, key: string | undefined): string =>
+  key === undefined ? `queue ${queue}` : `key ${key} of queue ${queue}`
+
+async function pause(context: CommandContext): Promise<ExitCode> {
+  const { flags, output } = context
   const [key, forMs] = [textFlag(flags, 'key'), durationFlag(flags, 'for')]
   const queue = await withStore(context, async (store) => {
-    const queueName = await findQueue(context, store, context.words[0] ?? '', { hasCreate: true })
-    const pauseInfo = defined({
-      key,
-      for: forMs,
-      reason: nameFlag(flags, 'reason'),
-      by: nameFlag(flags, 'by') ?? userName(),
-    })
-    await (paused ? store.pause(queueName, pauseInfo) : store.resume(queueName, defined({ key })))
+    const queueName = await findTarget(context, store)
+    const [reason, by] = [nameFlag(flags, 'reason'), nameFlag(flags, 'by') ?? userName()]
+    await store.pause(queueName, defined({ key, for: forMs, reason, by }))
     return queueName
   })
-  const subject = key === undefined ? `queue ${queue}` : `key ${key} of queue ${queue}`
-  // A resumed key can still be blocked by a pause of its queue, so it is not called active.
-  const resumed = key === undefined ? 'active' : 'resumed'
   const period = forMs === undefined ? '' : ` for ${showExactSpan(forMs)}`
-  context.output.result({ queue, paused, ...defined({ key, forMs }) }, () =>
-    context.output.line(`${subject} is ${paused ? `paused${period}` : resumed}`),
+  output.result({ queue, paused: true, ...defined({ key, forMs }) }, () =>
+    output.line(`${subjectOf(queue, key)} is paused${period}`),
   )
   return 0
+}
+
+async function resume(context: CommandContext): Promise<ExitCode> {
+  const { flags, output } = context
+  const key = textFlag(flags, 'key')
+  const { queue, pausedKeys } = await withStore(context, async (store) => {
+    const queueName = await findTarget(context, store)
+    const pausedBefore = key === undefined ? null : await countPausedKeys(store, queueName, { keys: [key] })
+    await store.resume(queueName, defined({ key }))
+    return { queue: queueName, pausedKeys: pausedBefore ?? (await countPausedKeys(store, queueName, KEY_PAGE)) }
+  })
+  output.result({ queue, paused: false, ...defined({ key }) }, () => {
+    // A resumed key can still be blocked by a pause of its queue, so it is not called active.
+    const keyStatus = pausedKeys === 0 ? 'was not paused' : 'is resumed'
+    output.line(`${subjectOf(queue, key)} ${key === undefined ? 'is active' : keyStatus}`)
+    if (key !== undefined || pausedKeys === 0) return
+    const count = pausedKeys === 1 ? '1 key is' : `${showNumber(pausedKeys)} keys are`
+    output.line(`${count} still paused. List the keys with: holdfast keys ${queue}`)
+  })
+  return 0
+}
+
+async function countPausedKeys(store: Holdfast, queue: string, options: KeyListOptions): Promise<number> {
+  try {
+    let count = 0
+    for (let query = options; ; ) {
+      const { keys, cursor } = await store.keys(queue, query)
+      count += keys.filter((key) => key.pause !== null).length
+      if (cursor === null) return count
+      query = { ...options, cursor }
+    }
+  } catch (error) {
+    // A topic has no paused keys. If the key is invalid, `resume` reports that with a better message.
+    if (isHoldfastError(error) && error.code === 'INVALID_ARGUMENT') return 0
+    throw error
+  }
 }
 
 export const pauseCommand: Command = {
@@ -111,7 +153,7 @@ export const pauseCommand: Command = {
   },
   words: [1, 1],
   wordFlag: 'queue',
-  run: (context) => setPaused(context, true),
+  run: pause,
 }
 
 export const resumeCommand: Command = {
@@ -124,5 +166,5 @@ export const resumeCommand: Command = {
   },
   words: [1, 1],
   wordFlag: 'queue',
-  run: (context) => setPaused(context, false),
+  run: resume,
 }
