@@ -2,7 +2,6 @@
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Operation } from '../../dashboard/job-api.ts'
 import {
   type Holdfast,
   HoldfastError,
@@ -173,6 +172,17 @@ function toRow(job: JobRecord): readonly Cell[] {
   ]
 }
 
+/** The progress of a bulk operation, as returned by the dashboard API. */
+interface OperationStatus {
+  readonly id: string
+  readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
+  readonly done: number
+  readonly skipped: number
+  readonly failed: number
+  readonly total: number | null
+  readonly message: string | null
+}
+
 interface ReplaySummary {
   readonly operation: string
   readonly replayed: number
@@ -203,11 +213,11 @@ async function replayAll(
     ...options,
   }
   // Add 1 ms to include jobs that were dead-lettered in the current millisecond.
-  let status = await callApi<Operation>('operations', { ...operation, asOf: nowMs + 1, requestId: randomUUID() })
+  let status = await callApi<OperationStatus>('operations', { ...operation, asOf: nowMs + 1, requestId: randomUUID() })
   while (status.state === 'waiting' || status.state === 'running') {
     bar.update({ done: status.done + status.skipped + status.failed, total: status.total, note: 'dead letters' })
     await pause(POLL_MS)
-    status = await callApi<Operation>(`operations/${encodeURIComponent(status.id)}`)
+    status = await callApi<OperationStatus>(`operations/${encodeURIComponent(status.id)}`)
   }
   bar.clear()
   if (status.state !== 'done')

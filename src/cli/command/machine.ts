@@ -1,5 +1,4 @@
 /** `holdfast machine` exports the job state machine, optionally with the path of one job highlighted. */
-import type { Transition } from '../../dashboard/job-api.ts'
 import { transitionsOf } from '../../dashboard/server/jobs/job-path.ts'
 import {
   DIAGRAM,
@@ -13,6 +12,8 @@ import { JOB_STATES, type JobState, jobMachine } from '../../index.ts'
 import { type Command, type CommandContext, withJob } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
 
+type Transitions = ReturnType<typeof transitionsOf>
+
 interface Edge {
   readonly from: DiagramState
   readonly event: string
@@ -20,7 +21,7 @@ interface Edge {
   readonly times: number
 }
 
-function edgesWithCounts(transitions: readonly Transition[]): readonly Edge[] {
+function edgesWithCounts(transitions: Transitions): readonly Edge[] {
   const timesTaken = (from: DiagramState, to: string): number =>
     transitions.find((move) => (move.from ?? 'new') === from && move.to === to)?.times ?? 0
   return (['new', ...JOB_STATES] as const).flatMap((from) => {
@@ -38,7 +39,7 @@ function edgesWithCounts(transitions: readonly Transition[]): readonly Edge[] {
 
 const countSuffix = (count: number): string => (count > 1 ? ` × ${count}` : '')
 
-function toMermaid(transitions: readonly Transition[]): string {
+function toMermaid(transitions: Transitions): string {
   const name = (state: DiagramState): string => (state === 'new' ? '[*]' : state)
   const edgeLines = edgesWithCounts(transitions).map(
     ({ from, event, to, times: count }) => `  ${name(from)} --> ${to}: ${event}${countSuffix(count)}`,
@@ -50,7 +51,7 @@ function toMermaid(transitions: readonly Transition[]): string {
 }
 
 /** The format that XState's `createMachine` and the Stately editor accept. */
-function toXState(transitions: readonly Transition[]): string {
+function toXState(transitions: Transitions): string {
   const edges = edgesWithCounts(transitions)
   const states = (['new', ...JOB_STATES] as const).map((state) => {
     const outgoing = edges.filter(({ from }) => from === state)
@@ -66,7 +67,7 @@ function toXState(transitions: readonly Transition[]): string {
 /** `way` is the colour of the job's path, and `rest` is the colour of all other transitions. */
 const COLOURS = { way: '#026d93', rest: '#7b8696', text: '#14181f', box: '#ffffff' } as const
 
-function toSvg(transitions: readonly Transition[]): string {
+function toSvg(transitions: Transitions): string {
   const visited = visitedStates(transitions)
   const { width, height, boxWidth, boxHeight } = DIAGRAM
   const edgeStyle = (isHighlighted: boolean): string =>
@@ -117,7 +118,7 @@ export const machineCommand: Command = {
   },
 }
 
-const loadTransitions = (context: CommandContext): Promise<readonly Transition[]> =>
+const loadTransitions = (context: CommandContext): Promise<Transitions> =>
   withJob(context, async (store, id) => {
     const [job, attempts, explanation] = await Promise.all([store.get(id), store.attempts(id), store.explain(id)])
     return job === null ? [] : transitionsOf(job, attempts, job.parents, explanation?.steps?.suspended)
