@@ -4,8 +4,8 @@
  */
 
 import {
-  type EventRead,
   type EventPage,
+  type EventRead,
   type GroupPosition,
   type NewEvent,
   type StoredEvent,
