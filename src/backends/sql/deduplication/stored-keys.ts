@@ -75,7 +75,9 @@ export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
   return { released, hasDeferred: deferredNames.size > 0 }
 }
 
-const DEFERRED_PER_CALL_MAX = 5_000
+const DEFERRED_PER_ROUND_MAX = 5_000
+/** Under steady contention, the caller's ack must still return. Other callers continue the work. */
+const DEFERRED_ROUNDS_MAX = 5
 
 /**
  * PostgreSQL only. Updates the deferred keys that are no longer locked, and returns the released follow-ups. The
@@ -83,11 +85,22 @@ const DEFERRED_PER_CALL_MAX = 5_000
  * succeeds.
  */
 export function* releaseDeferred(): Plan<readonly JobId[]> {
-  if ((yield* read('deduplication_any_deferred', [{}])).length === 0) return []
-  return yield* atomically(function* () {
-    const rows = yield* read<DeferredRow>('deduplication_take_deferred', [{ limit: DEFERRED_PER_CALL_MAX }])
-    return yield* updateKeys([...new Set(rows.flatMap(({ name, is_locked }) => (is_locked === 1 ? name : [])))])
-  })
+  const released: JobId[] = []
+  // An update locks its keys too, so an ack can defer one of them again. The next round picks that key up.
+  for (let round = 0; round < DEFERRED_ROUNDS_MAX; round += 1) {
+    if ((yield* read('deduplication_any_deferred', [{}])).length === 0) break
+    const releasedNow = yield* atomically(updateDeferredKeys)
+    if (releasedNow === null) break
+    released.push(...releasedNow)
+  }
+  return released
+}
+
+/** Returns the released follow-ups, or null if every deferred key is still locked. */
+function* updateDeferredKeys(): Plan<readonly JobId[] | null> {
+  const rows = yield* read<DeferredRow>('deduplication_take_deferred', [{ limit: DEFERRED_PER_ROUND_MAX }])
+  if (rows.length === 0) return null
+  return yield* updateKeys([...new Set(rows.flatMap(({ name, is_locked }) => (is_locked === 1 ? name : [])))])
 }
 
 interface DeferredRow {
