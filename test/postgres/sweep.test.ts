@@ -11,6 +11,7 @@ import { LIMITS } from '#dist/src/backends/postgres/connection/wiring.js'
 import { Sweep } from '#dist/src/backends/postgres/maintenance/sweep.js'
 import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import { claim, job } from '../sqlite/support.ts'
+import { gate } from '../support/event.ts'
 import { lookFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/postgres-server.ts'
 import { dumpTables, miscounts } from './dump.ts'
@@ -129,6 +130,29 @@ describe('with a long-lived snapshot', () => {
     expect((await take(1)).length).toBe(1)
     await admin.query('ROLLBACK')
     expect(await sweep().run()).toBe(true)
+  }, 60_000)
+
+  it('two sweeps that lock the table at the same moment do not deadlock', async () => {
+    await churn()
+    const bothAtLock = gate()
+    let sweepsAtLock = 0
+    const transaction: PostgresDatabase['transaction'] = (run, options) =>
+      db.transaction(
+        (query) =>
+          run(async (sent, ...rest) => {
+            if (sent.text.startsWith('LOCK')) {
+              sweepsAtLock += 1
+              if (sweepsAtLock === 2) bothAtLock.open()
+              await bothAtLock.passed
+            }
+            return query(sent, ...rest)
+          }),
+        options,
+      )
+    const gatedDb = { facts: db.facts, query: db.query.bind(db), transaction } as never
+    const results = await Promise.all([1, 2].map(() => new Sweep(gatedDb, 'holdfast', { monotonic: () => 0 }).run()))
+    expect(results.toSorted()).toEqual([false, true])
+    expect(await server.log()).not.toContain('deadlock detected')
   }, 60_000)
 
   it('a claim that waits for a sweep still finds its jobs', async () => {

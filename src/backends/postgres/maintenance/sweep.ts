@@ -78,18 +78,27 @@ export class Sweep {
       const { rows } = await this.db.query(unprepared(INSPECT, this.schema), [])
       const [state] = rows as readonly { readonly size: number; readonly is_permitted: boolean }[]
       if (state === undefined || !state.is_permitted || state.size < BYTES_MIN) return false
-      return await this.db.transaction((query) => this.rewrite(query), { isRepeated: false })
+      // Measure first, to avoid blocking claims needlessly. This needs its own transaction: two sweeps that each kept
+      // the read lock of the measurement would deadlock when they lock the table.
+      if (!needsSweep(await this.transaction((query) => this.measure(query)))) return false
+      return await this.transaction((query) => this.rewrite(query))
     } catch (error) {
       if (isHoldfastError(error)) return false
       throw error
     }
   }
 
+  private transaction<T>(work: (query: Database['query']) => Promise<T>): Promise<T> {
+    const workWithSettings = async (query: Database['query']): Promise<T> => {
+      for (const setting of [SHORT_LOCK_TIMEOUT, ALLOW_SEQUENTIAL_SCAN]) await query(unprepared(setting), [])
+      return work(query)
+    }
+    return this.db.transaction(workWithSettings, { isRepeated: false })
+  }
+
   private async rewrite(query: Database['query']): Promise<boolean> {
-    for (const setting of [SHORT_LOCK_TIMEOUT, ALLOW_SEQUENTIAL_SCAN]) await query(unprepared(setting), [])
-    // Measure before locking to avoid blocking needlessly, and again under the lock, when the result cannot change.
-    if (!needsSweep(await this.measure(query))) return false
     await query(unprepared(LOCK, this.schema), [])
+    // Measure again under the lock, when the result cannot change.
     if (!needsSweep(await this.measure(query))) return false
     for (const text of [COPY_LIVE_ROWS, TRUNCATE, REFILL]) await query(unprepared(text, this.schema), [])
     return true
