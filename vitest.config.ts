@@ -48,13 +48,13 @@ const HALVES = [
   [
     'cli/stop',
     'bundle/bundle',
-    'redis/fault-process',
-    'redis/cluster-load',
+    'redis/faults/fault-process',
+    'redis/cluster/cluster-load',
     'lua/refusal',
     'lua/value',
-    'postgres/plan',
+    'postgres/plans/plan',
     'dashboard/page',
-    'redis/fault-server',
+    'redis/faults/fault-server',
     'transactional/postgres',
   ],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))

@@ -1,5 +1,6 @@
 // The process for one side of `--against`. It runs a scenario on request and stays warm in between.
 import { SERVERS } from './options.mjs'
+import { loadScenario } from './scenarios.mjs'
 
 let attached
 
@@ -13,6 +14,6 @@ process.on('disconnect', () => process.exit())
 
 async function measure(options, server) {
   if (server !== undefined) attached ??= await (await SERVERS[options.store]()).attach(server)
-  const { run } = await import(`./scenario/${options.scenario}.mjs`)
+  const { run } = await loadScenario(options.scenario)
   process.send(await run({ ...options, server: attached }))
 }

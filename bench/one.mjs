@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url'
 import { commitOf, sideOfCheckout } from './checkout.mjs'
 import { needsNewerNode, runOnNewerNode } from './node.mjs'
 import { readOptions, runOptions, SERVERS } from './options.mjs'
+import { loadScenario } from './scenarios.mjs'
 import { installPeers } from './setup.mjs'
 import { extraRatios, intervalText, ratioOfRounds, sideSummary, summary } from './summary.mjs'
 
@@ -47,7 +48,7 @@ async function loadPeer() {
   return sideOf(await import(`./queue/${values.peer}.mjs`), values.scenario)
 }
 
-const scenario = await import(`./scenario/${values.scenario}.mjs`)
+const scenario = await loadScenario(values.scenario)
 const peer = await loadPeer()
 const { options, runs: wantedRuns, rounds } = runOptions(values, scenario, peer)
 

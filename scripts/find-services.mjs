@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 
-const path = fileURLToPath(new URL('../test/support/found-services.ts', import.meta.url))
+const path = fileURLToPath(new URL('../test/support/servers/found-services.ts', import.meta.url))
 try {
   const { module } = await runnerImport(path, { logLevel: 'error' })
   process.stdout.write(JSON.stringify(module.services))

@@ -1,6 +1,6 @@
 /** Tests the plan and the report of `npm run bench -- --all`. No measured figure is checked here. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -10,14 +10,15 @@ import { figure, isBelowTarget } from '../bench/all/figure.mjs'
 import { filesOf, KEY_ROWS, RESULT } from '../bench/all/page.mjs'
 import { argumentsOf, PLAN } from '../bench/all/plan.mjs'
 import { readOptions, STORES } from '../bench/options.mjs'
+import { SCENARIO_FILES } from '../bench/scenarios.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
 
 test('every scenario has a row in the plan and a line on the page', () => {
-  const inFiles = readdirSync(join(root, 'bench/scenario'))
-    .filter((file) => read(root, 'bench/scenario', file).includes('export const defaults'))
-    .map((file) => file.replace('.mjs', ''))
+  const inFiles = [...SCENARIO_FILES]
+    .filter(([, url]) => read(fileURLToPath(url)).includes('export const defaults'))
+    .map(([name]) => name)
   const scenarios = new Set([...inFiles, ...Object.values(STORES).flat()])
   expect(new Set(PLAN.map(({ scenario }) => scenario))).toEqual(scenarios)
   const described = read(root, 'docs/performance.md').split('\n## Scenarios\n')[1]

@@ -8,7 +8,7 @@ import { ordered } from '../queue/ordered.mjs'
 import { several } from '../queue/several.mjs'
 import { steady } from '../queue/steady.mjs'
 import { fill, settled, workUntil } from '../queue/work-until.mjs'
-import { enqueueUnique } from '../scenario/enqueue-unique.mjs'
+import { enqueueUnique } from '../scenario/enqueue/enqueue-unique.mjs'
 import { inputOf, measured, perSecond, prove, timed } from '../scenario/shared.mjs'
 
 /** Those that open the queue themselves, in this process and in others. */

@@ -18,7 +18,7 @@ import { Hono } from 'hono'
 import Koa from 'koa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, within } from '../support/event.ts'
-import { ANNA, mayDo, userOf } from '../support/login.ts'
+import { ANNA, mayDo, userOf } from '../support/servers/login.ts'
 
 const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1' }
 

@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } fr
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { bundle, DIST, installBeside, makeProject, RECIPES, ROOT, runBundle } from './bundle.ts'
 
 const project = makeProject(temporaryFolder())

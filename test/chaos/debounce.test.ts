@@ -13,10 +13,10 @@ import { seedFrom, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member } from './crew.ts'
-import { checkLedger } from './debounce-ledger.ts'
 import { FIELDS } from './fields.ts'
+import { checkLedger } from './ledgers/debounce-ledger.ts'
 
 const { enqueues, keys, callers, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'

@@ -1,8 +1,8 @@
 /** Faults for the server of a long run. The test starts each fault, lets it last for a while, and heals it. */
 import { setTimeout } from 'node:timers/promises'
-import type { PostgresServer } from '../support/postgres-server.ts'
-import type { Fault, FaultProxy } from '../support/proxy.ts'
-import type { RedisServer } from '../support/redis-server.ts'
+import type { PostgresServer } from '../support/servers/postgres-server.ts'
+import type { Fault, FaultProxy } from '../support/servers/proxy.ts'
+import type { RedisServer } from '../support/servers/redis-server.ts'
 
 export interface Outage {
   readonly name: string

@@ -4,8 +4,8 @@ import * as postgres from '../postgres/dump.ts'
 import * as redis from '../redis/stage.ts'
 import { miscounts } from '../sqlite/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import type { Field } from './processes.suite.ts'
 
 interface CountedField extends Field {

@@ -15,9 +15,9 @@ import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
-import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledger.ts'
+import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
 import type { Field } from './processes.suite.ts'
 
 const LEASE_MS = 1_000

@@ -1,6 +1,6 @@
 /** Runs repeated outages against one PostgreSQL server: server faults first, then network faults. */
 import { miscounts } from '../postgres/dump.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { postgresOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 

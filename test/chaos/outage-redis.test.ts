@@ -1,6 +1,6 @@
 /** Runs repeated outages against one Redis server for three minutes. */
 import { miscounts } from '../redis/stage.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { redisOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 

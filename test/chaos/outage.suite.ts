@@ -10,11 +10,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { seedFrom, shareOf, slice } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { lookFor } from '../support/poll.ts'
-import { FaultProxy } from '../support/proxy.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { FaultProxy } from '../support/servers/proxy.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { type Member, producer, workerMember } from './crew.ts'
 import type { Outage } from './faults.ts'
-import { duplicatesOf, LedgerTail, readLedger, violations } from './ledger.ts'
+import { duplicatesOf, LedgerTail, readLedger, violations } from './ledgers/ledger.ts'
 
 const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4, workMs: 30 }

@@ -1,6 +1,6 @@
 /** Kills and freezes processes that share one PostgreSQL server. */
 import { miscounts } from '../postgres/dump.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { processesSuite } from './processes.suite.ts'
 
 processesSuite({

@@ -1,6 +1,6 @@
 /** Kills and freezes processes that share one Redis server. */
 import { miscounts } from '../redis/stage.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { processesSuite } from './processes.suite.ts'
 
 processesSuite({

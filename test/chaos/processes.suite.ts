@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
-import { duplicatesOf, nextNumber, readLedger, violations } from './ledger.ts'
+import { duplicatesOf, nextNumber, readLedger, violations } from './ledgers/ledger.ts'
 
 const LEASE_MS = 1_000
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }

@@ -13,7 +13,7 @@ import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { Member } from './crew.ts'
 import { FIELDS } from './fields.ts'
-import { everyJob } from './ledger.ts'
+import { everyJob } from './ledgers/ledger.ts'
 import type { Field } from './processes.suite.ts'
 
 const SECONDS = Number(process.env.HOLDFAST_CHAOS_SECONDS ?? 8)

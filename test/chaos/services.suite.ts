@@ -11,9 +11,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { shareOf } from '../../scripts/slice.mjs'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { producer } from './crew.ts'
-import { duplicatesOf, readLedger, violations } from './ledger.ts'
+import { duplicatesOf, readLedger, violations } from './ledgers/ledger.ts'
 
 const JOBS = shareOf(10_000)
 const LEASE_MS = 1_000

@@ -2,9 +2,9 @@
 import Database from 'better-sqlite3'
 import { someOf } from '../../scripts/slice.mjs'
 import { freshPath } from '../sqlite/support.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
-import { FaultProxy } from '../support/proxy.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { FaultProxy } from '../support/servers/proxy.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { type Neighbourhood, servicesSuite } from './services.suite.ts'
 
 /** Puts a server behind a proxy that can cut it off. */

@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { miscounts } from '../redis/stage.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
-import { FaultProxy } from '../support/proxy.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { FaultProxy } from '../support/servers/proxy.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { type Outage, postgresOutages, redisOutages } from './faults.ts'
 
 export interface SoakStage {

@@ -13,9 +13,9 @@ import { seedFrom, slice } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { type Member, workerMember } from './crew.ts'
-import { readLedger, violations } from './ledger.ts'
+import { readLedger, violations } from './ledgers/ledger.ts'
 import { type SoakStage, STAGES } from './soak-stages.ts'
 
 const SECONDS = Number(process.env.HOLDFAST_SOAK_SECONDS ?? (slice === null ? 180 : 60))

@@ -15,10 +15,10 @@ import { seedFrom, slice, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, trouble } from './crew.ts'
 import { FIELDS } from './fields.ts'
-import { StepLedger } from './step-ledger.ts'
+import { StepLedger } from './ledgers/step-ledger.ts'
 
 const NAMESPACE = 'steps'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 400 : 80))

@@ -13,11 +13,11 @@ import { seedFrom, shareOf, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, trouble } from './crew.ts'
 import { FIELDS } from './fields.ts'
+import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { Field } from './processes.suite.ts'
-import { judge, type Numbered, nextEvent, readLog } from './stream-ledger.ts'
 
 const LEASE_MS = 1_000
 /** Time allowed on a busy machine for a process to start, or for the last events to be published. */
@@ -68,14 +68,14 @@ function consumer(name: string, { url, namespace, ledger }: Place): Member {
     maxCrashes: 1_000,
     ...own,
   })
-  return new Member(name, () => new Child('stream-consumer.mjs', [url, namespace, ledger, options]))
+  return new Member(name, () => new Child('streams/stream-consumer.mjs', [url, namespace, ledger, options]))
 }
 
 function producer(name: string, { url, namespace, ledger }: Place): Member {
   return new Member(name, () => {
     const from = nextEvent(readFileSync(ledger, { encoding: 'utf8', flag: 'a+' }), name)
     const options = JSON.stringify({ stream: STREAM, customers: CUSTOMERS, from, to: EVENTS / 2, ...PRODUCTION })
-    return new Child('stream-producer.mjs', [url, namespace, ledger, name, options])
+    return new Child('streams/stream-producer.mjs', [url, namespace, ledger, name, options])
   })
 }
 

@@ -9,11 +9,11 @@ import { aclRules, CONDITIONAL, redisCommands } from '../../scripts/redis-comman
 import { openBackend } from '../redis/support.ts'
 import { runInProcess } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { freePort } from '../support/free-port.ts'
 import { lookFor } from '../support/poll.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { announce, beatOf } from '../support/protocol.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { freePort } from '../support/servers/free-port.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 
 interface Check {

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { MAIN, startNode, temporaryFolder } from '../support/cli.ts'
-import { freePort } from '../support/free-port.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { freePort } from '../support/servers/free-port.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()

@@ -7,7 +7,7 @@ import { connect, migrate } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runInProcess } from '../support/cli.ts'
 import { codeOf } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-migrate-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -8,10 +8,10 @@ import { connect, type Holdfast } from 'holdfast'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { type CliProcess, startCli, temporaryFolder } from '../support/cli.ts'
 import { eventually, within } from '../support/event.ts'
-import { killWritten, writtenPid } from '../support/pid-file.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { areGone } from '../support/process-tree.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { killWritten, writtenPid } from '../support/servers/pid-file.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 
 const folder = temporaryFolder()

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8')
-const files = readdirSync(new URL('.', import.meta.url)).sort()
+const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' }).sort()
 const suites = files.filter((name) => name.endsWith('.suite.ts'))
 
 describe('conformance suites', () => {

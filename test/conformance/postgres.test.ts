@@ -5,7 +5,7 @@ import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postg
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { makeTables } from '../postgres/support.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { describeBackend } from './harness.ts'
 
 let clock: ServerClock

@@ -8,7 +8,7 @@ import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backe
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { RedisCluster, slotOf } from '../support/redis-cluster.ts'
+import { RedisCluster, slotOf } from '../support/servers/redis-cluster.ts'
 import { describeBackend } from './harness.ts'
 
 let clock: ServerClock

@@ -5,7 +5,7 @@ import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backe
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { describeBackend } from './harness.ts'
 
 let clock: ServerClock

@@ -6,9 +6,9 @@ import { systemRandom } from '#dist/src/core/random.js'
 import type { Causes, Job, Jobs, Operation } from '#dist/src/dashboard/job-api.js'
 import { ask, fixtureOn } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import * as protocol from '../support/protocol.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 
 const servers: { stop(): Promise<unknown> }[] = []
 const urls: Record<string, string> = {}

@@ -20,7 +20,7 @@ import {
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventsOf, eventually, gate, nextEvent, within } from '../support/event.ts'
-import { killPid, killWritten, writtenPid } from '../support/pid-file.ts'
+import { killPid, killWritten, writtenPid } from '../support/servers/pid-file.ts'
 
 const MODULE = new URL('../support/handlers/conformance.mjs', import.meta.url)
 const isolated = defineJob<unknown>('isolated', { queue: 'mixed', retry: retry.none() })

@@ -5,7 +5,7 @@ import { NEVER } from '#dist/src/backends/redis/jobs/definition.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { loadCatalog, loadDeduplicatingEnqueue, loadDependencyCatalog, type ScriptName } from '#dist/src/lua/catalog.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 
 export type Argument = string | number | Buffer
 /** A reply whose strings are decoded as latin1, so that arbitrary bytes can be compared. */

@@ -25,7 +25,7 @@ const FIXED_SEEDS = {
   HOLDFAST_SCENARIOS: '150',
   HOLDFAST_SEED: '1',
 }
-const QUICK_CONTROL = { test: 'test/conformance/memory.test.ts', suite: 'test/conformance/lease.suite.ts' }
+const QUICK_CONTROL = { test: 'test/conformance/memory.test.ts', suite: 'test/conformance/worker/lease.suite.ts' }
 const work = join(root, '.mutants')
 let runs = 0
 

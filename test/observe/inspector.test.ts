@@ -4,7 +4,7 @@ import { createInspectorServer } from '@statelyai/inspect/server'
 import { connect, defineJob, handle } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { eventually, rejection } from '../support/event.ts'
-import { freePort } from '../support/free-port.ts'
+import { freePort } from '../support/servers/free-port.ts'
 
 it('shows each running job as an actor with its state transitions', async () => {
   const port = await freePort()

@@ -15,8 +15,8 @@ import { systemTimers } from '#dist/src/core/clock.js'
 import { DEFAULTS } from '#dist/src/core/options/config.js'
 import { type IsolationOptions, parseIsolation } from '#dist/src/definitions/isolation.js'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
-import { killPid, writtenPid } from '../support/pid-file.ts'
 import { areGone } from '../support/process-tree.ts'
+import { killPid, writtenPid } from '../support/servers/pid-file.ts'
 import { failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))

@@ -94,7 +94,7 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
   )
 
   it('can be CommonJS compiled from ES syntax, including setup()', async () => {
-    expect(await outputs([handlerUrl('common-js.cjs')])).toEqual(['made by setup'])
+    expect(await outputs([handlerUrl('loading/common-js.cjs')])).toEqual(['made by setup'])
   })
 
   it('can be TypeScript if Node strips types, and is otherwise rejected with its path', async () => {

@@ -36,13 +36,13 @@ const poolOf = (modules: readonly URL[], options: IsolationOptions = {}): PoolAc
 describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
   const isolation = parseIsolation({ isolation: kind }, 'inThread')
   const broken = [
-    ['load-missing-default.mjs', 'expected `export default` of a function'],
-    ['load-throws.mjs', 'failed to load: RangeError: thrown while loading'],
+    ['loading/load-missing-default.mjs', 'expected `export default` of a function'],
+    ['loading/load-throws.mjs', 'failed to load: RangeError: thrown while loading'],
     [
-      'load-exits.mjs',
+      'loading/load-exits.mjs',
       `its ${kind} died while loading it: ${kind === 'thread' ? 'worker exited with code: 5' : 'it exited with code 5'}`,
     ],
-    ['load-setup-fails.mjs', 'its setup() failed: Error: no database here'],
+    ['loading/load-setup-fails.mjs', 'its setup() failed: Error: no database here'],
     ['no-such-file.mjs', 'the file does not exist'],
   ] as const
 

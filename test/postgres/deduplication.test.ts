@@ -8,8 +8,8 @@ import type { ClaimedJob, EnqueueResult } from '#dist/src/backends/protocol/inde
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { eventually, within } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOne, complete, definition, grantOf, put, settle, stored } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

@@ -1,7 +1,7 @@
 /** Reads a PostgreSQL store's tables directly, so that tests can check them for consistency. */
 import type { Client, ClientConfig } from 'pg'
 import { recount, type Tables } from '../sql/recount.ts'
-import type { PostgresServer } from '../support/postgres-server.ts'
+import type { PostgresServer } from '../support/servers/postgres-server.ts'
 
 const COLUMNS = `seq::float8 AS seq, ns, id, lane, state, attempts, max_attempts, lease_epoch::float8 AS lease_epoch,
   idempotency_key, token, worker_id, started_at::float8 AS started_at, cancel_requested`

@@ -6,8 +6,8 @@ import { FINISH_DEFAULTS, finishRow } from '#dist/src/backends/sql/jobs/finish.j
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { claim, job } from '../sqlite/support.ts'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claimOne, put } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

@@ -3,8 +3,8 @@ import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOf, complete, put } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

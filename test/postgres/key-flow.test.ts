@@ -4,8 +4,8 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOne, complete, definition, put, settle } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

@@ -10,10 +10,10 @@ import { pino } from 'pino'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { Child } from '../support/child.ts'
-import { FullPooler } from '../support/full-pooler.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
 import { lookFor } from '../support/poll.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { FullPooler } from '../support/servers/full-pooler.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { silent } from '../support/silent.ts'
 
 let server: PostgresServer

@@ -3,8 +3,8 @@ import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { ListQuery } from '#dist/src/backends/protocol/index.js'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, definition } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 const COUNT = 6_000

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { lookFor } from '../support/poll.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOf, complete, definition, SETTLEMENTS } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

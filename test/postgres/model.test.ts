@@ -4,10 +4,10 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store-commands.ts'
-import { excuseSameTime, Pair } from '../model/store-pair.ts'
+import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { excuseSameTime, Pair } from '../model/store/store-pair.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 const START_MS = 1_800_000_000_000

@@ -10,8 +10,8 @@ import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { Row } from '#dist/src/backends/sql/plan.js'
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, complete, definition, put, settle } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 const statements = new Statements('holdfast')

@@ -1,5 +1,5 @@
 /** The fixture for PostgreSQL fault tests. It stops its servers when it is cleared. */
-import { PostgresServer, type PostgresServerOptions } from '../support/postgres-server.ts'
+import { PostgresServer, type PostgresServerOptions } from '../support/servers/postgres-server.ts'
 import { Stage } from '../support/stage.ts'
 
 export class PostgresStage extends Stage {

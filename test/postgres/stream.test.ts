@@ -10,7 +10,7 @@ import { type NewEvent, streamHint } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps, type TransactionalEvent } from '#dist/src/backends/transactional.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 const STREAM = 'orders'

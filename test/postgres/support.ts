@@ -2,7 +2,7 @@
 import type { BackendOptions } from '#dist/src/backends/backend.js'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
-import type { PostgresServer } from '../support/postgres-server.ts'
+import type { PostgresServer } from '../support/servers/postgres-server.ts'
 import { storeOptions } from '../support/store-options.ts'
 
 export async function makeTables(server: PostgresServer): Promise<void> {

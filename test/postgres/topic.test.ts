@@ -8,8 +8,8 @@ import { Statements, valuesFor } from '#dist/src/backends/postgres/statement.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps } from '#dist/src/backends/transactional.js'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, complete, definition, put, settle } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 const TOPIC = { queue: 'orders', keyHash: 0 }

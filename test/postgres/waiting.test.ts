@@ -10,8 +10,8 @@ import { awaitSteps } from '#dist/src/backends/transactional.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/dependencies.ts'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { claim, claimOne, complete, definition, put } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
 let server: PostgresServer

@@ -9,7 +9,7 @@ import { QueueKeys, wakeKey } from '#dist/src/backends/redis/key.js'
 import type { Deduplication, JobDefinition } from '#dist/src/core/job.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { lookFor } from '../support/poll.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts } from './stage.ts'
 import { claim, job, openBackend } from './support.ts'
 

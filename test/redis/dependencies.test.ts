@@ -10,7 +10,7 @@ import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/dependencies.ts'
 import { claim, claimOne, complete, dead, definition, put, settle, stored } from '../support/protocol.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts } from './stage.ts'
 import { openBackend } from './support.ts'
 

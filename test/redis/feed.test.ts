@@ -9,7 +9,7 @@ import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { open } from './opening.ts'
 import { job } from './support.ts'
 

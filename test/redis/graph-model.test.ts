@@ -15,14 +15,14 @@ import type {
   Request,
 } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#dist/src/core/job.js'
-import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store-commands.ts'
+import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store/store-commands.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { LOST_AFTER_MS, newsFrom, newsOf } from '../support/dependencies.ts'
 import { claimOf, definition } from '../support/protocol.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openSubject } from './model-subject.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 
 let clock: ServerClock
 let server: RedisServer

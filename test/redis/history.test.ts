@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { claimOne, settle } from '../support/protocol.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { job, openBackend } from './support.ts'
 
 const history = new QueueKeys('history', 'mail').key('history')

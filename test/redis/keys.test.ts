@@ -4,10 +4,10 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest
 import type { ClaimedJob, KeyChange, PolicyChange } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openSubject, type RedisSubject } from './model-subject.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 import { claim, job } from './support.ts'
 
 let clock: ServerClock

@@ -8,7 +8,7 @@ import { pino } from 'pino'
 import { afterEach, expect, it } from 'vitest'
 import { eventually } from '../support/event.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
-import type { RedisServer } from '../support/redis-server.ts'
+import type { RedisServer } from '../support/servers/redis-server.ts'
 import { RedisStage } from './stage.ts'
 
 const stage = new RedisStage()

@@ -9,7 +9,7 @@ import type { BackendOptions } from '#dist/src/backends/backend.js'
 import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
-import { type Answers, likewise, type Subject } from '../model/store-pair.ts'
+import { type Answers, likewise, type Subject } from '../model/store/store-pair.ts'
 import type { ServerClock } from '../support/clock/server-clock.ts'
 import { storeOptions } from '../support/store-options.ts'
 

@@ -4,13 +4,13 @@
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store-commands.ts'
-import { Pair } from '../model/store-pair.ts'
+import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { Pair } from '../model/store/store-pair.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openSubject } from './model-subject.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 
 let clock: ServerClock
 let server: RedisServer

@@ -5,10 +5,10 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { freePort } from '../support/free-port.ts'
 import { LINGER_MS, lingeredMs, stopsWhileAway, WAYS_AWAY } from '../support/leaver.ts'
 import { lookFor } from '../support/poll.ts'
-import type { RedisServer } from '../support/redis-server.ts'
+import { freePort } from '../support/servers/free-port.ts'
+import type { RedisServer } from '../support/servers/redis-server.ts'
 import { QUICK, RedisStage } from './stage.ts'
 
 const stage = new RedisStage()

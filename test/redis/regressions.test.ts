@@ -5,10 +5,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { claim, job } from '../sqlite/support.ts'
 import { eventually } from '../support/event.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openBackend } from './model-subject.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 
 let server: RedisServer
 

@@ -13,11 +13,11 @@ import type { ScenarioStore } from '../scenario/store.ts'
 import type { SeededRandom } from '../simulation/random.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { eventually } from '../support/event.ts'
-import { FaultProxy } from '../support/proxy.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { FaultProxy } from '../support/servers/proxy.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openBackend } from './model-subject.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 
 /** Makes reconnects immediate, because backoff is not under test here. */
 const QUICK = { random: { next: () => 0.001, bytes: (count: number) => new Uint8Array(count) } }

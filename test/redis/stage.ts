@@ -2,11 +2,11 @@
 import { join } from 'node:path'
 import type { AttemptRecord, Holdfast, WorkerOptions } from 'holdfast'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { RedisServer, type RedisServerOptions } from '../support/redis-server.ts'
-import { ServerFolder } from '../support/server-process.ts'
+import { RedisServer, type RedisServerOptions } from '../support/servers/redis-server.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
 import { Stage } from '../support/stage.ts'
 import { Dumper } from './dump.ts'
-import { recount } from './recount.ts'
+import { recount } from './recount/recount.ts'
 
 /** Worker timings that detect a lost lease within a second. */
 export const QUICK = { lease: 600, reap: 100, poll: 100 } as const satisfies Partial<WorkerOptions>

@@ -8,7 +8,7 @@ import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import type { ServerClock } from '../support/clock/server-clock.ts'
 import { claim, claimOf, claimOne, complete, definition, put, release, retryIn, settle } from '../support/protocol.ts'
-import type { RedisServer } from '../support/redis-server.ts'
+import type { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from './stage.ts'
 import { openBackend } from './support.ts'
 

@@ -8,10 +8,10 @@ import { QueueKeys, streamsKey } from '#dist/src/backends/redis/key.js'
 import { failureOf } from '../support/failure-of.ts'
 import { lookFor } from '../support/poll.ts'
 import { storeOptions } from '../support/store-options.ts'
-import { dumpOf } from './cluster-scene.ts'
-import { recount } from './recount.ts'
+import { dumpOf } from './cluster/cluster-scene.ts'
+import { startThreeNodes, type ThreeNodes } from './cluster/three-nodes.ts'
+import { recount } from './recount/recount.ts'
 import { miscounts, RedisStage } from './stage.ts'
-import { startThreeNodes, type ThreeNodes } from './three-nodes.ts'
 
 const STREAM = 'orders'
 let stage: RedisStage

@@ -7,10 +7,10 @@ import Database from 'better-sqlite3'
 import { Redis } from 'ioredis'
 import { miscounts as postgresMiscounts } from '../postgres/dump.ts'
 import { Dumper } from '../redis/dump.ts'
-import { recount } from '../redis/recount.ts'
+import { recount } from '../redis/recount/recount.ts'
 import { miscounts as sqliteMiscounts } from '../sqlite/dump.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
-import { RedisServer } from '../support/redis-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 
 export interface ReleasedStore {
   readonly url: string

@@ -79,7 +79,7 @@ async function commandOf(client, key) {
 }
 
 async function writeRedis(clock) {
-  const { RedisServer } = await load('redis-server.ts')
+  const { RedisServer } = await load('servers/redis-server.ts')
   const server = await RedisServer.start({ env: clock.env })
   fill('redis', server.url, clock.env)
   const client = new Redis(server.port, '127.0.0.1', { protocol: 2, replyMapping: 'legacy' })
@@ -95,7 +95,7 @@ async function writeRedis(clock) {
 }
 
 async function writePostgres(clock) {
-  const { PostgresServer } = await load('postgres-server.ts')
+  const { PostgresServer } = await load('servers/postgres-server.ts')
   const server = await PostgresServer.start({ env: clock.env })
   fill('postgres', server.url, clock.env)
   const options = ['--schema=holdfast', '--no-owner', '--inserts', '--rows-per-insert=100', `--dbname=${server.url}`]

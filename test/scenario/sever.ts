@@ -1,5 +1,5 @@
 /** Cuts a connection at a chosen future request, losing either the request or its reply. */
-import type { FaultProxy } from '../support/proxy.ts'
+import type { FaultProxy } from '../support/servers/proxy.ts'
 
 export interface Place {
   /** The 1-based position among the requests that match `counts`. */

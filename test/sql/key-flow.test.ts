@@ -6,8 +6,8 @@ import type { ClaimedJob, KeyChange, PolicyChange } from '#dist/src/backends/pro
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { openBackend } from '../postgres/support.ts'
 import { openStore } from '../sqlite/support.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
 import { complete, definition, grantOf, release } from '../support/protocol.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 
 interface Opened {
   readonly backend: Backend

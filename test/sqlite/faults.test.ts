@@ -7,7 +7,7 @@ import Database from 'better-sqlite3'
 import { type ConnectOptions, connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
-import { parseLedger, violations } from '../chaos/ledger.ts'
+import { parseLedger, violations } from '../chaos/ledgers/ledger.ts'
 import { Child } from '../support/child.ts'
 import { FullDisk } from '../support/disk/full-disk.ts'
 import { eventsOf, gate, rejection } from '../support/event.ts'
@@ -103,7 +103,7 @@ describe('when the disk is full', () => {
     closers.push(() => disk.remove())
     const path = freshPath()
     const hf = await client(path)
-    const filler = new Child('stream-filler.mjs', [`sqlite:${path}`], disk.env)
+    const filler = new Child('streams/stream-filler.mjs', [`sqlite:${path}`], disk.env)
     closers.push(() => filler.kill())
     await filler.line('ready')
     await disk.fill()

@@ -4,8 +4,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store-commands.ts'
-import { excuseSameTime, Pair, type Subject } from '../model/store-pair.ts'
+import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { excuseSameTime, Pair, type Subject } from '../model/store/store-pair.ts'
 import { integrityOf } from './integrity.ts'
 import { ManualClock, openStore } from './support.ts'
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { type Browser, type BrowserContext, chromium } from 'playwright-core'
-import { service } from './services.ts'
+import { service } from './servers/services.ts'
 
 /** Playwright does not search PATH. */
 function pathOf(program: string): string {

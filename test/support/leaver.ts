@@ -1,7 +1,7 @@
 /** Checks that `leaver.mjs` exits by itself after it closes the store or finds it unavailable. */
 import { expect } from 'vitest'
 import type { Child } from './child.ts'
-import type { FaultProxy } from './proxy.ts'
+import type { FaultProxy } from './servers/proxy.ts'
 
 /** The time allowed between the script's last line and its exit. */
 export const LINGER_MS = 1_000

@@ -9,8 +9,8 @@ import { mkdir, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { runInContainer } from './container.ts'
-import { service } from './services.ts'
+import { runInContainer } from './servers/container.ts'
+import { service } from './servers/services.ts'
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/holdfast-test/', import.meta.url))
 const FLAGS = ['-O2', '-Wall', '-Wextra', '-shared', '-fPIC'] as const

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { type ConnectOptions, connect, type Holdfast } from 'holdfast'
 import { Child } from './child.ts'
-import { FaultProxy } from './proxy.ts'
+import { FaultProxy } from './servers/proxy.ts'
 
 // These tests cause the faults that clients would warn about.
 process.env.HOLDFAST_LOG ??= 'silent'

@@ -10,7 +10,7 @@ import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type CliProcess, MAIN, startNode, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openDatabase } from './postgres-fixture.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))

@@ -6,7 +6,7 @@ import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import type { PostgresServer } from '../support/postgres-server.ts'
+import type { PostgresServer } from '../support/servers/postgres-server.ts'
 import { silent } from '../support/silent.ts'
 import type { Fixture } from './library.suite.ts'
 

@@ -3,8 +3,8 @@ import { defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventually, rejection } from '../support/event.ts'
-import { TransactionPooler } from '../support/pooler.ts'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { TransactionPooler } from '../support/servers/pooler.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { connectPostgres, openDatabase, type PostgresFixture } from './postgres-fixture.ts'
 
 const task = defineJob<number>('task')

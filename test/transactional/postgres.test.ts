@@ -1,6 +1,6 @@
 /** Runs the `enqueueTx` suite with every supported PostgreSQL library. */
 import { afterAll, beforeAll } from 'vitest'
-import { PostgresServer } from '../support/postgres-server.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { describeLibraries } from './library.suite.ts'
 import { openDatabase } from './postgres-fixture.ts'
 import { POSTGRES_LIBRARIES } from './postgres-libraries.ts'

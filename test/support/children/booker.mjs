@@ -1,5 +1,5 @@
 // A worker whose inline handler inserts a row in a transaction, and kills the process at the point set by its input.
-import books, { transaction } from '../handlers/books.mjs'
+import books, { transaction } from '../handlers/steps/books.mjs'
 import { args, connect, holdfast } from './store.mjs'
 
 const context = {}

@@ -3,7 +3,7 @@ import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { rejection, within } from '../event.ts'
 import { lookFor } from '../poll.ts'
-import { PostgresServer } from '../postgres-server.ts'
+import { PostgresServer } from '../servers/postgres-server.ts'
 import { ServerClock } from './server-clock.ts'
 
 const HOUR = 3_600_000

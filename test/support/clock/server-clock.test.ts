@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { afterEach, describe, expect, it } from 'vitest'
-import { RedisServer } from '../redis-server.ts'
+import { RedisServer } from '../servers/redis-server.ts'
 import { ServerClock } from './server-clock.ts'
 
 const HOUR = 3_600_000

@@ -7,7 +7,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 import { chmod } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildPreload } from '../preload.ts'
-import { ServerFolder } from '../server-process.ts'
+import { ServerFolder } from '../servers/server-process.ts'
 
 export class ServerClock {
   /** The environment variables to start a server with. */

@@ -2,7 +2,7 @@
 import { chmod, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildPreload } from '../preload.ts'
-import { ServerFolder } from '../server-process.ts'
+import { ServerFolder } from '../servers/server-process.ts'
 
 export class FullDisk {
   /** The environment variables to start a server with. */

@@ -1,8 +1,8 @@
 /** A power cut loses no acknowledged PostgreSQL commit, unless the server or the disk skips syncing. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { gate, within } from '../event.ts'
-import type { Settings } from '../postgres-cluster.ts'
-import { PostgresServer } from '../postgres-server.ts'
+import type { Settings } from '../servers/postgres-cluster.ts'
+import { PostgresServer } from '../servers/postgres-server.ts'
 import { type CutResult, type Disk, type Loss, PowerCut } from './power-cut.ts'
 
 const CLIENTS = 4

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { ServerClock } from '../clock/server-clock.ts'
 import { preloadEnvironment } from '../preload.ts'
-import { RedisServer, type RedisServerOptions } from '../redis-server.ts'
+import { RedisServer, type RedisServerOptions } from '../servers/redis-server.ts'
 import { type Disk, type Loss, PowerCut } from './power-cut.ts'
 
 const closers: (() => Promise<void>)[] = []

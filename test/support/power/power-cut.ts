@@ -17,7 +17,7 @@ import { chmod, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { SeededRandom } from '../../simulation/random.ts'
 import { buildPreload } from '../preload.ts'
-import { ServerFolder } from '../server-process.ts'
+import { ServerFolder } from '../servers/server-process.ts'
 
 /** A lying disk reports a sync without performing it. */
 export type Disk = 'honest' | 'lying'

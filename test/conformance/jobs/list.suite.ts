@@ -1,0 +1,85 @@
+/** Tests list filters, including those that the client applies, and exact cursor pagination. */
+import { defineJob, type Holdfast, handle, type JobRecord, type ListOptions } from 'holdfast'
+import { describe, expect, it } from 'vitest'
+import { codeOf } from '../../support/event.ts'
+import type { SuiteContext } from '../harness.ts'
+
+const task = defineJob<unknown>('task')
+
+/** Reads all pages, and calls `between` after each. */
+async function pagesOf(hf: Holdfast, options: ListOptions, between?: () => Promise<unknown>): Promise<JobRecord[][]> {
+  const pages: JobRecord[][] = []
+  let cursor: string | null = null
+  do {
+    const page = await hf.list({ ...options, cursor })
+    pages.push([...page.jobs])
+    cursor = page.cursor
+    await between?.()
+  } while (cursor !== null)
+  return pages
+}
+
+const many = (hf: Holdfast, count: number, n: (index: number) => number) =>
+  hf.enqueueMany(
+    Array.from({ length: count }, (_, index) => ({ job: task, input: null, options: { metadata: { n: n(index) } } })),
+  )
+
+export function listSuite({ harness }: SuiteContext): void {
+  describe('list', () => {
+    it('filters by key, worker, metadata and time', async () => {
+      const hf = await harness().connect()
+      const old = await hf.enqueue(task, null, { concurrencyKey: 'ü', metadata: { tenant: 42, plan: 'pro', x: [1] } })
+      await hf.runUntilEmpty({ handlers: [handle(task, () => 1)], id: 'w-1' })
+      await harness().advance(60_000)
+      const between = harness().now() - 20_000
+      const young = await hf.enqueue(task, null, { idempotencyKey: 'ü', metadata: { tenant: '43' } })
+      const plain = await hf.enqueue(task, null)
+      const idsOf = async (options: ListOptions) => (await hf.list(options)).jobs.map(({ id }) => id)
+      expect(await idsOf({ key: 'ü' })).toEqual([young.id, old.id])
+      expect(await idsOf({ key: 'ü', state: 'completed' })).toEqual([old.id])
+      expect(await idsOf({ worker: 'w-1' })).toEqual([old.id])
+      expect(await idsOf({ metadata: { tenant: '42', plan: 'pro' } })).toEqual([old.id])
+      expect(await idsOf({ metadata: { tenant: 43 } })).toEqual([young.id])
+      expect(await idsOf({ metadata: { tenant: 42, plan: 'free' } })).toEqual([])
+      expect(await idsOf({ since: between })).toEqual([plain.id, young.id])
+      expect(await idsOf({ until: new Date(between) })).toEqual([old.id])
+      expect(await hf.list({ since: between, key: 'none' })).toEqual({ jobs: [], cursor: null, looked: 3 })
+    })
+
+    it('returns each matching job once across pages while new jobs arrive', async () => {
+      const hf = await harness().connect()
+      const jobs = await many(hf, 260, (index) => (index % 13 === 0 || (index > 100 && index < 110) ? 1 : 0))
+      const wanted = jobs.filter((_, index) => index % 13 === 0 || (index > 100 && index < 110)).map(({ id }) => id)
+      const pages = await pagesOf(hf, { metadata: { n: 1 }, limit: 4 }, () => many(hf, 7, () => 1))
+      expect(pages.slice(0, -1).every(({ length }) => length === 4)).toBe(true)
+      const found = pages.flat().map(({ id }) => id)
+      expect(new Set(found).size).toBe(found.length)
+      expect(found.sort()).toEqual(wanted.sort())
+    })
+
+    it('returns a cursor when a page runs out of time before it finds a match', async () => {
+      const hf = await harness().connect()
+      const [rare] = await many(hf, 700, (index) => (index === 0 ? 1 : 0))
+      const first = await hf.list({ metadata: { n: 1 }, within: 0 })
+      expect(first).toMatchObject({ jobs: [], cursor: expect.any(String) })
+      expect(first.looked).toBeGreaterThan(0)
+      const pages = await pagesOf(hf, { metadata: { n: 1 }, within: 0 })
+      expect(pages.length).toBeGreaterThan(1)
+      expect(pages.flat().map(({ id }) => id)).toEqual([rare?.id])
+      expect((await hf.list({ metadata: { n: 1 } })).jobs.map(({ id }) => id)).toEqual([rare?.id])
+    })
+
+    it('rejects invalid filters', async () => {
+      const hf = await harness().connect()
+      const wrong: readonly (readonly [object, string])[] = [
+        [{ metadata: { a: {} } }, 'INVALID_ARGUMENT'],
+        [{ metadata: 'a=1' }, 'INVALID_ARGUMENT'],
+        [{ key: '' }, 'INVALID_ARGUMENT'],
+        [{ since: 'yesterday' }, 'INVALID_INSTANT'],
+        [{ since: 2e12, until: 1e12 }, 'INVALID_ARGUMENT'],
+        [{ within: 'soon' }, 'INVALID_DURATION'],
+      ]
+      for (const [options, code] of wrong) expect([options, await codeOf(hf.list(options))]).toEqual([options, code])
+    })
+  })
+}

@@ -1,0 +1,126 @@
+/**
+ * Tests leases while a worker's event loop cannot renew them. The worker runs in a child process, and a second worker
+ * waits to take over its job.
+ */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { defineJob, type EnqueueOptions, type Holdfast, handle, type JobHandle } from 'holdfast'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import type { Child } from '../../support/child.ts'
+import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
+
+const task = defineJob<unknown, string>('task')
+const LEASE_MS = 600
+
+interface Scene {
+  readonly hf: Holdfast
+  readonly job: JobHandle<string>
+  /** The child process, whose handler has already started. */
+  readonly child: Child
+  /** Creates the file that the `spinUntil` handler waits for. */
+  readonly free: () => void
+  /** Counts the runs of the job in the second worker. */
+  readonly ownRuns: () => number
+}
+
+interface SceneOptions {
+  readonly how: 'spin' | 'spinUntil' | 'wait'
+  readonly spinMs?: number
+  readonly worker?: object
+  readonly job?: EnqueueOptions
+}
+
+export function leaseKeeperSuite(context: SuiteContext): void {
+  if (!isSharedByProcesses(context)) return
+  const { harness } = context
+
+  /** Starts a child that holds the only job, and a worker in this process that would claim it. */
+  async function scene({ how, spinMs, worker = {}, job: options = {} }: SceneOptions): Promise<Scene> {
+    const folder = mkdtempSync(join(tmpdir(), 'holdfast-keeper-'))
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+    const file = join(folder, 'free')
+    const free = (): void => writeFileSync(file, '')
+    const hf = await harness().connect()
+    const detail = how === 'spin' ? String(spinMs) : file
+    const child = harness().spawn('keeper.mjs', how, detail, JSON.stringify({ lease: LEASE_MS, ...worker }))
+    await child.line('ready')
+    const job = await hf.enqueue(task, null, options)
+    await child.line('started')
+    let runs = 0
+    const handler = handle(task, () => {
+      runs += 1
+      return 'of the second'
+    })
+    await harness().worker(hf, { handlers: [handler], reap: 40 })
+    return { hf, job, child, free, ownRuns: () => runs }
+  }
+
+  const outcomes = async (hf: Holdfast, { id }: JobHandle<string>): Promise<readonly string[]> =>
+    (await hf.attempts(id)).map(({ outcome, failure }) => failure?.code ?? outcome ?? 'runs')
+
+  describe('lease keeper', () => {
+    it('keeps a job while the event loop is blocked for three lease periods, and reports the duration', async () => {
+      const { hf, job, child, ownRuns } = await scene({ how: 'spin', spinMs: 3 * LEASE_MS })
+      expect(await job.result()).toBe('of the child')
+      expect([ownRuns(), await outcomes(hf, job)]).toEqual([0, ['succeeded']])
+      const blockedMs = Number((await child.line('blocked')).split(' ')[1])
+      expect(blockedMs).toBeGreaterThan(2.5 * LEASE_MS)
+      expect(child.lines).not.toContain(`lost ${job.id}`)
+      child.tell('stop')
+      expect(await child.line('threads')).toBe('threads 0')
+    })
+
+    it('gives up a job after maxBlocked, runs it elsewhere, and discards the first result', async () => {
+      const maxBlocked = 1.5 * LEASE_MS
+      const { hf, job, child, free } = await scene({ how: 'spinUntil', worker: { maxBlocked } })
+      expect(await job.result()).toBe('of the second')
+      const [first, second] = await hf.attempts(job.id)
+      expect((second?.startedAt ?? 0) - (first?.startedAt ?? 0)).toBeGreaterThan(maxBlocked)
+      free()
+      expect(await child.line('lost')).toBe(`lost ${job.id}`)
+      expect((await hf.get(job.id))?.output).toBe('of the second')
+      expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
+    })
+
+    it('gives up a job that blocks past its timeout, regardless of maxBlocked', async () => {
+      const { hf, job, child, free } = await scene({
+        how: 'spinUntil',
+        worker: { maxBlocked: '1h' },
+        job: { timeout: LEASE_MS },
+      })
+      expect(await job.result()).toBe('of the second')
+      free()
+      expect(await child.line('lost')).toBe(`lost ${job.id}`)
+      expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
+    })
+
+    it('loses leases during a block if the renewal thread is disabled', async () => {
+      const { hf, job, free } = await scene({ how: 'spinUntil', worker: { maxBlocked: 0 } })
+      expect(await job.result()).toBe('of the second')
+      free()
+      expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
+    })
+
+    // In about 1 run of 150, SIGSTOP lands between the clock check and the next call. The retry separates that from a
+    // real bug.
+    it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', {
+      retry: 1,
+    }, async () => {
+      const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
+      child.signal('SIGSTOP')
+      expect(await job.result()).toBe('of the second')
+      const before = await hf.get(job.id)
+      const heard = child.lines.length
+      child.signal('SIGCONT')
+      expect(await child.line('signal')).toBe('signal LEASE_LOST')
+      expect(child.lines.slice(heard).find((line) => line.startsWith('call'))).toBe('call lease.renew')
+      child.tell('write')
+      expect(await child.line('progress')).toBe('progress LEASE_LOST')
+      expect(await child.line('enqueue')).toBe('enqueue LEASE_LOST')
+      expect(await child.line('lost')).toBe(`lost ${job.id}`)
+      expect(await hf.get(job.id)).toEqual(before)
+      expect((await hf.stats()).total).toBe(1)
+    })
+  })
+}
