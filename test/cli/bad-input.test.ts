@@ -71,8 +71,8 @@ describe('bad usage', () => {
 
 describe('bad values', () => {
   it.each<[string[], RegExp]>([
-    [['--delay', 'soon'], /^holdfast: --delay: expected milliseconds .*"soon"/],
-    [['--timeout', '-5'], /^holdfast: --timeout: expected milliseconds .*"-5"/],
+    [['--delay', 'soon'], /^holdfast: --delay: expected a duration from 0 ms to 100 years, .*"soon"/],
+    [['--timeout', '-5'], /^holdfast: --timeout: expected a duration from 0 ms to 100 years, .*"-5"/],
     [['--run-at', 'tomorrow'], /runAt: .*INVALID_INSTANT/],
     [['--deadline', '2030-01-01'], /deadline: .*INVALID_INSTANT/],
     [['--priority', 'high'], /--priority: expected a number/],
