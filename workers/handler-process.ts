@@ -53,7 +53,7 @@ function reply(task: number, outcome: Extract<FromProcess, { type: 'reply' }>['r
   } catch (error) {
     const reason = `output: cannot be sent to the main process: ${toFailure(error).message}`
     const [sentCount] = outcome
-    post({ type: 'reply', task, reply: [sentCount, undefined, undefined, { why: reason, isAll: true }] })
+    post({ type: 'reply', task, reply: [sentCount, undefined, undefined, { why: reason, isEntireOutput: true }] })
   }
 }
 

@@ -40,10 +40,10 @@ export type RunReply =
       sent: number,
       output: unknown,
       failure?: undefined,
-      leftOut?: OmittedOutput | null,
+      omitted?: OmittedOutput | null,
       isUnloaded?: undefined,
     ]
-  | readonly [sent: number, output: undefined, failure: Failure, leftOut?: undefined, isUnloaded?: true]
+  | readonly [sent: number, output: undefined, failure: Failure, omitted?: undefined, isUnloaded?: true]
 
 /** The first message of a thread, sent through its `parentPort`. */
 export interface PortMessage {

@@ -36,7 +36,7 @@ export function decodeInput({ input, isEncoded }: Pick<RunRequest, 'input' | 'is
 }
 
 /** The elements of a successful `RunReply` that follow the message count. */
-type PreparedOutput = readonly [output: unknown, failure?: undefined, leftOut?: OmittedOutput | null]
+type PreparedOutput = readonly [output: unknown, failure?: undefined, omitted?: OmittedOutput | null]
 
 /** Prepares the output for sending. An output that cannot be sent does not fail the handler, whose work is done. */
 export function prepareOutput(output: unknown): PreparedOutput {
@@ -48,11 +48,11 @@ export function prepareOutput(output: unknown): PreparedOutput {
 }
 
 function prepareSalvagedOutput(output: unknown): PreparedOutput {
-  const { value, leftOut } = extractSerializable(output)
+  const { value, omitted } = extractSerializable(output)
   try {
-    return [sendable(value, 'output'), undefined, leftOut]
+    return [sendable(value, 'output'), undefined, omitted]
   } catch (error) {
-    return [undefined, undefined, { why: toFailure(error).message, isAll: true }]
+    return [undefined, undefined, { why: toFailure(error).message, isEntireOutput: true }]
   }
 }
 

@@ -18,6 +18,7 @@ export const JOB_STATES = [
 
 export type JobState = (typeof JOB_STATES)[number]
 
+/** The states of a finished job. */
 export const TERMINAL_STATES = ['completed', 'cancelled', 'dlq'] as const satisfies readonly JobState[]
 export type TerminalState = (typeof TERMINAL_STATES)[number]
 

@@ -45,7 +45,7 @@ export function stepsText(steps: StepStanding | undefined, nowMs: number): strin
   ].join('')
 }
 
-/** `usual` is the advice that the job would get if it had no steps. */
+/** `defaultAdvice` is the advice that the job would get if it had no steps. */
 export function stepAdvice(
   { id, state }: JobRecord,
   steps: StepStanding | undefined,

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { RetryAfter } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { lineText } from '#dist/src/actors/attempt/log-line.js'
+import { serializeLogLine } from '#dist/src/actors/attempt/log-line.js'
 import { failureOf } from '#dist/src/actors/attempt/user-values.js'
 import { toFailure } from '#dist/src/core/failure.js'
 import { boundedBytes, toPlain } from '#dist/src/core/values/plain-data.js'
@@ -208,7 +208,7 @@ describe('a log line', () => {
         fc.anything({ withBigInt: true, withDate: true, withMap: true }),
         fc.anything(),
         (fields, message) => {
-          const text = lineText({ at: 1, level: 'info', attempt: 1, fields, message })
+          const text = serializeLogLine({ at: 1, level: 'info', attempt: 1, fields, message })
           expect(bytes(text)).toBeLessThanOrEqual(2_048)
           expect(text).not.toMatch(/[\r\n]/)
           expect(JSON.parse(text)).toMatchObject({
@@ -222,7 +222,13 @@ describe('a log line', () => {
       ),
       { numRuns: 2_000 },
     )
-    const control = lineText({ at: 1, level: 'info', attempt: 1, fields: { a: 1 }, message: '\u0001'.repeat(5_000) })
+    const control = serializeLogLine({
+      at: 1,
+      level: 'info',
+      attempt: 1,
+      fields: { a: 1 },
+      message: '\u0001'.repeat(5_000),
+    })
     expect(bytes(control)).toBeLessThanOrEqual(2_048)
     expect(JSON.parse(control)).toMatchObject({ truncated: true })
   })

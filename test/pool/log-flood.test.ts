@@ -21,7 +21,7 @@ afterAll(() => pool.actor.stop())
 const numbers = (logs: Recorded['logs']): number[] =>
   logs.flatMap(({ fields }) => ('line' in fields ? [fields.line as number] : []))
 
-const leftOut = (logs: Recorded['logs']): number =>
+const omitted = (logs: Recorded['logs']): number =>
   logs.reduce((sum, { fields }) => sum + ('left_out' in fields ? (fields.left_out as number) : 0), 0)
 
 describe.each(['logsWithoutPause', 'logsInPortions'])('a handler that %s', (act) => {
@@ -30,7 +30,7 @@ describe.each(['logsWithoutPause', 'logsInPortions'])('a handler that %s', (act)
     expect(output(await pool.act(act, { lines: LINES }, services))).toBeUndefined()
     const lines = numbers(seen.logs)
     expect(lines.length).toBeLessThan(LINES / 4)
-    expect(lines.length + leftOut(seen.logs)).toBe(LINES)
+    expect(lines.length + omitted(seen.logs)).toBe(LINES)
     expect(lines).toEqual(lines.toSorted((one, other) => one - other))
     expect(lines.slice(-NEWEST)).toEqual(Array.from({ length: NEWEST }, (_, line) => LINES - NEWEST + line))
     const updates = seen.logs.filter(({ fields }) => 'left_out' in fields)

@@ -57,5 +57,5 @@ test('crashes a run for which no thread or process can be created, and frees its
     expect(outcome).toHaveProperty('failure.message', expect.stringContaining('spawn EAGAIN'))
   }
   host.answer()
-  expect(await first).toEqual({ kind: 'succeeded', output: 'done', leftOut: null })
+  expect(await first).toEqual({ kind: 'succeeded', output: 'done', omitted: null })
 })

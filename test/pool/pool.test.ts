@@ -88,10 +88,10 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
         const outcome = await pool.act(act)
         expect(outcome).toMatchObject({
           kind: 'succeeded',
-          leftOut: { why: expect.stringContaining(why), isAll: false },
+          omitted: { why: expect.stringContaining(why), isEntireOutput: false },
         })
       }
-      expect(await pool.act('returnsProxy')).toEqual({ kind: 'succeeded', output: {}, leftOut: null })
+      expect(await pool.act('returnsProxy')).toEqual({ kind: 'succeeded', output: {}, omitted: null })
       const after = await Promise.all([pool.act('thread'), pool.act('thread')])
       expect(after.map(output)).toContain(before)
     })

@@ -215,9 +215,9 @@ describe('the log', () => {
       const coded = virtual.warnings.filter(({ code }) => code !== undefined)
       expect(coded.length).toBeGreaterThan(50)
       expect(coded.length).toBeLessThanOrEqual(61)
-      const leftOut = coded.reduce((sum, line) => sum + (line.left_out ?? 0), 0)
+      const omitted = coded.reduce((sum, line) => sum + (line.left_out ?? 0), 0)
       expect(errors.length).toBeGreaterThan(1_000)
-      expect(coded.length + leftOut).toBeGreaterThan(errors.length)
+      expect(coded.length + omitted).toBeGreaterThan(errors.length)
     },
   )
 

@@ -16,7 +16,7 @@ import type { AttemptOwner } from './attempt-owner.ts'
 import { HandlerContext } from './handler-context.ts'
 import { InlineTransport, jobInfoOf } from './inline-transport.ts'
 import { lowestEnabledLevel } from './job-log.ts'
-import { outputToStore, warnLeftOut } from './output.ts'
+import { outputToStore, warnOutputOmitted } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
 import { failureOf, isThenable, type Schema, validateWithSchema } from './user-values.ts'
 
@@ -162,7 +162,7 @@ export class HandlerCall {
     }
     this.thread = env.pool.run(task, new AttemptServices(owner))
     void this.thread.outcome.then((outcome) => {
-      if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.leftOut)
+      if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.omitted)
       else owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
     })
   }
@@ -180,21 +180,21 @@ export class HandlerCall {
     owner.endWithError(owner.abortedBy)
   }
 
-  /** `leftOut` describes the parts of the output that a thread could not send. */
-  protected onHandlerReturned(output: unknown, leftOut: OmittedOutput | null): void {
+  /** `omitted` describes the parts of the output that a thread could not send. */
+  protected onHandlerReturned(output: unknown, omitted: OmittedOutput | null): void {
     const { owner } = this
     if (owner.isOver) return
     const code = owner.abortedBy?.code
     const isTooLate = code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST'
     if (isTooLate) owner.endWithError(owner.abortedBy)
-    else this.validateOutput(output, leftOut)
+    else this.validateOutput(output, omitted)
   }
 
-  protected validateOutput(output: unknown, leftOut: OmittedOutput | null): void {
+  protected validateOutput(output: unknown, omitted: OmittedOutput | null): void {
     const { owner } = this
     const schema = this.handler.contract.output ?? null
-    if (schema === null) this.complete(output, leftOut, false)
-    else if (leftOut !== null) owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
+    if (schema === null) this.complete(output, omitted, false)
+    else if (omitted !== null) owner.fail({ code: 'BAD_OUTPUT', message: omitted.why })
     else this.validate(schema, output, 'output', (valid) => this.complete(valid, null, true))
   }
 
@@ -203,12 +203,12 @@ export class HandlerCall {
    */
   private complete(value: unknown, unsent: OmittedOutput | null, hasSchema: boolean): void {
     const { owner } = this
-    const { payload, leftOut } = outputToStore(owner.env, owner.job, { value, leftOut: unsent })
-    if (leftOut !== null && hasSchema) {
-      owner.fail({ code: 'BAD_OUTPUT', message: leftOut.why })
+    const { payload, omitted } = outputToStore(owner.env, owner.job, { value, omitted: unsent })
+    if (omitted !== null && hasSchema) {
+      owner.fail({ code: 'BAD_OUTPUT', message: omitted.why })
       return
     }
-    if (leftOut !== null) warnLeftOut(owner, leftOut)
+    if (omitted !== null) warnOutputOmitted(owner, omitted)
     owner.complete(payload)
   }
 }

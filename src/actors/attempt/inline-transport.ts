@@ -15,7 +15,7 @@ import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { ContextTransport, StepTransport } from './handler-context.ts'
 import { createJobLog } from './job-log.ts'
-import { lineText } from './log-line.ts'
+import { serializeLogLine } from './log-line.ts'
 
 export class InlineTransport implements ContextTransport {
   readonly #owner: AttemptOwner
@@ -106,7 +106,7 @@ function createLog(owner: AttemptOwner): JobLogger {
   const child = env.logger.child({ job_id: id, type, attempt, worker_id: env.workerId, trace_id: traceId })
   return createJobLog(child, storedLogLevel(env), (level, fields, message) => {
     // A line of a finished attempt cannot be stored, so it is not even formatted.
-    if (!owner.isOver) owner.updates.log(lineText({ at: env.clock.now(), level, attempt, fields, message }))
+    if (!owner.isOver) owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message }))
   })
 }
 

@@ -22,7 +22,7 @@ export interface LineSource {
 }
 
 /** Returns the JSON text to store. */
-export function lineText({ at, level, attempt, fields, message }: LineSource): string {
+export function serializeLogLine({ at, level, attempt, fields, message }: LineSource): string {
   const header = { at, level, attempt }
   const { rawFields, defaultMessage } = splitFirstArgument(fields)
   const rawMessage = message ?? defaultMessage()

@@ -11,8 +11,8 @@ import type { JobContext, JobLogger } from '../../definitions/job-definition.ts'
 
 export type BatchItem = Pick<BatchJob, 'id' | 'input' | 'attempt' | 'metadata' | 'concurrencyKey'>
 
-/** The outcome of one job. `leftOut` describes the parts of the output that a thread could not send. */
-export type Mark = readonly [output: unknown, failure?: Failure | undefined, leftOut?: OmittedOutput | null]
+/** The outcome of one job. `omitted` describes the parts of the output that a thread could not send. */
+export type Mark = readonly [output: unknown, failure?: Failure | undefined, omitted?: OmittedOutput | null]
 
 export interface BatchOutcome {
   /** The mark of each job, in order. Null if the job is unmarked. */

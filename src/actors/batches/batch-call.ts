@@ -165,7 +165,7 @@ function parseThreadOutcome(outcome: ThreadOutcome): BatchOutcome {
   if (outcome.kind !== 'succeeded') return { marks: [], thrown: outcome.failure }
   const { marks, thrown } = Object(outcome.output) as Partial<BatchOutcome>
   if (!Array.isArray(marks) || thrown === undefined)
-    return { marks: [], thrown: { code: 'BAD_OUTPUT', message: outcome.leftOut?.why ?? 'the batch has no outcome' } }
+    return { marks: [], thrown: { code: 'BAD_OUTPUT', message: outcome.omitted?.why ?? 'the batch has no outcome' } }
   return {
     marks: marks.map((mark) => (Array.isArray(mark) ? [fromCloneable(mark[0]), mark[1], mark[2]] : null)),
     thrown,

@@ -40,9 +40,9 @@ export class BatchMember extends HandlerCall {
   }
 
   /** The timeout applies to the whole call, so it does not discard the work that the handler has marked as complete. */
-  apply([output, failure, leftOut = null]: Mark): void {
+  apply([output, failure, omitted = null]: Mark): void {
     if (failure !== undefined) this.owner.endWithFailure(failure, false)
-    else if (this.owner.abortedBy?.code === 'TIMEOUT') this.validateOutput(output, leftOut)
-    else this.onHandlerReturned(output, leftOut)
+    else if (this.owner.abortedBy?.code === 'TIMEOUT') this.validateOutput(output, omitted)
+    else this.onHandlerReturned(output, omitted)
   }
 }

@@ -8,7 +8,7 @@ import { storedLogLevel } from '../attempt/attempt.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import { InlineTransport } from '../attempt/inline-transport.ts'
 import { createJobLog } from '../attempt/job-log.ts'
-import { lineText } from '../attempt/log-line.ts'
+import { serializeLogLine } from '../attempt/log-line.ts'
 
 /** A report costs time for each job of the batch, so reports within this interval are merged. */
 const PROGRESS_INTERVAL_MS = 250
@@ -70,7 +70,7 @@ export class BatchTransport extends InlineTransport {
       const owner = owners.get(id)
       if (owner === undefined || !canWrite(owner)) return
       const { attempt } = owner.job
-      owner.updates.log(lineText({ at: env.clock.now(), level, attempt, fields, message: line.message }))
+      owner.updates.log(serializeLogLine({ at: env.clock.now(), level, attempt, fields, message: line.message }))
     })
   }
 }

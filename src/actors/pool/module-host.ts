@@ -145,7 +145,7 @@ export abstract class ModuleHost implements RunOwner {
     return fileURLToPath(this.options.moduleUrls[moduleIndex] ?? '')
   }
 
-  protected handleReply(run: PoolRun, [sentMessages, output, failure, leftOut = null, isUnloaded]: RunReply): void {
+  protected handleReply(run: PoolRun, [sentMessages, output, failure, omitted = null, isUnloaded]: RunReply): void {
     if (failure !== undefined && isUnloaded === true) {
       this.handleLoadFailure(run, failure, sentMessages)
       return
@@ -153,7 +153,7 @@ export abstract class ModuleHost implements RunOwner {
     this.options.moduleFailures.recordLoaded(run.parts.task.job.type)
     const outcome: ThreadOutcome =
       failure === undefined
-        ? { kind: 'succeeded', output: fromCloneable(output), leftOut }
+        ? { kind: 'succeeded', output: fromCloneable(output), omitted }
         : { kind: 'failed', failure }
     this.finishRun(run, outcome, sentMessages)
   }

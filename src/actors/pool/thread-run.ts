@@ -79,7 +79,7 @@ export interface ThreadStepServices {
  * `unloaded`: its module failed to load twice.
  */
 export type ThreadOutcome =
-  | { readonly kind: 'succeeded'; readonly output: unknown; readonly leftOut: OmittedOutput | null }
+  | { readonly kind: 'succeeded'; readonly output: unknown; readonly omitted: OmittedOutput | null }
   | { readonly kind: 'failed'; readonly failure: Failure }
   | { readonly kind: 'crashed'; readonly failure: Failure }
   | { readonly kind: 'unloaded'; readonly failure: Failure }

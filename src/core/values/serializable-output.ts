@@ -8,16 +8,16 @@ import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
 import { classNameOf } from './plain-data.ts'
 
-/** Describes the omitted parts of an output. `isAll` is true if the whole output was omitted. */
+/** Describes the omitted parts of an output. `isEntireOutput` is true if the whole output was omitted. */
 export interface OmittedOutput {
   readonly why: string
-  readonly isAll: boolean
+  readonly isEntireOutput: boolean
 }
 
 export interface SerializableOutput {
   readonly value: unknown
   /** Null if nothing was omitted. */
-  readonly leftOut: OmittedOutput | null
+  readonly omitted: OmittedOutput | null
 }
 
 /** This is more values than any store accepts, and still quick to traverse. */
@@ -141,10 +141,10 @@ export function extractSerializable(value: unknown): SerializableOutput {
   const copier = new SerializableCopier()
   const copy = copier.copy(value, 'output')
   const { problems } = copier
-  if (problems.length === 0) return { value: copy, leftOut: null }
+  if (problems.length === 0) return { value: copy, omitted: null }
   const unlistedCount = problems.length - REPORTED_PATHS_MAX
   const reason =
     problems.slice(0, REPORTED_PATHS_MAX).join('; ') + (unlistedCount > 0 ? `; and ${unlistedCount} more` : '')
-  const isAll = copy === OMITTED
-  return { value: isAll ? undefined : copy, leftOut: { why: reason, isAll } }
+  const isEntireOutput = copy === OMITTED
+  return { value: isEntireOutput ? undefined : copy, omitted: { why: reason, isEntireOutput } }
 }

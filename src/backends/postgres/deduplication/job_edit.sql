@@ -1,7 +1,7 @@
 -- Changes a locked job that has not started, and returns its state. A NULL parameter leaves its column unchanged, and
 -- so does `sets_metadata` = 0. A parked job is unparked, unless it belongs to a topic.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! args: seq bigint, payload value, priority integer, sets_metadata integer, metadata json, run_at bigint
 --! args: delay_ms bigint
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)

@@ -1,6 +1,6 @@
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
 -- A label stands for a job type and replaces `concurrency_key`, so the job's real key moves to `own_key`. Labels start
--- with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! rows: seq bigint, label text
 UPDATE holdfast.job AS job
 SET

@@ -2,6 +2,8 @@
  * Handles one `stream.group` call: applies the changes in order, then reads the group's position in every partition. A
  * group's membership is stored in the namespace's slot, and its positions in the slots of the partitions. A new group
  * is registered first, so that pruning waits for it. Its position in a partition is created on first access.
+ *
+ * Each join gets the next *join number* of the stream, which tells a recreated group from an earlier one of that name.
  */
 import { delay, type Timers } from '../../../core/clock.ts'
 import type { GroupChange, GroupOutcome, GroupPosition, GroupStart, Reply, Request } from '../../protocol/index.ts'
@@ -56,8 +58,8 @@ export class GroupCall {
     if (this.record === null) return { outcomes: this.outcomes, positions: [] }
     // Another process may have dropped the group. A call that does not join learns that from the partitions.
     if (this.member === undefined || changes.some(isJoining)) await this.refreshRecord(this.record)
-    for (const [index, change] of changes.entries()) await this.prepare(change, index)
-    const positions = await this.flush(true)
+    for (const [index, change] of changes.entries()) await this.applyOrQueue(change, index)
+    const positions = await this.flush({ readsAllPartitions: true })
     return { outcomes: this.outcomes, positions }
   }
 
@@ -69,9 +71,9 @@ export class GroupCall {
     return this.record?.partitions ?? 0
   }
 
-  private async prepare(change: GroupChange, index: number): Promise<void> {
+  private async applyOrQueue(change: GroupChange, index: number): Promise<void> {
     if (change.kind === 'drop') {
-      await this.flush(false)
+      await this.flush({ readsAllPartitions: false })
       await this.drop()
     } else if (change.kind === 'join') await this.join(change.from)
     else {
@@ -96,14 +98,16 @@ export class GroupCall {
     const { stream, group } = this.request
     this.record = await records.drop(stream, group)
     this.isFresh = true
-    const join = this.record?.joins ?? 0
+    const joinNumber = this.record?.joins ?? 0
     const partitionQueues = Array.from({ length: this.partitions }, (_, partition) =>
       partitionQueueName(stream, partition),
     )
-    await awaitAll(partitionQueues.map((partitionQueue) => session.run('stream_leave', partitionQueue, [group, join])))
+    await awaitAll(
+      partitionQueues.map((partitionQueue) => session.run('stream_leave', partitionQueue, [group, joinNumber])),
+    )
   }
 
-  /** Rereads the stream's record, unless it has already been replaced since `lastPositions`. */
+  /** Rereads the stream's record, unless the call for another partition has already replaced `knownRecord`. */
   private async refreshRecord(knownRecord: StreamRecord | null): Promise<void> {
     if (this.record !== knownRecord) return
     this.refreshing ??= this.context.records.read(this.request.stream).then((record) => {
@@ -115,7 +119,7 @@ export class GroupCall {
   }
 
   /** Sends the pending changes. With `readsAllPartitions`, also reads the positions of all other partitions. */
-  private async flush(readsAllPartitions: boolean): Promise<readonly GroupPosition[]> {
+  private async flush({ readsAllPartitions }: { readsAllPartitions: boolean }): Promise<readonly GroupPosition[]> {
     const { pending } = this
     this.pending = []
     const requested = new Set(pending.map(({ change }) => change.partition))
@@ -157,44 +161,49 @@ export class GroupCall {
   /** Applies the changes for one partition. Returns null if the group does not exist. */
   private async applyChanges(partition: number, changes: readonly PendingChange[]): Promise<GroupPosition | null> {
     const { session, epochs, lastPositions } = this.context
-    const name = this.groupPartitionKey(partition)
-    const sent = changes.filter(({ change, index }) => {
-      const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(name, change.epoch)
+    const cacheKey = this.groupPartitionKey(partition)
+    const sent: PendingChange[] = []
+    for (const { change, index } of changes) {
+      const isStale = change.kind !== 'seek' && change.epoch !== null && epochs.isStale(cacheKey, change.epoch)
       if (isStale && change.kind !== 'free') this.outcomes[index] = 'lost'
-      return !isStale || change.kind === 'free'
-    })
-    const staleEpoch = epochs.staleIn(name)
+      else sent.push({ change, index })
+    }
+    const staleEpoch = epochs.staleIn(cacheKey)
     const mustReacquire = staleEpoch !== undefined && sent.some(({ change }) => change.kind === 'hold')
     const args = [
       ...(mustReacquire ? ['free', staleEpoch, '', ''] : []),
       ...sent.flatMap(({ change }) => changeArguments(change)),
     ]
-    for (let seenJoin = ''; ; ) {
+    let storedJoinNumber = ''
+    // Retry until the partition and the stream's record agree on the group's join number.
+    for (;;) {
       const { record, member } = this
       if (member === undefined) {
         for (const { change, index } of changes) this.outcomes[index] = missingGroupOutcome(change)
         return null
       }
+      // Only a freshly read membership may create a position. A cached one could bring a dropped group back.
       const from = this.isFresh ? member.from.charAt(0) : ''
       const partitionQueue = partitionQueueName(this.request.stream, partition)
       const reply = listOf(
-        await session.run('stream_group', partitionQueue, [member.group, member.join, seenJoin, from, ...args]),
+        await session.run('stream_group', partitionQueue, [member.group, member.join, storedJoinNumber, from, ...args]),
       )
-      if (reply.length === 1) {
+      const isJoinMismatch = reply.length === 1
+      if (isJoinMismatch) {
         // The partition has another join number for the group, so the cached record may be outdated.
-        seenJoin = textOf(reply[0])
+        storedJoinNumber = textOf(reply[0])
         await this.refreshRecord(record)
         continue
       }
       const view: PartitionView = readView(reply)
       const position = positionOf(member, view, view.positionFields)
-      const letters = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
+      const outcomeCodes = textOf(reply[4]).slice(mustReacquire ? 1 : 0)
       for (const [sentIndex, { change, index }] of sent.entries()) {
-        const outcome = meaningOf(OUTCOMES, letters[sentIndex])
+        const outcome = meaningOf(OUTCOMES, outcomeCodes[sentIndex])
         this.outcomes[index] = outcome
-        if (change.kind === 'hold' && outcome === 'done') epochs.recordLease(name, position.epoch)
+        if (change.kind === 'hold' && outcome === 'done') epochs.recordLease(cacheKey, position.epoch)
       }
-      lastPositions.set(`${name} ${member.join}`, position)
+      lastPositions.set(`${cacheKey} ${member.join}`, position)
       return position
     }
   }

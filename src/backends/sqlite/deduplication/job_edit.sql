@@ -3,7 +3,7 @@
 -- key (`own_key`), unless it belongs to a topic (`line`). The state has its own statement, because setting it to
 -- `waiting` again would fire a feed trigger.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 UPDATE holdfast_job
 SET
   state = iif(coalesce(:run_at, :now + :delay_ms) > :now, 'scheduled', 'queued'),

@@ -1,5 +1,6 @@
--- Lists the children that are due to poll their parents. Release 0.1.0 may have finished a child and left its row.
--- `ask_at` is the time of the next poll, and `asked` counts the polls so far.
+-- Lists the children that are due to poll their parents. `ask_at` is the time of the next poll, `asked` counts the
+-- polls so far, and `waits` holds the child's dependencies as JSON.
+-- Release 0.1.0 could finish a child and leave its row behind. `is_waiting` lets the caller detect such a row.
 SELECT
   id, waits, asked,
   EXISTS (

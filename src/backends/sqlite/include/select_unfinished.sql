@@ -1,6 +1,6 @@
 -- Selects the columns that an unfinished job shares with an archived job.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, id, lane, state, type, priority, created_at, updated_at, run_at, deadline_at, timeout_ms, attempts, max_attempts,
   max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,

@@ -1,6 +1,6 @@
 -- Unparks a job. If it was parked under a type label, its concurrency key is restored from `own_key`.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 UPDATE holdfast_job
 SET
   parked = 0,

@@ -1,7 +1,7 @@
 -- Lists the first jobs parked under a concurrency key or type label, in claim order. `parked_under` is that key or
 -- label, and `key` is the job's real concurrency key.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, type,
   CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,

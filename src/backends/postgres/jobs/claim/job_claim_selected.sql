@@ -1,7 +1,7 @@
 -- Leases the jobs that a claim has already selected under their queue's limits. The result has the same columns as
 -- `job_claim`, and is read by position. A job is unparked, unless it belongs to a topic (`line`).
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,

@@ -1,6 +1,7 @@
--- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
+-- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
+-- which wait for a limit, a handler or their topic partition.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! args: queue text, limit bigint, offset bigint
 SELECT
   seq, type,

@@ -1,4 +1,6 @@
--- Returns crashed jobs to the queue and records the attempt.
+-- Returns crashed jobs to the queue and records the attempt. Skips a job if its token has changed or its cancellation
+-- was requested. The reaper sets `if_expired`, so that a lease that was renewed in the meantime is left alone.
+-- Returns the input position (`i`) of each requeued job. `recorded` marks a job that has rows in `attempt`.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, token text, failure json, crashes integer, if_expired integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
@@ -23,7 +25,7 @@ requeued AS (
 ),
 recorded_attempts AS (
   --@include insert_attempt
-  SELECT seq, lease_epoch, started_at, now, NULL, attempts, 'crashed', worker_id, failure::json
+  SELECT seq, lease_epoch, started_at, now, NULL AS duration_ms, attempts, 'crashed' AS outcome, worker_id, failure::json
   FROM requeued
 )
 SELECT i, now

@@ -1,7 +1,7 @@
 -- Lists a worker's leased jobs, with `run_at` shifted as if they were claimed now. `row.ts` reads the columns by
 -- position.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 --! args: worker_id text
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)

@@ -1,6 +1,6 @@
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   seq, type,
   CASE WHEN concurrency_key < char(2) THEN own_key ELSE concurrency_key END AS key,

@@ -4,7 +4,7 @@
 -- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
 -- dependencies and completed replays are skipped.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! when: outcome, kept
 --@include insert_attempt
 SELECT seq, lease_epoch, attempts, :outcome, worker_id, started_at, :now, :duration_ms, :attempt_failure

@@ -1,7 +1,7 @@
 -- Lists the jobs that are leased to a worker. Starts with the columns of `ready_list`, which `row.ts` reads by
 -- position. `run_at` is shifted so that the job reports the same wait time as when it was first claimed.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 --! arrays
 SELECT
   seq, id, type, lane, payload, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes, retry, timeout_ms,

@@ -1,6 +1,6 @@
 -- The claimed jobs, as rows of kind 1. `claim.ts` reads the columns by position. A binary payload is returned as hex.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
--- Labels start with character 1, so a comparison with character 2 tells them from keys (see `deferred-types.ts`).
+-- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT
   1 AS kind, claimed.ordinal AS i, seq, id, type, lane,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,
