@@ -13,6 +13,10 @@ export const BOUNDS = {
     'Each job takes 5.3 µs in Node and 4.4 µs on the Redis server. Validation and encoding take a quarter of the time in Node. Node and the server rarely work at the same time, because Holdfast validates all jobs before it sends the first.',
   'redis/enqueue-bulk/bee-queue':
     'The bottleneck is the same as in redis/enqueue-bulk. Bee-Queue uses twice as much server CPU as Holdfast, but only 1.5 times as much Node CPU.',
+  'redis/enqueue-unique':
+    "Node's main thread and the Redis server use about the same CPU time per call, and they share two cores. A short `--quick` run reaches only about 2.6 times BullMQ's throughput, because Holdfast is still speeding up from one run to the next.",
+  'redis/fair':
+    'The Redis server is the bottleneck, and a job costs it 2.5 times as much as in a plain queue. With 1,000 keys, every job of a claim has a different key. Each job therefore needs its own lookup, and must be removed from two sorted sets. A plain claim reads and trims one list for all its jobs.',
   'redis/latency':
     "Holdfast writes a lease before it starts a job. Bee-Queue only returns from a blocking pop and reads the job. Half of a job's CPU time is spent in the worker, a quarter in the producer and a quarter in the Redis server. No single function takes over 6 % of the worker's time.",
   'redis/threads-noop':
@@ -35,6 +39,8 @@ export const BOUNDS = {
     "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
   'postgres/enqueue-bulk':
     "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
+  'postgres/thread-batch':
+    'Batches in a thread already run as fast as inline handlers, so the database is the bottleneck. PostgreSQL still leases and finishes one row per job.',
   'postgres/ordered':
     'Each claim returns only one job per partition. A topic therefore reaches 50 to 60 % of the throughput of a plain queue.',
   'postgres/steps':

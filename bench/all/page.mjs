@@ -43,6 +43,8 @@ const ALSO = {
   backlog: { ofShort: '# × a short queue' },
   latency: { p99: 'p99 # ms' },
   signal: { p99: 'p99 # ms' },
+  fair: { percentOfPlain: '# % of a plain queue' },
+  'thread-batch': { speedup: '# × single jobs' },
   ordered: { ofUnordered: '# × unordered', one: 'one partition #' },
   flow: { added: 'enqueued #', worked: 'processed #', startMs: 'start # ms' },
   schedules: { p50: 'p50 # ms' },
