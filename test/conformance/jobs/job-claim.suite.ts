@@ -179,7 +179,7 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
         'a-b',
         'a_b',
         '.',
-        '../..',
+        '..',
         '-',
         '_',
         '0',
