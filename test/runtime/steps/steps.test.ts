@@ -37,7 +37,7 @@ test.each(['inline', 'thread', 'process'] as const)(
       logger: pino({ level: 'warn' }, { write: (line) => lines.push(JSON.parse(line)) }),
     })
     onTestFinished(() => hf.close())
-    const module = new URL('steps/step-mistakes.mjs', MODULE)
+    const module = new URL('step-mistakes.mjs', MODULE)
     const inline = handle(task, (await import(module.href)).default)
     await hf.worker({
       handlers: [isolation === 'inline' ? inline : inThread(task, module, { isolation })],
