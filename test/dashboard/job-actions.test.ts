@@ -49,8 +49,12 @@ describe('POST jobs/:queue/:id', () => {
     const current = await client.enqueue('task', 2, options)
     for (const body of [{}, { once: true }]) await expect(act('replay', id, body)).rejects.toThrow('was not replayed')
     await client.cancel(current.id)
-    const replay = await act('replay', id, { once: true })
-    expect(await act('replay', id, { once: true })).toEqual(replay)
+    const { id: replayId } = await act('replay', id, { once: true })
+    expect(await act('replay', id, { once: true })).toEqual({
+      id: replayId,
+      outcome: 'replayed',
+      nowMs: expect.any(Number),
+    })
     expect(await replaysOf(id)).toBe(1)
   })
 
