@@ -278,6 +278,7 @@ function createServices(platform: Platform) {
     backend,
     retention,
     warn,
+    triggers: {},
     onFinished: reportChildFinished(runtimes, onFinished),
   })
   const cancelRunning = (id: JobId): void => {

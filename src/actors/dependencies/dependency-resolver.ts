@@ -1,6 +1,7 @@
 /**
  * The dependency resolver notifies child jobs when their parents finish. It also checks the parents of children that
- * are due for a poll, and lets retention delete the finished parents that no child needs any more.
+ * are due for a poll, and lets retention delete the finished parents that no child needs any more. A child that is a
+ * trigger is run instead of notified.
  *
  * A store reports a finished parent in the reply to the call that finished it. If that notification is lost, the reaper
  * finds it again through `dependency.due`. If no job has dependencies, the resolver makes no calls.
@@ -22,15 +23,18 @@ import { queueOf } from '../../backends/shared/retention.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import { isTrigger } from '../../core/trigger.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenAfter, readStates } from '../kernel/store-reads.ts'
+import { type FiredTrigger, type TriggerHandlers, Triggers } from './triggers.ts'
 
 export interface DependencyResolverOptions {
   readonly backend: BackendActor
   readonly retention: Retention
   readonly warn: Warn
+  readonly triggers: TriggerHandlers
   /** Called for each child that was cancelled or dead-lettered because of a parent. */
   readonly onFinished: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
@@ -44,6 +48,11 @@ interface UnusedParent {
   readonly childCount: number
 }
 
+interface FinishedChildren {
+  readonly childCount: number
+  readonly triggerIds: readonly string[]
+}
+
 /** A child is dead-lettered after its parent has been missing for this long. */
 const PARENT_LOST_AFTER_MS = 60_000
 /** A child that is registered with a parent but still not stored after this time is assumed never to be stored. */
@@ -55,6 +64,7 @@ const BATCH_SIZE = 500
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
+  readonly #triggers: Triggers
   /** Dependencies of newly stored children, whose parents may have finished already. */
   #uncheckedDependencies: Dependency[] = []
   #unregistered: Dependency[] = []
@@ -63,12 +73,13 @@ export class DependencyResolver {
   /** Notifications that were sent, and that the next `dependency.due` call confirms to the store. */
   #notified: Notified[] = []
   /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
-  #unusedParents: readonly UnusedParent[] = []
+  #unusedParents: UnusedParent[] = []
   #isDue = false
   #round: Promise<void> | null = null
 
   constructor(options: DependencyResolverOptions) {
     this.#options = options
+    this.#triggers = new Triggers(options.triggers, options.warn)
   }
 
   /** Notifies the children of the finished parents that a reply reported. */
@@ -95,6 +106,16 @@ export class DependencyResolver {
   /** Notifies these children now of the parents that have finished. Rejects if the store fails. */
   deliver(dependencies: readonly Dependency[]): Promise<void> {
     return this.#notifyIfFinished(dependencies)
+  }
+
+  /**
+   * Lets retention delete finished jobs whose trigger has run and no longer needs them. A job with further children or
+   * triggers is skipped, and is checked again when its retention expires.
+   */
+  unpin(ids: readonly JobId[]): void {
+    if (ids.length === 0) return
+    for (const parent of ids) this.#unusedParents.push({ parent, childCount: 1 })
+    void this.#startRound()
   }
 
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
@@ -162,10 +183,21 @@ export class DependencyResolver {
   async #notifyNextBatch(): Promise<void> {
     const [batch = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
     const parents = this.#finishedParents.splice(0, batch.length)
-    await this.#sendNotifications(
-      parents.flatMap((parent) => parent.children.map((child) => this.#notificationFor(parent, child))),
-    )
-    this.#notified.push(...parents)
+    const notifications: ParentNotification[] = []
+    const triggers: FiredTrigger[] = []
+    for (const finished of parents)
+      for (const child of finished.children) {
+        if (isTrigger(child)) triggers.push({ parent: finished.parent, child, state: finished.state })
+        else notifications.push(this.#notificationFor(finished, child))
+      }
+    await this.#sendNotifications(notifications)
+    const failed = new Set((await this.#triggers.fire(triggers)).map(({ parent, child }) => `${parent} ${child}`))
+    // The store would return the failed triggers again immediately, so leave the remaining work to the next reaper run.
+    if (failed.size > 0) this.#isDue = false
+    for (const { parent, children } of parents) {
+      const confirmed = failed.size === 0 ? children : children.filter((child) => !failed.has(`${parent} ${child}`))
+      if (confirmed.length > 0) this.#notified.push({ parent, children: confirmed })
+    }
   }
 
   /** Confirms the sent notifications and the unused parents to the store, and fetches the work that is due. */
@@ -185,8 +217,12 @@ export class DependencyResolver {
     this.#finishedParents.push(...pendingParents)
     if (shouldFetchMore && [pendingParents, polls, expiring].some(({ length }) => length >= DUE_ENTRIES_MAX))
       this.#isDue = true
-    await this.#registerAndNotify(polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child }))))
-    if (expiring.length > 0) this.#unusedParents = await this.#findUnused(expiring)
+    const waits = polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child })))
+    await this.#registerAndNotify(waits.filter(({ parent }) => !isTrigger(parent)))
+    await this.#triggers.poll(waits.filter(({ parent }) => isTrigger(parent)))
+    if (expiring.length === 0) return
+    const unusedParents = await this.#findUnused(expiring)
+    this.#unusedParents.push(...unusedParents)
   }
 
   /** Builds the notification for one child. A parent without a state is missing from the store. */
@@ -250,35 +286,66 @@ export class DependencyResolver {
     }
   }
 
-  /** Returns the parents whose children have all finished. */
+  /** Returns the parents whose children have all finished, and whose triggers no longer need them. */
   async #findUnused(expiring: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
-    const childIds = expiring.flatMap(({ children }) => children)
-    const states = await readStates(childIds, this.#options.backend)
-    const unusedParents: UnusedParent[] = []
+    const states = await this.#readChildStates(expiring.flatMap(({ children }) => children))
+    const candidates: (ExpiringParent & FinishedChildren)[] = []
     for (const expiringParent of expiring) {
-      const childCount = await this.#countIfFinished(expiringParent, states)
-      if (childCount !== null) unusedParents.push({ parent: expiringParent.parent, childCount })
+      const finishedChildren = await this.#listIfFinished(expiringParent, states)
+      if (finishedChildren !== null) candidates.push({ ...expiringParent, ...finishedChildren })
     }
-    return unusedParents
+    const needed = await this.#findNeededByTriggers(candidates.filter(({ triggerIds }) => triggerIds.length > 0))
+    return candidates.filter(({ parent }) => !needed.has(parent))
   }
 
-  /** Returns the number of children, or null if one of them has not finished. */
-  async #countIfFinished(
+  /**
+   * Unpinning a parent also deletes its pending triggers, and the store does not say which triggers are pending. The
+   * triggers therefore run once more before their job is unpinned.
+   */
+  async #findNeededByTriggers(parents: readonly (ExpiringParent & FinishedChildren)[]): Promise<ReadonlySet<JobId>> {
+    const triggers = parents.flatMap(({ parent, finishedAgoMs, triggerIds }) =>
+      triggerIds.map((child) => ({ parent, child, finishedAgoMs })),
+    )
+    const needed = new Set((await this.#triggers.retain(triggers)).map(({ parent }) => parent))
+    const others = triggers.filter(({ parent }) => !needed.has(parent))
+    const states = await readStates(
+      others.map(({ parent }) => parent),
+      this.#options.backend,
+    )
+    const fired = others.map(({ parent, child }): FiredTrigger => {
+      const state = states.get(parent) ?? null
+      return { parent, child, state: state !== null && isTerminal(state) ? state : 'cancelled' }
+    })
+    for (const { parent } of await this.#triggers.fire(fired)) needed.add(parent)
+    return needed
+  }
+
+  /** Returns null if one of the children has not finished. */
+  async #listIfFinished(
     { parent, finishedAgoMs, children }: ExpiringParent,
     firstPageStates: ReadonlyMap<JobId, JobState | null>,
-  ): Promise<number | null> {
+  ): Promise<FinishedChildren | null> {
     const hasFinished = (state: JobState | null): boolean =>
       state === null ? finishedAgoMs >= CHILD_STORE_TIMEOUT_MS : isTerminal(state)
     let states = firstPageStates
-    let count = 0
+    let childCount = 0
+    const triggerIds: string[] = []
     for (let page = children; page.length > 0; ) {
-      if (!page.every((id) => hasFinished(states.get(id) ?? null))) return null
-      count += page.length
-      if (page.length < CHILDREN_MAX) return count
+      if (!page.every((id) => isTrigger(id) || hasFinished(states.get(id) ?? null))) return null
+      childCount += page.length
+      triggerIds.push(...page.filter(isTrigger))
+      if (page.length < CHILDREN_MAX) break
       page = await childrenAfter(parent, page.at(-1) ?? '', this.#options.backend)
-      states = await readStates(page, this.#options.backend)
+      states = await this.#readChildStates(page)
     }
-    return count
+    return { childCount, triggerIds }
+  }
+
+  #readChildStates(children: readonly JobId[]): Promise<ReadonlyMap<JobId, JobState | null>> {
+    return readStates(
+      children.filter((id) => !isTrigger(id)),
+      this.#options.backend,
+    )
   }
 }
 

@@ -10,6 +10,10 @@
  * notified. When a parent completes, a store may notify the children atomically itself and leave them out of the reply.
  * 5. `dependency.due` returns the remaining work: pending notifications, children whose next poll is due, and parents
  * that retention would remove.
+ *
+ * A child can also be a trigger (see `core/trigger.ts`). A store never notifies a trigger itself. It reports the trigger
+ * however the parent finishes, and also if the parent is removed or purged. `job.get` lists and counts triggers only if
+ * `childrenAfter` is set.
  */
 import type { Failure, JobId, JobState, TerminalState } from '../../core/job.ts'
 
