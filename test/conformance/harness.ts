@@ -63,6 +63,7 @@ import { keyClientSuite } from './limits/key-client.suite.ts'
 import { keyLimitsSuite } from './limits/key-limits.suite.ts'
 import { policySuite } from './limits/policy.suite.ts'
 import { policyWorkerSuite } from './limits/policy-worker.suite.ts'
+import { outputProtocolSuite } from './live-output/output-protocol.suite.ts'
 import { monitoringSuite } from './monitoring.suite.ts'
 import { restartSuite } from './restart.suite.ts'
 import { scheduleSuite } from './schedules/schedule.suite.ts'
@@ -143,6 +144,7 @@ const SUITES = [
   resumeSignalSuite,
   stepWaitSuite,
   stepTransactionSuite,
+  outputProtocolSuite,
   scheduleSuite,
   scheduleFireSuite,
   dependenciesSuite,

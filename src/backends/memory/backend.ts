@@ -5,7 +5,7 @@
 import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscription } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { FinishListeners, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
+import { FinishListeners, outputsWritten, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { freedQueues, topicsToHandOver } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges, noLeaseTracking } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
@@ -78,7 +78,10 @@ export class MemoryBackend implements Backend {
       const handler = store.handlers[type] as (request: Request<T>) => Reply<T>
       const releasedBefore = store.jobKeys.released
       const reply = handler(request)
-      if (finishListeners.isAwaited) finishListeners.notify(queuesWithFinishedJobs(type, request))
+      if (finishListeners.isAwaited) {
+        finishListeners.notify(queuesWithFinishedJobs(type, request))
+        finishListeners.notify(outputsWritten(type, request))
+      }
       if (MAKES_JOBS_READY.has(type) || store.jobKeys.released !== releasedBefore) this.hint(null)
       else if (type !== 'job.ackAndClaim' || store.hasHadPolicies) {
         // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.

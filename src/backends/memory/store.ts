@@ -33,6 +33,7 @@ import * as view from './jobs/view.ts'
 import { listKeys } from './limits/key-list.ts'
 import type { ClaimContext, LimitedClaim, Limiter } from './limits/limiter.ts'
 import { changePolicy, policyOf, usageOf } from './limits/policy.ts'
+import { readOutputPage } from './live-output/chunks.ts'
 import { maintain, purge } from './maintenance/maintenance.ts'
 import { Series, Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
@@ -84,6 +85,9 @@ export class MemoryStore {
     'lease.renew': (request) => this.renew(request),
     'lease.reap': (request) => this.reap(request),
     'job.update': (request) => updateJobs(this.jobs, request, this.clock.now()),
+    'job.liveOutput': ({ queries }) => ({
+      pages: queries.map(({ id, after }) => readOutputPage(this.jobs.get(id), after)),
+    }),
     'job.logs': ({ queries }) => ({ logs: queries.map((query) => view.readLogLines(this.jobs.get(query.id), query)) }),
     'job.cancel': (request) => this.dependencies.withFinishedParents(cancel(this.context, request, this.clock.now())),
     'job.remove': ({ ids }) => ({

@@ -7,6 +7,7 @@ import type { DeduplicationProtocol } from './deduplication-messages.ts'
 import type { DependencyProtocol } from './dependency-messages.ts'
 import type { JobProtocol } from './job-messages.ts'
 import type { KeyProtocol } from './key-messages.ts'
+import type { LiveOutputProtocol } from './live-output-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
 import type { StoreProtocol } from './store-messages.ts'
@@ -19,6 +20,7 @@ export interface BackendProtocol
     DeduplicationProtocol,
     DependencyProtocol,
     KeyProtocol,
+    LiveOutputProtocol,
     ScheduleProtocol,
     StepProtocol,
     StoreProtocol,
@@ -39,6 +41,7 @@ export * from './dependency-messages.ts'
 export * from './job-fields.ts'
 export type * from './job-messages.ts'
 export * from './key-messages.ts'
+export * from './live-output-messages.ts'
 export type * from './schedule-messages.ts'
 export * from './step-messages.ts'
 export * from './store-messages.ts'

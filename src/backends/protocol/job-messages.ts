@@ -15,6 +15,7 @@ import type {
 } from '../../core/job.ts'
 import type { WithFinishedParents } from './dependency-messages.ts'
 import type { FieldsWith } from './job-fields.ts'
+import type { OutputChunk } from './live-output-messages.ts'
 import type { Checkpoint } from './step-messages.ts'
 import type { DeadRetention, ThrottleReason } from './store-messages.ts'
 
@@ -58,6 +59,8 @@ export interface JobUpdate {
   readonly maxLogLines: number
   /** New checkpoints in ascending order. Absent if there are none. Requires the `steps` capability. */
   readonly steps?: readonly Checkpoint[]
+  /** New chunks of live output in ascending order. Absent if there are none. */
+  readonly emitted?: readonly OutputChunk[]
 }
 
 export interface LogQuery {

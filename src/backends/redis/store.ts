@@ -90,6 +90,7 @@ export class RedisStore {
     'lease.renew': (request) => renew(this.session, request),
     'lease.reap': (request) => reap(this.context, request),
     'job.update': (request) => applyUpdates(this.session, request),
+    'job.liveOutput': () => Promise.reject(new Error('this store does not support live output')),
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
     'job.signal': (request) => signal(this.session, request, this.onReady),

@@ -3,7 +3,7 @@
  * jobs.
  */
 
-import { FEED, type MessageType, type Request, streamHint } from '../protocol/index.ts'
+import { FEED, type MessageType, outputHint, type Request, streamHint } from '../protocol/index.ts'
 import { queueOf } from './retention.ts'
 
 export class FinishListeners {
@@ -70,4 +70,14 @@ export function streamsWritten(type: MessageType, request: object): ReadonlySet<
   const queues = queuesWithFinishedJobs(type, request)
   if (type === 'stream.publish' && queues !== null) return queues
   return queues === null || queues.has(FEED_HINT) ? new Set([FEED_HINT]) : NONE
+}
+
+/** Returns the hints of the jobs whose live output a message may have extended. */
+export function outputsWritten(type: MessageType, request: object): readonly string[] {
+  if (type === 'job.update')
+    return (request as Request<'job.update'>).updates.flatMap(({ id, emitted }) => (emitted ? outputHint(id) : []))
+  if (type !== 'job.ackAndClaim') return []
+  return (request as Request<'job.ackAndClaim'>).acks.flatMap(({ id, update }) =>
+    update?.emitted ? outputHint(id) : [],
+  )
 }

@@ -54,6 +54,9 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'lease.reap': reap,
     'job.update': updateJobs,
     'job.logs': logs,
+    'job.liveOutput': () => {
+      throw new Error('this store does not support live output')
+    },
     'job.steps': steps,
     'job.signal': signal,
     'job.states': states,

@@ -2,6 +2,7 @@
 import type { Failure, JobId } from '../../../core/job.ts'
 import type { Ack, AckResult, Checkpoint, JobUpdate, Reply, Request } from '../../protocol/index.ts'
 import { statesAfter } from '../../rules.ts'
+import { appendChunks } from '../live-output/chunks.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import { type JobRow, recordAttempt } from './row.ts'
 
@@ -11,9 +12,10 @@ function storeCheckpoints({ run }: JobRow, steps: readonly Checkpoint[], now: nu
 }
 
 /** Stores an update from the lease holder. Line numbers identify the log lines that were already stored. */
-function applyUpdate(row: JobRow, { progress, lines, maxLogLines, steps }: JobUpdate, now: number): void {
+function applyUpdate(row: JobRow, { progress, lines, maxLogLines, steps, emitted }: JobUpdate, now: number): void {
   const { run } = row
   if (steps !== undefined) storeCheckpoints(row, steps, now)
+  if (emitted !== undefined) appendChunks(row, emitted)
   if (progress !== null) run.progress = progress
   if (lines.length === 0) return
   const { leaseEpoch } = run

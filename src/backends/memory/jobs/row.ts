@@ -17,7 +17,7 @@ import type {
 } from '../../../core/job.ts'
 import { nextState } from '../../../core/job-machine.ts'
 import type { JobEventType } from '../../../core/machine-shape.ts'
-import type { StoredLogLine } from '../../protocol/index.ts'
+import type { OutputChunk, StoredLogLine } from '../../protocol/index.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Page } from './job-index.ts'
@@ -49,6 +49,7 @@ class RunData {
   keepUntil: number | null = null
   progress: Payload | null = null
   log: StoredLogLine[] | null = null
+  emitted: OutputChunk[] | null = null
   history: AttemptRecord[] | null = null
   /** Null until the job has a checkpoint or a signal. */
   steps: CheckpointStore | null = null
