@@ -43,6 +43,7 @@ import { dependenciesSuite } from './dependencies/dependencies.suite.ts'
 import { graphSuite } from './dependencies/graph.suite.ts'
 import { parentRetentionSuite } from './dependencies/parent-retention.suite.ts'
 import { replayJoinSuite } from './dependencies/replay-join.suite.ts'
+import { triggerSuite } from './dependencies/trigger.suite.ts'
 import { cancelSuite } from './jobs/cancel.suite.ts'
 import { deadLetterSuite } from './jobs/dead-letter.suite.ts'
 import { explainSuite } from './jobs/explain.suite.ts'
@@ -152,6 +153,7 @@ const SUITES = [
   graphSuite,
   replayJoinSuite,
   parentRetentionSuite,
+  triggerSuite,
   explainSuite,
   dashboardSuite,
   metricsSuite,

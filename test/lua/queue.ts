@@ -341,7 +341,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     dependency_forget: ['o1', 1000, 'none', 0],
     dependency_create: ['o1', 'linked/l2', 'o1', 'far/c', 'l1', 'far/c', 'none', 'far/c'],
     dependency_probe: [],
-    dependency_read: [9, '', 'o1', 'l1', 'none'],
+    dependency_read: [9, '', 0, 'o1', 'l1', 'none'],
     dependency_notify: [
       'linked',
       0,

@@ -4,22 +4,24 @@ import type { Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { isTrigger } from '../../core/trigger.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import type { BackendActor } from './backend-actor.ts'
 
-/** Returns the page of child ids that follows `after`. An empty page means that there are no more children. */
+/** Returns the page of child ids and triggers that follows `after`. An empty page means that there are no more. */
 export async function childrenAfter(parent: JobId, after: JobId, backend: BackendActor): Promise<readonly JobId[]> {
   const { jobs } = await backend.ask('job.get', { ids: [parent], childrenAfter: after })
   return jobs[0]?.children?.ids ?? []
 }
 
+/** Returns all child jobs, without triggers. */
 export async function childrenOf({ id, children }: StoredJob, backend: BackendActor): Promise<readonly JobId[]> {
   const { count = 0, ids: firstPage = [] } = children ?? {}
   if (firstPage.length >= count) return firstPage
   const ids: JobId[] = []
   for (;;) {
     const page = await childrenAfter(id, ids.at(-1) ?? '', backend)
-    if (page.length === 0) return ids
+    if (page.length === 0) return ids.filter((id) => !isTrigger(id))
     ids.push(...page)
   }
 }

@@ -1,8 +1,8 @@
 --! keys: children open_parents parents waits
---! args: limit after ...
+--! args: limit after with_triggers ...
 --! flags: no-writes
 --! returns: per job: its pending parents, its number of children, and up to `limit` children after `after`
--- Reads the parents and children of jobs.
+-- Reads the parents and children of jobs. Triggers count as children only if `with_triggers` is 1.
 --@include dependencies/list_children
 local OPEN_MAX = 1000
 -- The queue name is the second part of the key's hash tag.
@@ -38,6 +38,23 @@ local function select_page(all)
   return page
 end
 
+-- The id of a trigger starts with `~`, which sorts after all job ids. See parent_record.lua for the letters.
+local function count_triggers(id)
+  local count = 0
+  for _, letters in ipairs({ { ' a~', ' b' }, { ' b~', ' c' }, { ' c~', ' d' } }) do
+    count = count + redis.call('ZLEXCOUNT', children, '[' .. id .. letters[1], '(' .. id .. letters[2])
+  end
+  return count
+end
+
+local function without_triggers(child_ids)
+  local job_ids = {}
+  for _, child in ipairs(child_ids) do
+    if not string.find(child, '^~') then job_ids[#job_ids + 1] = child end
+  end
+  return job_ids
+end
+
 local results = {}
 for arg_index = args_read + 1, #ARGV do
   local id, pending_parents = ARGV[arg_index], {}
@@ -48,7 +65,10 @@ for arg_index = args_read + 1, #ARGV do
   end
   inline_parents(id, pending_parents)
   local inline, count = inline_children(id), redis.call('ZLEXCOUNT', children, range_start, range_end)
+  local hidden = with_triggers == '0' and count > 0 and count_triggers(id) or 0
+  count = count - hidden
   local page = count > 0 and list_children(id, after, tonumber(limit)) or select_page(inline)
+  if hidden > 0 then page = without_triggers(page) end
   results[#results + 1] = { pending_parents, #inline + count, page }
 end
 return results

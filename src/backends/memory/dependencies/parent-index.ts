@@ -3,6 +3,7 @@
  * protects its parent from retention, and outlives a removed parent until all children have been notified.
  */
 import { isTerminal, type JobDefinition, type JobId, type TerminalState } from '../../../core/job.ts'
+import { isTrigger } from '../../../core/trigger.ts'
 import { CHILDREN_MAX, CHILDREN_PREVIEW, type FinishedParent, type Reply, type Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
@@ -160,13 +161,14 @@ export class ParentIndex {
     this.expiring.delete(parent)
   }
 
-  /** Returns the children for `job.get`, or null if there are none. */
+  /** Returns the children for `job.get`, or null if there are none. Triggers count only if `after` is set. */
   childrenOf(
     parent: JobId,
     after: JobId | undefined,
   ): { readonly count: number; readonly ids: readonly JobId[] } | null {
     if (!this.entries.has(parent)) return null
-    const ids = this.childIdsOf(parent)
+    const ids = this.childIdsOf(parent).filter((id) => after !== undefined || !isTrigger(id))
+    if (ids.length === 0) return null
     const page = after === undefined ? ids.slice(0, CHILDREN_PREVIEW) : ids.filter((id) => id > after)
     return { count: ids.length, ids: page.slice(0, CHILDREN_MAX) }
   }

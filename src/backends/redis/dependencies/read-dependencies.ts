@@ -12,12 +12,12 @@ export async function getJobs(
   const jobs: (StoredJob | null)[] = views.map((view) => view?.job ?? null)
   const withDependencies = views.filter((view): view is JobView => view?.hasDependencies === true)
   if (withDependencies.length === 0) return { jobs }
-  const limit = childrenAfter === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX
+  const pageArguments = childrenAfter === undefined ? [CHILDREN_PREVIEW, '', 0] : [CHILDREN_MAX, childrenAfter, 1]
   const found = new Map<string, StoredJob>()
   const calls = groupByQueue(withDependencies, ({ job }) => job.id).flatMap(({ queue, items }) =>
     chunksOf(items, BATCH.values, () => 0).map(async (chunk) => {
       const locals = chunk.map(({ local }) => local)
-      const replies = listOf(await session.run('dependency_read', queue, [limit, childrenAfter ?? '', ...locals]))
+      const replies = listOf(await session.run('dependency_read', queue, [...pageArguments, ...locals]))
       chunk.forEach(({ item: { job } }, place) => {
         const [open, count, children] = listOf(replies[place])
         found.set(job.id, {

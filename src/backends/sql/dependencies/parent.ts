@@ -4,6 +4,7 @@
  * children to notify and frees the keys.
  */
 import type { JobId, TerminalState } from '../../../core/job.ts'
+import { isTrigger } from '../../../core/trigger.ts'
 import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
@@ -100,11 +101,15 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
   for (const { id, to } of appliedFinishes)
     if (to === 'completed')
       resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
-  const { fullyNotified, released } = yield* notifyChildrenInline(
+  const { triggersByParent, released } = yield* notifyChildrenInline(
     parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
   )
-  const finished = parents.flatMap(({ id, to }) => (fullyNotified.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
-  return { appliedFinishes, finishedParents: [...released, ...(yield* withChildren([...finished, ...resolved]))] }
+  const unread = parents.flatMap(({ id, to }) => (triggersByParent.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
+  const triggered = [...triggersByParent].flatMap(([parent, children]): FinishedParent[] =>
+    children.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children }],
+  )
+  const pending = yield* withChildren([...unread, ...resolved])
+  return { appliedFinishes, finishedParents: [...released, ...triggered, ...pending] }
 }
 
 /**
@@ -114,25 +119,31 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
 const INLINE_CHILDREN_MAX = 500
 
 interface InlineNotifications {
-  /** The parents whose children have all been notified. */
-  readonly fullyNotified: ReadonlySet<JobId>
+  /** The parents whose child jobs have all been notified, each with its triggers. Only the resolver runs triggers. */
+  readonly triggersByParent: ReadonlyMap<JobId, readonly string[]>
   readonly released: readonly FinishedParent[]
 }
 
 function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotifications> {
-  const limit = Math.max(1, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
+  // A limit of at least 2 shows that a parent with a single child or trigger has no others.
+  const limit = Math.max(2, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
   const pages = parents.map((id) => ({ id, news: FINISHED, limit }))
-  const dependencies = yield* read<Dependency>('dependency_pending', pages)
-  const children = childrenByParent(dependencies)
-  const fullyNotified = new Set(parents.filter((id) => (children.get(id)?.length ?? 0) < limit))
-  if (dependencies.length === 0) return { fullyNotified, released: [] }
+  const pending = yield* read<Dependency>('dependency_pending', pages)
+  const children = childrenByParent(pending)
+  const triggersByParent = new Map<JobId, readonly string[]>()
+  for (const id of parents) {
+    const page = children.get(id) ?? []
+    if (page.length < limit) triggersByParent.set(id, page.filter(isTrigger))
+  }
+  const dependencies = pending.filter(({ child }) => !isTrigger(child))
+  if (dependencies.length === 0) return { triggersByParent, released: [] }
   const releasedIds = yield* removeCompletedParents(dependencies)
   yield* change(
     'dependency_notified',
     dependencies.map(({ parent, child }) => ({ parent, child })).sort(byParentAndChild),
   )
-  yield* markNotified([...children.keys()].sort())
-  return { fullyNotified, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
+  yield* markNotified([...new Set(dependencies.map(({ parent }) => parent))].sort())
+  return { triggersByParent, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
 }
 
 /** Reports released jobs, so that workers are woken for them. The entry has no children to notify. */

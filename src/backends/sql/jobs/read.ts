@@ -1,23 +1,33 @@
 /** Reads jobs, their states, queue positions and attempt history. None of these plans needs the write lock. */
 
 import type { AttemptRecord, JobId } from '../../../core/job.ts'
-import { CHILDREN_MAX, CHILDREN_PREVIEW, type Reply, type Request, type StoredJob } from '../../protocol/index.ts'
+import {
+  CHILDREN_MAX,
+  CHILDREN_PREVIEW,
+  type Dependency,
+  type Reply,
+  type Request,
+  type StoredJob,
+} from '../../protocol/index.ts'
 import { trimHistory } from '../../shared/retention.ts'
 import { parseBlockingParents } from '../dependencies/child.ts'
+import { childrenByParent } from '../dependencies/parent.ts'
 import { byId, type Plan, read } from '../plan.ts'
 import { type AttemptRow, type FoundRow, type JobRow, readAttempt, readJob, readPayload, readState } from './row.ts'
 
 export function* get({ ids, childrenAfter }: Request<'job.get'>): Plan<Reply<'job.get'>> {
   const rows = yield* read<JobDetailRow>('job_get', byId([...new Set(ids)]))
   const jobs = new Map(rows.map((row) => [row.id, readJob(row)]))
-  for (const { id, state, waits, is_parent } of rows) {
+  const parents = rows.filter(({ is_parent }) => is_parent === 1).map(({ id }) => id)
+  const childrenById = yield* readChildren(parents, childrenAfter)
+  for (const { id, state, waits } of rows) {
     const job = jobs.get(id)
-    if (job === undefined || !(state === 'waiting' || is_parent === 1)) continue
+    const children = childrenById.get(id)
+    if (job === undefined || (state !== 'waiting' && children === undefined)) continue
     // A follow-up (a debounced job that waits for its predecessor) is also `waiting`, but has no parents.
     const waitsForParents = state === 'waiting' && job.followUpOf === undefined
     const blockingParents = waitsForParents && { blockingParents: parseBlockingParents(waits, id) }
-    const children = is_parent === 1 && { children: yield* readChildren(id, childrenAfter) }
-    jobs.set(id, { ...job, ...blockingParents, ...children })
+    jobs.set(id, { ...job, ...blockingParents, ...(children !== undefined && { children }) })
   }
   return { jobs: ids.map((id) => jobs.get(id) ?? null) }
 }
@@ -27,12 +37,26 @@ interface JobDetailRow extends JobRow {
   readonly waits: string | null
 }
 
-function* readChildren(id: JobId, after: JobId | undefined): Plan<NonNullable<StoredJob['children']>> {
-  const [row] = yield* read<{ children: number }>('dependency_count', [{ id }])
-  const dependencies = yield* read<{ child: JobId }>('dependency_list', [
-    { id, after: after ?? '', limit: after === undefined ? CHILDREN_PREVIEW : CHILDREN_MAX },
-  ])
-  return { count: row?.children ?? 0, ids: dependencies.map(({ child }) => child) }
+/** Returns the `children` field of each parent that has one. Triggers are included only if `after` is set. */
+function* readChildren(
+  parents: readonly JobId[],
+  after: JobId | undefined,
+): Plan<ReadonlyMap<JobId, NonNullable<StoredJob['children']>>> {
+  const isPreview = after === undefined
+  const countRows = yield* read<{ children: number; triggers: number }>('dependency_count', byId(parents))
+  const counts = parents.flatMap((id, index) => {
+    const { children = 0, triggers = 0 } = countRows[index] ?? {}
+    const count = isPreview ? children - triggers : children
+    return count === 0 ? [] : [{ id, count }]
+  })
+  const pages = counts.map(({ id, count }) => ({
+    id,
+    after: after ?? '',
+    // Triggers sort last, so a preview of at most `count` children has none.
+    limit: isPreview ? Math.min(count, CHILDREN_PREVIEW) : CHILDREN_MAX,
+  }))
+  const children = childrenByParent(yield* read<Dependency>('dependency_list', pages))
+  return new Map(counts.map(({ id, count }) => [id, { count, ids: children.get(id) ?? [] }]))
 }
 
 /** Returns queue positions. Only the front of the queue is read, so a job with `limit` or more ahead gets null. */
