@@ -145,6 +145,7 @@ export type {
   StreamInfo,
   StreamOptions,
 } from './definitions/stream.ts'
+export type { SubJobGroup } from './definitions/sub-jobs.ts'
 export type { PartitionInfo, TopicInfo, TopicKey, TopicOptions } from './definitions/topic.ts'
 export type {
   LanePolicy,

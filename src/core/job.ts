@@ -309,6 +309,8 @@ export interface JobRecord extends LaneAlias {
    * The id of the earlier job with the same debounce key. Set only while this job is `waiting` for that job to finish.
    */
   readonly followUpOf?: JobId
+  /** The job that started this sub-job with `ctx.invoke` or `ctx.invokeMany`. Absent on other jobs and on replays. */
+  readonly invokedBy?: JobId
   /** The id of the schedule that enqueued this job, or null. A replay keeps the value of the original job. */
   readonly scheduleId: string | null
   /** The time of the schedule tick that enqueued the job. */

@@ -20,6 +20,8 @@ export interface JobOrigin {
   }
   /** The context of the span that enqueued the job, as written by the OpenTelemetry propagators. */
   readonly trace?: Readonly<Record<string, string>>
+  /** The caller of a sub-job. */
+  readonly invokedBy?: JobId
   /** The job's parents, in the order that the caller listed them. */
   readonly parents?: readonly JobId[]
   /** Set on a job with `onParentFailure: 'run'`, which does not need the output of a failed parent's replay. */
@@ -42,8 +44,11 @@ export const originOf = (metadata: Metadata | null): JobOrigin | null =>
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {
-  const schedule = originOf(metadata)?.schedule
-  return schedule === undefined ? metadata : withOrigin(metadata, { schedule: { ...schedule, replayedAt } })
+  // The replay of a sub-job is an independent job, because the caller does not wait for it.
+  const { invokedBy, ...origin } = originOf(metadata) ?? {}
+  const { schedule } = origin
+  if (schedule !== undefined) return withOrigin(metadata, { schedule: { ...schedule, replayedAt } })
+  return invokedBy === undefined ? metadata : withOrigin(ownMetadata(metadata), origin)
 }
 
 /** Returns the user's metadata without the reserved key. */

@@ -74,7 +74,7 @@ export interface StepContext {
   ): Promise<Awaited<ReturnType<Branches[number]>>>
 }
 
-export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal'
+export type StepKind = 'step' | 'transaction' | 'sleep' | 'signal' | 'invoke'
 
 /**
  * The outcome of a step or wait. `open` is a wait in progress. `lost` is a wait that lost a race, such as `ctx.race`,
@@ -91,8 +91,8 @@ export interface StepRecord {
   /** The name of the step or wait. */
   readonly name: string
   /**
-   * The `ctx` method that created the record: `step`, `transaction` or `sleep`. For `ctx.waitFor`, the value is
-   * `signal`.
+   * The `ctx` method that created the record: `step`, `transaction`, `sleep` or `invoke`. The value is `signal` for
+   * `ctx.waitFor`, and `invoke` for `ctx.invokeMany`.
    */
   readonly kind: StepKind
   /**
@@ -113,4 +113,6 @@ export interface StepRecord {
   readonly value: unknown
   /** The error of a failed step, or null. */
   readonly failure: Failure | null
+  /** The job type, queue and number of the sub-jobs. Set only if `kind` is `invoke`. */
+  readonly subJobs?: { readonly type: string; readonly queue: string; readonly count: number }
 }

@@ -5,7 +5,7 @@
 import { decodeValue } from '../backends/codec.ts'
 import type { StoredCheckpoint } from '../backends/protocol/index.ts'
 import { HoldfastError } from '../core/errors.ts'
-import type { Failure } from '../core/job.ts'
+import type { Failure, JobId } from '../core/job.ts'
 import type { StepKind, StepOutcome, StepRecord } from '../definitions/step.ts'
 
 export interface StepHead {
@@ -30,6 +30,27 @@ export interface StepHead {
    * again.
    */
   readonly lost?: boolean
+  /** Set in every checkpoint of the kind `invoke`. */
+  readonly subJobs?: SubJobsHead
+  /** Set in the checkpoint that repeats the start of an `invoke` once all of its sub-jobs are stored. */
+  readonly isEnqueued?: true
+  /** The sub-job whose failure has failed an `invoke`, and the index of its input. */
+  readonly failedSubJob?: { readonly id: JobId; readonly index: number }
+}
+
+/** Describes a `ctx.invoke` or `ctx.invokeMany` call. `sub-jobs.ts` derives the ids of the sub-jobs from it. */
+export interface SubJobsHead {
+  readonly type: string
+  readonly queue: string
+  /** The number of inputs. */
+  readonly count: number
+  /** Epoch milliseconds. */
+  readonly startedAt: number
+  readonly concurrency?: number
+  readonly settle?: true
+  readonly detached?: true
+  /** Set if a replay has copied the finished call from this job. */
+  readonly caller?: JobId
 }
 
 /**
@@ -65,7 +86,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
   const waitStarts = new Map<string, number>()
   const records = new Map<string, StepRecord>()
   for (const step of steps) {
-    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null } = headOf(step)
+    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null, subJobs } = headOf(step)
     const outcome = lost === true ? 'lost' : storedOutcome
     const waitStartedAt = waitStarts.get(name)
     const { number } = step
@@ -77,7 +98,9 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
     records.set(name, {
       ...{ number, name, kind, outcome, at, leaseEpoch, failure },
       durationMs: outcome === 'open' ? null : elapsedMs,
-      value: decodeValue(step.value),
+      // The start of an `invoke` may hold results that a replay has inherited.
+      value: storedOutcome === 'open' ? undefined : decodeValue(step.value),
+      ...(subJobs !== undefined && { subJobs: { type: subJobs.type, queue: subJobs.queue, count: subJobs.count } }),
     })
   }
   records.delete(RECEIPTS_HEAD.name)

@@ -10,7 +10,7 @@ const IDLE_SHARE = 0.15
 /** The `leaseEpoch` of a checkpoint that a replay has copied from its source job. */
 export const COPIED_EPOCH = 0
 
-export const isWait = (kind: StepKind): boolean => kind === 'sleep' || kind === 'signal'
+export const isWait = (kind: StepKind): boolean => kind === 'sleep' || kind === 'signal' || kind === 'invoke'
 
 type Timed = Pick<StepRecord, 'kind' | 'at' | 'durationMs' | 'leaseEpoch'>
 
@@ -87,5 +87,6 @@ export function stepStatusLabel({ kind, outcome }: Pick<StepRecord, 'kind' | 'ou
 const STATUS_LABELS: Readonly<Record<string, readonly [open: string, done: string]>> = {
   sleep: ['sleeping', 'slept'],
   signal: ['waiting', 'received'],
+  invoke: ['waiting', 'done'],
   transaction: ['running', 'committed'],
 }

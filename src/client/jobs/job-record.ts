@@ -9,7 +9,8 @@ export function toRecord(job: StoredJob): JobRecord {
   const { maxAttemptsFixed: _fixed, keepResultMs: _keep, keyHash: _hash, ...withoutSettings } = withoutValues
   const { blockingParents: _open, children: _children, ...record } = withoutSettings
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
-  const origin = { metadata: ownMetadata(record.metadata), scheduleId, scheduledFor }
+  const invokedBy = originOf(record.metadata)?.invokedBy
+  const origin = { metadata: ownMetadata(record.metadata), scheduleId, scheduledFor, ...(invokedBy && { invokedBy }) }
   return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeValue(progress) }
 }
 

@@ -9,8 +9,10 @@ import type { JobId } from '../../core/job.ts'
 import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { createUlidFactory } from '../../core/random.ts'
 import type { StepRecord } from '../../definitions/step.ts'
+import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import { toRecords } from '../../steps/checkpoint.ts'
 import { parseStepName } from '../../steps/options.ts'
+import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
 import { notFound } from '../results/result-outcome.ts'
@@ -38,6 +40,11 @@ export interface StepClient {
    * Returns the stored steps and waits of a job in order, even after it has finished. Empty if the job does not exist.
    */
   steps(id: JobId): Promise<readonly StepRecord[]>
+  /**
+   * Returns the sub-jobs that a job has started with `ctx.invoke` and `ctx.invokeMany`, one group per call, in call
+   * order. Empty if the job does not exist.
+   */
+  subJobs(id: JobId): Promise<readonly SubJobGroup[]>
 }
 
 export interface StepOperationsContext extends Pick<Engine, 'backend' | 'clock' | 'random' | 'payloadBytesMax'> {
@@ -68,6 +75,14 @@ export function stepCalls(context: StepOperationsContext): StepClient {
     steps: async (id) => {
       requireSteps()
       return isJobId(id) ? toRecords(await readSteps(id, backend)) : []
+    },
+    subJobs: async (id) => {
+      requireSteps()
+      const calls = isJobId(id) ? storedCalls(id, await readSteps(id, backend)) : []
+      return calls.map((call) => {
+        const { type, queue } = call.head
+        return { step: call.name, type, queue, ids: idsInInputOrder(call) }
+      })
     },
   }
 }
