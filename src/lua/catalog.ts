@@ -12,6 +12,7 @@ export const SCRIPT_NAMES = [
   'job_inherit',
   'job_key_holders',
   'job_list',
+  'job_live_output',
   'job_logs',
   'job_update',
   'job_promote',

@@ -43,7 +43,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   feed_relay: 'relayed events are trimmed from their queue, and can only be pruned here',
   job_cancel: 'finishes jobs',
   job_claim: 'workers must reach the jobs that fill the memory',
-  job_update: 'a handler waits for it, and progress, logs and checkpoints are bounded per running job',
+  job_update: 'a handler waits for it, and progress, logs, checkpoints and live output are bounded per running job',
   job_promote: 'lets jobs run and finish',
   job_remove: 'removes jobs',
   job_ack_and_claim: 'finishes jobs, and workers must reach the jobs that fill the memory',

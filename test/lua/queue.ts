@@ -151,6 +151,7 @@ export class Queue {
       ],
     })
     await this.run('job_update', [1, 'r1', of('r1'), 'j1', 9, 1, `${of('r1').split(':')[0]} 1 {}`])
+    await this.run('job_update', [1, 'r1', of('r1'), '', 9, '0++2', '1 j[1]', '3 j[2,3]'])
     await this.run('job_signal', [9, 'r1', 'key', '"go"', 'j1'])
     await this.enqueue(
       ['f1', ''],
@@ -291,9 +292,10 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_inherit: ['n9', 1, '', '{}\nj1', 3, '', '{}\nu'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type'],
+    job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_logs: everyId,
     job_update: [
-      ...[3, 'r1', of('r1'), 'j2', 2, '2+1', '7 1 {}', '7 2 {}', 1, 1, '{}\nj1'],
+      ...[3, 'r1', of('r1'), 'j2', 2, '2+1+1', '7 1 {}', '7 2 {}', 1, 1, '{}\nj1', '5 j[5]'],
       ...['none', '', 'j', 0, 0],
       ...['f1', '', 'j', 9, 1, '7 1 {}'],
     ],

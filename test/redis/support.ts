@@ -72,9 +72,11 @@ export async function wholeLife(backend: RedisBackend, name: string): Promise<vo
   await backend.call('lease.renew', { leases: [a, { id: 'mail/none', token: '1:w:n.0' }], leaseMs: 60_000 })
   await backend.call('job.signal', { signals: [{ id: a.id, name: 'go', key: 'k', value: '1' }] })
   const steps = [{ number: 1, head: '{}', value: '1', takes: 1 }]
+  const emitted = [{ end: 1, data: '[1]' }]
   await backend.call('job.update', {
-    updates: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], maxLogLines: 9, steps }],
+    updates: [{ ...a, progress: '1', lines: [{ number: 1, text: '{}' }], maxLogLines: 9, steps, emitted }],
   })
+  await backend.call('job.liveOutput', { queries: [{ id: a.id, after: 0 }] })
   await backend.call('job.steps', { queries: [{ id: a.id, after: 0 }] })
   await backend.call('job.logs', { queries: [{ id: a.id, after: null, limit: 9 }] })
   await backend.call('job.states', { ids: [a.id] })

@@ -111,12 +111,13 @@ export class RedisBackend implements Backend {
     const session = new RedisSession(servers, namespace)
     const wake = new Wake({ session, clock, timers, random })
     const partitionQueuesOf = (stream: string) => store.streams.partitionQueuesOf(stream)
-    const finishNotifications = new FinishNotifications({ session, clock, timers, partitionQueuesOf })
+    const finishNotifications = new FinishNotifications({ session, clock, timers, random, partitionQueuesOf })
     const store = new RedisStore(session, {
       clock,
       timers,
       queues: wake,
       onFinished: (queue) => finishNotifications.ended(queue),
+      onOutput: (hints) => finishNotifications.outputStored(hints),
     })
     const { login, ...plainLocation } = location
     const leases = openLeaseThread({ kind: 'redis', location: plainLocation, namespace }, { ...options, timers, login })

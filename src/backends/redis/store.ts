@@ -2,6 +2,7 @@
 
 import type { Clock, Timers } from '../../core/clock.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
+import { outputsWritten } from '../shared/finish-listeners.ts'
 import { queuesLeftBy, topicsToHandOver } from '../shared/freed-queues.ts'
 import { edit } from './deduplication/edit.ts'
 import { keyHolders } from './deduplication/keys.ts'
@@ -19,6 +20,7 @@ import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
 import { changeKeys, listKeys } from './limits/keys.ts'
 import { policy } from './limits/policy.ts'
+import { readLiveOutput } from './live-output/read-output.ts'
 import { readSeries } from './maintenance/series.ts'
 import { heartbeat, listWorkers } from './maintenance/workers.ts'
 import type { QueueListener } from './notify/wake.ts'
@@ -38,6 +40,8 @@ export interface RedisStoreOptions {
    * stream.
    */
   readonly onFinished: (queue: string) => void
+  /** Called with the hints of the jobs whose live output was extended. */
+  readonly onOutput?: (hints: readonly string[]) => void
 }
 
 export class RedisStore {
@@ -47,15 +51,17 @@ export class RedisStore {
   private readonly clock: Clock
   private readonly enqueueContext: ScheduleContext
   private readonly claimListener: ClaimListener
+  private readonly onOutput: RedisStoreOptions['onOutput']
 
   constructor(
     readonly session: RedisSession,
-    { clock, timers, queues, onFinished }: RedisStoreOptions,
+    { clock, timers, queues, onFinished, onOutput }: RedisStoreOptions,
   ) {
     this.registry = new QueueRegistry(session, clock)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
     this.queues = queues
     this.clock = clock
+    this.onOutput = onOutput
     this.enqueueContext = { session, registry: this.registry, statesOf: this.statesOf, queues, clock }
     this.claimListener = {
       onWorkRemaining: (queue, isClaimed) => queues.workRemains(queue, isClaimed),
@@ -85,12 +91,17 @@ export class RedisStore {
       if (request.claims.length > 0) await this.session.servers.settled()
       const reply = await new AckAndClaimCall(this.session, request, this.claimListener).run()
       for (const topic of topicsToHandOver(request, reply)) this.onReady(topic)
+      this.announceOutput(outputsWritten('job.ackAndClaim', request))
       return reply
     },
     'lease.renew': (request) => renew(this.session, request),
     'lease.reap': (request) => reap(this.context, request),
-    'job.update': (request) => applyUpdates(this.session, request),
-    'job.liveOutput': () => Promise.reject(new Error('this store does not support live output')),
+    'job.update': async (request) => {
+      const reply = await applyUpdates(this.session, request)
+      this.announceOutput(outputsWritten('job.update', request))
+      return reply
+    },
+    'job.liveOutput': (request) => readLiveOutput(this.session, request),
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
     'job.signal': (request) => signal(this.session, request, this.onReady),
@@ -140,6 +151,10 @@ export class RedisStore {
     'stream.group': (request) => this.streams.group(request),
     'stream.prune': (request) => this.streams.prune(request),
   } satisfies BackendHandlers
+
+  private announceOutput(hints: readonly string[]): void {
+    if (hints.length > 0) this.onOutput?.(hints)
+  }
 
   private get context() {
     return { session: this.session, registry: this.registry, onReady: this.onReady }

@@ -78,7 +78,8 @@ local function has_extra_data(ids)
     return false
   end
   for _, id in ipairs(redis.call('EXISTS', stepped) == 1 and ids or {}) do
-    if redis.call('ZSCORE', stepped, id) then return true end
+    -- These are the headers of the job's checkpoints and of its live output.
+    if has_any_field(steps, { 'h ' .. id, 'o ' .. id }) then return true end
   end
   for _, hash in ipairs({ failures, terms, history, outputs, progress, logs, keyed, concurrency }) do
     if has_any_field(hash, ids) then return true end

@@ -1,10 +1,19 @@
 /**
- * Stores job updates (progress, logs and checkpoints), and reads logs and states. A job's log is one hash value that is
- * trimmed as it grows.
+ * Stores job updates (progress, logs, checkpoints and live output), and reads logs and states. A job's log is one hash
+ * value that is trimmed as it grows.
  */
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState, Payload } from '../../../core/job.ts'
-import type { AckResult, Checkpoint, JobUpdate, LogQuery, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
+import type {
+  AckResult,
+  Checkpoint,
+  JobUpdate,
+  LogQuery,
+  OutputChunk,
+  Reply,
+  Request,
+  StoredLogLine,
+} from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
@@ -16,8 +25,9 @@ const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: '
  * Estimates how much an update adds to the cost of a call. Appending rewrites the stored log, so the estimate includes
  * the lines that this attempt has already logged, and an allowance for earlier attempts.
  */
-export function updateBytes({ progress, lines, maxLogLines, steps = [] }: JobUpdate): number {
-  const valueBytes = steps.reduce((sum, step) => sum + stepBytes(step), progress?.length ?? 0)
+export function updateBytes({ progress, lines, maxLogLines, steps = [], emitted }: JobUpdate): number {
+  const outputBytes = emitted?.reduce((sum, { data }) => sum + data.length + CHUNK_OVERHEAD_BYTES, 0) ?? 0
+  const valueBytes = steps.reduce((sum, step) => sum + stepBytes(step), outputBytes + (progress?.length ?? 0))
   const lastLine = lines.at(-1)
   if (lastLine === undefined) return valueBytes
   const newLineBytes = lines.reduce((sum, { text }) => sum + text.length, 0)
@@ -25,12 +35,13 @@ export function updateBytes({ progress, lines, maxLogLines, steps = [] }: JobUpd
   return valueBytes + newLineBytes + storedLineBytes + maxLogLines * EARLIER_BYTES_PER_LINE
 }
 
+const CHUNK_OVERHEAD_BYTES = 100
 const LINE_BYTES_MIN = 150
 const EARLIER_BYTES_PER_LINE = 40
 
 /** Encodes one update as the arguments that `apply_updates.lua` decodes. */
 export function updateArguments(
-  { progress, lines, maxLogLines, steps = [] }: JobUpdate,
+  { progress, lines, maxLogLines, steps = [], emitted = [] }: JobUpdate,
   { local, token }: { readonly local: string; readonly token: string },
 ): readonly RedisArgument[] {
   const epoch = token.slice(0, token.indexOf(':'))
@@ -39,11 +50,22 @@ export function updateArguments(
     token,
     progress === null ? '' : valueArgument(progress),
     maxLogLines,
-    steps.length === 0 ? lines.length : `${lines.length}+${steps.length}`,
+    countsArgument(lines.length, steps.length, emitted.length),
     ...lines.map(({ number, text }) => `${epoch} ${number} ${text}`),
   ]
   for (const step of steps) args.push(...stepArguments(step))
+  for (const chunk of emitted) args.push(chunkArgument(chunk))
   return args
+}
+
+function countsArgument(lines: number, steps: number, chunks: number): RedisArgument {
+  if (chunks > 0) return `${lines}+${steps === 0 ? '' : steps}+${chunks}`
+  return steps === 0 ? lines : `${lines}+${steps}`
+}
+
+function chunkArgument({ end, data }: OutputChunk): RedisArgument {
+  const stored = valueArgument(data)
+  return typeof stored === 'string' ? `${end} ${stored}` : Buffer.concat([Buffer.from(`${end} `), stored])
 }
 
 export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length

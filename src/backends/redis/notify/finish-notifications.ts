@@ -3,13 +3,17 @@
  * marker in the queue and keeps refreshing it. A worker whose ack finds the marker publishes the queue's name on the
  * namespace's channel. Finishing a job therefore costs nothing extra without waiters, and a lost hint delays a waiter
  * only until its next poll. Stream events use the same mechanism, with a marker in each partition.
+ *
+ * Hints about live output share the channel but need no marker, because only jobs that emit values cause them.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
+import type { Random } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
-import { streamHint } from '../../protocol/index.ts'
+import { outputHint, streamHint } from '../../protocol/index.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { finishChannel } from '../key.ts'
 import type { RedisSession } from '../session.ts'
+import { OutputPublisher } from './output-publisher.ts'
 
 const MARKER_REFRESH_MS = 10_000
 const MARKER_TTL_MS = 30_000
@@ -20,16 +24,19 @@ export interface FinishNotificationOptions {
   readonly session: RedisSession
   readonly clock: Clock
   readonly timers: Timers
+  readonly random: Random
   /** Returns the pseudo-queue names of a stream's partitions. */
   readonly partitionQueuesOf: (stream: string) => Promise<readonly string[]>
 }
 
 const STREAM_PREFIX = streamHint('')
+const OUTPUT_PREFIX = outputHint('')
 
 export class FinishNotifications {
   private readonly listeners = new FinishListeners()
   /** Sets the marker. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly markerScript: LuaScript
+  private readonly outputPublisher: OutputPublisher
   private readonly unpublishedQueues = new Set<string>()
   private timer: TimerHandle = null
   private isRefreshScheduled = false
@@ -38,13 +45,15 @@ export class FinishNotifications {
 
   constructor(private readonly options: FinishNotificationOptions) {
     this.markerScript = { ...options.session.scripts.queue_wait, isWriting: false }
+    this.outputPublisher = new OutputPublisher(options.session, options.clock, options.random)
   }
 
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
     const { session } = this.options
     session.servers.listen(finishChannel(session.namespace), (message) => {
-      this.listeners.notify(message === null ? null : [message])
+      if (message === null) this.listeners.notify(null)
+      else if (!this.outputPublisher.isOwnMessage(message)) this.listeners.notify(message.split('\n'))
     })
     this.setMarker(queue)
     this.scheduleRefresh()
@@ -57,6 +66,13 @@ export class FinishNotifications {
     if (this.isPublishing) return
     this.isPublishing = true
     this.publish()
+  }
+
+  /** Called when this process has stored live output. Its own listeners do not depend on the channel. */
+  outputStored(hints: readonly string[]): void {
+    if (this.isClosed) return
+    this.outputPublisher.publish(hints)
+    this.listeners.notify(hints)
   }
 
   close(): void {
@@ -80,6 +96,7 @@ export class FinishNotifications {
   }
 
   private setMarker(queue: string): void {
+    if (queue.startsWith(OUTPUT_PREFIX)) return
     if (queue.startsWith(STREAM_PREFIX)) this.setStreamMarkers(queue.slice(STREAM_PREFIX.length)).catch(() => {})
     else this.setQueueMarker(queue)
   }

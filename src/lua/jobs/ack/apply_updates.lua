@@ -2,30 +2,37 @@
 --@include jobs/lease/lease_token
 --@include steps/checkpoint_store
 --@include steps/checkpoint_arguments
--- Stores updates from running jobs: progress, log lines and step checkpoints.
+-- Stores updates from running jobs: progress, log lines, step checkpoints and live output.
 --
 -- The arguments of one update are: id, token, progress (prefixed with its kind letter, or empty), how many log lines to
 -- retain, the number of lines, and the lines. Each line is `<lease epoch> <number> <JSON>`. With checkpoints, the
--- number is `<lines>+<checkpoints>`, and the checkpoints follow the lines.
+-- number is `<lines>+<checkpoints>`, and the checkpoints follow the lines. With live output, it is
+-- `<lines>+<checkpoints or empty>+<chunks>`, and the chunks come last. Each chunk is `<end> <data>`.
 --
 -- A value in `logs` starts with `<lease epoch> <number> <count>`, which identifies the last line and counts all lines.
 -- The lines follow.
+local UPDATE_COUNTS = '^(%d+)%+?(%d*)%+?(%d*)$'
 
--- Validates the updates at `args_read`. Returns how many arguments they take, and whether any has checkpoints.
+-- Validates the updates at `args_read`. Returns how many arguments they take, and whether any writes to `steps`.
 local function count_update_arguments(count)
-  local offset, has_checkpoints = args_read, false
+  local offset, writes_steps = args_read, false
   for _ = 1, count do
-    local line_count, checkpoint_count = string.match(ARGV[offset + 5] or '', '^(%d+)%+?(%d*)$')
+    local line_count, checkpoint_count, chunk_count = string.match(ARGV[offset + 5] or '', UPDATE_COUNTS)
     if not line_count or not tonumber(ARGV[offset + 4]) then
       error({ err = 'HOLDFAST_ARGUMENTS invalid job update' })
     end
     offset = offset + 5 + line_count
     if checkpoint_count ~= '' then
       check_checkpoints(offset + 1, checkpoint_count)
-      offset, has_checkpoints = offset + checkpoint_count * 3, true
+      offset, writes_steps = offset + checkpoint_count * 3, true
+    end
+    for _ = 1, tonumber(chunk_count) or 0 do
+      offset, writes_steps = offset + 1, true
+      local chunk_end = string.match(ARGV[offset] or '', '^(%d+) ')
+      if not chunk_end or #chunk_end > 16 then error({ err = 'HOLDFAST_ARGUMENTS invalid chunk of live output' }) end
     end
   end
-  return offset - args_read, has_checkpoints
+  return offset - args_read, writes_steps
 end
 
 -- Returns the lines that are not stored yet. A resent line is recognised by its epoch and number.
@@ -78,14 +85,16 @@ local function apply_updates(count)
   local letters, progress_fields = {}, {}
   for index = 1, count do
     local id, token, progress_value, max_lines, counts = unpack(ARGV, args_read + 1, args_read + 5)
-    local first_line_arg, line_count, checkpoint_count = args_read + 6, string.match(counts, '^(%d+)%+?(%d*)$')
-    args_read = first_line_arg + line_count + (tonumber(checkpoint_count) or 0) * 3 - 1
+    local first_line_arg, line_count, checkpoint_count, chunk_count = args_read + 6, string.match(counts, UPDATE_COUNTS)
+    local first_chunk_arg = first_line_arg + line_count + (tonumber(checkpoint_count) or 0) * 3
+    args_read = first_chunk_arg + (tonumber(chunk_count) or 0) - 1
     local run_text = redis.call('HGET', run, id)
     if run_text and holds_lease(run_text, token) then
       letters[index] = 'a'
       if checkpoint_count ~= '' then
         checkpoint_store().record(id, ARGV, first_line_arg + line_count, checkpoint_count)
       end
+      if chunk_count ~= '' then checkpoint_store().append_output(id, run_text, ARGV, first_chunk_arg, chunk_count) end
       if progress_value ~= '' then add(progress_fields, id, progress_value) end
       if line_count ~= '0' then
         local stored_log = redis.call('HGET', logs, id)
