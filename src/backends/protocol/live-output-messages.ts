@@ -41,6 +41,7 @@ export interface OutputPage {
  * notification is only a hint, and a listener may also be called for other jobs.
  */
 export const outputHint = (id: JobId): string => `@${id}`
+export const isOutputHint = (name: string): boolean => name.startsWith('@')
 
 export interface LiveOutputProtocol {
   /** A page is null if the job does not exist. */

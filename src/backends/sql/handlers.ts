@@ -20,6 +20,7 @@ import { logs, updateJobs } from './jobs/update.ts'
 import { changeKeys } from './limits/keys/key-change.ts'
 import { listKeys } from './limits/keys/key-list.ts'
 import { policy } from './limits/policy.ts'
+import { liveOutput } from './live-output/chunks.ts'
 import { maintain } from './maintenance/maintenance.ts'
 import { Trim } from './maintenance/retention-by-count.ts'
 import { heartbeat, listSeries, workers } from './maintenance/workers.ts'
@@ -54,9 +55,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'lease.reap': reap,
     'job.update': updateJobs,
     'job.logs': logs,
-    'job.liveOutput': () => {
-      throw new Error('this store does not support live output')
-    },
+    'job.liveOutput': liveOutput,
     'job.steps': steps,
     'job.signal': signal,
     'job.states': states,
@@ -94,6 +93,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
 
 const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'job.logs',
+  'job.liveOutput',
   'job.steps',
   'job.states',
   'job.get',

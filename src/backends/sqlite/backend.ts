@@ -16,7 +16,7 @@ import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
-import { FinishListeners, streamsWritten } from '../shared/finish-listeners.ts'
+import { FinishListeners, outputsWritten, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges } from '../shared/local.ts'
 import { queuesToWake } from '../sql/jobs/wake-hints.ts'
@@ -94,7 +94,8 @@ export class SqliteBackend implements Backend {
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
     // The file watcher only reports commits of other connections, so notify the listeners in this process here.
-    if (this.finishListeners.isAwaited) this.finishListeners.notify(streamsWritten(type, request))
+    if (this.finishListeners.isAwaited)
+      this.finishListeners.notify([...streamsWritten(type, request), ...outputsWritten(type, request)])
     return reply
   }
 

@@ -5,6 +5,7 @@
  * The channel identifies a queue by its mark, a short hash of its name.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
+import { isOutputHint } from '../../protocol/index.ts'
 import { FinishListeners } from '../../shared/finish-listeners.ts'
 import { FINISHED, type Marks, markOf, WAITING } from './channel.ts'
 
@@ -28,6 +29,8 @@ export interface FinishNotificationsOptions {
 export class FinishNotifications {
   /** Keyed by queue mark. */
   private readonly listeners = new FinishListeners()
+  /** Keyed by the mark of a job's output hint. */
+  private readonly outputListeners = new FinishListeners()
   private readonly awaitedUntil = new Map<string, number>()
   private timer: TimerHandle = null
   private isAnnouncementScheduled = false
@@ -37,9 +40,10 @@ export class FinishNotifications {
   /** Returns a function that removes the listener. */
   add(queue: string, listener: () => void): () => void {
     const mark = markOf(queue)
-    const stop = this.listeners.add(mark, listener)
+    const stop = (isOutputHint(queue) ? this.outputListeners : this.listeners).add(mark, listener)
     if (this.options.listen === null) return stop
     this.options.listen()
+    if (isOutputHint(queue)) return stop
     this.options.notifier?.notify(WAITING + mark)
     this.scheduleAnnouncement()
     return stop
@@ -70,12 +74,26 @@ export class FinishNotifications {
     else this.options.notifier?.notify(FINISHED + markOf(hint))
   }
 
+  /**
+   * Announces that this process stored live output. Viewers do not announce themselves, because a worker that missed
+   * the announcement would stall their stream. The notifier merges the hints of all jobs instead.
+   */
+  outputWritten(hints: readonly string[]): void {
+    if (hints.length === 0) return
+    const { notifier, isReceiving } = this.options
+    const marks = hints.map(markOf)
+    for (const mark of marks) notifier?.notify(FINISHED + mark)
+    // A process that is listening receives its own notification.
+    if (notifier === null || !isReceiving()) this.outputListeners.notify(marks)
+  }
+
   received({ waiting, ended }: { readonly waiting: Marks; readonly ended: Marks }): void {
     const until = this.options.clock.monotonic() + WAITER_TTL_MS
     const isTooMany = waiting === null || this.awaitedUntil.size + waiting.length > QUEUES_MAX
     if (isTooMany) this.awaitedUntil.clear()
     for (const mark of isTooMany ? [ANY_QUEUE] : waiting) this.awaitedUntil.set(mark, until)
     if (this.listeners.isAwaited) this.listeners.notify(ended)
+    if (this.outputListeners.isAwaited) this.outputListeners.notify(ended)
   }
 
   close(): void {

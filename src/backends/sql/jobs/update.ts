@@ -4,6 +4,7 @@
  * are numbered, so resending an update is idempotent.
  */
 import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
+import { addChunks } from '../live-output/chunks.ts'
 import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write } from '../plan.ts'
 import { addSteps } from '../steps/checkpoints.ts'
 import type { FoundRow } from './row.ts'
@@ -30,7 +31,7 @@ export function* findExistingIds(ids: readonly string[]): Plan<ReadonlySet<strin
 
 export const leaseMapKey = ({ id, token }: LeaseRef): string => `${id} ${token}`
 
-/** Stores the unsent progress, log lines and checkpoints that the acks carry. */
+/** Stores the unsent progress, log lines, checkpoints and live output that the acks carry. */
 export function* storeFinalUpdates(acks: readonly Ack[]): Plan<void> {
   if (!acks.some(({ update }) => update !== undefined)) return
   yield* storeUpdates(acks.flatMap(({ id, token, update }) => (update === undefined ? [] : [{ id, token, ...update }])))
@@ -46,19 +47,20 @@ function* storeUpdates(updates: readonly LeasedUpdate[]): Plan<readonly boolean[
   }
   const outcome = yield* write('job_update', updates.map(updateRow))
   const refused = new Set(unwrittenItems(updates, outcome))
-  const lines = updates.filter((update) => !refused.has(update)).flatMap(lineRows)
-  yield* change('log_add', lines)
-  yield* addSteps(updates.filter((update) => !refused.has(update)))
+  const accepted = updates.filter((update) => !refused.has(update))
+  yield* change('log_add', accepted.flatMap(lineRows))
+  yield* addSteps(accepted)
+  yield* addChunks(accepted)
   return outcome.written
 }
 
 /** Returns the parameters of `job_update`. `room` is the number of old log lines that remain. */
-function updateRow({ id, token, progress, lines, maxLogLines, steps }: LeasedUpdate): Row {
+function updateRow({ id, token, progress, lines, maxLogLines, steps, emitted }: LeasedUpdate): Row {
   return {
     id,
     token,
     progress,
-    has_lines: lines.length > 0 || steps !== undefined ? 1 : 0,
+    has_lines: lines.length > 0 || steps !== undefined || emitted !== undefined ? 1 : 0,
     first_number: lines[0]?.number ?? 0,
     room: Math.max(0, maxLogLines - lines.length),
   }

@@ -17,6 +17,7 @@ import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
 import type { TopicLines } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
+import { pruneChunks } from '../live-output/chunks.ts'
 import type { Trim } from './retention-by-count.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
@@ -52,7 +53,9 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const unknownTypeIds = types === undefined || now === undefined ? [] : yield* deadLetterUnknown(request, types, now)
   const hasMoreFeedEvents = yield* pruneFeed()
   const expiredKeys = yield* change('deduplication_prune', [{ limit }])
+  const hasMoreChunks = yield* pruneChunks()
   const more =
+    hasMoreChunks ||
     hasMoreFeedEvents ||
     hasMoreKeys ||
     [pruned + outputsDropped, promoted, deadlined, unknownTypeIds.length, expiredKeys].some((count) => count >= limit)

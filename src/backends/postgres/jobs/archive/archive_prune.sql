@@ -17,7 +17,7 @@ deleted_undated AS (
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
     ))
-  RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
 deleted_rest AS (
   DELETE FROM holdfast.archive_rest AS archive
@@ -30,7 +30,7 @@ deleted_rest AS (
     LIMIT :limit - (SELECT count(*) FROM deleted_undated)
     FOR UPDATE SKIP LOCKED
   ))
-  RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
 deleted AS (
   SELECT *
@@ -39,6 +39,8 @@ deleted AS (
   SELECT *
   FROM deleted_rest
 ),
+--@include orphan_chunks,
+--@include delete_chunks,
 --@include uncount_archived
 SELECT 1
 FROM deleted

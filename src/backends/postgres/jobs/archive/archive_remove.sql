@@ -5,8 +5,10 @@ WITH deleted AS (
   USING unnest(:id) WITH ORDINALITY AS input (id, i)
   WHERE archive.state <> ''
     --@include record_by_id
-  RETURNING archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i
+  RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key, input.i
 ),
+--@include orphan_chunks,
+--@include delete_chunks,
 --@include uncount_archived
 SELECT i, 0 AS now
 FROM deleted

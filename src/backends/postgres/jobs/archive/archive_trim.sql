@@ -48,6 +48,8 @@ deleted AS (
   WHERE archive.ns = ANY (ARRAY[picked.ns]) AND archive.lane = picked.lane AND archive.seq = picked.seq
   RETURNING archive.seq, archive.ns, archive.lane, archive.state, archive.id, archive.idempotency_key
 ),
+--@include orphan_chunks,
+--@include delete_chunks,
 --@include uncount_archived
 SELECT seq
 FROM deleted

@@ -28,6 +28,13 @@ finished AS (
         THEN holdfast.step_take(job.seq, job.signals IS NOT NULL, input.keep_ms IS NULL OR input.keep_ms > 0)
     END AS steps
 ),
+deleted AS (
+  SELECT seq
+  FROM finished
+  WHERE recorded AND keep_ms <= 0
+),
+--@include orphan_chunks,
+--@include delete_chunks,
 --@include delete_history,
 --@include feed_events,
 --@include archive_finished

@@ -1,6 +1,6 @@
 -- Finishes a job. A retained job (`kept`) moves to the archive. Any other job (`dropped`) is deleted with its attempts,
--- logs, checkpoints and signals. Only jobs marked `recorded` have such rows, and a checkpoint's key is the job's
--- `seq << 14` plus the checkpoint number.
+-- logs, live output, checkpoints and signals. Only jobs marked `recorded` have such rows, and a checkpoint's key is the
+-- job's `seq << 14` plus the checkpoint number.
 -- The `linked` parameter is 1 if the caller handles the job's children and the job that it replays. Otherwise jobs with
 -- dependencies and completed replays are skipped.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
@@ -55,6 +55,15 @@ WHERE job_seq = (
 
 --! when: dropped
 DELETE FROM holdfast_job_log
+WHERE job_seq = (
+  SELECT seq
+  FROM holdfast_job
+  --@include where_job_may_finish
+    AND recorded = 1
+);
+
+--! when: dropped
+DELETE FROM holdfast_job_chunk
 WHERE job_seq = (
   SELECT seq
   FROM holdfast_job
