@@ -64,6 +64,7 @@ import { keyClientSuite } from './limits/key-client.suite.ts'
 import { keyLimitsSuite } from './limits/key-limits.suite.ts'
 import { policySuite } from './limits/policy.suite.ts'
 import { policyWorkerSuite } from './limits/policy-worker.suite.ts'
+import { outputHintSuite } from './live-output/output-hint.suite.ts'
 import { outputProtocolSuite } from './live-output/output-protocol.suite.ts'
 import { monitoringSuite } from './monitoring.suite.ts'
 import { restartSuite } from './restart.suite.ts'
@@ -146,6 +147,7 @@ const SUITES = [
   stepWaitSuite,
   stepTransactionSuite,
   outputProtocolSuite,
+  outputHintSuite,
   scheduleSuite,
   scheduleFireSuite,
   dependenciesSuite,

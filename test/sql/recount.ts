@@ -35,7 +35,7 @@ export interface Tables {
   readonly archive: readonly ArchiveRow[]
   /** The attempts that did not succeed. */
   readonly attempts: readonly AttemptRow[]
-  /** The log lines, steps and signals that are stored outside their job's row. */
+  /** The log lines, steps, signals and live output chunks that are stored outside their job's row. */
   readonly lines: readonly { readonly job_seq: number }[]
   /** Null if idempotency keys are stored only in the job rows. */
   readonly keys:

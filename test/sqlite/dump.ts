@@ -21,7 +21,7 @@ export function dumpTables(database: Database.Database): Tables {
     archive: all(ENDED).map(withFlags),
     attempts: all('SELECT job_seq, lease_epoch FROM holdfast_attempt'),
     lines: all(`SELECT job_seq FROM holdfast_job_log UNION ALL SELECT job_seq FROM holdfast_job_signal
-      UNION ALL SELECT seq >> 14 FROM holdfast_job_step`),
+      UNION ALL SELECT seq >> 14 FROM holdfast_job_step UNION ALL SELECT job_seq FROM holdfast_job_chunk`),
     keys: null,
     counters: null,
   }))()

@@ -56,6 +56,11 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
   parent_expiring: 'SEARCH holdfast_parent USING INDEX holdfast_parent_leaving (ns=? AND look_at<?)',
   archive_trim: 'SEARCH holdfast_parent USING INDEX holdfast_parent_record (ns=? AND lane=? AND state=? AND seq<?)',
   deduplication_find: 'SEARCH key USING PRIMARY KEY (ns=? AND name=?) LEFT-JOIN',
+  chunk_add:
+    'SEARCH chunk USING COVERING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
+  chunk_list:
+    'SEARCH holdfast_job_chunk USING INDEX holdfast_job_chunk_number (job_seq=? AND job_created_at=? AND last_number>?)',
+  chunk_prune: 'SEARCH holdfast_job_emitter USING PRIMARY KEY (ns=? AND job_seq=? AND job_created_at=?)',
   due_next: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=?)',
   due_promote: 'SEARCH holdfast_job USING COVERING INDEX holdfast_job_due (ns=? AND lane=? AND run_at<?)',
   deadline_passed: 'SEARCH holdfast_job USING INDEX holdfast_job_deadline (ns=? AND lane=? AND deadline_at<?)',
@@ -120,6 +125,7 @@ test('uses the same indexes after ANALYZE on skewed data', () => {
 
 test('checks the full lease token in every write after a claim', () => {
   const guarded: readonly StatementName[] = [
+    'chunk_add',
     'job_delete',
     'job_finish',
     'job_update',

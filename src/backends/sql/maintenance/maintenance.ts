@@ -13,11 +13,11 @@ import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
 import { endPauses, type Fence } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
+import { pruneChunks } from '../live-output/chunks.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { pruneFeed } from '../streams/group.ts'
 import type { TopicLines } from '../topics/partition-queue.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
-import { pruneChunks } from '../live-output/chunks.ts'
 import type { Trim } from './retention-by-count.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */

@@ -1,6 +1,6 @@
 -- Appends a chunk of live output to a running job, unless the chunk is not after the job's last one.
-INSERT OR IGNORE INTO holdfast_job_emitter (job_seq, job_created_at)
-SELECT seq, created_at
+INSERT OR IGNORE INTO holdfast_job_emitter (ns, job_seq, job_created_at)
+SELECT ns, seq, created_at
 FROM holdfast_job
 WHERE ns = :ns AND id = :id AND state = 'running' AND token = :token;
 

@@ -14,6 +14,7 @@ WHERE (job_seq, job_created_at) IN (
 );
 
 DELETE FROM holdfast_job_emitter
-WHERE (job_seq, job_created_at) IN (
-  --@include finished_emitters
-)
+WHERE ns = :ns
+  AND (job_seq, job_created_at) IN (
+    --@include finished_emitters
+  )

@@ -18,7 +18,8 @@ END;
 -- Jobs that have chunks and were unfinished at the last maintenance. Maintenance uses this table to find the chunks of
 -- jobs that an earlier release deleted without archiving them. A trigger on `holdfast_job` would slow down every ack.
 CREATE TABLE holdfast_job_emitter (
+  ns INTEGER NOT NULL,
   job_seq INTEGER NOT NULL,
   job_created_at INTEGER NOT NULL,
-  PRIMARY KEY (job_seq, job_created_at)
+  PRIMARY KEY (ns, job_seq, job_created_at)
 ) STRICT, WITHOUT ROWID;
