@@ -113,6 +113,9 @@ export interface ThreadStep {
 /** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */
 export type StepReply = { readonly value: unknown } | { readonly hasThrown: true }
 
+/** A value of `ctx.emit`, in cloneable form. */
+export type EmittedValue = readonly [value: unknown, isInStep: boolean]
+
 /** A message that needs no reply. `task` identifies the attempt. */
 type Notice<Type extends string, Fields = unknown> = { readonly type: Type; readonly task: number } & Readonly<Fields>
 
@@ -126,6 +129,11 @@ export type ThreadMessage =
   | Notice<'skipped'>
   | Notice<'log', { level: LogLevel; fields: object; message: string | undefined }>
   | Call<'progress', { value: unknown }>
+  | Notice<'emit', { values: readonly EmittedValue[] }>
+  /** Is answered when the attempt's buffer has room for more values. */
+  | Call<'emitAndWait', { values: readonly EmittedValue[] }>
+  /** The thread has rejected a value of `ctx.emit` with this BAD_EMIT error. */
+  | Notice<'badEmit', Pick<ErrorMessage, 'message' | 'details'>>
   | Call<'parents'>
   | Call<'enqueue', { jobType: string; input: unknown; options: ThreadEnqueue }>
   /** `event` is the event type. */

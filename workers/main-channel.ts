@@ -24,6 +24,8 @@ export class TaskScope {
   onEnd: () => void = () => undefined
   /** Called before the outcome is sent, to report steps that were never awaited. */
   onStepsEnd: (() => void) | null = null
+  /** Set while emitted values wait to be sent. They precede every other message, to keep their order with steps. */
+  flushOutput: (() => void) | null = null
   /** Called when the job is suspended. The attempt is then over, whatever the handler still does. */
   onSuspend: (reason: HoldfastError) => void = () => undefined
   /** Called on abort, before the listeners of the signal. */
@@ -111,6 +113,7 @@ export class MainChannel {
   /** Sends the attempt's pending messages when the handler has finished, so that they precede its outcome. */
   flushAttempt(scope: TaskScope): void {
     this.flush()
+    scope.flushOutput?.()
     scope.onEnd()
     scope.onStepsEnd?.()
   }
@@ -186,6 +189,7 @@ export class MainChannel {
   }
 
   #send(scope: TaskScope, message: ThreadMessage): void {
+    scope.flushOutput?.()
     this.#port.postMessage(message)
     scope.sentMessages += 1
   }

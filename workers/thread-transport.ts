@@ -17,6 +17,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { LogLevel, ThreadContract, ThreadEnqueue } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
+import { ThreadOutput } from './thread-output.ts'
 import { ThreadProgress } from './thread-progress.ts'
 import { currentStepCall, ThreadSteps } from './thread-steps.ts'
 
@@ -39,6 +40,7 @@ class ThreadTransport implements ContextTransport {
   readonly #channel: MainChannel
   readonly #openTransaction: OpenTransaction | null
   #progress: ThreadProgress | null = null
+  #output: ThreadOutput | null = null
   #steps: ThreadSteps | null = null
 
   constructor(scope: TaskScope, channel: MainChannel, request: RunRequest, setup: ModuleSetup) {
@@ -62,6 +64,11 @@ class ThreadTransport implements ContextTransport {
   progress(value: unknown): Promise<void> {
     this.#progress ??= new ThreadProgress(this.#scope, this.#channel)
     return this.#progress.report(value)
+  }
+
+  emit(value: unknown): Promise<void> {
+    this.#output ??= new ThreadOutput(this.#scope, this.#channel)
+    return this.#output.emit(value)
   }
 
   async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Result<'enqueue'> {

@@ -8,6 +8,7 @@ import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closedError } from '../actors/kernel/store-call.ts'
+import { outputTrigger } from '../actors/live-output/output-pin.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { type Capabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
@@ -51,6 +52,8 @@ import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
+import { type LiveOutputClient, liveOutputCalls } from './live-output/live-output-client.ts'
+import { OutputReader } from './live-output/output-reader.ts'
 import { createMetrics, type MetricsClient } from './metrics-client.ts'
 import { type Platform, toWarn } from './platform.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
@@ -83,6 +86,7 @@ export interface Holdfast
     TopicClient,
     StreamClient,
     StepClient,
+    LiveOutputClient,
     DeduplicationClient,
     MetricsClient,
     DashboardClient {
@@ -270,15 +274,17 @@ function createServices(platform: Platform) {
   const results = new ResultWaiters({ namespace, backend, clock, timers })
   const runtimes = new Set<Runtime>()
   const feeds = new ProgressFeeds({ namespace, backend, clock, timers })
+  const outputs = new OutputReader({ namespace, backend, clock, timers })
   const onFinished = (id: JobId): void => {
     results.notify(id)
     feeds.notify(id)
+    outputs.notify(id)
   }
   const dependencyResolver = new DependencyResolver({
     backend,
     retention,
     warn,
-    triggers: {},
+    triggers: { output: outputTrigger },
     onFinished: reportChildFinished(runtimes, onFinished),
   })
   const cancelRunning = (id: JobId): void => {
@@ -288,12 +294,12 @@ function createServices(platform: Platform) {
   const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
   const definition = definitionContext({ backend, clock, random, payloadBytesMax })
   const jobs = new JobOperations({
-    ...{ namespace, backend, clock, results, feeds, retention, definition, cancelRunning, checkTopics },
+    ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
     ...{ dependencyResolver, spans },
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
-    ...{ backend, random, warn, definition, checkTopics, logger: options.logger, waiters: { results, feeds } },
+    ...{ backend, random, warn, definition, checkTopics, logger: options.logger, waiters: { results, feeds, outputs } },
     onChanged: (inMs) => {
       for (const scheduler of schedulers) scheduler.next(inMs)
     },
@@ -328,6 +334,7 @@ function createServices(platform: Platform) {
     engine,
     results,
     feeds,
+    outputs,
     runtimes,
     metrics,
     definition,
@@ -338,7 +345,7 @@ function createServices(platform: Platform) {
 /** Maps each public method to the service that implements it. */
 function createClient(services: ReturnType<typeof createServices>): Holdfast {
   const { namespace, backend, jobs, schedules, store, topics, streams, engine, runtimes } = services
-  const { definition, results, feeds, metrics } = services
+  const { definition, results, feeds, outputs, metrics } = services
   const { capabilities } = backend.backend
   let closing: Promise<void> | null = null
   const startWorker = workerStarter({ engine, topics, runtimes, isClosing: () => closing !== null })
@@ -367,6 +374,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...flowControlCalls(engine),
     ...scheduleCalls(schedules),
     ...stepCalls(engine),
+    ...liveOutputCalls(outputs),
     ...deduplicationCalls({ namespace, backend, definition }),
     ...topicCalls(topics),
     ...streamCalls(streams, consumers),
@@ -383,7 +391,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
       const deadlineMs = parseStopDeadline(options)
       const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))
       const stopped = Promise.all([...stoppingWorkers, consumers.close(deadlineMs)])
-      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, metrics]))
+      closing ??= stopped.then(() => closeStore(engine, runtimes, [results, feeds, outputs, metrics]))
       await Promise.all([closing, stopped])
     },
   }) as Holdfast

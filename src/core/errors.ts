@@ -69,6 +69,11 @@ export const ERROR_CODES = {
   RESULT_TIMEOUT: rule('unavailable', true, 'Thrown by `result()`: the job did not finish within the timeout.'),
   LEASE_LOST: rule('lost', false, 'The attempt lost its lease, so the store rejects its writes.'),
   BAD_STEP: rule('caller', false, 'A handler uses a step incorrectly. `details.reason` identifies the mistake.'),
+  BAD_EMIT: rule(
+    'caller',
+    false,
+    'A value of `ctx.emit` cannot be serialized or exceeds a size limit. The job is dead-lettered.',
+  ),
   STEP_FAILED: rule('handler', false, 'A step with a `retry` has no attempts left. `cause` is its last failure.'),
   SIGNALS_FULL: rule('unavailable', true, 'The job has reached its limit of unconsumed signals.'),
   SUSPENDED: rule('handler', true, 'Abort reason: the job was suspended to sleep or wait, and resumes later.'),

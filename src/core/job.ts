@@ -70,6 +70,7 @@ export const FAILURE_CLASSES = {
   BAD_PAYLOAD: 'permanent',
   BAD_OUTPUT: 'permanent',
   BAD_STEP: 'permanent',
+  BAD_EMIT: 'permanent',
   STEP_FAILED: 'permanent',
   UNKNOWN_JOB_TYPE: 'permanent',
   PERMANENT: 'permanent',

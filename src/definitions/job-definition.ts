@@ -289,6 +289,16 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    */
   progress(value: unknown): Promise<void>
   /**
+   * Appends any serializable value to the job's live output, which `hf.watch()` reads. Viewers receive every value, in
+   * order, and all values are stored before the job completes. Awaiting the promise is optional: it provides
+   * backpressure, and resolves immediately unless more than 256 KiB are waiting to be stored.
+   *
+   * Rejects with BAD_EMIT if the value cannot be serialized, is larger than `payloadBytesMax`, or takes the job's output
+   * beyond 16 MiB. The job is then dead-lettered, even if you catch the error. Rejects with LEASE_LOST if the lease is
+   * lost.
+   */
+  emit(value: unknown): Promise<void>
+  /**
    * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
    * `idempotencyKey`, so that repeating the step creates no duplicate. A unique or debounced job uses its own key instead.
    */

@@ -33,6 +33,18 @@ const isPause = (type: string, request: unknown): boolean =>
   (type === 'queue.policy' || type === 'key.change') &&
   (request as Request<'queue.policy' | 'key.change'>).changes.some(({ paused }) => paused === true)
 
+/** Uses pages instead of `watch()`, whose timers would wait for the rehearsal's clock. */
+async function readEmitted(hf: Holdfast, id: JobId): Promise<readonly unknown[]> {
+  const values: unknown[] = []
+  let after: string | undefined
+  for (;;) {
+    const { entries, more } = await hf.liveOutput(id, { after })
+    for (const { value } of entries) values.push(value)
+    if (!more) return values
+    after = entries.at(-1)?.cursor
+  }
+}
+
 export class Pass implements RunWatcher {
   readonly time = new SkippingTime()
   readonly queue: string
@@ -98,7 +110,8 @@ export class Pass implements RunWatcher {
         (step): StepRecord => (this.#transactions.has(step.name) ? { ...step, kind: 'transaction' } : step),
       )
       this.#records = new Map(steps.map((step) => [step.name, step]))
-      return { output: await hf.result(id), steps, runs: this.#runs }
+      const output = await hf.result(id)
+      return { output, steps, emitted: await readEmitted(hf, id), runs: this.#runs }
     } finally {
       await hf.close()
     }

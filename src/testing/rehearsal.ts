@@ -33,6 +33,8 @@ export interface Rehearsal {
   readonly output: unknown
   /** The stored steps and waits of the job, in order. */
   readonly steps: readonly StepRecord[]
+  /** The values of `ctx.emit` from all attempts, in order. Values that simulated crashes repeat are not included. */
+  readonly emitted: readonly unknown[]
   /**
    * The number of times the handler was called. With the `crash` option, this is the number of calls in the test run
    * that simulates crashes.

@@ -66,7 +66,7 @@ export async function rehearse<Context = AppContext>(
   const createPass = (withCrashes: boolean) =>
     new Pass(handler as InlineHandler<unknown>, withCrashes ? options : withoutCrash, baselinePass)
   const changed = await findLostState([...crashPass.changedResults.keys()], createPass, input)
-  if (changed === undefined) return crashResult
+  if (changed === undefined) return { ...crashResult, emitted: baseline.emitted }
   const actual = inspect(crashPass.changedResults.get(changed))
   const expected = inspect(baseline.steps.find(({ name }) => name === changed)?.value)
   throw mismatchError(`the step '${changed}' returns ${actual} instead of ${expected}; ${advice}`, changed)

@@ -145,7 +145,7 @@ export class Runtime {
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
     return {
-      ...{ clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
+      ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lostSlots, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),

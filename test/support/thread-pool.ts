@@ -19,6 +19,8 @@ export interface Recorded {
 export function recorder(overrides: Partial<ThreadServices> = {}): { services: ThreadServices; seen: Recorded } {
   const seen: Recorded = { progress: [], enqueued: [], logs: [] }
   const services: ThreadServices = {
+    emit: () => Promise.resolve(),
+    rejectEmit: () => Promise.resolve(),
     async progress(value) {
       seen.progress.push(value)
     },

@@ -1,11 +1,11 @@
 /**
- * Buffers the job updates of one attempt until they are stored: the latest progress, the newest log lines and the
- * checkpoints of steps. Progress and logs use bounded memory whatever the handler does. `UpdateWriter` flushes the
- * buffer periodically, and the remainder is sent with the ack.
+ * Buffers the job updates of one attempt until they are stored: the latest progress, the newest log lines, live
+ * output and the checkpoints of steps. Progress and logs use bounded memory whatever the handler does. `UpdateWriter`
+ * flushes the buffer periodically, and the remainder is sent with the ack.
  *
  * A buffer starts open. It rejects updates once the lease is lost, and ignores them once the attempt has ended.
  */
-import type { Checkpoint, JobUpdate, LeaseRef, NewLogLine } from '../../backends/protocol/index.ts'
+import type { Checkpoint, JobUpdate, LeaseRef, NewLogLine, OutputChunk } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 
@@ -18,13 +18,13 @@ export interface Enqueued {
  * A promise for a pending write. All progress reports before a write share one, so a handler that never awaits them
  * costs only one promise per write.
  */
-interface Deferred {
+export interface Deferred {
   readonly promise: Promise<void>
   resolve(): void
   reject(error: HoldfastError): void
 }
 
-function newDeferred(): Deferred {
+export function newDeferred(): Deferred {
   let resolve = (): void => {}
   let reject = (_error: HoldfastError): void => {}
   const promise = new Promise<void>((resolved, rejected) => {
@@ -54,8 +54,28 @@ export interface RunningSteps {
   drainSteps(failure: Failure): Promise<unknown> | null
   /** The handler's error, once `drainSteps` was called. */
   readonly failure: Failure | null
+  /** The number of steps and waits that have returned to the handler. */
+  readonly resultCount: number
   /** Called when the attempt ends, even if steps are still running. */
   attemptEnded(hasReturned: boolean): void
+}
+
+/** The live output of the attempt, as seen by the code that writes it. `OutputBuffer` implements it. */
+export interface EmittedOutput {
+  /** Why a value was rejected or could not be stored, or null. */
+  readonly error: HoldfastError | null
+  /** True if `take` has values that no write contains. */
+  readonly isWritable: boolean
+  /** Like `isWritable`, but also true while values wait for their numbers. */
+  readonly hasUnsent: boolean
+  take(): readonly OutputChunk[]
+  onWriteStored(): void
+  /** `finalError` is null if the write will be retried. */
+  onWriteFailed(finalError: HoldfastError | null): void
+  /** Resolves when the remaining values fit in the ack. Returns null if they already do. */
+  drain(isSuspended: boolean): Promise<void> | null
+  /** Returns the chunks for the ack, including those in flight. */
+  end(): readonly OutputChunk[]
 }
 
 /** The updates that one write contains. */
@@ -69,6 +89,7 @@ interface Batch {
 const RESOLVED = Promise.resolve()
 /** The approximate limit on checkpoint bytes in one write. Many large checkpoints are split across several writes. */
 export const STEP_BYTES_MAX = 4 * 1024 * 1024
+const NO_CHUNKS: readonly OutputChunk[] = []
 const EMPTY_BATCH: Batch = { steps: [], progress: null, lines: [], whenStored: null }
 
 /** The `UpdateWriter`, as a buffer sees it. */
@@ -87,6 +108,8 @@ export class AttemptUpdates {
   changedAt = 0
   /** Null until the handler uses a step. */
   steps: RunningSteps | null = null
+  /** Null until the handler emits a value. */
+  output: EmittedOutput | null = null
   private progress: Payload | null = null
   private lines: NewLogLine[] = []
   /** The number of the last log line. The store uses these numbers to ignore resent lines. */
@@ -132,10 +155,18 @@ export class AttemptUpdates {
   }
 
   /**
-   * True if the handler is waiting for the next write. After a failed write, checkpoints wait for the next interval.
+   * True if the handler is waiting for the next write, or has emitted values. After a failed write, checkpoints and
+   * values wait for the next interval.
    */
   get isUrgent(): boolean {
-    return this.whenStored !== null || (!this.hasLastWriteFailed && this.checkpoints.some(({ isUrgent }) => isUrgent))
+    if (this.whenStored !== null) return true
+    if (this.hasLastWriteFailed) return false
+    return this.output?.isWritable === true || this.checkpoints.some(({ isUrgent }) => isUrgent)
+  }
+
+  /** Called when `output` has something to write. */
+  onEmitted(): void {
+    if (!this.hasEnded) this.owner.onBufferChanged(this)
   }
 
   /** Buffers a log line. Only the newest `maxLogLines` lines are retained. */
@@ -161,15 +192,17 @@ export class AttemptUpdates {
     if (this.hasEnded || this.leaseLostError !== null) return null
     this.trimLines()
     const { progress, lines, whenStored } = this
-    if (progress === null && lines.length === 0 && this.checkpoints.length === 0) return null
-    const steps = this.takeCheckpoints()
+    const emitted = this.output?.take() ?? NO_CHUNKS
+    // A step with a checkpoint never runs again, so its values must be stored no later than the checkpoint.
+    const steps = this.output?.hasUnsent === true ? [] : this.takeCheckpoints()
+    if (progress === null && lines.length + steps.length + emitted.length === 0) return null
     this.inFlight = { steps, progress, lines, whenStored }
     this.hasLastWriteFailed = false
     this.progress = null
     this.lines = []
     this.whenStored = null
     const { id, token } = this.lease
-    return { id, token, progress, lines, maxLogLines: this.owner.maxLogLines, ...checkpointFields(steps) }
+    return { id, token, progress, lines, maxLogLines: this.owner.maxLogLines, ...optionalFields(steps, emitted) }
   }
 
   private takeCheckpoints(): readonly PendingCheckpoint[] {
@@ -187,7 +220,9 @@ export class AttemptUpdates {
     this.inFlight = EMPTY_BATCH
     whenStored?.resolve()
     for (const step of steps) step.whenStored.resolve()
-    if (this.checkpoints.length > 0 && !this.hasEnded) this.owner.onBufferChanged(this)
+    this.output?.onWriteStored()
+    const hasMore = this.checkpoints.length > 0 || this.output?.isWritable === true
+    if (hasMore && !this.hasEnded) this.owner.onBufferChanged(this)
   }
 
   /** The store has rejected the write because the lease is lost. All buffered updates are discarded. */
@@ -195,6 +230,7 @@ export class AttemptUpdates {
     // @guard rejected-write-reports-lost-lease
     this.onLost(error)
     this.leaseLostError ??= error
+    this.output?.onWriteFailed(error)
     this.inFlight.whenStored?.reject(error)
     this.whenStored?.reject(error)
     for (const { whenStored } of [...this.inFlight.steps, ...this.checkpoints]) whenStored.reject(error)
@@ -213,6 +249,7 @@ export class AttemptUpdates {
     const { progress, lines, whenStored, steps } = this.inFlight
     whenStored?.reject(error)
     this.inFlight = EMPTY_BATCH
+    this.output?.onWriteFailed(isFinal ? error : null)
     if (isFinal) for (const step of steps) step.whenStored.reject(error)
     if (isFinal || this.hasEnded || this.leaseLostError !== null) return
     this.progress ??= progress
@@ -235,15 +272,21 @@ export class AttemptUpdates {
     this.owner.onBufferClosed(this)
     this.whenStored?.resolve()
     this.whenStored = null
+    const emitted = this.output?.end() ?? NO_CHUNKS
     if (this.leaseLostError !== null) return null
     const steps = [...this.inFlight.steps, ...this.checkpoints]
     const { maxLogLines } = this.owner
     const progress = this.progress ?? this.inFlight.progress
     const lines = [...this.inFlight.lines, ...this.lines].slice(-maxLogLines)
-    if (progress === null && lines.length === 0 && steps.length === 0) return null
-    return { progress, lines, maxLogLines, ...checkpointFields(steps) }
+    if (progress === null && lines.length + steps.length + emitted.length === 0) return null
+    return { progress, lines, maxLogLines, ...optionalFields(steps, emitted) }
   }
 }
 
-const checkpointFields = (steps: readonly PendingCheckpoint[]): Pick<JobUpdate, 'steps'> =>
-  steps.length === 0 ? {} : { steps: steps.map(({ entry }) => entry) }
+const optionalFields = (
+  steps: readonly PendingCheckpoint[],
+  emitted: readonly OutputChunk[],
+): Pick<JobUpdate, 'steps' | 'emitted'> => ({
+  ...(steps.length > 0 && { steps: steps.map(({ entry }) => entry) }),
+  ...(emitted.length > 0 && { emitted }),
+})

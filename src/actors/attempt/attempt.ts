@@ -24,6 +24,7 @@ import {
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
+import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
@@ -34,6 +35,7 @@ import type { RateLimitPauses } from './rate-limit-pauses.ts'
 import type { UpdateWriter } from './update-writer.ts'
 
 export interface AttemptEnvironment {
+  readonly backend: BackendActor
   readonly clock: Clock
   readonly timers: Timers
   readonly random: Random

@@ -21,7 +21,7 @@ export interface StepTransport {
 
 /** Connects a context to its attempt. A method may throw synchronously; the context turns that into a rejection. */
 export interface ContextTransport
-  extends Pick<Context, 'context' | 'signal' | 'log' | 'progress' | 'publish' | 'parents'> {
+  extends Pick<Context, 'context' | 'signal' | 'log' | 'progress' | 'emit' | 'publish' | 'parents'> {
   readonly job: JobInfo
   readonly steps: StepTransport
   enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Promise<Enqueued>
@@ -92,6 +92,9 @@ export class HandlerContext implements Context {
   /** Creates no promise of its own, because a handler may report progress 100,000 times without yielding. */
   get progress(): Context['progress'] {
     return (value) => rejectOnThrow(() => this.#transport.progress(value))
+  }
+  get emit(): Context['emit'] {
+    return (value) => rejectOnThrow(() => this.#transport.emit(value))
   }
   get enqueue(): Context['enqueue'] {
     return (job, input, options) =>

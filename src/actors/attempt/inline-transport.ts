@@ -7,8 +7,9 @@ import { originOf, ownMetadata } from '../../core/origin.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
+import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { JobInfo } from '../pool/run-message.ts'
-import { enqueueFrom, runInStep } from '../steps/step-call.ts'
+import { enqueueFrom, isInsideStep, runInStep } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { expectedAttempts, storedLogLevel } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
@@ -22,6 +23,7 @@ export class InlineTransport implements ContextTransport {
   #job: JobInfo | null = null
   #log: JobLogger | null = null
   #steps: StepTransport | null = null
+  #output: OutputBuffer | null = null
 
   constructor(owner: AttemptOwner) {
     this.#owner = owner
@@ -56,6 +58,20 @@ export class InlineTransport implements ContextTransport {
     const stored = updates.report(progress)
     env.onProgress(job, progress)
     return stored
+  }
+
+  /** Throws LEASE_LOST. */
+  get output(): OutputBuffer {
+    const owner = this.#requireLease()
+    if (this.#output === null) {
+      this.#output = new OutputBuffer(owner)
+      owner.updates.output = this.#output
+    }
+    return this.#output
+  }
+
+  emit(value: unknown): Promise<void> {
+    return this.output.emit(value, isInsideStep(this.#owner))
   }
 
   async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions | null): Promise<Enqueued> {

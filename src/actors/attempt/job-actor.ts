@@ -281,8 +281,12 @@ export class JobActor implements CallOwner, Member {
     this.isOver = true
     this.finalDurationMs = this.elapsedMs()
     this.env.timers.clear(this.timer)
-    ackFailure(this.env, this.job, { failure, durationMs: this.finalDurationMs }).then(
-      (ack) => this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end() ?? null)),
+    this.acknowledgeFailure(failure)
+  }
+
+  private acknowledgeFailure(failure: Failure): void {
+    ackFailure(this.env, this.job, { failure, durationMs: this.durationMs }).then(
+      (ack) => this.acknowledge(ack),
       (error: unknown) => {
         this.env.logger.error({ err: error, job_id: this.job.id }, 'could not determine the outcome of an attempt')
         this.hooks.onOver(this, null)
@@ -294,7 +298,24 @@ export class JobActor implements CallOwner, Member {
     this.isOver = true
     this.finalDurationMs = ack?.durationMs ?? this.elapsedMs()
     this.env.timers.clear(this.timer)
-    this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
+    this.acknowledge(ack)
+  }
+
+  /** Live output that does not fit in the ack is stored first. */
+  private acknowledge(ack: Ack | null): void {
+    const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack.kind === 'wait') ?? null)
+    if (drained === null) this.sendAck(ack)
+    else void drained.then(() => this.sendAck(ack))
+  }
+
+  private sendAck(ack: Ack | null): void {
+    const outputError = this.updateBuffer?.output?.error ?? null
+    const hasSucceeded = ack?.kind === 'complete' || ack?.kind === 'wait'
+    if (outputError === null || !hasSucceeded)
+      this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
+    else if (outputError.code === 'LEASE_LOST') this.sendAck(null)
+    // The handler did not await `ctx.emit`, or ignored its error. Viewers must not take partial output for all of it.
+    else this.acknowledgeFailure({ code: outputError.code, message: outputError.message })
   }
 
   private elapsedMs(): number {

@@ -2,7 +2,8 @@
  * Serves the `ctx` calls that arrive from a handler thread or process. It unpacks each call and passes it to the inline
  * transport.
  */
-import type { ThreadEnqueue } from '../../../workers/handler-protocol.ts'
+import type { EmittedValue, ThreadEnqueue } from '../../../workers/handler-protocol.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
@@ -30,6 +31,17 @@ export class AttemptServices implements ThreadServices {
 
   progress(value: unknown): Promise<void> {
     return this.#inline.progress(value)
+  }
+
+  async emit(values: readonly EmittedValue[]): Promise<void> {
+    const { output } = this.#inline
+    let whenRoom: Promise<void> | undefined
+    for (const [value, isInStep] of values) whenRoom = output.emit(fromCloneable(value), isInStep)
+    await whenRoom
+  }
+
+  async rejectEmit(message: string, details: HoldfastError['details']): Promise<void> {
+    this.#inline.output.reject(new HoldfastError('BAD_EMIT', message, { details }))
   }
 
   enqueue(type: string, input: unknown, request: unknown): Promise<Enqueued> {

@@ -104,9 +104,9 @@ export class UpdateWriter implements UpdateOwner {
     const now = this.options.clock.monotonic()
     const buffers: AttemptUpdates[] = []
     const batch: (LeaseRef & JobUpdate)[] = []
-    let stepBytes = 0
+    let bytes = 0
     for (const buffer of this.changedBuffers) {
-      if (batch.length >= UPDATES_MAX || stepBytes > STEP_BYTES_MAX) break
+      if (batch.length >= UPDATES_MAX || bytes > STEP_BYTES_MAX) break
       if (!this.isReady(buffer, now)) continue
       this.changedBuffers.delete(buffer)
       const update = buffer.take()
@@ -114,7 +114,8 @@ export class UpdateWriter implements UpdateOwner {
       buffer.writtenAt = now
       buffers.push(buffer)
       batch.push(update)
-      for (const { value } of update.steps ?? []) stepBytes += value.length
+      for (const { value } of update.steps ?? []) bytes += value.length
+      for (const { data } of update.emitted ?? []) bytes += data.length
     }
     if (batch.length === 0) {
       this.armTimer()

@@ -27,6 +27,10 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
       const isText = fields.message === undefined || typeof fields.message === 'string'
       return isText && LEVELS.has(fields.level) && typeof fields.fields === 'object' && fields.fields !== null
     }
+    case 'emit':
+      return Array.isArray(fields.values)
+    case 'badEmit':
+      return typeof fields.message === 'string'
     case 'unawaited':
       return typeof fields.name === 'string'
     case 'stepped':
@@ -48,6 +52,7 @@ function isCall(fields: Readonly<Record<string, unknown>>, hasValidOuterStep: bo
   if (type === 'number') return typeof fields.step === 'number'
   if (type === 'awaited') return typeof fields.wait === 'number'
   if (type === 'publish') return typeof fields.stream === 'string' && typeof fields.event === 'string'
+  if (type === 'emitAndWait') return Array.isArray(fields.values)
   if (type === 'enqueue') return typeof fields.jobType === 'string'
   return type === 'progress' || type === 'parents'
 }
@@ -71,6 +76,8 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   if (message.type === 'started') task.onStart?.()
   else if (message.type === 'skipped') task.onSkipped?.()
   else if (message.type === 'log') log(run, message)
+  else if (message.type === 'emit') services.emit(message.values).catch(ignoreEmitError)
+  else if (message.type === 'badEmit') services.rejectEmit(message.message, message.details).catch(ignoreEmitError)
   else if (message.type === 'stepped') services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') services.steps.wait(message.wait, message, message.isSleep, post)
   else if (message.type === 'interest') services.steps.interest(message.wait, message.interest, message.isNew)
@@ -78,6 +85,9 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'ticked') services.steps.ticked()
   else sendReply(message.call, serveCall(run, message, post), post)
 }
+
+/** The error has either aborted the attempt, or the attempt has already ended. */
+const ignoreEmitError = (): void => undefined
 
 function log(run: PoolRun, message: ThreadMessage & { type: 'log' }): void {
   try {
@@ -99,6 +109,7 @@ async function serveCall(
   if (message.type === 'drainSteps') return services.steps.drainSteps(message.lost, message.failure)
   if (message.type === 'awaited') return services.steps.awaited(message.wait)
   if (message.type === 'progress') return services.progress(fromCloneable(message.value))
+  if (message.type === 'emitAndWait') return services.emit(message.values)
   if (message.type === 'parents') return services.parents()
   if (message.type === 'publish')
     return services.publish(message.stream, message.event, fromCloneable(message.value), message.options)

@@ -7,7 +7,7 @@
  * signal that makes piscina terminate its thread, which saves one AbortController per task.
  */
 import type { MessagePort } from 'node:worker_threads'
-import type { MainMessage, StepReply, ThreadStep } from '../../../workers/handler-protocol.ts'
+import type { EmittedValue, MainMessage, StepReply, ThreadStep } from '../../../workers/handler-protocol.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
@@ -43,6 +43,10 @@ export interface ThreadTask {
 /** The main thread's implementation of the `ctx` calls of a handler in a thread. */
 export interface ThreadServices {
   progress(value: unknown): Promise<void>
+  /** Resolves when the attempt's buffer has room for more values. */
+  emit(values: readonly EmittedValue[]): Promise<void>
+  /** Fails the attempt with BAD_EMIT, because the thread could not send a value. */
+  rejectEmit(message: string, details: Readonly<Record<string, unknown>>): Promise<void>
   /** `options` is a `ThreadEnqueue` of `workers/handler-protocol.ts`. */
   enqueue(type: string, input: unknown, options: unknown): Promise<{ id: string; deduplicated: boolean }>
   publish(stream: string, type: string, value: unknown, options: unknown): Promise<unknown>

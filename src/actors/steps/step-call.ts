@@ -36,6 +36,8 @@ export function requireNotNested(owner: AttemptOwner, name: string): void {
   if (outer?.owner === owner) throw nestedStepError(name, outer.name)
 }
 
+export const isInsideStep = (owner: AttemptOwner): boolean => currentStep.getStore()?.owner === owner
+
 export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.run(scope, call)
 
 /** Runs `call` as if inside the named step, or outside any step if `name` is null. */

@@ -77,6 +77,10 @@ export class StepRun implements RunningSteps {
     owner.updates.steps = this
   }
 
+  get resultCount(): number {
+    return this.#returnedCalls
+  }
+
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
     return this.#receipts.enqueueOnce(step, key, enqueue)
   }

@@ -10,7 +10,7 @@ import type { JobId, JobState, Payload } from '../../core/job.ts'
  * twice, so a store ignores a chunk whose `end` is not greater than that of the job's last stored chunk.
  */
 export interface OutputChunk {
-  /** The number of the chunk's last value. */
+  /** The number of the chunk's last value. A chunk without values also uses one number. */
   readonly end: number
   /** Opaque to stores, which must return it with the same type: text or bytes. */
   readonly data: Payload

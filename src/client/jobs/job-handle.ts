@@ -1,10 +1,12 @@
-/** The handle that `enqueue()` returns. It has the job's id, and gives access to its result and progress. */
+/** The handle that `enqueue()` returns. It has the job's id, and gives access to its result, progress and live output. */
 
 import type { JobId, JobState } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { addForeignJobCalls } from '../foreign-calls.ts'
-import type { ProgressFeed, ProgressFeeds } from '../results/progress-feed.ts'
+import type { OutputReader } from '../live-output/output-reader.ts'
+import { type OutputWatch, Watch, type WatchOptions } from '../live-output/output-watch.ts'
+import type { Followed, ProgressFeed, ProgressFeeds } from '../results/progress-feed.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 
 const RESULT_TIMEOUT_MS = 60_000
@@ -45,6 +47,8 @@ export interface JobHandle<Output = unknown> {
    * exist.
    */
   progress<Value = unknown>(): ProgressFeed<Value>
+  /** Iterates over the values that the job passes to `ctx.emit`. See `hf.watch()`. */
+  watch<Value = unknown>(options?: WatchOptions): OutputWatch<Value>
 }
 
 /**
@@ -55,10 +59,11 @@ export interface Enqueued extends Pick<JobHandle, 'id' | 'deduplicated' | 'state
   readonly isCommitted: boolean
 }
 
-/** The client's services for awaiting results and progress. */
+/** The client's services for awaiting results, progress and live output. */
 export interface Waiters {
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
+  readonly outputs: OutputReader
 }
 
 class Handle<Output> implements JobHandle<Output> {
@@ -66,27 +71,32 @@ class Handle<Output> implements JobHandle<Output> {
   readonly deduplicated: boolean
   readonly state: JobState
   readonly #isCommitted: boolean
-  readonly #results: ResultWaiters
-  readonly #feeds: ProgressFeeds
+  readonly #waiters: Waiters
 
-  constructor({ id, deduplicated, state, isCommitted }: Enqueued, { results, feeds }: Waiters) {
+  constructor({ id, deduplicated, state, isCommitted }: Enqueued, waiters: Waiters) {
     this.id = id
     this.deduplicated = deduplicated
     this.state = state
     this.#isCommitted = isCommitted
-    this.#results = results
-    this.#feeds = feeds
+    this.#waiters = waiters
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
     const timeoutMs = parseResultTimeout(options)
     const wait = { id: this.id, timeoutMs, mayAppear: !this.#isCommitted, wasSeen: this.#isCommitted }
-    return (await this.#results.wait(wait)) as Output
+    return (await this.#waiters.results.wait(wait)) as Output
   }
 
   progress<Value>(): ProgressFeed<Value> {
-    const followed = { id: this.id, mayAppear: !this.#isCommitted, wasSeen: this.#isCommitted }
-    return this.#feeds.open(followed) as ProgressFeed<Value>
+    return this.#waiters.feeds.open(this.#followed) as ProgressFeed<Value>
+  }
+
+  watch<Value>(options: WatchOptions = {}): OutputWatch<Value> {
+    return new Watch(this.#waiters.outputs, this.#followed, options) as OutputWatch<Value>
+  }
+
+  get #followed(): Followed {
+    return { id: this.id, mayAppear: !this.#isCommitted, wasSeen: this.#isCommitted }
   }
 }
 

@@ -18,6 +18,7 @@ import { dependenciesOf, registerWithParents, requireIds, withParents } from '..
 import { relativesOf } from '../dependencies/relatives.ts'
 import { replayWithChildren } from '../dependencies/replay-children.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
+import type { OutputReader } from '../live-output/output-reader.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
@@ -36,6 +37,7 @@ import { buildReplay } from './replay.ts'
 export interface JobOperationsContext extends EnqueueManyContext {
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
+  readonly outputs: OutputReader
   readonly clock: Clock
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */

@@ -19,7 +19,7 @@ const BACKOFF_FACTOR = 1.5
 const POLL_GAP_MS = 20
 const POLL_BATCH_MAX = 100
 /** How long a job that was enqueued in a transaction may take to become visible. */
-const COMMIT_WAIT_MS = 60_000
+export const COMMIT_WAIT_MS = 60_000
 
 /**
  * Iterates over a job's progress, starting with the latest value, until the job finishes. If the job reports values

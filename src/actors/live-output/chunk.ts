@@ -1,0 +1,52 @@
+/**
+ * The stored format of live output. A chunk is text: a JSON header, followed by one line per value. Chunks are stored,
+ * so the format must stay readable.
+ */
+import { decodeValue, encodeValue } from '../../backends/codec.ts'
+import type { OutputChunk } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+
+/** Starts a line with a binary value in Base64. No JSON text starts with this character. */
+const BINARY_PREFIX = '!'
+
+export interface ChunkHeader {
+  readonly attempt: number
+  /** The size of the job's live output, up to and including this chunk. */
+  readonly totalBytes: number
+  /**
+   * Set if the chunk marks a suspension: the number of step and wait results that the handler had received. Such a
+   * chunk has no values, but uses one number.
+   */
+  readonly suspendedAfter?: number
+}
+
+export interface ParsedChunk extends ChunkHeader {
+  /** The `end` of the previous chunk, or 0. The value in `lines[index]` has the number `start + index + 1`. */
+  readonly start: number
+  readonly end: number
+  readonly lines: readonly string[]
+}
+
+/** Throws INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
+export function encodeLine(value: unknown, limitBytes: number): string {
+  const payload = encodeValue(value, 'value', limitBytes)
+  return typeof payload === 'string' ? payload : BINARY_PREFIX + Buffer.from(payload).toString('base64')
+}
+
+export function decodeLine(line: string): unknown {
+  return decodeValue(line.startsWith(BINARY_PREFIX) ? new Uint8Array(Buffer.from(line.slice(1), 'base64')) : line)
+}
+
+export function formatChunk(header: ChunkHeader, lines: readonly string[]): string {
+  return [JSON.stringify(header), ...lines].join('\n')
+}
+
+/** Throws STORE_CORRUPT. */
+export function parseChunk({ end, data }: OutputChunk): ParsedChunk {
+  try {
+    const [header = '', ...lines] = (data as string).split('\n')
+    return { ...(JSON.parse(header) as ChunkHeader), start: end - Math.max(1, lines.length), end, lines }
+  } catch (cause) {
+    throw new HoldfastError('STORE_CORRUPT', 'the stored live output of a job cannot be decoded', { cause })
+  }
+}

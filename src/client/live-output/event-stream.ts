@@ -1,0 +1,139 @@
+/** Serves the live output of a job as Server-Sent Events. */
+import type { TimerHandle, Timers } from '../../core/clock.ts'
+import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
+import type { JobId } from '../../core/job.ts'
+import { show } from '../../core/options/config.ts'
+import { toJson } from '../../core/values/json-value.ts'
+import { isJobId } from '../jobs/job-id.ts'
+import { parseCursor } from './cursor.ts'
+import type { OutputReader } from './output-reader.ts'
+import { type OutputEntry, Watch } from './output-watch.ts'
+import type { WatchEnd } from './watched-job.ts'
+
+/** Proxies commonly close a connection that has been idle for 30 or 60 s. */
+const KEEP_ALIVE_MS = 15_000
+const COMMENT = ':\n\n'
+/** The id of the final event. An EventSource reconnects when a stream ends, and then sends this id. */
+const END_ID = 'end'
+/** The events that are available at once share a write of about this length. */
+const WRITE_LENGTH = 32 * 1024
+/** The conventional status for a request that the client has cancelled. */
+const CLIENT_CLOSED = 499
+
+const NO_STORE = { 'cache-control': 'no-store, no-transform' }
+const HEADERS = { ...NO_STORE, 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' }
+
+/** The parts of a web `Request` that `watchResponse()` reads. */
+export interface WatchRequest {
+  /** The request's headers. */
+  readonly headers: { get(name: string): string | null }
+  /** Aborts when the viewer disconnects. */
+  readonly signal?: AbortSignal | undefined
+}
+
+export async function eventStreamResponse(reader: OutputReader, id: JobId, request: WatchRequest): Promise<Response> {
+  if (typeof request?.headers?.get !== 'function')
+    throw invalidArgument(
+      'request',
+      `expected a web Request; got ${show(request)}. With node:http or Express, use toNodeHandler from holdfast/node`,
+    )
+  const { signal } = request
+  const lastEventId = request.headers.get('last-event-id') || null
+  if (lastEventId === END_ID) return plainResponse(204, null)
+  if (!isJobId(id)) return jobNotFound()
+  let watch: Watch | undefined
+  try {
+    const position = parseCursor(lastEventId)
+    // The viewer's last entry is read again, because the next event depends on its attempt.
+    const after = String(Math.max(0, position - 1))
+    watch = new Watch(reader, { id, mayAppear: false, wasSeen: false }, { after, signal })
+    await watch.verify(position)
+    const source = new EventWriter(watch, lastEventId, signal, reader.options.timers)
+    return new Response(new ReadableStream(source, { highWaterMark: 0 }), { headers: HEADERS })
+  } catch (error) {
+    await watch?.return()
+    if (signal?.aborted === true) return plainResponse(CLIENT_CLOSED, null)
+    if (isHoldfastError(error) && error.code === 'JOB_NOT_FOUND') return jobNotFound()
+    if (isHoldfastError(error) && error.details.field === 'after')
+      return plainResponse(400, 'Last-Event-ID is not the id of an event of this job.')
+    throw error
+  }
+}
+
+const plainResponse = (status: number, text: string | null): Response =>
+  new Response(text, { status, headers: NO_STORE })
+
+const jobNotFound = (): Response => plainResponse(404, 'The job does not exist.')
+
+/** Reads the watch only when the connection asks for more, so a slow connection buffers nothing here. */
+class EventWriter {
+  readonly #watch: Watch
+  readonly #lastEventId: string | null
+  readonly #signal: AbortSignal | undefined
+  readonly #timers: Timers
+  #attempt: number | null = null
+  #keepAliveTimer: TimerHandle = null
+  #isCancelled = false
+
+  constructor(watch: Watch, lastEventId: string | null, signal: AbortSignal | undefined, timers: Timers) {
+    this.#watch = watch
+    this.#lastEventId = lastEventId
+    this.#signal = signal
+    this.#timers = timers
+  }
+
+  /** Many servers send the headers only with the first bytes of the body. */
+  start(controller: ReadableStreamDefaultController<Uint8Array>): void {
+    controller.enqueue(Buffer.from(COMMENT))
+  }
+
+  async pull(controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> {
+    this.#keepAlive(controller)
+    const { text, isLast } = await this.#nextEvents().finally(() => this.#timers.clear(this.#keepAliveTimer))
+    if (this.#isCancelled) return
+    if (text !== '') controller.enqueue(Buffer.from(text))
+    if (isLast) controller.close()
+  }
+
+  async cancel(): Promise<void> {
+    this.#isCancelled = true
+    await this.#watch.return()
+  }
+
+  #keepAlive(controller: ReadableStreamDefaultController<Uint8Array>): void {
+    const sendComment = (): void => {
+      if (controller.desiredSize === 0) controller.enqueue(Buffer.from(COMMENT))
+      this.#keepAlive(controller)
+    }
+    this.#keepAliveTimer = this.#timers.set(sendComment, KEEP_ALIVE_MS, true)
+  }
+
+  async #nextEvents(): Promise<{ readonly text: string; readonly isLast: boolean }> {
+    let text = ''
+    try {
+      while (text === '' || (this.#watch.hasEntry && text.length < WRITE_LENGTH)) {
+        const next = await this.#watch.next()
+        if (next.done === true) return { text: text + endEvent(this.#watch.state), isLast: true }
+        text += this.#format(next.value)
+      }
+      return { text, isLast: false }
+    } catch (error) {
+      const code = isHoldfastError(error) ? error.code : null
+      if (code === 'JOB_NOT_FOUND') return { text: text + endEvent('removed'), isLast: true }
+      // Without a final event the viewer reconnects, and reaches another server if this one is shutting down.
+      if (code === 'CLOSED' || this.#signal?.aborted === true) return { text, isLast: true }
+      throw error
+    }
+  }
+
+  /** JSON text has no line breaks, so a value cannot end its event. */
+  #format({ value, cursor, attempt }: OutputEntry): string {
+    const isNewAttempt = attempt !== this.#attempt
+    this.#attempt = attempt
+    if (cursor === this.#lastEventId) return ''
+    const attemptEvent = isNewAttempt ? `event: attempt\ndata: {"attempt":${attempt}}\n\n` : ''
+    return `${attemptEvent}id: ${cursor}\ndata: ${toJson(value)}\n\n`
+  }
+}
+
+const endEvent = (state: WatchEnd | null): string => `event: end\nid: ${END_ID}\ndata: ${toJson({ state })}\n\n`

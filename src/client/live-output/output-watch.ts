@@ -1,0 +1,185 @@
+/** The iterator that `hf.watch()` returns. It holds one chunk at a time, and decodes its own copy of each value. */
+import { decodeLine, type ParsedChunk } from '../../actors/live-output/chunk.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import { refuseUnknown, show } from '../../core/options/config.ts'
+import { COMMIT_WAIT_MS, type Followed } from '../results/progress-feed.ts'
+import { parseCursor } from './cursor.ts'
+import type { OutputReader } from './output-reader.ts'
+import type { Waiter, WatchEnd, WatchedJob } from './watched-job.ts'
+
+const OPTIONS = new Set(['after', 'signal'])
+
+/** One value that a handler passed to `ctx.emit`. */
+export interface OutputEntry<Value = unknown> {
+  /** The emitted value. */
+  readonly value: Value
+  /** Pass this as `after` to continue with the next entry, in any process. */
+  readonly cursor: string
+  /**
+   * Increases when the handler starts again after a failure, a crash, a snooze or a shutdown. A UI should then discard
+   * the earlier entries. It stays the same when a suspended job resumes.
+   */
+  readonly attempt: number
+}
+
+/** Options of `watch()`. */
+export interface WatchOptions {
+  /** Starts after the entry with this cursor. By default, the iteration starts at the first entry. */
+  readonly after?: string | null | undefined
+  /** Stops the iteration, which then rejects with `signal.reason`. */
+  readonly signal?: AbortSignal | undefined
+}
+
+/** Iterates over the live output of a job, and ends when the job has finished. */
+export interface OutputWatch<Value = unknown> extends AsyncIterableIterator<OutputEntry<Value>, void, undefined> {
+  /** How the job ended. Null until the iteration has reached the end of the output. */
+  readonly state: WatchEnd | null
+  /** Ends the iteration, even while `next()` is pending. */
+  return(): Promise<IteratorReturnResult<void>>
+  [Symbol.asyncIterator](): OutputWatch<Value>
+}
+
+type Next = IteratorResult<OutputEntry, void>
+
+const DONE: IteratorReturnResult<void> = { done: true, value: undefined }
+
+/** Returns the entry that follows `position` in the chunk. */
+export function entryAfter(position: number, { start, lines, attempt }: ParsedChunk): OutputEntry {
+  return { value: decodeLine(lines[position - start] as string), cursor: String(position + 1), attempt }
+}
+
+export class Watch implements OutputWatch {
+  state: WatchEnd | null = null
+  readonly #reader: OutputReader
+  readonly #followed: Followed
+  readonly #signal: AbortSignal | undefined
+  #position: number
+  #chunk: ParsedChunk | null = null
+  /** Null until the first `next()`, so that a watch that is never iterated holds nothing. */
+  #job: WatchedJob | null = null
+  #waiter: Waiter | null = null
+  /** Settles when the pending `next()` has its answer. */
+  #waiting: Promise<void> | null = null
+  #hasEnded = false
+
+  constructor(reader: OutputReader, followed: Followed, options: WatchOptions) {
+    refuseUnknown(options, OPTIONS, 'options')
+    const { after, signal } = options
+    if (signal !== undefined && !(signal instanceof AbortSignal))
+      throw invalidArgument('signal', `expected an AbortSignal; got ${show(signal)}`)
+    this.#reader = reader
+    this.#followed = followed
+    this.#signal = signal
+    this.#position = parseCursor(after)
+  }
+
+  /** True if `next()` can return an entry without a read. */
+  get hasEntry(): boolean {
+    return this.#chunk !== null && this.#position < this.#chunk.start + this.#chunk.lines.length
+  }
+
+  /** Checks that the job exists and that its output reaches `position`, without waiting for a new value. */
+  async verify(position: number): Promise<void> {
+    this.#signal?.throwIfAborted()
+    const job = this.#join()
+    if (!job.reaches(position)) await this.#waitForRead(job, position, true)
+  }
+
+  /** Concurrent calls are answered in order. */
+  async next(): Promise<Next> {
+    try {
+      while (!this.#hasEnded) {
+        this.#signal?.throwIfAborted()
+        if (this.hasEntry) return { done: false, value: entryAfter(this.#position++, this.#chunk as ParsedChunk) }
+        this.#waiting ??= this.#fetchNext()
+        if (this.#waiting !== null) await this.#waiting
+      }
+      return DONE
+    } catch (error) {
+      this.#end()
+      throw error
+    }
+  }
+
+  return(): Promise<IteratorReturnResult<void>> {
+    this.#end()
+    return Promise.resolve(DONE)
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this
+  }
+
+  /** Returns null if the cache had the answer. */
+  #fetchNext(): Promise<void> | null {
+    const job = this.#job ?? this.#join()
+    const cached = job.find(this.#position)
+    if (cached !== null) {
+      this.#accept(cached)
+      return null
+    }
+    return this.#waitForRead(job, this.#position, false)
+  }
+
+  #waitForRead(job: WatchedJob, position: number, isCheck: boolean): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const stopWaiting = (): void => {
+        job.waiters.delete(waiter)
+        this.#waiter = null
+        this.#waiting = null
+      }
+      const waiter: Waiter = {
+        position,
+        isCheck,
+        resolve: (next) => {
+          stopWaiting()
+          if (next !== null && !isCheck) this.#accept(next)
+          resolve()
+        },
+        reject: (error) => {
+          stopWaiting()
+          reject(error)
+        },
+      }
+      this.#waiter = waiter
+      this.#reader.wait(job, waiter)
+    })
+  }
+
+  #accept(next: ParsedChunk | WatchEnd): void {
+    if (typeof next === 'string') {
+      this.state = next
+      this.#end()
+    } else if (next.lines.length === 0) this.#position = next.end
+    else this.#chunk = next
+  }
+
+  #join(): WatchedJob {
+    const { id, wasSeen, mayAppear } = this.#followed
+    const job = this.#reader.join(id)
+    job.wasSeen ||= wasSeen
+    if (mayAppear) job.appearsBy = this.#reader.options.clock.monotonic() + COMMIT_WAIT_MS
+    this.#job = job
+    this.#signal?.addEventListener('abort', this.#onAbort)
+    return job
+  }
+
+  readonly #onAbort = (): void => {
+    this.#waiter?.reject(this.#signal?.reason)
+    this.#leave()
+  }
+
+  #end(): void {
+    this.#hasEnded = true
+    this.#chunk = null
+    this.#waiter?.resolve(null)
+    this.#leave()
+  }
+
+  #leave(): void {
+    if (this.#job === null) return
+    this.#signal?.removeEventListener('abort', this.#onAbort)
+    this.#reader.leave(this.#job)
+    this.#job = null
+  }
+}
