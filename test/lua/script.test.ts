@@ -297,6 +297,9 @@ describe('operator scripts', () => {
     await queue.redis.hset(queue.key('meta'), 'paused', '1')
     expect(await queue.run('queue_drop', [])).toBe(0)
     await queue.redis.hdel(queue.key('meta'), 'paused')
+    // Maintenance must still visit the queue to delete its orphaned step data.
+    expect(await queue.run('queue_drop', [])).toBe(0)
+    await queue.redis.del(queue.key('steps'), queue.key('stepped'))
     expect(await queue.run('queue_drop', [])).toBe(1)
     expect(await queue.redis.exists(queue.key('meta'))).toBe(0)
     expect(await queue.run('queue_drop', [])).toBe(1)
