@@ -7,7 +7,7 @@ import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from '
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
 import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
-import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
+import type { FromThread, ThreadData, ToThread, WatchPurpose } from '../src/backends/sqlite/connection/thread-messages.ts'
 import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
 import { systemRandom } from '../src/core/random.ts'
 
@@ -17,7 +17,7 @@ import { systemRandom } from '../src/core/random.ts'
  */
 const GROUP_MAX = 256
 /** How often the file is polled for commits of other connections while there are listeners. */
-const WATCH_MS = 25
+const WATCH_MS: Readonly<Record<WatchPurpose, number>> = { jobs: 25, liveOutput: 10 }
 
 /** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
@@ -33,7 +33,7 @@ class StoreWorker {
   private readonly port: MessagePort
   private readonly host: StoreHost
   private readonly backgroundRenewer: BackgroundRenewer
-  private watchTimer: NodeJS.Timeout | undefined
+  private readonly watchTimers = new Map<WatchPurpose, NodeJS.Timeout>()
 
   constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
@@ -88,7 +88,7 @@ class StoreWorker {
   private handle(message: Exclude<ToThread, { readonly kind: 'call' | 'close' }>): void {
     switch (message.kind) {
       case 'watch':
-        this.setWatch(message.isWatching)
+        this.setWatch(message.purpose, message.isWatching)
         return
       case 'table':
         this.backgroundRenewer.add(message.id, message.terms, message.pages)
@@ -104,15 +104,16 @@ class StoreWorker {
     }
   }
 
-  private setWatch(isWatching: boolean): void {
-    clearInterval(this.watchTimer)
+  private setWatch(purpose: WatchPurpose, isWatching: boolean): void {
+    clearInterval(this.watchTimers.get(purpose))
+    if (!isWatching) return
     // The baseline is read now. If it were read at the first tick, a commit in between would never be reported.
-    if (isWatching) this.host.poll()
-    this.watchTimer = isWatching ? setInterval(() => this.host.poll(), WATCH_MS).unref() : undefined
+    this.host.poll(purpose)
+    this.watchTimers.set(purpose, setInterval(() => this.host.poll(purpose), WATCH_MS[purpose]).unref())
   }
 
   private close(): void {
-    clearInterval(this.watchTimer)
+    for (const timer of this.watchTimers.values()) clearInterval(timer)
     this.backgroundRenewer.stop()
     this.host.close()
     this.port.close()

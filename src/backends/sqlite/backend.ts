@@ -15,7 +15,7 @@ import type {
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
-import type { MessageType, Reply, Request } from '../protocol/index.ts'
+import { isOutputHint, type MessageType, type Reply, type Request } from '../protocol/index.ts'
 import { FinishListeners, outputsWritten, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { localSubscription, neverChanges } from '../shared/local.ts'
@@ -64,6 +64,7 @@ export class SqliteBackend implements Backend {
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
   private readonly finishListeners = new FinishListeners()
+  private readonly outputListeners = new FinishListeners()
   private thread: StoreThread | null = null
   private readonly longReads: LongReads | null
   private readonly leaseTables = new LeaseTables({
@@ -94,8 +95,8 @@ export class SqliteBackend implements Backend {
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
     // The file watcher only reports commits of other connections, so notify the listeners in this process here.
-    if (this.finishListeners.isAwaited)
-      this.finishListeners.notify([...streamsWritten(type, request), ...outputsWritten(type, request)])
+    if (this.finishListeners.isAwaited) this.finishListeners.notify(streamsWritten(type, request))
+    if (this.outputListeners.isAwaited) this.outputListeners.notify(outputsWritten(type, request))
     return reply
   }
 
@@ -115,13 +116,18 @@ export class SqliteBackend implements Backend {
     const originMs = sharedMonotonic() - this.options.clock.monotonic()
     const thread: StoreThread = this.spawn({ store, leaseTables: this.leaseTables.list(), originMs })
     this.thread = thread
-    if (this.isWatching) thread.watch(true)
+    if (this.isWatching) thread.watch('jobs', true)
+    if (this.outputListeners.isAwaited) thread.watch('liveOutput', true)
     return thread
   }
 
   private spawn(data: ConstructorParameters<typeof StoreThread>[0]): StoreThread {
     const thread: StoreThread = new StoreThread(data, {
-      changed: () => {
+      changed: (purpose) => {
+        if (purpose === 'liveOutput') {
+          this.outputListeners.notify(null)
+          return
+        }
         this.hint(null)
         for (const listener of this.cancelListeners) listener()
         this.finishListeners.notify(null)
@@ -164,11 +170,21 @@ export class SqliteBackend implements Backend {
    * Listens for jobs that other connections finish. The client already knows about the jobs that it finishes itself.
    */
   onJobsFinished(queue: string, listener: () => void): () => void {
+    if (isOutputHint(queue)) return this.onOutput(queue, listener)
     let remove = (): void => {}
     this.updateListeners(() => {
       remove = this.finishListeners.add(queue, listener)
     })
     return () => this.updateListeners(remove)
+  }
+
+  private onOutput(hint: string, listener: () => void): () => void {
+    if (!this.outputListeners.isAwaited) this.thread?.watch('liveOutput', true)
+    const remove = this.outputListeners.add(hint, listener)
+    return () => {
+      remove()
+      if (!this.outputListeners.isAwaited) this.thread?.watch('liveOutput', false)
+    }
   }
 
   private get isWatching(): boolean {
@@ -179,7 +195,7 @@ export class SqliteBackend implements Backend {
   private updateListeners(change: () => void): void {
     const wasWatching = this.isWatching
     change()
-    if (this.isWatching !== wasWatching) this.thread?.watch(this.isWatching)
+    if (this.isWatching !== wasWatching) this.thread?.watch('jobs', this.isWatching)
   }
 
   keepLeases(terms: LeaseTerms): LeaseTracking | null {

@@ -92,7 +92,16 @@ const said = fc.record({
   progress: fc.constantFrom(null, '0.5', ''),
   again: fc.integer({ min: 0, max: 2 }),
   fresh: fc.integer({ min: 0, max: 4 }),
+  // Few distinct positions, so that chunks often repeat or precede the stored ones.
+  emitted: fc.array(
+    fc.record({
+      end: fc.integer({ min: 1, max: 8 }),
+      data: fc.constantFrom<(string | Uint8Array)[]>('["a"]', '["\u2028é"]', new Uint8Array([0, 255])),
+    }),
+    { maxLength: 3 },
+  ),
 })
+type UpdateChoice = typeof said extends fc.Arbitrary<infer Choice> ? Choice : never
 const KEEP_LINES = 3
 /** The first retained and the last log line number that the worker has sent for each attempt. */
 const linesOf = new WeakMap<Pair, Map<string, { first: number; last: number }>>()
@@ -100,7 +109,7 @@ const linesOf = new WeakMap<Pair, Map<string, { first: number; last: number }>>(
 function noteOf(
   pair: Pair,
   token: string,
-  { progress, again, fresh }: { progress: string | null; again: number; fresh: number },
+  { progress, again, fresh, emitted }: UpdateChoice,
 ): JobUpdate {
   const sent = linesOf.get(pair) ?? new Map<string, { first: number; last: number }>()
   linesOf.set(pair, sent)
@@ -112,6 +121,7 @@ function noteOf(
     progress,
     lines: lines.map((number) => ({ number, text: `{"msg":"\u2028 ${number}"}` })),
     maxLogLines: KEEP_LINES,
+    ...(emitted.length > 0 && { emitted: emitted.toSorted((a, b) => a.end - b.end) }),
   }
 }
 

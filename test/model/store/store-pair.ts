@@ -142,6 +142,7 @@ export class Pair {
     await this.send('job.history', { ids })
     await this.send('job.states', { ids, withProgress: true })
     await this.send('job.logs', { queries: ids.map((id) => ({ id, after: null, limit: 100 })) })
+    await this.send('job.liveOutput', { queries: ids.flatMap((id) => [0, 4].map((after) => ({ id, after }))) })
     await this.send('queue.stats', { queues: null })
     await this.send('queue.stats', { queues: ['a', 'b', 'none'] })
     await this.send('queue.policy', { changes: [], usage: ['a', 'b', 'c', 'none'] })

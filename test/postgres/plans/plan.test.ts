@@ -55,6 +55,9 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['lease_renew', (index) => ({ ...held(index), lease_ms: 1 }), undefined],
   ['job_update', (index) => ({ ...held(index), progress: '1', has_lines: 1, first_number: 1, room: 9 }), undefined],
   ['log_add', (index) => ({ ...held(index), number: 1, line: '{}' }), undefined],
+  ['chunk_add', (index) => ({ ...held(index), last_number: 9e9, is_text: 1, data: Uint8Array.of(1) }), undefined],
+  ['chunk_list', (index) => ({ ...found(index), query: index, after: 0, bytes: 9, limit: 2 }), undefined],
+  ['chunk_prune', () => ({}), { limit: BATCH }],
   ['job_retry', (index) => ({ ...held(index), ...settled }), undefined],
   ['job_release', (index) => ({ ...held(index), ...settled }), undefined],
   ['job_requeue', (index) => ({ ...held(index), ...settled }), undefined],
@@ -242,6 +245,14 @@ const fillArchive = () =>
     INSERT INTO holdfast.key (ns, lane, key, id) SELECT 1, lane, idempotency_key, id FROM holdfast.archive;
     INSERT INTO holdfast.counter (ns, lane, state, jobs) SELECT 1, lane, state, count(*) FROM holdfast.archive GROUP BY 2, 3`)
 
+/** Inserts one chunk for many jobs, and more chunks than a good plan may read for the first one. */
+const fillChunks = () =>
+  admin.query(`INSERT INTO holdfast.job_emitter (job_seq, check_at, ns, id)
+    SELECT seq, 1, ns, id FROM holdfast.job WHERE split_part(id, '/', 2)::integer <= ${2 * BATCH * BATCH} AND lane = 'a'
+    UNION ALL SELECT seq, 2, ns, id FROM holdfast.archive WHERE seq >= ${-2 * BATCH};
+    INSERT INTO holdfast.job_chunk SELECT job_seq, 1, true, '1' FROM holdfast.job_emitter;
+    INSERT INTO holdfast.job_chunk SELECT seq, i, true, '1' FROM holdfast.job, generate_series(2, ${2 * BATCH * BATCH}) AS i WHERE id = 'a/1'`)
+
 /** Inserts more topic jobs than a good plan may read. */
 const fillTopic = () =>
   admin.query(`INSERT INTO holdfast.topic VALUES (1, 'o', ${BATCH}, NULL, 0, 0, 1, 0, 0);
@@ -341,6 +352,7 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       await prepare(client)
       await fill()
       await fillArchive()
+      await fillChunks()
       await fillTopic()
       await fillKeys()
       await fillSchedules()

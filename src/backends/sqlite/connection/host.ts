@@ -9,13 +9,13 @@ import { SqliteStore, type SqliteStoreOptions } from '../store.ts'
 import { type Environment, MEMORY_PATH } from './connection.ts'
 import { storeError, toWire } from './errors.ts'
 import { type Call, runGroup } from './group-commit.ts'
-import type { FromThread } from './thread-messages.ts'
+import type { FromThread, WatchPurpose } from './thread-messages.ts'
 
 export type NumberedCall = Call & { readonly id: number }
 
 export class StoreHost {
   private store: SqliteStore | null
-  private lastDataVersion: unknown = null
+  private readonly lastDataVersions = new Map<WatchPurpose, unknown>()
   private isLogPinned = false
 
   /** Throws if the store cannot be opened. */
@@ -75,14 +75,14 @@ export class StoreHost {
     return this.store.call(type, request)
   }
 
-  /** Posts `changed` if another connection has committed since the last poll. */
-  poll(): void {
+  /** Posts `changed` if another connection has committed since the last poll for this purpose. */
+  poll(purpose: WatchPurpose): void {
     if (this.store === null) return
     const version = this.versionOf(this.store)
     if (version === null) return
-    const hasChanged = this.lastDataVersion !== null && version !== this.lastDataVersion
-    this.lastDataVersion = version
-    if (hasChanged) this.post({ kind: 'changed' })
+    const hasChanged = version !== (this.lastDataVersions.get(purpose) ?? version)
+    this.lastDataVersions.set(purpose, version)
+    if (hasChanged) this.post({ kind: 'changed', purpose })
   }
 
   /** Returns null if the version cannot be read. It is only used for wake-up hints, and real calls report the error. */

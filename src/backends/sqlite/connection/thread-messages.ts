@@ -16,10 +16,13 @@ export interface ThreadData {
   readonly originMs: number
 }
 
+/** Why the file is polled. Live output has its own, faster poll, which does not wake workers. */
+export type WatchPurpose = 'jobs' | 'liveOutput'
+
 export type ToThread =
   | (Call & { readonly kind: 'call'; readonly id: number })
   /** Starts or stops polling for commits of other connections. */
-  | { readonly kind: 'watch'; readonly isWatching: boolean }
+  | { readonly kind: 'watch'; readonly purpose: WatchPurpose; readonly isWatching: boolean }
   | RenewerMessage
   | { readonly kind: 'close' }
 
@@ -28,7 +31,7 @@ export type FromThread =
   | { readonly kind: 'openFailed'; readonly error: WireError }
   | { readonly kind: 'reply'; readonly id: number; readonly reply: Reply<MessageType> }
   | { readonly kind: 'error'; readonly id: number; readonly error: WireError }
-  | { readonly kind: 'changed' }
+  | { readonly kind: 'changed'; readonly purpose: WatchPurpose }
   /**
    * A reader prevents the WAL from being truncated. `bytes` is the size of the WAL, or null once the problem is over.
    */

@@ -8,7 +8,7 @@ import { threadOptions, type WorkerRole, workerFile } from '../../../worker-file
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import { fromWire } from './errors.ts'
 import type { Call } from './group-commit.ts'
-import type { FromThread, ThreadData, ToThread } from './thread-messages.ts'
+import type { FromThread, ThreadData, ToThread, WatchPurpose } from './thread-messages.ts'
 
 interface PendingCall {
   resolve(reply: Reply<MessageType>): void
@@ -17,7 +17,7 @@ interface PendingCall {
 
 export interface ThreadEvents {
   /** Another connection has committed. */
-  changed(): void
+  changed(purpose: WatchPurpose): void
   /** The WAL cannot be truncated and has grown to this size. */
   logPinned(bytes: number): void
   /** The thread has exited or failed, and accepts no more calls. */
@@ -83,8 +83,8 @@ export class StoreThread {
     }
   }
 
-  watch(isWatching: boolean): void {
-    this.post({ kind: 'watch', isWatching })
+  watch(purpose: WatchPurpose, isWatching: boolean): void {
+    this.post({ kind: 'watch', purpose, isWatching })
   }
 
   /** Stops the thread after it has finished all calls sent so far. */
@@ -115,7 +115,7 @@ export class StoreThread {
         this.takePending(message.id)?.reject(fromWire(message.error))
         break
       case 'changed':
-        this.events.changed()
+        this.events.changed(message.purpose)
         break
       case 'logPinned':
         if (message.bytes !== null) this.events.logPinned(message.bytes)
