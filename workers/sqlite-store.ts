@@ -7,7 +7,12 @@ import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from '
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
 import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
-import type { FromThread, ThreadData, ToThread, WatchPurpose } from '../src/backends/sqlite/connection/thread-messages.ts'
+import type {
+  FromThread,
+  ThreadData,
+  ToThread,
+  WatchPurpose,
+} from '../src/backends/sqlite/connection/thread-messages.ts'
 import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
 import { systemRandom } from '../src/core/random.ts'
 

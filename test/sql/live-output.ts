@@ -69,7 +69,11 @@ export function liveOutputTests(store: OutputStore, advance: (ms: number) => voi
     const backend = store.backend()
     const job = await emittingJob(backend, 1)
     const data = 'x'.repeat(OUTPUT_PAGE_BYTES / 2)
-    await emit(backend, job, [2, 3, 4].map((end) => ({ end, data })))
+    await emit(
+      backend,
+      job,
+      [2, 3, 4].map((end) => ({ end, data })),
+    )
     const page = await readOutput(backend, job.id)
     expect([page?.last, page?.chunks.map(({ end }) => end)]).toEqual([4, [1, 2, 3]])
   })

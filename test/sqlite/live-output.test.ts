@@ -1,8 +1,8 @@
 /** Tests that SQLite deletes live output with its job, also when an earlier release deletes the job. */
 import Database from 'better-sqlite3'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
-import { emit, emittingJob, maintain, liveOutputTests, readOutput } from '../sql/live-output.ts'
+import { emit, emittingJob, liveOutputTests, maintain, readOutput } from '../sql/live-output.ts'
 import { claimOne, complete, put, settle } from '../support/protocol.ts'
 import { freshPath, ManualClock, quiet } from './support.ts'
 
@@ -10,12 +10,16 @@ const clock = new ManualClock()
 let backend: SqliteBackend
 let database: Database.Database
 
-beforeEach(async () => {
+beforeAll(async () => {
   const path = freshPath()
   backend = await SqliteBackend.open({ ...quiet, clock, path })
   database = new Database(path)
 })
-afterEach(async () => {
+beforeEach(() => {
+  for (const table of ['job', 'archive', 'attempt', 'job_chunk', 'job_emitter'])
+    database.exec(`DELETE FROM holdfast_${table}`)
+})
+afterAll(async () => {
   database.close()
   await backend.close()
 })

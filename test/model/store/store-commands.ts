@@ -106,11 +106,7 @@ const KEEP_LINES = 3
 /** The first retained and the last log line number that the worker has sent for each attempt. */
 const linesOf = new WeakMap<Pair, Map<string, { first: number; last: number }>>()
 
-function noteOf(
-  pair: Pair,
-  token: string,
-  { progress, again, fresh, emitted }: UpdateChoice,
-): JobUpdate {
+function noteOf(pair: Pair, token: string, { progress, again, fresh, emitted }: UpdateChoice): JobUpdate {
   const sent = linesOf.get(pair) ?? new Map<string, { first: number; last: number }>()
   linesOf.set(pair, sent)
   const { first, last } = sent.get(token) ?? { first: 1, last: 0 }

@@ -3,7 +3,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { outputHint } from '#dist/src/backends/protocol/index.js'
-import { emit, emittingJob, maintain, liveOutputTests, readOutput } from '../../sql/live-output.ts'
+import { emit, emittingJob, liveOutputTests, maintain, readOutput } from '../../sql/live-output.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
 import { eventually } from '../../support/event.ts'
 import { complete, settle } from '../../support/protocol.ts'
@@ -37,7 +37,8 @@ afterAll(async () => {
   await clock.remove()
 })
 
-const count = async (table: string) => Number((await admin.query(`SELECT count(*) FROM holdfast.${table}`)).rows[0].count)
+const count = async (table: string) =>
+  Number((await admin.query(`SELECT count(*) FROM holdfast.${table}`)).rows[0].count)
 const counts = async () => [await count('job_chunk'), await count('job_emitter')]
 
 function advance(ms: number): void {
