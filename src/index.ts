@@ -45,6 +45,8 @@ export type {
   AttemptOutcome,
   AttemptRecord,
   Failure,
+  HookCause,
+  HookName,
   JobDetail,
   JobId,
   JobRecord,
@@ -57,6 +59,7 @@ export type {
 export { JOB_STATES } from './core/job.ts'
 export { jobMachine } from './core/job-machine.ts'
 export type { JobEvent, JobEventType, JobInspection, JobMachine } from './core/machine-shape.ts'
+export type { FailureHooks, HookSettings } from './core/origin.ts'
 export { RateLimited, Snooze } from './core/snooze.ts'
 export type { JobEventFields } from './core/telemetry.ts'
 export type { Duration } from './core/time/duration.ts'
@@ -84,6 +87,7 @@ export type {
   UniqueOptions,
 } from './definitions/deduplication.ts'
 export type { AfterChoice, JobRef, ParentJob } from './definitions/dependencies.ts'
+export type { HookInput, HookJob } from './definitions/failure-hooks.ts'
 export type { FeedOptions } from './definitions/feed.ts'
 export type { Isolation, IsolationOptions } from './definitions/isolation.ts'
 export type {
@@ -161,6 +165,7 @@ export type {
 } from './deprecated.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'
+export type { HookStatus } from './explain/hook-status.ts'
 export type { OpenWait, StepStanding } from './explain/step-status.ts'
 export type { MetricsRegistry } from './observe/registry.ts'
 export type { ScheduleOptions } from './schedules/options.ts'

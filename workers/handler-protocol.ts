@@ -11,6 +11,7 @@ import type { MessagePort } from 'node:worker_threads'
 import type { AbortReason, RunMessage } from '../src/actors/pool/run-message.ts'
 import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, RetryPolicy } from '../src/core/job.ts'
+import type { FailureHooks } from '../src/core/origin.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
 import type { OmittedOutput } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
@@ -78,6 +79,7 @@ export interface ThreadContract {
   readonly timeoutMs: number | null
   readonly maxCrashes: number
   readonly keepResultMs: number | null
+  readonly hooks?: FailureHooks
 }
 
 /**

@@ -136,9 +136,18 @@ async function validateAsClient(job: JobContract | string, input: unknown, optio
   })
 }
 
-function plainDefinition({ queue, topic, timeoutMs, maxCrashes, keepResultMs, retry }: JobContract): ThreadContract {
+function plainDefinition(job: JobContract): ThreadContract {
+  const { queue, topic, timeoutMs, maxCrashes, keepResultMs, retry, hooks } = job
   const policy = typeof retry === 'function' ? null : retry
-  return { queue, timeoutMs, maxCrashes, keepResultMs, retry: policy, ...(topic !== undefined && { topic }) }
+  return {
+    queue,
+    timeoutMs,
+    maxCrashes,
+    keepResultMs,
+    retry: policy,
+    ...(topic !== undefined && { topic }),
+    ...(hooks && { hooks }),
+  }
 }
 
 /**

@@ -46,6 +46,7 @@ import { finalizeClient } from './dashboard-client.ts'
 import { type DeduplicationClient, deduplicationCalls } from './deduplication/deduplication-client.ts'
 import { reportChildFinished } from './dependencies/child-events.ts'
 import { parentsOf } from './dependencies/parent-outputs.ts'
+import { HookTrigger } from './hooks/hook-trigger.ts'
 import { definitionContext } from './jobs/definition-context.ts'
 import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
@@ -280,11 +281,18 @@ function createServices(platform: Platform) {
     feeds.notify(id)
     outputs.notify(id)
   }
+  const definition = definitionContext({ backend, clock, random, payloadBytesMax })
+  const hooks: HookTrigger = new HookTrigger({
+    backend,
+    definition,
+    warn,
+    unpin: (ids, count) => dependencyResolver.unpin(ids, count),
+  })
   const dependencyResolver = new DependencyResolver({
     backend,
     retention,
     warn,
-    triggers: { output: outputTrigger },
+    triggers: { hook: hooks, output: outputTrigger },
     onFinished: reportChildFinished(runtimes, onFinished),
   })
   const cancelRunning = (id: JobId): void => {
@@ -292,7 +300,6 @@ function createServices(platform: Platform) {
   }
   const topics = new TopicOperations({ backend, retention, topics: options.topics, cancelRunning, onFinished })
   const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
-  const definition = definitionContext({ backend, clock, random, payloadBytesMax })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
     ...{ dependencyResolver, spans },
@@ -338,6 +345,7 @@ function createServices(platform: Platform) {
     runtimes,
     metrics,
     definition,
+    hooks,
     feed: options.feed,
   }
 }
@@ -366,8 +374,8 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     progress: (id: JobId) => feeds.find(id),
     logs: (id: JobId, options?: LogOptions) => jobs.logs(id, options),
     cancel: (id: JobId, options?: { readonly force?: boolean }) => jobs.cancel(id, options),
-    remove: (id: JobId) => removeJob(id, { namespace, backend, results }),
-    purge: (queue: string, options: PurgeOptions) => purgeJobs(backend, queue, options),
+    remove: (id: JobId) => removeJob(id, { namespace, backend, results, hooks: services.hooks }),
+    purge: (queue: string, options: PurgeOptions) => purgeJobs(engine, queue, options),
     replay: (id: JobId, options?: ReplayOptions) => jobs.replay(id, options),
     retryNow: (id: JobId) => jobs.retryNow(id),
     ...storeCalls(store),

@@ -312,6 +312,8 @@ export interface JobRecord extends LaneAlias {
   readonly followUpOf?: JobId
   /** The job that started this sub-job with `ctx.invoke` or `ctx.invokeMany`. Absent on other jobs and on replays. */
   readonly invokedBy?: JobId
+  /** Set on a job that an `onDead` or `onCancelled` hook created. A replay keeps the value of the original job. */
+  readonly hookOf?: HookCause
   /** The id of the schedule that enqueued this job, or null. A replay keeps the value of the original job. */
   readonly scheduleId: string | null
   /** The time of the schedule tick that enqueued the job. */
@@ -353,6 +355,17 @@ export interface JobDetail extends JobRecord {
    * Absent if there are none.
    */
   readonly children?: { readonly count: number; readonly first: readonly JobRelative[] }
+}
+
+/** The name of a failure hook. */
+export type HookName = 'onDead' | 'onCancelled'
+
+/** The job whose failure created a hook job. */
+export interface HookCause {
+  /** The id of the job that was dead-lettered or cancelled. That job may no longer be stored. */
+  readonly id: JobId
+  /** The hook of that job. */
+  readonly hook: HookName
 }
 
 /** A parent or child of a job. `state` is null if that job no longer exists. */

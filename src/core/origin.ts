@@ -4,7 +4,7 @@
  * origin have no overhead.
  */
 import { invalidArgument } from './errors.ts'
-import type { JobId } from './job.ts'
+import type { HookCause, JobId, RetryPolicy } from './job.ts'
 
 export interface JobOrigin {
   /** Set on a replay with `allowMissingParents`. */
@@ -28,6 +28,36 @@ export interface JobOrigin {
   readonly acceptsFailedParents?: true
   /** Set on a replayed join that waits for replays of its failed parents. `ctx.parents()` then returns those replays. */
   readonly awaitsReplays?: boolean
+  /** The job's `onDead` and `onCancelled` hooks. */
+  readonly hooks?: FailureHooks
+  /** Set on a hook job. */
+  readonly hookOf?: HookCause
+}
+
+/** The validated failure hooks of a job definition. */
+export interface FailureHooks {
+  /** The job to enqueue when a job is dead-lettered. */
+  readonly onDead?: HookSettings
+  /** The job to enqueue when a job is cancelled. */
+  readonly onCancelled?: HookSettings
+}
+
+/** The part of a hook's job definition that is stored with each job that has the hook. */
+export interface HookSettings {
+  /** The type of the hook job. */
+  readonly type: string
+  /** The queue of the hook job. */
+  readonly queue: string
+  /** The retry policy, or null if the definition has none or has a policy function. */
+  readonly retry: RetryPolicy | null
+  /** Time limit for one attempt in milliseconds, or null. */
+  readonly timeoutMs: number | null
+  /** Number of consecutive crashes after which the hook job is dead-lettered. */
+  readonly maxCrashes: number
+  /** How long the output is retained in milliseconds, or null for as long as the job. */
+  readonly keepResultMs: number | null
+  /** The hooks of the hook job itself. */
+  readonly hooks?: FailureHooks
 }
 
 type Metadata = Readonly<Record<string, unknown>>

@@ -16,6 +16,7 @@ import {
   parseNumber,
   refuseUnknown,
 } from '../core/options/config.ts'
+import type { FailureHooks } from '../core/origin.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { Instant, LibraryInstant } from '../core/time/instant.ts'
 import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
@@ -28,6 +29,7 @@ import {
   parseDeduplicationContract,
 } from './deduplication.ts'
 import type { AfterChoice, ParentJob } from './dependencies.ts'
+import { type HookContract, parseHookContract } from './failure-hooks.ts'
 import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
 import { parseSchema } from './schema.ts'
 import type { StepContext } from './step.ts'
@@ -65,14 +67,15 @@ export type RetryOption =
 
 /**
  * Options of a job definition, passed to `defineJob()`. `enqueue()` can override any of these options for a single job,
- * except the schemas and `lease`.
+ * except the schemas, the hooks and `lease`.
  */
 export interface ContractOptions<
   InputSchema extends StandardSchemaV1 = StandardSchemaV1,
   OutputSchema extends StandardSchemaV1 = StandardSchemaV1,
 > extends TopicContract<StandardSchemaV1.InferInput<InputSchema>>,
     ConcurrencyKeyContract<StandardSchemaV1.InferInput<InputSchema>>,
-    DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>> {
+    DeduplicationContract<StandardSchemaV1.InferInput<InputSchema>>,
+    HookContract<StandardSchemaV1.InferInput<InputSchema>> {
   /**
    * Schema of the input: any Standard Schema v1 (https://standardschema.dev). The input is validated at enqueue, and
    * again before the handler runs.
@@ -139,28 +142,33 @@ export interface JobContract<Input = unknown, Parsed = Input, Output = unknown, 
   readonly unique?: NonNullable<ParsedDeduplication<KeyFunction>['unique']>
   /** The validated `debounce` option, if any. */
   readonly debounce?: NonNullable<ParsedDeduplication<KeyFunction>['debounce']>
+  /** The validated `onDead` and `onCancelled` options, if any. */
+  readonly hooks?: FailureHooks
   /** Carries the type parameters for the compiler. Never present at run time. */
   readonly types?: {
     readonly input: Input
     readonly parsed: Parsed
     readonly output: Output
     readonly returned: Returned
+    // A method keeps job definitions covariant in `Input`, while `HookJob` compares this parameter strictly.
+    accepts(input: Input): void
   }
 }
 
 const CONTRACT_OPTIONS = new Set([
   ...['input', 'output', 'queue', 'retry', 'timeout', 'maxCrashes', 'keepResult', 'lease'],
-  ...['topic', 'key', 'concurrencyKey', 'unique', 'debounce'],
+  ...['topic', 'key', 'concurrencyKey', 'unique', 'debounce', 'onDead', 'onCancelled'],
 ])
 
 /** The options of a job definition whose input type is given as a type parameter and not inferred from a schema. */
 type Untyped<Input, Without extends string = never> = Omit<
   ContractOptions,
-  'key' | 'concurrencyKey' | 'unique' | 'debounce' | Without
+  'key' | 'concurrencyKey' | 'unique' | 'debounce' | 'onDead' | 'onCancelled' | Without
 > &
   TopicContract<Input> &
   ConcurrencyKeyContract<Input> &
-  DeduplicationContract<Input>
+  DeduplicationContract<Input> &
+  HookContract<Input>
 
 /**
  * Defines a job type. The input and output types are inferred from the schemas. Without schemas, pass them as type
@@ -212,6 +220,7 @@ export function defineJob(type: string, options: ContractOptions = {}): JobContr
     ...topic,
     ...parseConcurrencyKeyContract(options),
     ...parseDeduplicationContract(options, type),
+    ...parseHookContract(options, type),
   })
 }
 

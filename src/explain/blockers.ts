@@ -7,6 +7,7 @@ import type { KeyUsage, Pause, QueuePolicy } from '../backends/protocol/index.ts
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
+import type { HookStatus } from './hook-status.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
 import { formatDuration, listNames, pluralize } from './wording.ts'
 
@@ -46,6 +47,7 @@ export interface ExplainContext {
   readonly previousState?: JobState
   /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
+  readonly hookJob?: HookStatus
   /** Whether the job was enqueued with parents, finished or not. */
   readonly hasParents?: boolean
   /** The number of jobs that depend or depended on this one. Absent if there are none. */

@@ -11,6 +11,7 @@ import { sharedReplayId } from '../core/replay-id.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import type { ExplainContext, Head } from './blockers.ts'
+import { readHookStatus } from './hook-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
 
@@ -30,7 +31,9 @@ export async function readExplainContext(
   const parents = blockingParents.length === 0 ? null : await orNull(readStates(blockingParents, backend))
   const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
+  const hookJob = await orNull(readHookStatus(job, backend))
   const relatives = {
+    ...(hookJob !== null && { hookJob }),
     ...(previous?.state != null && { previousState: previous.state }),
     ...(replay?.state != null && { replayedAs: replay }),
     ...(parents !== null && { parents }),

@@ -7,6 +7,7 @@ import { DEADLINE_FAILURE } from '../backends/rules.ts'
 import {
   type AttemptRecord,
   type Failure,
+  type HookCause,
   isCancelledWithParent,
   isTerminal,
   type JobId,
@@ -16,6 +17,7 @@ import {
 } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
+import { describeHooks, type HookStatus } from './hook-status.ts'
 import { wasRetried } from './retried.ts'
 import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
@@ -95,6 +97,10 @@ export interface Explanation extends LaneAlias {
    * option, which the dashboard and the CLI use.
    */
   readonly replayedAs?: JobRelative
+  /** Set on a hook job: the job whose failure created it. */
+  readonly hookOf?: HookCause
+  /** Set on a dead letter with an `onDead` hook, and on a cancelled job with an `onCancelled` hook. */
+  readonly hookJob?: HookStatus
   /** The schedule that created the job, and the tick it was created for. Null if no schedule created it. */
   readonly schedule: { readonly id: string; readonly at: number } | null
   /** Whether cancellation was requested while the job was running. */
@@ -170,6 +176,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     dlqCode: job.dlqCode,
     replayOf: job.replayOf,
     ...(replayedAs !== undefined && { replayedAs }),
+    ...(job.hookOf !== undefined && { hookOf: job.hookOf }),
+    ...(context.hookJob !== undefined && { hookJob: context.hookJob }),
     schedule: scheduleOf(job),
     cancelRequested: job.cancelRequested,
     traceId: job.traceId,
@@ -180,7 +188,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
-    summary: `${summarize(job, attempts, context, blockers)}${stepsText(steps, nowMs)}${childrenText(job, context)}`,
+    summary: `${summarize(job, attempts, context, blockers)}${stepsText(steps, nowMs)}${describeHooks(job, context.hookJob)}${childrenText(job, context)}`,
   }
 }
 

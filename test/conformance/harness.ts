@@ -44,6 +44,9 @@ import { graphSuite } from './dependencies/graph.suite.ts'
 import { parentRetentionSuite } from './dependencies/parent-retention.suite.ts'
 import { replayJoinSuite } from './dependencies/replay-join.suite.ts'
 import { triggerSuite } from './dependencies/trigger.suite.ts'
+import { hookCausesSuite } from './hooks/causes.suite.ts'
+import { hookDeliverySuite } from './hooks/delivery.suite.ts'
+import { hookEnqueueSuite } from './hooks/enqueue.suite.ts'
 import { cancelSuite } from './jobs/cancel.suite.ts'
 import { deadLetterSuite } from './jobs/dead-letter.suite.ts'
 import { explainSuite } from './jobs/explain.suite.ts'
@@ -170,6 +173,9 @@ const SUITES = [
   updateSuite,
   deduplicationClientSuite,
   snoozeSuite,
+  hookCausesSuite,
+  hookEnqueueSuite,
+  hookDeliverySuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

@@ -9,7 +9,7 @@ import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
-import { ownMetadata } from '../../core/origin.ts'
+import { originOf, ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
@@ -88,6 +88,15 @@ export function expectedAttempts(env: AttemptEnvironment, job: ClaimedJob): numb
   if (job.retry !== null || job.maxAttemptsFixed) return job.maxAttempts
   const inherited = inheritedRetry(env, job)
   return inherited === null || typeof inherited === 'function' ? job.maxAttempts : inherited.attempts
+}
+
+/** Called if the worker's job definition has hooks. Only the hooks that were stored with a job at enqueue can run. */
+export function warnIfHooksMissing({ warn }: AttemptEnvironment, { id, type, metadata }: ClaimedJob): void {
+  if (originOf(metadata)?.hooks !== undefined) return
+  warn(
+    { code: 'HOOKS_MISSING', job_id: id, type },
+    `the definition of '${type}' has failure hooks, but this job was enqueued without them, so they will not run. Enqueue it with the job definition, not by type name`,
+  )
 }
 
 /** The timeout for a retry policy function. The attempt keeps its slot and its lease while the function runs. */

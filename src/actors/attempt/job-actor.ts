@@ -22,6 +22,7 @@ import {
   ackSuccess,
   ackSuspension,
   type Suspension,
+  warnIfHooksMissing,
   withUpdate,
 } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
@@ -136,6 +137,7 @@ export class JobActor implements CallOwner, Member {
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
       return
     }
+    if (handler.contract.hooks !== undefined) warnIfHooksMissing(this.env, this.job)
     const delay = this.hooks.startDelay(this.job)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))

@@ -112,9 +112,9 @@ export class DependencyResolver {
    * Lets retention delete finished jobs whose trigger has run and no longer needs them. A job with further children or
    * triggers is skipped, and is checked again when its retention expires.
    */
-  unpin(ids: readonly JobId[]): void {
+  unpin(ids: readonly JobId[], childCount = 1): void {
     if (ids.length === 0) return
-    for (const parent of ids) this.#unusedParents.push({ parent, childCount: 1 })
+    for (const parent of ids) this.#unusedParents.push({ parent, childCount })
     void this.#startRound()
   }
 

@@ -86,6 +86,7 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
     ...(job.followUpOf === undefined ? [] : [['follow-up of', job.followUpOf] as const]),
     ['trace', job.traceId ?? '-'],
     ['replay of', job.replayOf ?? '-'],
+    ...(job.hookOf === undefined ? [] : [[`${job.hookOf.hook} hook of`, job.hookOf.id] as const]),
     ['metadata', job.metadata === null ? '-' : valueCell(job.metadata)],
     ['progress', job.progress === null ? '-' : valueCell(job.progress)],
     ['dead letter', job.dlqCode ?? '-'],

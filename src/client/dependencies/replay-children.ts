@@ -13,6 +13,7 @@ import { childrenOf, readStates } from '../../actors/kernel/store-reads.ts'
 import type { Dependency, EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
+import { withHookTrigger } from '../../core/hooks.ts'
 import { isCancelledWithParent, type JobDefinition, type JobId, type JobState } from '../../core/job.ts'
 import { originOf, withOrigin } from '../../core/origin.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
@@ -122,7 +123,8 @@ class ReplayPlan {
     const descendants = this.#planned.map((job) => this.#withParents(job, resolvedBy))
     await createDependencies(this.#pins, this.#context.backend)
     const children = this.#childrenByReplay(descendants)
-    const withChildren = (job: JobDefinition): JobDefinition => ({ ...job, children: children.get(job.id) ?? [] })
+    const withChildren = (job: JobDefinition): JobDefinition =>
+      withHookTrigger({ ...job, children: children.get(job.id) ?? [] })
     return [withChildren(this.#replay), ...descendants.map(withChildren)]
   }
 

@@ -6,6 +6,7 @@ import { types } from 'node:util'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
+import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition, RetryPolicy } from '../../core/job.ts'
 import {
   DEFAULTS,
@@ -17,7 +18,7 @@ import {
   parseText,
   refuseUnknown,
 } from '../../core/options/config.ts'
-import { refuseOrigin } from '../../core/origin.ts'
+import { refuseOrigin, withOrigin } from '../../core/origin.ts'
 import { parseDuration, parseTimeout } from '../../core/time/duration.ts'
 import { parseInstant, parseRunAt } from '../../core/time/instant.ts'
 import { resolveConcurrencyKey } from '../../definitions/concurrency-key.ts'
@@ -80,6 +81,7 @@ export type EnqueueTarget = Pick<
   | 'concurrencyKey'
   | 'unique'
   | 'debounce'
+  | 'hooks'
 >
 
 export function toTarget(job: JobContract | string): EnqueueTarget {
@@ -174,7 +176,7 @@ function toDefinition(
     keepResultMs: keepResult === undefined ? target.keepResultMs : parseDuration(keepResult, 'keepResult'),
     replayOf: null,
   }
-  const withParents = withAfter(definition, options, context)
+  const withParents = withAfter(withHooks(definition, target), options, context)
   if (keyHash !== undefined) context.requireTopics()
   const job = keyHash === undefined ? withParents : Object.assign(withParents, { keyHash })
   const deduplication = resolveDeduplication(target, input, options)
@@ -183,6 +185,9 @@ function toDefinition(
 
 export const parsePriority = (value: unknown): number =>
   parseInteger(value, 'priority', -LIMITS.priority - 1, LIMITS.priority)
+
+const withHooks = (job: JobDefinition, { hooks }: EnqueueTarget): JobDefinition =>
+  hooks === undefined ? job : withHookTrigger({ ...job, metadata: withOrigin(job.metadata, { hooks }) })
 
 function withAfter(job: JobDefinition, options: EnqueueOptions, context: DefinitionContext): JobDefinition {
   const after = parseAfter(options)

@@ -10,7 +10,14 @@ export function toRecord(job: StoredJob): JobRecord {
   const { blockingParents: _open, children: _children, ...record } = withoutSettings
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
   const invokedBy = originOf(record.metadata)?.invokedBy
-  const origin = { metadata: ownMetadata(record.metadata), scheduleId, scheduledFor, ...(invokedBy && { invokedBy }) }
+  const hookOf = originOf(record.metadata)?.hookOf
+  const origin = {
+    metadata: ownMetadata(record.metadata),
+    scheduleId,
+    scheduledFor,
+    ...(hookOf && { hookOf }),
+    ...(invokedBy && { invokedBy }),
+  }
   return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeValue(progress) }
 }
 

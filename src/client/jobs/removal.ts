@@ -5,6 +5,8 @@ import { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
+import type { Engine } from '../../worker/engine.ts'
+import type { HookTrigger } from '../hooks/hook-trigger.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { isJobId } from './job-id.ts'
@@ -29,13 +31,18 @@ export interface RemovalContext {
   readonly namespace: string
   readonly backend: BackendActor
   readonly results: ResultWaiters
+  readonly hooks: HookTrigger
 }
 
-export async function removeJob(id: JobId, { namespace, backend, results }: RemovalContext): Promise<void> {
+const isFailed = (state: JobState | null | undefined): boolean => state === 'dlq' || state === 'cancelled'
+
+export async function removeJob(id: JobId, { namespace, backend, results, hooks }: RemovalContext): Promise<void> {
   if (!isJobId(id)) throw notFound(id, namespace)
   // Check first that the job exists, because a resend after a lost reply reports `not_found` for a job that it
   // removed.
   const { states } = await backend.ask('job.states', { ids: [id] })
+  // A hook job is built from the job's record, so a job that has just failed must get it before the record is deleted.
+  if (isFailed(states[0])) await hooks.enqueuePending([id])
   const { outcomes } = await backend.ask('job.remove', { ids: [id] })
   if (outcomes[0] === 'running') {
     const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'
@@ -46,7 +53,7 @@ export async function removeJob(id: JobId, { namespace, backend, results }: Remo
 }
 
 export async function purgeJobs(
-  backend: BackendActor,
+  { backend, dependencyResolver }: Pick<Engine, 'backend' | 'dependencyResolver'>,
   name: string,
   options: Partial<PurgeOptions> = {},
 ): Promise<number> {
@@ -57,6 +64,8 @@ export async function purgeJobs(
   const states = parseStates(options.state)
   if (states.includes('running')) throw invalidState('state: running jobs cannot be removed; cancel them first')
   const olderThanMs = options.olderThan === undefined ? 0 : parseDuration(options.olderThan, 'olderThan')
+  // Enqueue the pending hook jobs first, as `removeJob` does.
+  if (states.some(isFailed)) await dependencyResolver.processDue()
   let removed = 0
   let cursor: string | null = null
   do {

@@ -3,6 +3,7 @@ import { childrenOf } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
+import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseName } from '../../core/options/config.ts'
 import { replayMetadata } from '../../core/origin.ts'
@@ -23,7 +24,7 @@ export async function buildReplay(
 ): Promise<JobDefinition> {
   const replay = replayed(source, options, context)
   const children = await childrenOf(source, context.backend)
-  return children.length === 0 ? replay : { ...replay, children }
+  return children.length === 0 ? replay : { ...replay, children: [...children, ...(replay.children ?? [])] }
 }
 
 /** Copies the source's settings into a new job, and applies the replay options. */
@@ -37,7 +38,7 @@ export function replayed(
   const { keyHash } = queue === source.queue ? source : {}
   const { deduplication } = source
   const isDeadlinePast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
-  return {
+  return withHookTrigger({
     id: `${queue}/${definition.ulid()}`,
     type: source.type,
     queue,
@@ -63,5 +64,5 @@ export function replayed(
     // throttle does not apply, because it limits only the enqueues of the application.
     ...(deduplication !== undefined &&
       deduplication.kind !== 'throttle' && { deduplication: { kind: 'unique', key: deduplication.key } }),
-  }
+  })
 }

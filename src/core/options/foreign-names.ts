@@ -114,6 +114,22 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
     ['ttl'],
     { names: ['timeout'], difference: 'It limits each attempt; to expire a job that is still waiting, use deadline' },
   ],
+  [
+    ['onFailure', 'onFailed', 'onFail', 'onError', 'onExhausted', 'retriesExhausted'],
+    {
+      names: ['onDead'],
+      difference: 'It takes a job definition, not a function. That job is enqueued once, after the last attempt',
+    },
+  ],
+  [
+    ['deadLetter', 'deadLetterQueue', 'dlq'],
+    {
+      names: ['onDead'],
+      difference:
+        'It takes a job definition, not a queue name. That job receives { id, type, input, metadata, failure }, and the dead letter stays in its own queue',
+    },
+  ],
+  [['onCancel', 'onCanceled'], { names: ['onCancelled'], difference: 'It takes a job definition, not a function' }],
   [['name'], { names: ['job'] }],
   [['data', 'payload'], { names: ['input'] }],
   [['opts'], { names: ['options'] }],
@@ -147,6 +163,10 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   [
     ['removeOnFail'],
     'set retention in connect(url, { keepDead }). A number is milliseconds; to keep a number of jobs, pass { count }',
+  ],
+  [
+    ['onDead', 'onCancelled', 'onFailure', 'onCancel', 'deadLetter', 'deadLetterQueue'],
+    'set failure hooks in the job definition: defineJob(name, { onDead, onCancelled })',
   ],
   [['lifo'], 'Holdfast has no last-in, first-out order. A job with a higher priority runs first'],
   [['defaultJobOptions'], 'set the defaults of a job type in defineJob(name, options)'],

@@ -1,0 +1,90 @@
+/**
+ * Enqueues the `onDead` or `onCancelled` job of a finished job. The store retains the finished job and reports its
+ * trigger until these steps have succeeded, each of which is idempotent:
+ *
+ * 1. Enqueue the hook job, with a derived id and a deduplication key.
+ * 2. Register `HOOK_ENQUEUED_MARKER` on the finished job.
+ * 3. Unpin the finished job, so that retention applies to it.
+ */
+import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
+import {
+  BEFORE_HOOK_TRIGGERS,
+  type DueHook,
+  findDueHook,
+  HOOK_ENQUEUED_MARKER,
+  HOOK_TRIGGER,
+} from '../../core/hooks.ts'
+import { isTerminal, type JobId } from '../../core/job.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import { hashOfKey } from '../../partitions/partition.ts'
+import { buildHookJob, type HookJobContext } from './hook-job.ts'
+
+export interface HookTriggerContext extends HookJobContext {
+  readonly backend: BackendActor
+  /** Unpins the jobs that have no more than `triggerCount` children and triggers. */
+  readonly unpin: (ids: readonly JobId[], triggerCount: number) => void
+}
+
+/** The batch is small because job records include their inputs. */
+const BATCH_SIZE = 20
+
+export class HookTrigger implements TriggerHandler {
+  readonly #context: HookTriggerContext
+
+  constructor(context: HookTriggerContext) {
+    this.#context = context
+  }
+
+  async fire(triggers: readonly FiredTrigger[]): Promise<readonly FiredTrigger[]> {
+    const [completed, failed] = [new Set<JobId>(), new Set<JobId>()]
+    for (const { parent, state } of triggers) (state === 'completed' ? completed : failed).add(parent)
+    this.#context.unpin([...completed], 1)
+    const postponed = new Set<JobId>()
+    for (const ids of chunksOf([...failed], () => 1, { size: BATCH_SIZE }))
+      for (const id of await this.enqueuePending(ids)) postponed.add(id)
+    return triggers.filter(({ parent }) => postponed.has(parent))
+  }
+
+  /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was rejected by its queue. */
+  async enqueuePending(ids: readonly JobId[]): Promise<readonly JobId[]> {
+    const { backend, unpin } = this.#context
+    const pending: { readonly source: StoredJob; readonly hook: DueHook }[] = []
+    const { jobs } = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
+    for (const source of jobs) {
+      // A job that was removed has no record, and therefore no hooks.
+      if (source === null || !isTerminal(source.state)) continue
+      const triggerIds = source.children?.ids ?? []
+      if (!triggerIds.includes(HOOK_TRIGGER)) continue
+      const hook = findDueHook(source)
+      if (hook === null) unpin([source.id], 1)
+      else if (triggerIds.includes(HOOK_ENQUEUED_MARKER)) unpin([source.id], 2)
+      else pending.push({ source, hook })
+    }
+    const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook)))
+    const sourceIds = pending.map(({ source }) => source.id)
+    const enqueued = sourceIds.filter((_, index) => isStored[index])
+    if (enqueued.length > 0) {
+      const dependencies = enqueued.map((parent) => ({ parent, child: HOOK_ENQUEUED_MARKER }))
+      await backend.ask('dependency.create', { dependencies })
+      unpin(enqueued, 2)
+    }
+    return sourceIds.filter((_, index) => !isStored[index])
+  }
+
+  /** Returns false if the queue rejected the hook job. */
+  async #enqueue(source: StoredJob, hook: DueHook): Promise<boolean> {
+    const { backend, warn } = this.#context
+    const job = buildHookJob(source, hook, this.#context)
+    const send = async (placement: { readonly keyHash?: number }): Promise<EnqueueResult['outcome'] | undefined> =>
+      (await backend.ask('job.enqueue', { jobs: [{ ...job, ...placement }], resend: true })).results[0]?.outcome
+    let outcome = await send({})
+    // The hook's queue is a topic, which accepts only jobs with a key.
+    if (outcome === 'misplaced') outcome = await send({ keyHash: hashOfKey(source.id) })
+    if (outcome === 'created' || outcome === 'deduplicated') return true
+    const fields = { code: 'HOOK_POSTPONED', job_id: source.id, queue: job.queue }
+    warn(fields, `the queue of the ${hook.name} hook exceeded its enqueueRate; the reaper will retry`)
+    return false
+  }
+}
