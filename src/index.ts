@@ -96,6 +96,8 @@ export type {
   EnqueueOptions,
   Handler,
   InlineHandler,
+  InvokeManyOptions,
+  InvokeOptions,
   JobContext,
   JobContract,
   JobLogger,
@@ -153,7 +155,7 @@ export type {
   StreamInfo,
   StreamOptions,
 } from './definitions/stream.ts'
-export type { SubJobGroup } from './definitions/sub-jobs.ts'
+export type { SubJobGroup, SubJobOptions, SubJobResult } from './definitions/sub-jobs.ts'
 export type { PartitionInfo, TopicInfo, TopicKey, TopicOptions } from './definitions/topic.ts'
 export type {
   LanePolicy,

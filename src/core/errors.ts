@@ -75,6 +75,7 @@ export const ERROR_CODES = {
     'A value of `ctx.emit` cannot be serialized or exceeds a size limit. The job is dead-lettered.',
   ),
   STEP_FAILED: rule('handler', false, 'A step with a `retry` has no attempts left. `cause` is its last failure.'),
+  INVOKE_FAILED: rule('handler', false, 'A sub-job was dead-lettered, cancelled or removed. `cause` is its failure.'),
   SIGNALS_FULL: rule('unavailable', true, 'The job has reached its limit of unconsumed signals.'),
   SUSPENDED: rule('handler', true, 'Abort reason: the job was suspended to sleep or wait, and resumes later.'),
   TIMEOUT: rule('handler', true, 'Abort reason: the attempt or step exceeded its timeout.'),

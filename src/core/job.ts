@@ -72,6 +72,7 @@ export const FAILURE_CLASSES = {
   BAD_STEP: 'permanent',
   BAD_EMIT: 'permanent',
   STEP_FAILED: 'permanent',
+  INVOKE_FAILED: 'permanent',
   UNKNOWN_JOB_TYPE: 'permanent',
   PERMANENT: 'permanent',
   PERMANENT_ERROR: 'permanent',

@@ -34,6 +34,7 @@ import { type Isolation, type IsolationOptions, parseIsolation, parseModule } fr
 import { parseSchema } from './schema.ts'
 import type { StepContext } from './step.ts'
 import type { EventPlace, PublishOptions } from './stream.ts'
+import type { SubJobOptions, SubJobResult } from './sub-jobs.ts'
 import { parseTopicContract, type TopicChoice, type TopicContract, type TopicKey } from './topic.ts'
 
 /**
@@ -317,6 +318,27 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
   /**
+   * Runs a sub-job and returns its output. The sub-job is enqueued exactly once. This job is suspended meanwhile, as in
+   * `sleep`, and holds no worker slot. `name` is a step name. Rejects with INVOKE_FAILED if the sub-job is
+   * dead-lettered, cancelled or removed.
+   */
+  invoke<Input, Output, Settle extends boolean = false>(
+    name: string,
+    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
+    input: Input,
+    options?: InvokeOptions<Settle>,
+  ): Promise<Settle extends true ? SubJobResult<Output> : Output>
+  /**
+   * Runs one sub-job for each of up to 10,000 inputs, like `invoke`, and returns their outputs in input order. Rejects
+   * with PAYLOAD_TOO_LARGE if the outputs total more than four times the maximum payload size (4 MiB by default).
+   */
+  invokeMany<Input, Output, Settle extends boolean = false>(
+    name: string,
+    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
+    inputs: readonly Input[],
+    options?: InvokeManyOptions<Settle>,
+  ): Promise<(Settle extends true ? SubJobResult<Output> : Output)[]>
+  /**
    * Publishes an event to a stream, in the same way as `stream.publish()`. The event is not rolled back if this attempt
    * fails.
    */
@@ -373,6 +395,22 @@ export interface EnqueueOptions extends TopicChoice, AfterChoice, DeduplicationC
   readonly traceId?: string
   /** How long the output is retained. 0 stores no output. Default: as long as the job. */
   readonly keepResult?: Duration
+}
+
+/** Options of `ctx.invoke`. The options of `enqueue()` apply, except those for deduplication and dependencies. */
+export interface InvokeOptions<Settle extends boolean = boolean>
+  extends SubJobOptions<Settle>,
+    Omit<EnqueueOptions, 'idempotencyKey' | keyof DeduplicationChoice | keyof AfterChoice> {
+  /** Pass null to invoke a job whose definition sets `unique`. A sub-job is never deduplicated. */
+  readonly unique?: null
+  /** Pass null to invoke a job whose definition sets `debounce`. */
+  readonly debounce?: null
+}
+
+/** Options of `ctx.invokeMany`. They apply to every sub-job of the call. */
+export interface InvokeManyOptions<Settle extends boolean = boolean> extends InvokeOptions<Settle> {
+  /** The maximum number of sub-jobs that have started and not finished. They start in input order. Default: no limit. */
+  readonly concurrency?: number
 }
 
 /** A handler that runs on the main thread, as returned by `handle()` and `handleBatch()`. */

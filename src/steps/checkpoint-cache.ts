@@ -34,6 +34,8 @@ export interface NamedCheckpoints {
   readonly end: ParsedCheckpoint | null
   /** True if the wait was last recorded as the loser of a race. */
   readonly isLost?: boolean
+  /** True if all sub-jobs of an `invoke` are enqueued. */
+  readonly isEnqueued?: boolean
 }
 
 export class CheckpointCache {
@@ -89,6 +91,10 @@ export class CheckpointCache {
         this.#countBookkeeping(step.value)
         continue
       }
+      if (stored !== undefined && head.isEnqueued === true) {
+        this.#checkpointsByName.set(name, { ...stored, isEnqueued: true })
+        continue
+      }
       const isOpen = outcome === 'open'
       const begin = isOpen ? { step, head } : (stored?.begin ?? null)
       this.#checkpointsByName.set(name, { kind, begin, end: isOpen ? null : { step, head } })
@@ -129,11 +135,11 @@ export class CheckpointCache {
    * Creates the next checkpoint for Holdfast's own use, or returns null if there is no room. A job never fails for lack
    * of it.
    */
-  writeBookkeeping(head: StepHead, value: Payload): Checkpoint | null {
+  writeBookkeeping(head: StepHead, value: Payload, takes?: number): Checkpoint | null {
     if (this.bookkeepingFullness >= 1 || this.#records > RECORDS_MAX) return null
     this.#lastNumber += 1
     this.#countBookkeeping(value)
-    return { number: this.#lastNumber, head: headText(head), value }
+    return { number: this.#lastNumber, head: headText(head), value, ...(takes !== undefined && { takes }) }
   }
 
   #countBookkeeping(value: Payload): void {

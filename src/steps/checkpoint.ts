@@ -86,11 +86,13 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
   const waitStarts = new Map<string, number>()
   const records = new Map<string, StepRecord>()
   for (const step of steps) {
-    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null, subJobs } = headOf(step)
+    const head = headOf(step)
+    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null } = head
+    const { subJobs, isEnqueued } = head
     const outcome = lost === true ? 'lost' : storedOutcome
     const waitStartedAt = waitStarts.get(name)
     const { number } = step
-    const at = lost === false ? (waitStartedAt ?? step.at) : step.at
+    const at = lost === false || isEnqueued ? (waitStartedAt ?? step.at) : step.at
     if (outcome === 'open') waitStarts.set(name, at)
     // Deleting first moves the record to the end, after everything that was stored before it.
     records.delete(name)

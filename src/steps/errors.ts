@@ -1,7 +1,8 @@
 /** The BAD_STEP errors. Each reports a mistake in the handler that a retry cannot fix, and says what to do instead. */
 import { HoldfastError } from '../core/errors.ts'
+import type { SubJobsHead } from './checkpoint.ts'
 
-export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry'
+export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs'
 
 export const badStep = (reason: StepMistake, name: string, problem: string): HoldfastError =>
   new HoldfastError('BAD_STEP', problem, { details: { reason, step: name } })
@@ -25,4 +26,15 @@ export const kindChangedError = (name: string, storedKind: string, currentKind: 
     'kind',
     name,
     `'${name}' was stored as a ${storedKind} by an earlier run but is now a ${currentKind}; rename the new call and replay the job`,
+  )
+
+type SubJobs = Pick<SubJobsHead, 'type' | 'queue' | 'count'>
+
+const describeSubJobs = ({ type, queue, count }: SubJobs): string => `${count} of type '${type}' in the queue ${queue}`
+
+export const changedInputsError = (name: string, stored: SubJobs, current: SubJobs): HoldfastError =>
+  badStep(
+    'inputs',
+    name,
+    `'${name}': the sub-jobs of an earlier run (${describeSubJobs(stored)}) differ from those of this run (${describeSubJobs(current)}); compute the inputs in a step, so that every run gets the same ones`,
   )

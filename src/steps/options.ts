@@ -9,17 +9,25 @@ import { parseInstant } from '../core/time/instant.ts'
 import { parseRetryPolicy } from '../definitions/job-definition.ts'
 import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
 import { badStep } from './errors.ts'
+import { SUB_JOBS_SIGNAL_PREFIX } from './sub-jobs.ts'
 
 const NAME_BYTES_MAX = 200
 /** The longest backoff between the tries of a step. It is short because the job keeps its slot and lease meanwhile. */
 export const RETRY_DELAY_MS_MAX = 120_000
 /** The longest sleep or wait. A suspended job needs neither a slot nor a lease. */
-const WAIT_MS_MAX = 10 * 366 * 86_400_000
+export const WAIT_MS_MAX = 10 * 366 * 86_400_000
 
 export function parseStepName(name: unknown): string {
   const isName = typeof name === 'string' && name !== '' && Buffer.byteLength(name) <= NAME_BYTES_MAX
   if (isName && name.isWellFormed()) return name
   throw badStep('name', show(name), `step name: expected a string of 1 to ${NAME_BYTES_MAX} bytes; got ${show(name)}`)
+}
+
+/** Signals with the reserved prefix tell a caller that its sub-jobs have finished. */
+export function parseSignalName(value: unknown): string {
+  const name = parseStepName(value)
+  if (!name.startsWith(SUB_JOBS_SIGNAL_PREFIX)) return name
+  throw badStep('name', name, `signal name: the prefix ${SUB_JOBS_SIGNAL_PREFIX} is reserved by Holdfast; use another name`)
 }
 
 export interface StepSettings {
@@ -69,6 +77,6 @@ export function parseWaitFor(
   refuseUnknown(options ?? {}, WAIT_OPTIONS, 'options')
   if (options?.timeout === undefined)
     throw invalidArgument('timeout', "required, for example '7d', so that the job cannot wait forever")
-  const signal = options.signal === undefined ? name : parseStepName(options.signal)
+  const signal = parseSignalName(options.signal === undefined ? name : options.signal)
   return { end: parseWaitEnd(options.timeout, 'timeout'), signal }
 }

@@ -71,6 +71,7 @@ export interface Engine extends ActorServices {
   readonly enqueue: AttemptEnvironment['enqueue']
   readonly publish: PublishEvent
   readonly dependencyResolver: DependencyResolver
+  readonly subJobs: AttemptEnvironment['subJobs']
   readonly parents: AttemptEnvironment['parents']
   /** Called after the store has confirmed that a job finished. */
   readonly onFinished: (id: JobId) => void

@@ -148,6 +148,7 @@ export class Runtime {
       ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
       ...{ pool, lostSlots, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
+      subJobs: this.engine.subJobs,
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {

@@ -29,6 +29,7 @@ import type { SpanSwitch } from '../kernel/spans.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
 import type { CheckpointReader } from '../steps/checkpoint-reader.ts'
+import type { SubJobService } from '../steps/sub-job-service.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
@@ -68,6 +69,7 @@ export interface AttemptEnvironment {
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
   readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
   readonly publish: PublishEvent
+  readonly subJobs: SubJobService
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 

@@ -5,11 +5,15 @@
  */
 import type { JobId } from '../../core/job.ts'
 import { race } from '../../core/steps/awaited.ts'
+import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import type { Enqueued } from './attempt-updates.ts'
 
 type Context = JobContext<unknown>
+
+/** `input` is the array of inputs for `ctx.invokeMany`. */
+export type InvokeParameters = [name: string, job: unknown, input: unknown, options?: unknown]
 
 /** The step calls of one attempt. */
 export interface StepTransport {
@@ -17,6 +21,7 @@ export interface StepTransport {
   transaction(name: string, run: (transaction: never) => unknown): Promise<unknown>
   sleep(...args: Parameters<Context['sleep']>): Promise<unknown>
   waitFor(...args: Parameters<Context['waitFor']>): Promise<unknown>
+  invoke(method: InvokeMethod, ...args: InvokeParameters): Promise<unknown>
 }
 
 /** Connects a context to its attempt. A method may throw synchronously; the context turns that into a rejection. */
@@ -117,6 +122,12 @@ export class HandlerContext implements Context {
   }
   get waitFor(): Context['waitFor'] {
     return (...args) => rejectOnThrow(() => this.#transport.steps.waitFor(...args)) as Promise<never>
+  }
+  get invoke(): Context['invoke'] {
+    return (...args) => rejectOnThrow(() => this.#transport.steps.invoke('invoke', ...args)) as Promise<never>
+  }
+  get invokeMany(): Context['invokeMany'] {
+    return (...args) => rejectOnThrow(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
   }
   get race(): Context['race'] {
     return race

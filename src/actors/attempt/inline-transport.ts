@@ -11,6 +11,7 @@ import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import { enqueueFrom, isInsideStep, runInStep } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
+import { prepareNow } from '../steps/sub-job-call.ts'
 import { expectedAttempts, storedLogLevel } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
@@ -141,5 +142,6 @@ function createSteps(owner: AttemptOwner): StepTransport {
     },
     sleep: (name, until) => steps.sleep(name, until),
     waitFor: (name, options) => steps.waitFor(name, options),
+    invoke: (method, name, ...args) => steps.invoke({ name, method, prepare: prepareNow(owner, method, ...args) }),
   }
 }

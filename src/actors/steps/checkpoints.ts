@@ -83,11 +83,11 @@ export class Checkpoints {
 
   /** Reads the new checkpoints and the current signals. */
   async refresh(): Promise<void> {
-    for (let more = true; more; ) more = await this.#retryWhileUnavailable(() => this.#readNextPage())
+    for (let more = true; more; ) more = await this.retryWhileUnavailable(() => this.#readNextPage())
   }
 
   /** Retries a store call for as long as the store is unavailable and the attempt is active. */
-  async #retryWhileUnavailable<T>(storeCall: () => Promise<T>): Promise<T> {
+  async retryWhileUnavailable<T>(storeCall: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
         return await storeCall()
@@ -151,6 +151,16 @@ export class Checkpoints {
     return decodeResult(head, value)
   }
 
+  /** Stores a checkpoint that has no result. Never settles if the attempt ends first. */
+  async store(head: Omit<StepHead, 'leaseEpoch'>): Promise<void> {
+    await this.owner.updates.record(this.cache.write(extended(head, { leaseEpoch: this.#leaseEpoch }), ''), true)
+  }
+
+  /** Until `work` settles, no later result is delivered and no wait ends. `work` must not wait for a result. */
+  holdResults<T>(work: Promise<T>): Promise<T> {
+    return this.#inOrder(work)
+  }
+
   /** Settles like `write`, but not before the writes of lower numbers. */
   #inOrder<T>(write: Promise<T>): Promise<T> {
     this.#warnIfNearLimit()
@@ -198,7 +208,7 @@ export class Checkpoints {
       if (stored !== undefined) return stored
       // A commit whose reply was lost may still be in progress.
       // @guard step-transaction-waits-for-commit
-      if (await this.#retryWhileUnavailable(() => env.steps.isLeaseValid(job)))
+      if (await this.retryWhileUnavailable(() => env.steps.isLeaseValid(job)))
         return await this.#readOwnCheckpoint(number)
       throw leaseLost(job, 'it ended before the transaction committed')
     } catch (error) {
@@ -213,7 +223,7 @@ export class Checkpoints {
    */
   async #readOwnCheckpoint(number: number): Promise<ParsedCheckpoint | undefined> {
     const { env, job } = this.owner
-    const { jobSteps } = await this.#retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
+    const { jobSteps } = await this.retryWhileUnavailable(() => env.steps.read({ id: job.id, after: number - 1 }))
     const step = jobSteps?.steps[0]
     if (step?.number !== number) return undefined
     const head = headOf(step)
@@ -230,8 +240,8 @@ export class Checkpoints {
   }
 
   /** Stores a bookkeeping checkpoint if there is room. Nothing waits for the write. */
-  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): void {
-    const entry = this.cache.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value)
+  writeBookkeeping(head: Omit<StepHead, 'leaseEpoch'>, value: Payload, consumedSignal?: number): void {
+    const entry = this.cache.writeBookkeeping(extended(head, { leaseEpoch: this.#leaseEpoch }), value, consumedSignal)
     if (entry !== null) this.owner.updates.record(entry, true).catch(() => undefined)
   }
 
@@ -242,10 +252,23 @@ export class Checkpoints {
   }
 }
 
-/** Decodes a stored result. For a stored failure it throws STEP_FAILED, identically in every run. */
-function decodeResult({ name, outcome, failure }: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
+/** Decodes a stored result. For a stored failure it throws the same error in every run. */
+function decodeResult(head: Omit<StepHead, 'leaseEpoch'>, value: Payload): unknown {
+  const { name, kind, outcome, failure, failedSubJob } = head
   if (outcome !== 'failed') return decodeValue(value)
   const reason = failure?.message ?? 'no reason was stored'
+  if (failedSubJob !== undefined) {
+    const { id: jobId, index } = failedSubJob
+    throw new HoldfastError('INVOKE_FAILED', `the sub-job ${jobId} of '${name}' failed: ${reason}`, {
+      details: { step: name, jobId, index },
+      cause: failure,
+    })
+  }
+  if (kind === 'invoke') {
+    const code = failure?.code === 'PAYLOAD_TOO_LARGE' ? failure.code : 'INVALID_PAYLOAD'
+    const error = new HoldfastError(code, `'${name}': ${reason}`, { details: { step: name, field: 'results' } })
+    throw Object.assign(error, { permanent: true })
+  }
   throw new HoldfastError('STEP_FAILED', stepFailedPrefix(name) + reason, {
     details: { step: name },
     cause: failure,

@@ -22,6 +22,7 @@ import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
 import { isActive, type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
+import { type Invocation, SubJobCall, type SubJobCallParts } from './sub-job-call.ts'
 
 /** A wait that ends within this time keeps its worker slot instead of suspending the job. */
 const WAIT_IN_SLOT_MS = 1_000
@@ -31,6 +32,8 @@ const WAIT_IN_SLOT_MS = 1_000
  * this long.
  */
 const QUIET_MS = 10_000
+/** Replaces QUIET_MS while the handler awaits sub-jobs, which may need the slot that it holds. */
+const SUB_JOBS_QUIET_MS = 100
 /**
  * How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that
  * failed and never finish.
@@ -40,7 +43,7 @@ const LOGGED_NAMES_MAX = 10
 
 interface Wait {
   readonly name: string
-  readonly kind: Exclude<StepKind, 'step' | 'transaction'>
+  readonly kind: Exclude<StepKind, 'step' | 'transaction' | 'invoke'>
   readonly waitEnd: WaitEnd
   readonly signal: string | null
 }
@@ -68,6 +71,7 @@ export class StepRun implements RunningSteps {
   failure: Failure | null = null
   #drainTimer: TimerHandle = null
   #onStepEnd: (() => void) | null = null
+  readonly #attemptEndListeners: (() => void)[] = []
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
@@ -137,6 +141,33 @@ export class StepRun implements RunningSteps {
       const { end: waitEnd, signal } = reportAsMisuse('waitFor', name, () => parseWaitFor(parseStepName(name), options))
       return { name, kind: 'signal', waitEnd, signal }
     })
+  }
+
+  invoke(invocation: Invocation): Promise<unknown> {
+    const { name } = invocation
+    return this.#trackWait(name, async (use, onOpen) => {
+      const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
+      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
+      let history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
+      const wait: SubJobCallParts['wait'] = (fields, finish) => {
+        this.#checkpoints.requireActive()
+        const openWait: OpenWait = { ...history, ...fields, name, until: null, use }
+        history = openWait
+        onOpen(openWait)
+        const ended = this.#waits.open(openWait, async (signal) => {
+          if (this.#isInterrupted) await this.#requireRunnable()
+          return finish(signal)
+        })
+        return ended as Promise<never>
+      }
+      const attemptEnded = new Promise<void>((resolve) => this.#attemptEndListeners.push(resolve))
+      return new SubJobCall({ ...invocation, checkpoints: this.#checkpoints, earlier, attemptEnded, wait }).run()
+    })
+  }
+
+  get #isInterrupted(): boolean {
+    const { abortedBy, isOver, env } = this.#owner
+    return this.failure !== null || abortedBy !== null || isOver || env.steps.isStopping()
   }
 
   /**
@@ -214,19 +245,31 @@ export class StepRun implements RunningSteps {
     else if (!this.#owner.isOver) this.#onStepEnd?.()
   }
 
-  /** Starts a sleep or a wait for a signal. The returned promise reports to the wait when the handler awaits it. */
+  /** Starts a sleep or a wait for a signal. */
   #wait(name: string, parseWait: () => Wait): Promise<unknown> {
-    let openWait: OpenWait | null = null
-    const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
-    const result = this.#trackCall(async () => {
+    return this.#trackWait(name, async (use, onOpen) => {
       const wait = parseWait()
       const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.waitEnd
       const earlier = await this.#lookUpStep(wait.name, wait.kind, isLoadNeeded)
       if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
       const history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
-      openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, earlier), ...history, use }
+      const openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, earlier), ...history, use }
+      onOpen(openWait)
       return this.#openWait(wait, openWait)
     })
+  }
+
+  /** The returned promise reports to the call's latest wait when the handler awaits it. */
+  #trackWait(
+    name: string,
+    call: (use: WaitUse, onOpen: (wait: OpenWait) => void) => Promise<unknown>,
+  ): Promise<unknown> {
+    let openWait: OpenWait | null = null
+    const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
+    const onOpen = (wait: OpenWait): void => {
+      openWait = wait
+    }
+    const result = this.#trackCall(() => call(use, onOpen))
     const markAwaited = this.unawaited.add(name)
     return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
       markAwaited()
@@ -252,11 +295,10 @@ export class StepRun implements RunningSteps {
   }
 
   #openWait({ name, kind }: Wait, openWait: OpenWait): Promise<unknown> {
-    const { clock, steps } = this.#owner.env
+    const { clock } = this.#owner.env
     const startedAt = clock.monotonic()
     return this.#waits.open(openWait, async (signal) => {
-      const { abortedBy, isOver } = this.#owner
-      if (this.failure !== null || abortedBy !== null || isOver || steps.isStopping()) await this.#requireRunnable()
+      if (this.#isInterrupted) await this.#requireRunnable()
       const isTimedOut = kind === 'signal' && signal?.name !== openWait.signal
       // The start was stored with some later write, so the duration cannot be derived from the times of the two
       // checkpoints.
@@ -315,7 +357,8 @@ export class StepRun implements RunningSteps {
     const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
     if (delayMs <= WAIT_IN_SLOT_MS) return
     const isAwaitedSinceLastResult = waits.some(({ use }) => use.awaitedAt === this.#returnedCalls)
-    const quietMs = isAwaitedSinceLastResult ? 0 : QUIET_MS
+    const awaitsSubJobs = waits.some(({ invoke }) => invoke !== undefined)
+    const quietMs = isAwaitedSinceLastResult ? 0 : awaitsSubJobs ? SUB_JOBS_QUIET_MS : QUIET_MS
     if (now - this.#activeAt < quietMs) {
       this.#recheckIn(this.#activeAt + quietMs - now)
       return
@@ -379,6 +422,7 @@ export class StepRun implements RunningSteps {
     if (hasReturned) this.#receipts.clear()
     else this.#receipts.flush()
     this.#waits.clear()
+    for (const notify of this.#attemptEndListeners.splice(0)) notify()
     env.timers.clear(this.#quietTimer)
     env.timers.clear(this.#drainTimer)
     const unawaited = hasReturned ? this.unawaited.names : []

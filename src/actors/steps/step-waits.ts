@@ -6,6 +6,7 @@
 import type { StoredSignal } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
+import type { StepHead } from '../../steps/checkpoint.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
 /** How often a run that is not suspended polls for signals. */
@@ -36,6 +37,8 @@ export interface OpenWait {
   readonly use: WaitUse
   /** True if the wait's latest checkpoint says that it lost a race. */
   isStoredAsLost: boolean
+  /** Set if the wait belongs to a call that starts sub-jobs. It is the head of that call's start. */
+  readonly invoke?: Omit<StepHead, 'leaseEpoch'>
 }
 
 /** Stores the end of a wait. `signal` is null if the wait timed out, and has an empty name for a wake-up. */
@@ -212,7 +215,8 @@ export class StepWaits {
       // The checkpoint repeats the start of the wait, so that a 0.2.0 worker reads it as a start.
       const waitEnd = until === null ? { spanMs: Math.ceil(endsAt - now) } : { until }
       const kind = signal === null ? ({ kind: 'sleep' } as const) : ({ kind: 'signal', signal } as const)
-      this.#checkpoints.writeBookkeeping({ name, ...kind, outcome: 'open', durationMs: null, ...waitEnd, lost }, '')
+      const head = wait.invoke ?? ({ name, ...kind, outcome: 'open', durationMs: null, ...waitEnd } as const)
+      this.#checkpoints.writeBookkeeping({ ...head, lost }, '')
     }
   }
 

@@ -202,7 +202,8 @@ export class JobOperations {
         details: { jobId: id, state: source.state },
       })
     }
-    const steps = await inheritedSteps(id, options, this.#context.backend)
+    const { backend, definition } = this.#context
+    const steps = await inheritedSteps(id, options, { backend, payloadBytesMax: definition.payloadBytesMax })
     const replay = await buildReplay(source, options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))

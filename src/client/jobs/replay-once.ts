@@ -76,7 +76,7 @@ async function planReplay(
   const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition })
-  return { ...job, ...(await inheritedSteps(source.id, options, backend)) }
+  return { ...job, ...(await inheritedSteps(source.id, options, { backend, payloadBytesMax })) }
 }
 
 /** Returns the ids of the replays that were dropped because another job holds their key. */

@@ -11,7 +11,10 @@ import type { JobDefinition, JobId } from '../../core/job.ts'
 import { parseFlag, show } from '../../core/options/config.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
 import { headOf, headText, isReceipts } from '../../steps/checkpoint.ts'
+import { SUB_JOBS_SIGNAL_PREFIX } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
+import type { ResultsContext } from '../subjobs/group-results.ts'
+import { adaptInheritedCalls } from '../subjobs/replay-calls.ts'
 
 /** How many names an error lists. */
 const NAMES_MAX = 20
@@ -19,15 +22,17 @@ const NAMES_MAX = 20
 export async function inheritedSteps(
   source: JobId,
   { fromStep, resume }: ReplayOptions,
-  backend: BackendActor,
+  context: ResultsContext,
 ): Promise<Pick<JobDefinition, 'steps' | 'signals'>> {
+  const { backend } = context
   const isResumed = parseFlag(resume, 'resume')
   if (fromStep === undefined && !isResumed) return {}
   if (fromStep !== undefined && isResumed) throw invalidArgument('resume', 'cannot be combined with fromStep')
   requireFeature('steps', backend.backend, 'steps')
   // Receipts record the enqueues inside a step. They are keyed by the id of the source, so the replay cannot use them.
   const checkpoints = (await readSteps(source, backend)).filter((step) => !isReceipts(headOf(step)))
-  const inherited = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
+  const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
+  const inherited = await adaptInheritedCalls(source, selected, context)
   const inheritedHead = (step: StoredCheckpoint): string => headText({ ...headOf(step), leaseEpoch: COPIED_EPOCH })
   return {
     steps: inherited.map((step) => ({ number: step.number, head: inheritedHead(step), value: step.value })),
@@ -42,17 +47,17 @@ async function unconsumedSignals(
 ): Promise<NonNullable<JobDefinition['signals']>> {
   const [job] = (await backend.ask('job.steps', { queries: [{ id, after: lastStep }] })).jobs
   // A signal without a name is a `retryNow` for a wait of the source. The replay starts its waits again.
-  const named = (job?.signals ?? []).filter(({ name }) => name !== '')
+  const named = (job?.signals ?? []).filter(({ name }) => name !== '' && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX))
   return named.map(({ number, name, value }) => ({ name, key: `:inherited ${number}`, value }))
 }
 
-/** Drops failed steps and unfinished waits, so that the replay runs them again. */
+/** Drops failed steps and unfinished waits, so that the replay runs them again. Keeps the start of every `invoke`. */
 function succeededSteps(checkpoints: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = checkpoints.map(headOf)
   const finished = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
   return checkpoints.filter((_, index) => {
     const head = heads[index]
-    return head !== undefined && head.outcome !== 'failed' && finished.has(head.name)
+    return head !== undefined && head.outcome !== 'failed' && (finished.has(head.name) || head.kind === 'invoke')
   })
 }
 

@@ -11,7 +11,7 @@ import { createUlidFactory } from '../../core/random.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import { toRecords } from '../../steps/checkpoint.ts'
-import { parseStepName } from '../../steps/options.ts'
+import { parseSignalName } from '../../steps/options.ts'
 import { idsInInputOrder, storedCalls } from '../../steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -63,7 +63,7 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       refuseUnknown(options, SIGNAL_OPTIONS, 'options')
       const signal = {
         id,
-        name: parseStepName(name),
+        name: parseSignalName(name),
         // A generated key deduplicates the signal if it is resent after a lost reply. The prefixes keep generated
         // keys and the caller's keys apart.
         key: options.key === undefined ? `:${ulid()}` : `=${parseText(options.key, 'key', LIMITS.idempotencyKeyChars)}`,

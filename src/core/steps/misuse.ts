@@ -5,7 +5,7 @@
 import { HoldfastError, invalidArgument, isHoldfastError, PermanentError } from '../errors.ts'
 import { toFailure } from '../failure.ts'
 
-export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor' | 'race'
+export type StepCallName = 'step' | 'transaction' | 'sleep' | 'waitFor' | 'race' | 'invoke' | 'invokeMany'
 
 /**
  * Prefixes the error with the `ctx` call and marks it permanent. If uncaught, it fails the job even if its code is

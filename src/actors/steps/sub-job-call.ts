@@ -1,0 +1,196 @@
+/**
+ * The caller's side of one `ctx.invoke` or `ctx.invokeMany` call that has no result yet. A call stores three
+ * checkpoints: its start, which fixes the ids of the sub-jobs; a marker that all sub-jobs are enqueued; and its result.
+ * Between the last two, the call waits for a reserved signal, which `client/subjobs/group-triggers.ts` sends.
+ */
+import { decodeValue } from '../../backends/codec.ts'
+import type { StoredSignal } from '../../backends/protocol/index.ts'
+import { isHoldfastError } from '../../core/errors.ts'
+import type { JobId } from '../../core/job.ts'
+import { type InvokeMethod, parseInvokeArguments } from '../../core/steps/invoke-arguments.ts'
+import { misuse } from '../../core/steps/misuse.ts'
+import type { StepHead } from '../../steps/checkpoint.ts'
+import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
+import { changedInputsError } from '../../steps/errors.ts'
+import type { StepEnqueue } from '../../steps/key.ts'
+import { WAIT_MS_MAX } from '../../steps/options.ts'
+import { describeCall, groupSignal, type InheritedResult, type StoredCall } from '../../steps/sub-jobs.ts'
+import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
+import type { Checkpoints } from './checkpoints.ts'
+import type { OpenWait } from './step-waits.ts'
+import type { PreparedSubJobs } from './sub-job-service.ts'
+
+export interface Invocation {
+  readonly name: string
+  readonly method: InvokeMethod
+  /** Called only if sub-jobs remain to be enqueued. Throws or rejects if the arguments are invalid. */
+  readonly prepare: () => PreparedSubJobs | Promise<PreparedSubJobs>
+}
+
+/** Copies the arguments of an inline handler immediately, because the handler may change them after the call. */
+export function prepareNow(
+  owner: AttemptOwner,
+  method: InvokeMethod,
+  ...[job, input, options]: [job: unknown, input: unknown, options?: unknown]
+): Invocation['prepare'] {
+  try {
+    const { settings, inputs, enqueueOptions } = parseInvokeArguments(method, job, input, options)
+    const entries = inputs.map((each) => ({ job, input: each, options: enqueueOptions }) as StepEnqueue)
+    const prepared = owner.env.subJobs.prepare(owner.job.id, { method, settings, entries })
+    return () => prepared
+  } catch (error) {
+    return () => Promise.reject(error)
+  }
+}
+
+export interface SubJobCallParts extends Invocation {
+  readonly checkpoints: Checkpoints
+  readonly earlier: NamedCheckpoints | null
+  readonly attemptEnded: Promise<void>
+  /** Opens a wait, which may suspend the job. `finish` is called with the signal that ended it, or with null. */
+  readonly wait: <T>(
+    wait: Pick<OpenWait, 'signal' | 'endsAt' | 'invoke'>,
+    finish: (signal: StoredSignal | null) => T | Promise<T>,
+  ) => Promise<T>
+}
+
+/** Wraps the promise of the result, so that awaiting the store's reply does not also await the result's delivery. */
+interface Recorded {
+  readonly result: Promise<unknown>
+}
+
+export class SubJobCall {
+  readonly #parts: SubJobCallParts
+  readonly #startedAt: number
+  /** Null unless an earlier run has stored the start. */
+  readonly #call: StoredCall | null = null
+
+  constructor(parts: SubJobCallParts) {
+    this.#parts = parts
+    const { checkpoints, earlier, name } = parts
+    this.#startedAt = checkpoints.owner.env.clock.monotonic()
+    const { step, head } = earlier?.begin ?? {}
+    if (step === undefined || head?.subJobs === undefined) return
+    const inherited = decodeValue(step.value) as readonly InheritedResult[] | undefined
+    this.#call = describeCall(checkpoints.owner.job.id, name, head.subJobs, inherited ?? [])
+  }
+
+  async run(): Promise<unknown> {
+    const { checkpoints, earlier } = this.#parts
+    const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
+    const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
+    if (call.group.size === 0) return (await this.#recordOutcome(call, null)).result
+    // The previous attempt may have died between the marker and its own check.
+    if (isEnqueued && checkpoints.owner.job.attempt > 1) await this.#advance(call)
+    for (;;) {
+      const recorded = await this.#wait(call, groupSignal(call.group), WAIT_MS_MAX)
+      if (recorded !== null) return recorded.result
+      await this.#advance(call)
+    }
+  }
+
+  async #start(): Promise<StoredCall> {
+    const { checkpoints, name } = this.#parts
+    const prepared = await this.#prepare()
+    const subJobs = { ...prepared.settings, count: prepared.count, startedAt: checkpoints.owner.env.clock.now() }
+    const call = this.#call ?? describeCall(checkpoints.owner.job.id, name, subJobs, [])
+    const { type, queue, count } = call.head
+    if (type !== subJobs.type || queue !== subJobs.queue || count !== subJobs.count)
+      throw changedInputsError(name, call.head, subJobs)
+    if (call.group.size === 0) return call
+    const firstTry = this.#begin(call).then(() => this.#enqueue(call, prepared))
+    // Otherwise another result could let the handler return before its detached sub-jobs exist.
+    let retryAfterMs = await (call.group.isDetached ? checkpoints.holdResults(firstTry) : firstTry)
+    while (retryAfterMs !== null) {
+      await this.#wait(call, null, retryAfterMs)
+      retryAfterMs = await this.#enqueue(call, prepared)
+    }
+    return call
+  }
+
+  async #prepare(): Promise<PreparedSubJobs> {
+    const { checkpoints, name, method, prepare, earlier } = this.#parts
+    try {
+      const prepared = await prepare()
+      await checkpoints.retryWhileUnavailable(() => prepared.validate())
+      checkpoints.requireActive()
+      return prepared
+    } catch (error) {
+      if (earlier === null) checkpoints.cache.free(name)
+      const isMisuse = isHoldfastError(error) && /^(?:INVALID_|UNSUPPORTED|VALIDATION_|PAYLOAD_)/.test(error.code)
+      throw isMisuse ? misuse(method, name, error) : error
+    }
+  }
+
+  async #begin(call: StoredCall): Promise<void> {
+    const { checkpoints } = this.#parts
+    const { env, job } = checkpoints.owner
+    // No sub-job may exist before its id is fixed by a write that the lease has fenced.
+    if (this.#call === null) await checkpoints.store(this.#openHead(call))
+    if (await checkpoints.retryWhileUnavailable(() => env.subJobs.register(call.group))) return
+    throw leaseLost(job, 'the job has already finished')
+  }
+
+  /** Returns the time until the enqueue rate limit accepts more sub-jobs, or null if all are enqueued. */
+  async #enqueue(call: StoredCall, prepared: PreparedSubJobs): Promise<number | null> {
+    const { checkpoints, attemptEnded, earlier } = this.#parts
+    const { env, job } = checkpoints.owner
+    const { group } = call
+    const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
+    const send = () => prepared.enqueue(call, earlier !== null, requireWanted)
+    let isMarked = false
+    try {
+      const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())
+      if (retryAfterMs !== null) return retryAfterMs
+      const marked = checkpoints.store({ ...this.#openHead(call), isEnqueued: true }).then(() => true)
+      isMarked = await Promise.race([marked, attemptEnded.then(() => false)])
+      if (!isMarked) checkpoints.requireActive()
+      return null
+    } finally {
+      // Without the fenced marker, the caller may have finished before these sub-jobs were stored. Before the marker, a
+      // trigger can neither start a sub-job that is not stored yet, nor recognize one that was removed.
+      if (!isMarked || group.isSettled || group.concurrency < group.size) await this.#advance(call)
+    }
+  }
+
+  #advance({ group }: StoredCall): Promise<void> {
+    const { checkpoints } = this.#parts
+    return checkpoints.retryWhileUnavailable(() => checkpoints.owner.env.subJobs.advance(group))
+  }
+
+  /** Returns null if the wait timed out or was woken by `retryNow`. Neither ends the call. */
+  #wait(call: StoredCall, signal: string | null, spanMs: number): Promise<Recorded | null> {
+    const { checkpoints, wait } = this.#parts
+    const endsAt = checkpoints.owner.env.clock.monotonic() + spanMs
+    const head = this.#openHead(call)
+    return wait({ signal, endsAt, invoke: head }, (received) => {
+      if (received?.name === signal) return this.#recordOutcome(call, received)
+      // An unconsumed wake-up would end a later sleep.
+      if (received !== null) checkpoints.writeBookkeeping({ ...head, lost: false }, '', received.number)
+      return null
+    })
+  }
+
+  /** Other waits cannot end while the outputs are read, so the call wins a race if its signal came first. */
+  #recordOutcome(call: StoredCall, signal: StoredSignal | null): Promise<Recorded> {
+    const { checkpoints, name, method, earlier } = this.#parts
+    const { env } = checkpoints.owner
+    const failedId = decodeValue(signal?.value ?? '') as JobId | undefined
+    const reading = checkpoints.retryWhileUnavailable(() => env.subJobs.readOutcome(call, method, failedId))
+    const recorded = reading.then(({ value, ...failureFields }) => {
+      checkpoints.requireActive()
+      const durationMs = earlier === null ? Math.round(env.clock.monotonic() - this.#startedAt) : null
+      const outcome = failureFields.failure === undefined ? 'done' : 'failed'
+      const head = { name, kind: 'invoke', outcome, durationMs, subJobs: call.head, ...failureFields } as const
+      const result = checkpoints.record(head, value, signal?.number)
+      result.catch(() => undefined)
+      return { result }
+    })
+    return checkpoints.holdResults(recorded)
+  }
+
+  #openHead({ name, head: subJobs, group }: StoredCall): Omit<StepHead, 'leaseEpoch'> {
+    const signal = groupSignal(group)
+    return { name, kind: 'invoke', outcome: 'open', durationMs: null, spanMs: WAIT_MS_MAX, signal, subJobs }
+  }
+}

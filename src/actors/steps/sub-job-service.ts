@@ -1,0 +1,42 @@
+/** The store operations that a handler's sub-jobs need. The client implements them in `client/subjobs/`. */
+import type { Failure, JobId, Payload } from '../../core/job.ts'
+import type { InvokeMethod, InvokeSettings } from '../../core/steps/invoke-arguments.ts'
+import type { StepHead } from '../../steps/checkpoint.ts'
+import type { StepEnqueue } from '../../steps/key.ts'
+import type { Group, StoredCall } from '../../steps/sub-jobs.ts'
+
+export interface SubJobRequest {
+  readonly method: InvokeMethod
+  readonly settings: InvokeSettings
+  /** One entry per input. */
+  readonly entries: readonly StepEnqueue[]
+}
+
+export interface PreparedSubJobs {
+  readonly settings: InvokeSettings
+  readonly count: number
+  /** Checks the inputs against their schema, and checks that the queue accepts the jobs. Writes nothing. */
+  validate(): Promise<void>
+  /**
+   * Stores the sub-jobs that are not stored yet, for as long as `requireWanted` does not throw. Returns null if all are
+   * stored, or the time until the queue's enqueue rate limit accepts more.
+   */
+  enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null>
+}
+
+/** The contents of a call's end checkpoint. */
+export interface CallOutcome extends Pick<StepHead, 'failedSubJob'> {
+  readonly value: Payload
+  readonly failure?: Failure
+}
+
+export interface SubJobService {
+  /** Copies and encodes the inputs. Throws if an input or an option is invalid. */
+  prepare(caller: JobId, request: SubJobRequest): PreparedSubJobs
+  /** Registers the trigger that cancels the group with its caller. Returns false if the caller has already finished. */
+  register(group: Group): Promise<boolean>
+  /** Does what the trigger of a sub-job does: starts, cancels or reports the group's jobs, as their states require. */
+  advance(group: Group): Promise<void>
+  /** Reads the outcome of a call whose signal has arrived. `failedId` is the value of the signal. */
+  readOutcome(call: StoredCall, method: InvokeMethod, failedId: JobId | undefined): Promise<CallOutcome>
+}

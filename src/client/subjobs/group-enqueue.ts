@@ -1,0 +1,110 @@
+/** Builds and stores the sub-jobs of one call. Any run of the caller may repeat this, because their ids are fixed. */
+import { weightOf } from '../../actors/kernel/backend-actor.ts'
+import { traced } from '../../actors/kernel/spans.ts'
+import { readStates } from '../../actors/kernel/store-reads.ts'
+import type { PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
+import { queueOf } from '../../backends/shared/retention.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { refuseUnknown } from '../../core/options/config.ts'
+import { withOrigin } from '../../core/origin.ts'
+import { type InvokeSettings, withInputIndex } from '../../core/steps/invoke-arguments.ts'
+import { chunksOf } from '../../core/values/chunks.ts'
+import { groupTrigger, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
+import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
+import { ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
+import { requireAccepted } from '../jobs/enqueue-errors.ts'
+import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
+
+export type GroupEnqueueContext = Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'>
+
+const INVOKE_OPTIONS = new Set([...ENQUEUE_OPTIONS, 'concurrency', 'settle', 'detached'])
+
+export class GroupEnqueue implements PreparedSubJobs {
+  readonly settings: InvokeSettings
+  readonly count: number
+  readonly #request: SubJobRequest
+  readonly #context: GroupEnqueueContext
+  readonly #entries: readonly { readonly target: EnqueueTarget; readonly job: JobDefinition }[]
+  /** The sub-jobs that may not be stored yet, in order. Null before the first enqueue. */
+  #remaining: readonly JobDefinition[] | null = null
+
+  constructor(caller: JobId, request: SubJobRequest, context: GroupEnqueueContext) {
+    const { method, settings, entries } = request
+    this.settings = settings
+    this.count = entries.length
+    this.#request = request
+    this.#context = context
+    refuseUnknown(entries[0]?.options ?? {}, INVOKE_OPTIONS, 'options')
+    const definition = { ...context.definition, ulid: () => '' }
+    const sizeGuard = new BatchSizeGuard(definition.payloadBytesMax)
+    this.#entries = entries.map((entry, index) => {
+      const target = toTarget(entry.job)
+      try {
+        const job = prepareJob(target, entry.input, entry.options, definition)
+        sizeGuard.takeJob(job, false)
+        return { target, job }
+      } catch (error) {
+        throw withInputIndex(method, index, error)
+      }
+    })
+    if (this.#entries[0]?.job.keyHash !== undefined && settings.queue === queueOf(caller))
+      throw invalidArgument('topic', 'a suspended caller blocks its partition, so its sub-jobs need another topic or queue')
+  }
+
+  async validate(): Promise<void> {
+    for (const [index, { target, job }] of this.#entries.entries()) {
+      try {
+        const validation = validateJob(target, job)
+        if (validation !== undefined) await validation
+      } catch (error) {
+        throw withInputIndex(this.#request.method, index, error)
+      }
+    }
+    await this.#context.checkTopics(this.#entries.slice(0, 1).map(({ job }) => job))
+  }
+
+  async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
+    this.#remaining ??= isResumed ? await this.#withoutStored(this.#build(call)) : this.#build(call)
+    if (this.#remaining.length === 0) return null
+    return traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
+  }
+
+  #build({ group, inherited }: StoredCall): readonly JobDefinition[] {
+    const inheritedIndexes = new Set(inherited.map(([index]) => index))
+    const trigger = groupTrigger('subjob', group)
+    const after = { parents: [trigger], onFailure: 'run' } as const
+    return this.#entries
+      .filter((_, index) => !inheritedIndexes.has(index))
+      .map(({ job }, position) => ({
+        ...job,
+        id: subJobId(group, position),
+        metadata: withOrigin(job.metadata, { invokedBy: group.caller }),
+        children: [...(job.children ?? []), trigger],
+        ...(position >= group.concurrency && { after }),
+      }))
+  }
+
+  /** Saves sending the inputs again, and saves the queue's enqueue rate limit for the missing jobs. */
+  async #withoutStored(jobs: readonly JobDefinition[]): Promise<readonly JobDefinition[]> {
+    const states = await readStates(
+      jobs.map(({ id }) => id),
+      this.#context.backend,
+    )
+    return jobs.filter(({ id }) => states.get(id) === null)
+  }
+
+  async #store(allJobs: readonly JobDefinition[], requireWanted: () => void): Promise<number | null> {
+    const { backend } = this.#context
+    for (const jobs of chunksOf(allJobs, weightOf, { size: backend.backend.limits.enqueueJobs })) {
+      requireWanted()
+      // Even a first try can arrive after a later run of the caller has stored the same jobs, so it counts as a resend.
+      const { results } = await backend.ask('job.enqueue', { jobs, resend: true })
+      const refused = results.filter((result) => result.outcome === 'refused')
+      if (refused.length === 0) requireAccepted(results)
+      this.#remaining = (this.#remaining ?? []).filter((_, index) => (results[index]?.outcome ?? 'refused') === 'refused')
+      if (refused.length > 0) return Math.max(1, Math.min(...refused.map(({ retryAfterMs }) => retryAfterMs)))
+    }
+    return null
+  }
+}

@@ -1,0 +1,124 @@
+/** Reads the outputs and failures of sub-jobs, for the end checkpoint of their call and for a replay of their caller. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { readStates } from '../../actors/kernel/store-reads.ts'
+import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
+import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isHoldfastError } from '../../core/errors.ts'
+import { type Failure, failureClass, type JobId } from '../../core/job.ts'
+import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
+import type { SubJobResult } from '../../definitions/sub-jobs.ts'
+import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
+
+export interface ResultsContext {
+  readonly backend: BackendActor
+  readonly payloadBytesMax: number
+}
+
+/** The limit on the results of one call, as a multiple of the maximum payload size. */
+const PAYLOADS_MAX = 4
+/** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
+const READ = { firstJobs: 8, growth: 8, maxJobs: 500, bytes: 2 * 1024 * 1024 } as const
+
+async function* readInBatches(
+  ids: readonly JobId[],
+  backend: BackendActor,
+): AsyncGenerator<readonly (readonly [JobId, StoredJob | null])[]> {
+  let largestBytes = 1
+  for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
+    const batch = ids.slice(from, from + size)
+    const { jobs } = await backend.ask('job.get', { ids: batch })
+    for (const job of jobs) largestBytes = Math.max(largestBytes, (job?.payload.length ?? 0) + outputBytes(job))
+    yield batch.map((id, index) => [id, jobs[index] ?? null])
+    from += size
+    size = Math.min(READ.maxJobs, READ.growth * size, Math.ceil(READ.bytes / largestBytes))
+  }
+}
+
+const outputBytes = (job: StoredJob | null): number => sizeOf(job?.output ?? '')
+
+export async function readOutcome(
+  call: StoredCall,
+  method: InvokeMethod,
+  failedId: JobId | undefined,
+  { backend, payloadBytesMax }: ResultsContext,
+): Promise<CallOutcome> {
+  const ids = idsInInputOrder(call)
+  const failedAt = (id: JobId, failure: Failure): CallOutcome => ({
+    value: '',
+    failure,
+    failedSubJob: { id, index: ids.indexOf(id) },
+  })
+  if (failedId !== undefined)
+    return failedAt(failedId, describeFailure((await backend.ask('job.get', { ids: [failedId] })).jobs[0] ?? null))
+  const bytesMax = PAYLOADS_MAX * payloadBytesMax
+  const { isSettled } = call.group
+  const toResult = (value: unknown): unknown => (isSettled ? { status: 'fulfilled', value } : value)
+  const results = new Map(call.inherited.map(([, id, output]) => [id, toResult(output)]))
+  let bytes = 0
+  for await (const batch of readInBatches(subJobIds(call.group), backend)) {
+    for (const [id, job] of batch) {
+      bytes += outputBytes(job)
+      if (bytes > bytesMax) return tooLarge(bytesMax)
+      if (job?.state === 'completed' && job.output !== null) results.set(id, toResult(decodeValue(job.output)))
+      else if (isSettled) results.set(id, rejected(describeFailure(job)))
+      else return failedAt(id, describeFailure(job))
+    }
+  }
+  const ordered = ids.map((id) => results.get(id))
+  return encodeOutcome(method === 'invoke' ? ordered[0] : ordered, bytesMax)
+}
+
+/** Leaves out the stack and the nested errors, because thousands of them would exceed the size limit. */
+const rejected = ({ code, message, name }: Failure): SubJobResult<never> => ({
+  status: 'rejected',
+  reason: { code, message, ...(name !== undefined && { name }) },
+})
+
+function encodeOutcome(results: unknown, bytesMax: number): CallOutcome {
+  try {
+    return { value: encodeValue(results, 'results', bytesMax) }
+  } catch (error) {
+    if (!isHoldfastError(error)) throw error
+    if (error.code === 'PAYLOAD_TOO_LARGE') return tooLarge(bytesMax)
+    return { value: '', failure: { code: 'INVALID_PAYLOAD', message: error.message } }
+  }
+}
+
+function tooLarge(bytesMax: number): CallOutcome {
+  const message = `the results of the sub-jobs exceed the limit of ${bytesMax} bytes; store them elsewhere and return references`
+  return { value: '', failure: { code: 'PAYLOAD_TOO_LARGE', message } }
+}
+
+function describeFailure(job: StoredJob | null): Failure {
+  if (job?.state === 'dlq') return job.lastFailure ?? { code: job.dlqCode ?? 'PERMANENT', message: 'dead-lettered' }
+  if (job?.state === 'cancelled') {
+    // The last failure of a cancelled job may be the error of an earlier attempt.
+    const { lastFailure } = job
+    const isCancellation = lastFailure !== null && failureClass(lastFailure.code) === 'cancelled'
+    return isCancellation ? lastFailure : { code: 'CANCELLED', message: 'the job was cancelled' }
+  }
+  if (job?.state === 'completed' && job.output === null)
+    return { code: 'RESULT_NOT_KEPT', message: "the job's output is too large or cannot be serialized; see its log" }
+  return { code: 'JOB_NOT_FOUND', message: 'the job was removed' }
+}
+
+/** Returns the results of the sub-jobs that have completed, for a replay of the caller, up to the size limit. */
+export async function readCompleted(
+  call: StoredCall,
+  { backend, payloadBytesMax }: ResultsContext,
+): Promise<readonly InheritedResult[]> {
+  const indexes = new Map(idsInInputOrder(call).map((id, index) => [id, index]))
+  const states = await readStates(subJobIds(call.group), backend)
+  const completedIds = [...states].flatMap(([id, state]) => (state === 'completed' ? [id] : []))
+  const results = [...call.inherited]
+  let bytes = sizeOf(encodeValue(results, 'results', Number.POSITIVE_INFINITY))
+  for await (const batch of readInBatches(completedIds, backend)) {
+    for (const [id, job] of batch) {
+      bytes += outputBytes(job)
+      if (bytes > PAYLOADS_MAX * payloadBytesMax) return results
+      if (job !== null && job.output !== null) results.push([indexes.get(id) ?? 0, id, decodeValue(job.output)])
+    }
+  }
+  return results
+}

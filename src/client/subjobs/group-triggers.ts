@@ -1,0 +1,153 @@
+/**
+ * The triggers of sub-jobs and their callers (see `core/trigger.ts`). When a sub-job finishes, its trigger starts the
+ * next sub-jobs and resumes the caller. When a caller finishes, its trigger cancels the unfinished sub-jobs.
+ *
+ * A sub-job's trigger also pins the job until its caller has completed or is deleted. Until then, the caller or a
+ * replay of it may need the output, and a repeated enqueue must find the id.
+ */
+import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { Dependency } from '../../backends/protocol/index.ts'
+import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
+import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
+import { GroupScan, type States } from './group-scan.ts'
+import type { GroupStore } from './group-store.ts'
+
+/** The number of groups whose scan one client caches. */
+const SCANS_MAX = 1_000
+
+const hasFinished = (state: JobState | null = null): boolean => state === null || isTerminal(state)
+const needsSubJobs = (callerState: JobState | null = null): boolean =>
+  callerState !== null && callerState !== 'completed'
+
+export class GroupTriggers {
+  readonly #store: GroupStore
+  readonly #unpin: (ids: readonly JobId[]) => void
+  /** Least recently used first. The dependency resolver runs one handler at a time, so no scan is used concurrently. */
+  readonly #scans = new Map<string, GroupScan>()
+
+  readonly subjob: TriggerHandler = {
+    fire: (triggers) => this.#forEachGroup(triggers, 'child', (group, fired) => this.#onSubJobsFinished(group, fired)),
+    retain: async (triggers) => {
+      const callers = triggers.map(({ child }) => parseGroupTrigger(child).caller)
+      const states = await this.#store.states([...new Set(callers)])
+      return triggers.filter((_, index) => needsSubJobs(states.get(callers[index] ?? '')))
+    },
+    poll: async (waits) => {
+      await this.#forEachGroup(waits, 'parent', (group, polled) => this.#onPoll(group, polled))
+    },
+  }
+
+  readonly caller: TriggerHandler = {
+    fire: (triggers) => this.#forEachGroup(triggers, 'child', (group, fired) => this.#onCallerFinished(group, fired)),
+  }
+
+  constructor(store: GroupStore, unpin: (ids: readonly JobId[]) => void) {
+    this.#store = store
+    this.#unpin = unpin
+  }
+
+  /** Checks a group without the cache, because the dependency resolver may be using the cached scan. */
+  async advance(group: Group): Promise<void> {
+    await this.#advance(group, new GroupScan(group), [])
+  }
+
+  /** Returns the items of the groups for which `handle` returned false. */
+  async #forEachGroup<Item extends Dependency>(
+    items: readonly Item[],
+    triggerField: keyof Dependency,
+    handle: (group: Group, items: readonly Item[]) => Promise<boolean>,
+  ): Promise<readonly Item[]> {
+    const itemsByTrigger = new Map<string, Item[]>()
+    for (const item of items) {
+      const groupItems = itemsByTrigger.get(item[triggerField]) ?? []
+      groupItems.push(item)
+      itemsByTrigger.set(item[triggerField], groupItems)
+    }
+    const outcomes = await Promise.allSettled(
+      [...itemsByTrigger].map(async ([trigger, groupItems]) =>
+        (await handle(parseGroupTrigger(trigger), groupItems)) ? [] : groupItems,
+      ),
+    )
+    return outcomes.flatMap((outcome) => {
+      if (outcome.status === 'fulfilled') return outcome.value
+      // A scan may have passed jobs that were then not started.
+      this.#scans.clear()
+      throw outcome.reason
+    })
+  }
+
+  #cachedScan(group: Group): GroupScan {
+    const scan = this.#scans.get(group.idPrefix) ?? new GroupScan(group)
+    this.#scans.delete(group.idPrefix)
+    this.#scans.set(group.idPrefix, scan)
+    const [oldest = ''] = this.#scans.keys()
+    if (this.#scans.size > SCANS_MAX) this.#scans.delete(oldest)
+    return scan
+  }
+
+  async #onSubJobsFinished(group: Group, triggers: readonly FiredTrigger[]): Promise<boolean> {
+    const scan = this.#cachedScan(group)
+    const ids = triggers.map(({ parent }) => parent)
+    scan.failedId ??= triggers.find(({ state }) => state !== 'completed')?.parent ?? null
+    const callerState = await this.#advance(group, scan, ids)
+    if (!needsSubJobs(callerState)) this.#unpin(ids)
+    return hasFinished(callerState) || !mustResumeCaller(group, scan)
+  }
+
+  async #onPoll(group: Group, waits: readonly Dependency[]): Promise<boolean> {
+    const scan = this.#cachedScan(group)
+    // A job that is still waiting was not cancelled.
+    scan.cancelledThrough = null
+    const callerState = await this.#advance(group, scan, [])
+    const startable = waits.map(({ child }) => child).filter((id) => scan.hasReached(id))
+    if (group.isDetached || !hasFinished(callerState)) await this.#store.start(group, startable)
+    return true
+  }
+
+  async #onCallerFinished(group: Group, triggers: readonly FiredTrigger[]): Promise<boolean> {
+    const states = await this.#store.states([group.caller, ...subJobIds(group)])
+    // Unpinning drops the pending triggers of finished sub-jobs, so their work is done first.
+    if (group.isDetached) await this.advance(group)
+    else await this.#cancelUnfinished(group, this.#cachedScan(group), states)
+    const finished = subJobIds(group).filter((id) => states.get(id) !== null && hasFinished(states.get(id)))
+    this.#unpin([...triggers.map(({ parent }) => parent), ...(needsSubJobs(states.get(group.caller)) ? [] : finished)])
+    return true
+  }
+
+  /** Returns the state of the caller. */
+  async #advance(group: Group, scan: GroupScan, finishedIds: readonly JobId[]): Promise<JobState | null> {
+    const store = this.#store
+    const known = await store.states([group.caller, ...scan.onFinished(finishedIds)])
+    const callerState = known.get(group.caller) ?? null
+    const isOrphaned = hasFinished(callerState)
+    if (isOrphaned && !group.isDetached) {
+      // A run that has lost its lease may have stored sub-jobs after the trigger of the caller ran.
+      const { cancelledThrough } = scan
+      if (cancelledThrough === null || finishedIds.some((id) => id > cancelledThrough))
+        await this.#cancelUnfinished(group, scan, await store.states(subJobIds(group)))
+      return callerState
+    }
+    const isLimited = group.concurrency < group.size
+    if (isOrphaned && !isLimited) return callerState
+    const startable = await scan.advance(known, {
+      states: (ids) => store.states(ids),
+      isEnqueued: async () => isOrphaned || (await store.isEnqueued(group)),
+    })
+    if (isLimited) await store.start(group, startable)
+    if (!isOrphaned && mustResumeCaller(group, scan))
+      scan.isSignalled = await store.resumeCaller(group, group.isSettled ? undefined : (scan.failedId ?? undefined))
+    return callerState
+  }
+
+  async #cancelUnfinished(group: Group, scan: GroupScan, states: States): Promise<void> {
+    const stored = subJobIds(group).filter((id) => states.get(id) !== null)
+    await this.#store.cancel(
+      group,
+      stored.filter((id) => !hasFinished(states.get(id))),
+    )
+    scan.cancelledThrough = stored.at(-1) ?? ''
+  }
+}
+
+const mustResumeCaller = ({ isSettled }: Group, scan: GroupScan): boolean =>
+  !scan.isSignalled && (scan.isComplete || (!isSettled && scan.failedId !== null))

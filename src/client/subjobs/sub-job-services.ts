@@ -1,0 +1,30 @@
+/** Assembles the parts of a client that run sub-jobs: the service for its handlers, and the handlers of the triggers. */
+import type { TriggerHandlers } from '../../actors/dependencies/triggers.ts'
+import type { SubJobService } from '../../actors/steps/sub-job-service.ts'
+import type { JobId } from '../../core/job.ts'
+import { GroupEnqueue, type GroupEnqueueContext } from './group-enqueue.ts'
+import { readOutcome } from './group-results.ts'
+import { GroupStore, type GroupStoreContext } from './group-store.ts'
+import { GroupTriggers } from './group-triggers.ts'
+
+export interface SubJobsContext extends GroupEnqueueContext, GroupStoreContext {
+  readonly unpin: (ids: readonly JobId[]) => void
+}
+
+export function createSubJobs(context: SubJobsContext): {
+  readonly service: SubJobService
+  readonly triggers: TriggerHandlers
+} {
+  const store = new GroupStore(context)
+  const groups = new GroupTriggers(store, context.unpin)
+  const results = { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax }
+  return {
+    service: {
+      prepare: (caller, request) => new GroupEnqueue(caller, request, context),
+      register: (group) => store.register(group),
+      advance: (group) => groups.advance(group),
+      readOutcome: (call, method, failedId) => readOutcome(call, method, failedId, results),
+    },
+    triggers: { subjob: groups.subjob, caller: groups.caller },
+  }
+}
