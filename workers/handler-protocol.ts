@@ -13,6 +13,7 @@ import type { ErrorCode } from '../src/core/errors.ts'
 import type { Failure, RetryPolicy } from '../src/core/job.ts'
 import type { FailureHooks } from '../src/core/origin.ts'
 import type { Interest } from '../src/core/steps/awaited.ts'
+import type { InvokeMethod, InvokeSettings } from '../src/core/steps/invoke-arguments.ts'
 import type { OmittedOutput } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
@@ -94,6 +95,17 @@ export interface ThreadEnqueue {
   readonly step?: StepCallRef
 }
 
+export interface ThreadEnqueueRequest {
+  readonly jobType: string
+  readonly input: unknown
+  readonly options: ThreadEnqueue
+}
+
+/** The arguments of `ctx.invoke` or `ctx.invokeMany` with one entry per input, or the reason why they are invalid. */
+export type ThreadSubJobs =
+  | { readonly settings: InvokeSettings; readonly entries: readonly ThreadEnqueueRequest[] }
+  | { readonly error: Pick<ErrorMessage, 'message' | 'details'> & { readonly code: ErrorCode } }
+
 /** One call of a step's function. Each retry has a new `id`. */
 export interface StepCallRef {
   readonly id: number
@@ -137,7 +149,7 @@ export type ThreadMessage =
   /** The thread has rejected a value of `ctx.emit` with this BAD_EMIT error. */
   | Notice<'badEmit', Pick<ErrorMessage, 'message' | 'details'>>
   | Call<'parents'>
-  | Call<'enqueue', { jobType: string; input: unknown; options: ThreadEnqueue }>
+  | Call<'enqueue', ThreadEnqueueRequest>
   /** `event` is the event type. */
   | Call<'publish', { stream: string; event: string; value: unknown; options: unknown }>
   | Call<'step', ThreadStep>
@@ -153,6 +165,9 @@ export type ThreadMessage =
   | Notice<'stepped', { step: number; value: unknown; failure: Failure | undefined }>
   /** Starts a sleep or a wait for a signal. The thread requests its result with `awaited`. */
   | Notice<'wait', ThreadStep & { wait: number; isSleep: boolean }>
+  /** Starts a call of sub-jobs, which is awaited like a wait. Its arguments follow once they are validated. */
+  | Notice<'invoke', ThreadStep & { wait: number; method: InvokeMethod }>
+  | Notice<'subJobs', { wait: number; subJobs: ThreadSubJobs }>
   | Call<'awaited', { wait: number }>
   /** The handler has started to await the wait, or the wait has lost a race. */
   | Notice<'interest', { wait: number; interest: Interest; isNew: boolean }>

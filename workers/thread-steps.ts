@@ -5,11 +5,12 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import type { StepTransport } from '../src/actors/attempt/handler-context.ts'
+import type { InvokeParameters, StepTransport } from '../src/actors/attempt/handler-context.ts'
 import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
+import type { InvokeMethod } from '../src/core/steps/invoke-arguments.ts'
 import { reportAsMisuse, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
 import { LazyStepInfo } from '../src/core/steps/step-info.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
@@ -20,6 +21,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
 import type { StepCallRef, StepReply, ThreadStep } from './handler-protocol.ts'
 import type { MainChannel, StepInstruction, TaskScope } from './main-channel.ts'
+import { type CopyEnqueue, prepareSubJobs } from './thread-sub-jobs.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
@@ -48,10 +50,17 @@ export class ThreadSteps implements StepTransport {
   readonly #scope: TaskScope
   readonly #channel: MainChannel
   readonly #openTransaction: OpenTransaction | null
+  readonly #copyEnqueue: CopyEnqueue
   readonly #unawaited = new Unawaited()
   #lastWaitId = 0
 
-  constructor(scope: TaskScope, channel: MainChannel, openTransaction: OpenTransaction | null) {
+  constructor(
+    scope: TaskScope,
+    channel: MainChannel,
+    openTransaction: OpenTransaction | null,
+    copyEnqueue: CopyEnqueue,
+  ) {
+    this.#copyEnqueue = copyEnqueue
     this.#openTransaction = openTransaction
     this.#scope = scope
     this.#channel = channel
@@ -100,11 +109,29 @@ export class ThreadSteps implements StepTransport {
   }
 
   sleep(name: string, until: unknown): Promise<unknown> {
-    return this.#wait(name, until, true)
+    return this.#sleepOrWaitFor(name, until, true)
   }
 
   waitFor(name: string, options?: WaitForOptions): Promise<unknown> {
-    return this.#wait(name, options, false)
+    return this.#sleepOrWaitFor(name, options, false)
+  }
+
+  invoke(method: InvokeMethod, ...[name, ...args]: InvokeParameters): Promise<unknown> {
+    const { task } = this.#scope
+    return this.#wait(name, (wait) => {
+      const stepArguments = reportAsMisuse(method, name, () => toStepArguments(name, null))
+      this.#channel.post(this.#scope, { type: 'invoke', task, wait, method, ...stepArguments })
+      void prepareSubJobs(method, args, this.#copyEnqueue).then((subJobs) =>
+        this.#channel.post(this.#scope, { type: 'subJobs', task, wait, subJobs }),
+      )
+    })
+  }
+
+  #sleepOrWaitFor(name: string, options: unknown, isSleep: boolean): Promise<unknown> {
+    return this.#wait(name, (wait) => {
+      const stepArguments = reportAsMisuse(isSleep ? 'sleep' : 'waitFor', name, () => toStepArguments(name, options))
+      this.#channel.post(this.#scope, { type: 'wait', task: this.#scope.task, wait, isSleep, ...stepArguments })
+    })
   }
 
   /**
@@ -142,7 +169,7 @@ export class ThreadSteps implements StepTransport {
   }
 
   /** Starts the wait immediately, but requests its result only once the handler awaits it. */
-  #wait(name: string, options: unknown, isSleep: boolean): Promise<unknown> {
+  #wait(name: string, start: (wait: number) => void): Promise<unknown> {
     const { task } = this.#scope
     this.#lastWaitId += 1
     const wait = this.#lastWaitId
@@ -161,8 +188,7 @@ export class ThreadSteps implements StepTransport {
       )
     }
     try {
-      const stepArguments = reportAsMisuse(isSleep ? 'sleep' : 'waitFor', name, () => toStepArguments(name, options))
-      this.#channel.post(this.#scope, { type: 'wait', task, wait, isSleep, ...stepArguments })
+      start(wait)
     } catch (error) {
       isResultRequested = true
       resolveResult(Promise.reject(error))

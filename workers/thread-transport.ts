@@ -57,7 +57,7 @@ class ThreadTransport implements ContextTransport {
   }
 
   get steps(): ThreadSteps {
-    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction)
+    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction, enqueueRequest)
     return this.#steps
   }
 

@@ -75,6 +75,7 @@ import { switchFeed } from './streams/feed.ts'
 import type { StreamClient } from './streams/stream-client.ts'
 import { StreamConsumers } from './streams/stream-consumers.ts'
 import { StreamOperations, streamCalls } from './streams/stream-operations.ts'
+import { createSubJobs } from './subjobs/sub-job-services.ts'
 import { type TopicClient, TopicOperations, topicCalls } from './topics/topic-operations.ts'
 import { workerStarter } from './worker-starter.ts'
 
@@ -288,18 +289,22 @@ function createServices(platform: Platform) {
     warn,
     unpin: (ids, count) => dependencyResolver.unpin(ids, count),
   })
-  const dependencyResolver = new DependencyResolver({
-    backend,
-    retention,
-    warn,
-    triggers: { hook: hooks, output: outputTrigger },
-    onFinished: reportChildFinished(runtimes, onFinished),
-  })
   const cancelRunning = (id: JobId): void => {
     for (const runtime of runtimes) runtime.cancel(id)
   }
   const topics = new TopicOperations({ backend, retention, topics: options.topics, cancelRunning, onFinished })
   const checkTopics = (definitions: readonly JobDefinition[]): Promise<void> => topics.check(definitions)
+  const subJobs = createSubJobs({
+    ...{ backend, retention, definition, spans, checkTopics, cancelRunning, onFinished },
+    unpin: (ids) => dependencyResolver.unpin(ids),
+  })
+  const dependencyResolver: DependencyResolver = new DependencyResolver({
+    backend,
+    retention,
+    warn,
+    triggers: { ...subJobs.triggers, hook: hooks, output: outputTrigger },
+    onFinished: reportChildFinished(runtimes, onFinished),
+  })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
     ...{ dependencyResolver, spans },
@@ -329,6 +334,7 @@ function createServices(platform: Platform) {
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
+    subJobs: subJobs.service,
     parents: (job) => parentsOf(job, backend),
   }
   const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }

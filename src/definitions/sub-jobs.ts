@@ -17,8 +17,7 @@ export interface SubJobOptions<Settle extends boolean = boolean> {
  * and `name` of the failure.
  */
 export type SubJobResult<Output> =
-  | { readonly status: 'fulfilled'; readonly value: Output }
-  | { readonly status: 'rejected'; readonly reason: Failure }
+  { readonly status: 'fulfilled'; readonly value: Output } | { readonly status: 'rejected'; readonly reason: Failure }
 
 /** The sub-jobs of one `ctx.invoke` or `ctx.invokeMany` call. */
 export interface SubJobGroup {

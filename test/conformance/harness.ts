@@ -87,6 +87,8 @@ import { feedMovesSuite } from './streams/feed-moves.suite.ts'
 import { streamSuite } from './streams/stream.suite.ts'
 import { streamClientSuite } from './streams/stream-client.suite.ts'
 import { streamTraceSuite } from './streams/stream-trace.suite.ts'
+import { invokeSuite } from './subjobs/invoke.suite.ts'
+import { subJobLifetimeSuite } from './subjobs/lifetime.suite.ts'
 import { topicSuite } from './topics/topic.suite.ts'
 import { batchSuite } from './worker/batch.suite.ts'
 import { crashSuite } from './worker/crash.suite.ts'
@@ -149,6 +151,8 @@ const SUITES = [
   resumeSignalSuite,
   stepWaitSuite,
   stepTransactionSuite,
+  invokeSuite,
+  subJobLifetimeSuite,
   outputProtocolSuite,
   outputHintSuite,
   scheduleSuite,

@@ -6,9 +6,9 @@ import type { EmittedValue, ThreadEnqueue } from '../../../workers/handler-proto
 import { HoldfastError } from '../../core/errors.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
-import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { PublishOptions } from '../../definitions/stream.ts'
 import type { ThreadServices } from '../pool/thread-run.ts'
+import { restoreEnqueue } from '../steps/thread-enqueue.ts'
 import { ThreadSteps } from '../steps/thread-steps.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
@@ -45,11 +45,9 @@ export class AttemptServices implements ThreadServices {
   }
 
   enqueue(type: string, input: unknown, request: unknown): Promise<Enqueued> {
-    const { contract, options, step } = request as ThreadEnqueue
-    // Schemas cannot be cloned, so the thread has already validated the input. `leaseMs` matters only to workers.
-    const job: JobContract | string =
-      contract === null ? type : { type, input: null, output: null, leaseMs: null, ...contract }
-    const enqueue = () => this.#inline.enqueue(job, input, fromCloneable(options) as EnqueueOptions | null)
+    const { step } = request as ThreadEnqueue
+    const { job, options } = restoreEnqueue(type, input, request as ThreadEnqueue)
+    const enqueue = () => this.#inline.enqueue(job, input, options)
     return this.#inSpan(step === undefined ? enqueue : () => this.steps.inCall(step, enqueue))
   }
 

@@ -37,6 +37,9 @@ export function isThreadMessage(value: unknown): value is ThreadMessage {
       return typeof fields.step === 'number'
     case 'interest':
       return typeof fields.wait === 'number' && INTERESTS.some((interest) => interest === fields.interest)
+    case 'subJobs':
+      return typeof fields.wait === 'number'
+    case 'invoke':
     case 'wait':
       return typeof fields.wait === 'number' && hasValidOuterStep
     default:
@@ -61,7 +64,13 @@ function toErrorMessage(error: unknown): ErrorMessage {
   if (isHoldfastError(error)) {
     const { code, message, details, cause } = error
     const permanence = 'permanent' in error && ({ permanent: true } as const)
-    return { code, message, details, ...(code === 'STEP_FAILED' && { cause }), ...permanence }
+    return {
+      code,
+      message,
+      details,
+      ...((code === 'STEP_FAILED' || code === 'INVOKE_FAILED') && { cause }),
+      ...permanence,
+    }
   }
   if (error instanceof PermanentError && error.code === 'BAD_OUTPUT')
     return { code: error.code, message: error.message, details: {} }
@@ -80,6 +89,8 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'badEmit') services.rejectEmit(message.message, message.details).catch(ignoreEmitError)
   else if (message.type === 'stepped') services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') services.steps.wait(message.wait, message, message.isSleep, post)
+  else if (message.type === 'invoke') services.steps.invoke(message.wait, message, message.method, post)
+  else if (message.type === 'subJobs') services.steps.receiveSubJobs(message.wait, message.subJobs)
   else if (message.type === 'interest') services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') services.steps.unawaited(message.name)
   else if (message.type === 'ticked') services.steps.ticked()

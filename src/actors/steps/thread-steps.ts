@@ -2,10 +2,17 @@
  * The main thread's side of the steps of a handler in a thread or process. It uses the same `StepRun` as an inline
  * handler, but the step functions are called in the thread.
  */
-import type { MainMessage, StepCallRef, StepReply, ThreadStep } from '../../../workers/handler-protocol.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import type {
+  MainMessage,
+  StepCallRef,
+  StepReply,
+  ThreadStep,
+  ThreadSubJobs,
+} from '../../../workers/handler-protocol.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
+import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
@@ -13,6 +20,8 @@ import type { AbortReason } from '../pool/run-message.ts'
 import { inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
+import type { PreparedSubJobs } from './sub-job-service.ts'
+import { restoreEnqueue } from './thread-enqueue.ts'
 
 type Post = (message: MainMessage) => void
 
@@ -46,6 +55,7 @@ export class ThreadSteps {
   readonly #stepRun: StepRun
   readonly #running = new Map<number, RunningStep>()
   readonly #waits = new Map<number, Promise<unknown>>()
+  readonly #subJobReceivers = new Map<number, (subJobs: ThreadSubJobs) => void>()
   readonly #scopes = new Map<number, StepScope>()
   #requestTick: () => void = () => undefined
   #afterTick: (() => void) | null = null
@@ -146,6 +156,31 @@ export class ThreadSteps {
       isSleep ? this.#stepRun.sleep(name, options) : this.#stepRun.waitFor(name, options as WaitForOptions),
     )
     this.#waits.set(wait, result)
+  }
+
+  invoke(wait: number, step: ThreadStep, method: InvokeMethod, post: Post): void {
+    const received = new Promise<ThreadSubJobs>((resolve) => this.#subJobReceivers.set(wait, resolve))
+    const prepare = async (): Promise<PreparedSubJobs> => {
+      const subJobs = await received
+      if ('error' in subJobs) {
+        const { code, message, details } = subJobs.error
+        throw new HoldfastError(code, message, { details })
+      }
+      const { env, job } = this.#owner
+      const entries = subJobs.entries.map((each) =>
+        restoreEnqueue(each.jobType, fromCloneable(each.input), each.options),
+      )
+      return env.subJobs.prepare(job.id, { method, settings: subJobs.settings, entries })
+    }
+    this.#waits.set(
+      wait,
+      this.#begin(step, post, (name) => this.#stepRun.invoke({ name, method, prepare })),
+    )
+  }
+
+  receiveSubJobs(wait: number, subJobs: ThreadSubJobs): void {
+    this.#subJobReceivers.get(wait)?.(subJobs)
+    this.#subJobReceivers.delete(wait)
   }
 
   async awaited(wait: number): Promise<unknown> {

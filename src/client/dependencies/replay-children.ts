@@ -53,7 +53,16 @@ export async function replayWithChildren(
     const all: JobDefinition[] = []
     for (const job of jobs)
       all.push(
-        job.steps ? job : { ...job, ...(await inheritedSteps(sourceOf(job), { resume: true }, context.backend)) },
+        job.steps
+          ? job
+          : {
+              ...job,
+              ...(await inheritedSteps(
+                sourceOf(job),
+                { resume: true },
+                { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax },
+              )),
+            },
       )
     return all
   }

@@ -49,7 +49,10 @@ export class GroupEnqueue implements PreparedSubJobs {
       }
     })
     if (this.#entries[0]?.job.keyHash !== undefined && settings.queue === queueOf(caller))
-      throw invalidArgument('topic', 'a suspended caller blocks its partition, so its sub-jobs need another topic or queue')
+      throw invalidArgument(
+        'topic',
+        'a suspended caller blocks its partition, so its sub-jobs need another topic or queue',
+      )
   }
 
   async validate(): Promise<void> {
@@ -102,7 +105,9 @@ export class GroupEnqueue implements PreparedSubJobs {
       const { results } = await backend.ask('job.enqueue', { jobs, resend: true })
       const refused = results.filter((result) => result.outcome === 'refused')
       if (refused.length === 0) requireAccepted(results)
-      this.#remaining = (this.#remaining ?? []).filter((_, index) => (results[index]?.outcome ?? 'refused') === 'refused')
+      this.#remaining = (this.#remaining ?? []).filter(
+        (_, index) => (results[index]?.outcome ?? 'refused') === 'refused',
+      )
       if (refused.length > 0) return Math.max(1, Math.min(...refused.map(({ retryAfterMs }) => retryAfterMs)))
     }
     return null

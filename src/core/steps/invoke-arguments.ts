@@ -72,7 +72,7 @@ function rejectUnavailableOptions(definition: Fields, options: Fields): void {
 }
 
 /** Adds the position of the input to an error of `ctx.invokeMany`. */
-export function withInputIndex(method: InvokeMethod, index: number, error: unknown): unknown {
+export function withInputIndex<Thrown>(method: InvokeMethod, index: number, error: Thrown): Thrown | HoldfastError {
   if (method === 'invoke' || !isHoldfastError(error)) return error
   return new HoldfastError(error.code, `inputs[${index}]: ${error.message}`, { details: { ...error.details, index } })
 }
