@@ -53,7 +53,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['actors/kernel', /^src\/actors\/kernel\//],
   ['actors/schedules', /^src\/actors\/schedules\//],
   ['actors/pool', /^src\/actors\/pool\//],
-  ['actors/attempt', /^src\/actors\/(attempt|steps)\//],
+  ['actors/attempt', /^src\/actors\/(attempt|live-output|steps)\//],
   ['actors/lease', /^src\/actors\/(lease|maintenance|dependencies|topics)\//],
   ['actors/batches', /^src\/actors\/batches\//],
   ['actors/streams', /^src\/actors\/streams\//],

@@ -69,6 +69,7 @@ import { policySuite } from './limits/policy.suite.ts'
 import { policyWorkerSuite } from './limits/policy-worker.suite.ts'
 import { outputHintSuite } from './live-output/output-hint.suite.ts'
 import { outputProtocolSuite } from './live-output/output-protocol.suite.ts'
+import { watchSuite } from './live-output/watch.suite.ts'
 import { monitoringSuite } from './monitoring.suite.ts'
 import { restartSuite } from './restart.suite.ts'
 import { scheduleSuite } from './schedules/schedule.suite.ts'
@@ -154,6 +155,7 @@ const SUITES = [
   invokeSuite,
   subJobLifetimeSuite,
   outputProtocolSuite,
+  watchSuite,
   outputHintSuite,
   scheduleSuite,
   scheduleFireSuite,

@@ -164,7 +164,7 @@ export class AttemptUpdates {
     return this.output?.isWritable === true || this.checkpoints.some(({ isUrgent }) => isUrgent)
   }
 
-  /** Called when `output` has something to write. */
+  /** Called when `output` has something to write, or no longer holds back checkpoints. */
   onEmitted(): void {
     if (!this.hasEnded) this.owner.onBufferChanged(this)
   }

@@ -11,7 +11,7 @@ import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
-import { type AttemptOwner, leaseEpochOf } from '../attempt/attempt-owner.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import { type Deferred, type EmittedOutput, newDeferred } from '../attempt/attempt-updates.ts'
 import { type ChunkHeader, encodeLine, formatChunk, type ParsedChunk, parseChunk } from './chunk.ts'
 import { needsPin, OUTPUT_TRIGGER } from './output-pin.ts'
@@ -47,7 +47,7 @@ export class OutputBuffer implements EmittedOutput {
   readonly #owner: AttemptOwner
   readonly #needsPin: boolean
   /** Null once the buffer is open. */
-  #early: EarlyValue[] | null = null
+  #early: EarlyValue[] | null = []
   #attempt: number
   /** Set if this run resumes a suspended one. See `ChunkHeader`. */
   #resumesAfter: number | undefined
@@ -70,8 +70,6 @@ export class OutputBuffer implements EmittedOutput {
     this.#owner = owner
     this.#attempt = job.attempt
     this.#needsPin = needsPin(retentionOf(env.retention, job))
-    if (!this.#needsPin && leaseEpochOf(job) === 1) return
-    this.#early = []
     void this.#open()
   }
 
@@ -213,6 +211,7 @@ export class OutputBuffer implements EmittedOutput {
     this.#lines = []
     this.#sealed = []
     this.reject(error)
+    this.#owner.updates.onEmitted()
     this.#onDrained?.()
   }
 
@@ -237,9 +236,9 @@ export class OutputBuffer implements EmittedOutput {
     await env.backend.ask('dependency.create', { dependencies: [{ parent: job.id, child: OUTPUT_TRIGGER }] })
   }
 
+  /** Even attempt 1 may follow an earlier run, because a release and a suspension leave no attempt count behind. */
   async #readLastChunk(): Promise<ParsedChunk | null> {
     const { env, job } = this.#owner
-    if (leaseEpochOf(job) === 1) return null
     const readPage = async (after: number) =>
       (await env.backend.ask('job.liveOutput', { queries: [{ id: job.id, after }] })).pages[0]
     // Every value and every suspension mark together cannot reach this number, so the page has no chunks.
@@ -261,7 +260,6 @@ export class OutputBuffer implements EmittedOutput {
     this.#early = null
     this.#bufferedBytes = 0
     for (const { line, resultCount } of early) if (!this.#append(line, resultCount)) break
-    // Checkpoints may have been waiting for the buffer to open.
     this.#owner.updates.onEmitted()
     this.#wakeWaiters()
   }

@@ -4,10 +4,9 @@
  */
 import { triggerId } from '../../core/trigger.ts'
 import type { QueueRetention } from '../../definitions/retention.ts'
-import type { TriggerHandler } from '../dependencies/triggers.ts'
 
 /** Covers a lost notification, and an EventSource that reconnects after its default delay of 3 to 5 s. */
-const GRACE_MS = 10_000
+export const PIN_GRACE_MS = 10_000
 
 export const OUTPUT_TRIGGER = triggerId('output')
 
@@ -15,12 +14,7 @@ export const OUTPUT_TRIGGER = triggerId('output')
 export function needsPin(retention: QueueRetention): boolean {
   const { completedMs, cancelledMs, deadMs, completedCount, cancelledCount, deadCount } = retention
   return (
-    [completedMs, cancelledMs, deadMs].some((ms) => ms !== null && ms < GRACE_MS) ||
+    [completedMs, cancelledMs, deadMs].some((ms) => ms !== null && ms < PIN_GRACE_MS) ||
     [completedCount, cancelledCount, deadCount].some((count) => count !== null)
   )
-}
-
-export const outputTrigger: TriggerHandler = {
-  fire: async () => [],
-  retain: async (triggers) => triggers.filter(({ finishedAgoMs }) => finishedAgoMs < GRACE_MS),
 }

@@ -48,7 +48,7 @@ export async function eventStreamResponse(reader: OutputReader, id: JobId, reque
     const after = String(Math.max(0, position - 1))
     watch = new Watch(reader, { id, mayAppear: false, wasSeen: false }, { after, signal })
     await watch.verify(position)
-    const source = new EventWriter(watch, lastEventId, signal, reader.options.timers)
+    const source = new EventWriter(watch, lastEventId, request, reader.options.timers)
     return new Response(new ReadableStream(source, { highWaterMark: 0 }), { headers: HEADERS })
   } catch (error) {
     await watch?.return()
@@ -69,16 +69,17 @@ const jobNotFound = (): Response => plainResponse(404, 'The job does not exist.'
 class EventWriter {
   readonly #watch: Watch
   readonly #lastEventId: string | null
-  readonly #signal: AbortSignal | undefined
+  /** The signal of a `Request` stops following its connection once the request is garbage-collected. */
+  readonly #request: WatchRequest
   readonly #timers: Timers
   #attempt: number | null = null
   #keepAliveTimer: TimerHandle = null
   #isCancelled = false
 
-  constructor(watch: Watch, lastEventId: string | null, signal: AbortSignal | undefined, timers: Timers) {
+  constructor(watch: Watch, lastEventId: string | null, request: WatchRequest, timers: Timers) {
     this.#watch = watch
     this.#lastEventId = lastEventId
-    this.#signal = signal
+    this.#request = request
     this.#timers = timers
   }
 
@@ -121,7 +122,7 @@ class EventWriter {
       const code = isHoldfastError(error) ? error.code : null
       if (code === 'JOB_NOT_FOUND') return { text: text + endEvent('removed'), isLast: true }
       // Without a final event the viewer reconnects, and reaches another server if this one is shutting down.
-      if (code === 'CLOSED' || this.#signal?.aborted === true) return { text, isLast: true }
+      if (code === 'CLOSED' || this.#request.signal?.aborted === true) return { text, isLast: true }
       throw error
     }
   }

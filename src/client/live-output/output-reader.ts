@@ -153,7 +153,7 @@ export class OutputReader {
     const waiting = [...this.#schedules.values()].filter(({ job }) => job.waiters.size > 0)
     if (!waiting.some(({ dueAt }) => dueAt <= now)) return []
     // Polls that are due soon share the call. Otherwise each idle job would drift to a call of its own.
-    const due = waiting.filter(({ dueAt, backoffMs }) => dueAt <= now + backoffMs / 4)
+    const due = waiting.filter(({ dueAt, backoffMs }) => dueAt <= now + backoffMs / 2)
     const reads: Read[] = []
     for (const schedule of due.sort((left, right) => left.dueAt - right.dueAt)) {
       if (reads.length >= QUERIES_MAX) break
@@ -179,6 +179,7 @@ export class OutputReader {
     if (page.chunks.length === 0) schedule.hintsFrom = sentAt + EMPTY_READ_GAP_MS
     else {
       schedule.backoffMs = POLL_FIRST_MS
+      schedule.dueAt = Math.min(schedule.dueAt, sentAt + POLL_FIRST_MS)
       this.#finishHints.resetBackoff(id)
     }
     for (const { position } of job.waiters) if (!job.isAtEnd(position)) schedule.dueAt = sentAt
