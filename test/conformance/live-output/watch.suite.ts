@@ -76,14 +76,12 @@ function viewerTests({ harness }: SuiteContext): void {
 
   it('stores nothing that a handler emits after it has lost its lease', async () => {
     const hf = await harness().connect()
-    const [revoked, lost] = [gate(), gate<string | undefined>()]
+    const [revoked, lost] = [gate(), gate<unknown>()]
     const job = await hf.enqueue(emits, null)
     const handler = handle(emits, async (_, ctx) => {
       ctx.emit('stored')
       await revoked.passed
-      ctx.emit('late')
-      await eventually(() => ctx.signal.aborted, 'the abort')
-      lost.open(await codeOf(ctx.emit('later')))
+      lost.open(await eventually(() => ctx.emit('late').catch(({ code }) => code), 'a rejected value'))
     })
     await harness().worker(hf, { handlers: [handler], killGrace: '1m' })
     const watch = job.watch()
