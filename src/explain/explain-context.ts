@@ -8,6 +8,7 @@ import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 import { sharedReplayId } from '../core/replay-id.ts'
+import { isTrigger } from '../core/trigger.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import type { ExplainContext, Head } from './blockers.ts'
@@ -27,7 +28,8 @@ export async function readExplainContext(
 ): Promise<ExplainContext> {
   const readState = async (id: JobId) => (await orNull(readStates([id], backend)))?.[0]
   const { nowMs } = await backend.ask('store.health', {})
-  const { blockingParents = [], children } = job
+  const { children } = job
+  const blockingParents = job.blockingParents?.filter((id) => !isTrigger(id)) ?? []
   const parents = blockingParents.length === 0 ? null : await orNull(readStates(blockingParents, backend))
   const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)

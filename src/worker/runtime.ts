@@ -8,6 +8,7 @@ import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
 import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
+import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
@@ -277,7 +278,9 @@ export class Runtime {
     this.updates.stop()
     await this.supervisor.stop()
     await this.pool?.stop()
-    await delay(0, this.engine.timers)
+    const { dependencyResolver, timers } = this.engine
+    if (this.dispatcher.isQuiet && dependencyResolver.isBusy) await flushBriefly(dependencyResolver, timers)
+    await delay(0, timers)
   }
 
   private onAcknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {

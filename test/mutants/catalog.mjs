@@ -209,6 +209,8 @@ export const MUTANTS = [
     suite: 'test/conformance/dependencies/dependencies.suite.ts',
   },
   { guard: 'redis-child-waits-for-all-parents', change: 'false', test: 'test/redis/graph-model.test.ts' },
+  { guard: 'resolver-keeps-failed-trigger-pending', change: 'true', test: 'test/runtime/triggers.test.ts' },
+  { guard: 'resolver-fires-trigger-before-unpin', change: 'drop', test: 'test/runtime/triggers.test.ts' },
 
   // Topics
   { guard: 'sql-new-partition-waits-for-old-jobs', change: 'true', test: 'test/postgres/topic.test.ts' },

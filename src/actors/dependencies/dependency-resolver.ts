@@ -20,6 +20,7 @@ import {
   type Request,
 } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
+import { delay, type Timers } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { type Failure, isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -61,6 +62,10 @@ const CHILD_STORE_TIMEOUT_MS = 600_000
 const DUE_ENTRIES_MAX = 100
 /** The approximate number of children to notify or confirm per call. A batch takes the store a few milliseconds. */
 const BATCH_SIZE = 500
+/** `dependency.due` lists failing triggers again, so the resolver asks for up to this many extra entries. */
+const FAILING_PARENTS_MAX = 1_000
+/** A round never ends while jobs keep finishing, so `processDue` waits for at most this many further steps. */
+const STEPS_AFTER_DUE_MAX = 100
 
 export class DependencyResolver {
   readonly #options: DependencyResolverOptions
@@ -74,6 +79,9 @@ export class DependencyResolver {
   #notified: Notified[] = []
   /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
   #unusedParents: UnusedParent[] = []
+  /** The triggers that have failed in this round, by job. They do not run again until the next `processDue`. */
+  readonly #failedTriggers = new Map<JobId, Set<string>>()
+  readonly #dueWaiters = new Set<{ stepsLeft: number; readonly resolve: () => void }>()
   #isDue = false
   #round: Promise<void> | null = null
 
@@ -121,7 +129,9 @@ export class DependencyResolver {
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
   processDue(): Promise<void> {
     this.#isDue = true
-    return this.#startRound()
+    this.#failedTriggers.clear()
+    void this.#startRound()
+    return new Promise((resolve) => this.#dueWaiters.add({ stepsLeft: STEPS_AFTER_DUE_MAX, resolve }))
   }
 
   get isBusy(): boolean {
@@ -150,8 +160,22 @@ export class DependencyResolver {
   async #runRound(): Promise<void> {
     // Yield first, so that `#round` is assigned before it is cleared.
     await null
-    while (this.#hasWork) await this.#tryStep()
+    while (this.#hasWork) {
+      await this.#tryStep()
+      if (!this.#isDue) this.#advanceDueWaiters(1)
+    }
     this.#round = null
+    this.#failedTriggers.clear()
+    this.#advanceDueWaiters(STEPS_AFTER_DUE_MAX)
+  }
+
+  #advanceDueWaiters(steps: number): void {
+    for (const waiter of this.#dueWaiters) {
+      waiter.stepsLeft -= steps
+      if (waiter.stepsLeft > 0) continue
+      this.#dueWaiters.delete(waiter)
+      waiter.resolve()
+    }
   }
 
   async #tryStep(): Promise<void> {
@@ -181,7 +205,9 @@ export class DependencyResolver {
   }
 
   async #notifyNextBatch(): Promise<void> {
-    const [batch = []] = chunksOf(this.#finishedParents, ({ children }) => children.length, { size: BATCH_SIZE })
+    const [batch = []] = chunksOf(this.#finishedParents.slice(0, BATCH_SIZE), ({ children }) => children.length, {
+      size: BATCH_SIZE,
+    })
     const parents = this.#finishedParents.splice(0, batch.length)
     const notifications: ParentNotification[] = []
     const triggers: FiredTrigger[] = []
@@ -191,13 +217,19 @@ export class DependencyResolver {
         else notifications.push(this.#notificationFor(finished, child))
       }
     await this.#sendNotifications(notifications)
-    const failed = new Set((await this.#triggers.fire(triggers)).map(({ parent, child }) => `${parent} ${child}`))
-    // The store would return the failed triggers again immediately, so leave the remaining work to the next reaper run.
-    if (failed.size > 0) this.#isDue = false
-    for (const { parent, children } of parents) {
-      const confirmed = failed.size === 0 ? children : children.filter((child) => !failed.has(`${parent} ${child}`))
-      if (confirmed.length > 0) this.#notified.push({ parent, children: confirmed })
-    }
+    for (const { parent, child } of await this.#triggers.fire(triggers))
+      this.#failedTriggers.set(parent, (this.#failedTriggers.get(parent) ?? new Set<string>()).add(child))
+    this.#notified.push(...this.#withoutFailedTriggers(parents))
+  }
+
+  #withoutFailedTriggers(parents: readonly FinishedParent[]): readonly FinishedParent[] {
+    // @guard resolver-keeps-failed-trigger-pending
+    if (this.#failedTriggers.size === 0) return parents
+    return parents.flatMap((finished) => {
+      const failed = this.#failedTriggers.get(finished.parent)
+      const children = finished.children.filter((child) => failed?.has(child) !== true)
+      return children.length === 0 ? [] : [{ ...finished, children }]
+    })
   }
 
   /** Confirms the sent notifications and the unused parents to the store, and fetches the work that is due. */
@@ -205,20 +237,22 @@ export class DependencyResolver {
     // Other processes may be about to send their own notifications, so ask for more only when necessary.
     const shouldFetchMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
     const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
+    const unused = this.#unusedParents.splice(0, 2 * BATCH_SIZE)
     const request = {
       notified,
-      forget: this.#unusedParents.map(({ parent }) => parent),
-      finishedChildren: this.#unusedParents.map(({ childCount }) => childCount),
-      limit: shouldFetchMore ? DUE_ENTRIES_MAX : 0,
+      forget: unused.map(({ parent }) => parent),
+      finishedChildren: unused.map(({ childCount }) => childCount),
+      limit: shouldFetchMore ? DUE_ENTRIES_MAX + Math.min(this.#failedTriggers.size, FAILING_PARENTS_MAX) : 0,
     }
-    this.#unusedParents = []
     this.#isDue = false
     const { pendingParents, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
-    this.#finishedParents.push(...pendingParents)
-    if (shouldFetchMore && [pendingParents, polls, expiring].some(({ length }) => length >= DUE_ENTRIES_MAX))
-      this.#isDue = true
+    const newParents = this.#withoutFailedTriggers(pendingParents)
+    this.#finishedParents.push(...newParents)
+    // A page that has only failing triggers would be returned again and again.
+    const pages = newParents.length === 0 ? [polls, expiring] : [pendingParents, polls, expiring]
+    if (shouldFetchMore && pages.some(({ length }) => length >= request.limit)) this.#isDue = true
     const waits = polls.flatMap(({ child, parents }) => parents.map((parent) => ({ parent, child })))
-    await this.#registerAndNotify(waits.filter(({ parent }) => !isTrigger(parent)))
+    await this.#registerAndNotify(waits)
     await this.#triggers.poll(waits.filter(({ parent }) => isTrigger(parent)))
     if (expiring.length === 0) return
     const unusedParents = await this.#findUnused(expiring)
@@ -273,9 +307,13 @@ export class DependencyResolver {
     if (finished.length > 0) await this.#registerAndNotify(finished)
   }
 
-  /** Registers the children with their parents again, and notifies them of parents that are finished or missing. */
+  /**
+   * Registers the children with their parents again, and notifies them of parents that are finished or missing. A
+   * trigger that a job waits for is skipped, because it is not a job and would count as missing.
+   */
   async #registerAndNotify(dependencies: readonly Dependency[]): Promise<void> {
-    for (const batch of chunksOf(dependencies, () => 1, { size: BATCH_SIZE })) {
+    const onJobs = dependencies.filter(({ parent }) => !isTrigger(parent))
+    for (const batch of chunksOf(onJobs, () => 1, { size: BATCH_SIZE })) {
       const { parents } = await this.#options.backend.ask('dependency.create', { dependencies: batch })
       const notifications = batch.flatMap(({ parent, child }, index) => {
         const status = parents[index] ?? null
@@ -316,6 +354,7 @@ export class DependencyResolver {
       const state = states.get(parent) ?? null
       return { parent, child, state: state !== null && isTerminal(state) ? state : 'cancelled' }
     })
+    // @guard resolver-fires-trigger-before-unpin
     for (const { parent } of await this.#triggers.fire(fired)) needed.add(parent)
     return needed
   }
@@ -347,6 +386,13 @@ export class DependencyResolver {
       this.#options.backend,
     )
   }
+}
+
+const SHUTDOWN_FLUSH_MS = 1_000
+
+/** Lets the resolver finish its round before a shutdown, within a time limit. Other workers do any work that remains. */
+export async function flushBriefly(resolver: DependencyResolver, timers: Timers): Promise<void> {
+  await Promise.race([resolver.flush(), delay(SHUTDOWN_FLUSH_MS, timers, true)])
 }
 
 function parentFailure(parent: JobId, state: ParentStatus['state'] | undefined): Failure {

@@ -90,9 +90,10 @@ export class MemoryStore {
     }),
     'job.logs': ({ queries }) => ({ logs: queries.map((query) => view.readLogLines(this.jobs.get(query.id), query)) }),
     'job.cancel': (request) => this.dependencies.withFinishedParents(cancel(this.context, request, this.clock.now())),
-    'job.remove': ({ ids }) => ({
-      outcomes: ids.map((id) => remove(this.context, this.jobs.get(id), this.clock.now())),
-    }),
+    'job.remove': ({ ids }) =>
+      this.dependencies.withFinishedParents({
+        outcomes: ids.map((id) => remove(this.context, this.jobs.get(id), this.clock.now())),
+      }),
     'job.promote': (request) => promote(this.context, request, this.clock.now()),
     'job.steps': (request) => view.readSteps(this.jobs, request, this.clock.now()),
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
@@ -118,11 +119,12 @@ export class MemoryStore {
       listKeys(this.queues.get(query.queue), query, { running: this.running.list(), now: this.clock.now() }),
     'queue.purge': (request) => {
       const now = this.clock.now()
-      return purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })
+      const reply = purge(this.jobs.values(), request, { now, remove: (row) => remove(this.context, row, now) })
+      return this.dependencies.withFinishedParents(reply)
     },
     'store.maintain': (request) => {
       this.jobKeys.prune(this.clock.now())
-      return maintain(this.context, request, this.clock.now())
+      return this.dependencies.withFinishedParents(maintain(this.context, request, this.clock.now()))
     },
     'topic.describe': (request) => describeTopics(this.context, request, this.clock.now()),
     'schedule.change': (request) => this.schedules.change(request, this.context, this.clock.now()),

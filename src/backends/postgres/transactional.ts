@@ -114,7 +114,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
-    if (isSingleJobWithoutKey(step)) {
+    if (isSinglePlainJob(step)) {
       const result = yield* this.step({ ...step, name: 'job_enqueue_one' })
       // `job_enqueue_one` leaves the jobs of a fair queue to `job_enqueue`.
       if ((result as Written).written[0] === true) return result
@@ -152,8 +152,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 }
 
-const isSingleJobWithoutKey = ({ name, rows }: Step): boolean =>
-  name === 'job_enqueue' && rows.length === 1 && rows[0]?.key === null
+const isSinglePlainJob = ({ name, rows }: Step): boolean =>
+  name === 'job_enqueue' && rows.length === 1 && rows[0]?.key === null && rows[0].is_parent === 0
 
 const EVENT_CHUNK_LIMITS = { count: 1_000, size: 4 * 1024 * 1024 }
 const SQL_STATE = /^[0-9A-Z]{5}$/

@@ -13,8 +13,8 @@
  * 4. `debounce`, if the request may be a resend and the key has already applied this or a greater id from the same
  *    sender: `deduplicated` with the newest job, and nothing changes. A key remembers `DEBOUNCE_SENDERS_MAX` senders.
  * 5. `debounce`, if the newest job of the key was created by `debounce` and was never claimed: `deduplicated` with that
- *    job. It keeps its id, creation time, signals and children, and takes every other field from the new job. Its run
- *    time becomes `min(now + waitMs, createdAt + maxWaitMs)`.
+ *    job. It keeps its id, creation time, signals and children, gains the triggers of the new job, and takes every other
+ *    field from it. Its run time becomes `min(now + waitMs, createdAt + maxWaitMs)`.
  * 6. Otherwise the job is created, subject to the enqueue rate limit. A debounced job runs at `now + waitMs`, and is a
  *    follow-up if the key has an owner.
  *

@@ -333,7 +333,7 @@ export interface JobProtocol {
   /** Removes jobs that are not running, with all their data, and frees their idempotency keys. */
   'job.remove': {
     request: { readonly ids: readonly JobId[] }
-    reply: { readonly outcomes: readonly RemoveOutcome[] }
+    reply: WithFinishedParents & { readonly outcomes: readonly RemoveOutcome[] }
   }
   /** Makes scheduled and retrying jobs due now. */
   'job.promote': {

@@ -1,5 +1,7 @@
 /** Protocol messages for queues and the store as a whole: counts, policies, maintenance and health. */
+
 import type { JobId, JobState, TerminalState } from '../../core/job.ts'
+import type { WithFinishedParents } from './dependency-messages.ts'
 
 /** The number of delayed jobs and pending retries whose run time has come. */
 export interface DueCounts {
@@ -225,7 +227,10 @@ export interface StoreProtocol {
     }
   }
   /** Removes jobs in the same way as `job.remove`. The last batch returns a null cursor. */
-  'queue.purge': { request: Purge; reply: { readonly removed: number; readonly cursor: string | null } }
+  'queue.purge': {
+    request: Purge
+    reply: WithFinishedParents & { readonly removed: number; readonly cursor: string | null }
+  }
   /**
    * Removes up to `limit` finished jobs and outputs that exceed retention by age or count. Also promotes due jobs and
    * dead-letters jobs past their deadline, in all queues.
@@ -238,7 +243,7 @@ export interface StoreProtocol {
       /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
       readonly isContinuation?: boolean
     }
-    reply: {
+    reply: WithFinishedParents & {
       /** The number of finished jobs that retention removed. */
       readonly pruned: number
       /** The number of outputs that were removed from jobs that are still retained. */

@@ -9,6 +9,7 @@ import { edit } from './deduplication/edit.ts'
 import { keyHolders } from './deduplication/stored-keys.ts'
 import { notifyChildren } from './dependencies/child.ts'
 import { createDependencies, dueDependencyWork } from './dependencies/dependencies.ts'
+import { withDeadParents } from './dependencies/parent.ts'
 import { cancel, promote } from './jobs/control.ts'
 import { enqueue } from './jobs/enqueue.ts'
 import { reap, renew } from './jobs/lease.ts'
@@ -50,7 +51,11 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
   const trim = new Trim()
   return {
     'job.enqueue': (request) => enqueue(request),
-    'job.ackAndClaim': ackAndClaim,
+    *'job.ackAndClaim'(request) {
+      const reply = yield* ackAndClaim(request)
+      const deadlinedIds = reply.claimResults.flatMap(({ deadlined }) => deadlined)
+      return deadlinedIds.length === 0 ? reply : yield* withDeadParents(reply, deadlinedIds)
+    },
     'lease.renew': renew,
     'lease.reap': reap,
     'job.update': updateJobs,

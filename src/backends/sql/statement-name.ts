@@ -107,6 +107,7 @@ export const SHARED_STATEMENTS = [
   'namespace_add',
   'namespace_find',
   'output_drop',
+  'parent_add',
   'parent_defer',
   'parent_drop',
   'parent_expiring',

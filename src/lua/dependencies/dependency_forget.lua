@@ -13,29 +13,45 @@ for _, set in ipairs({ keep, keep_outputs }) do
   redis.call('ZCARD', set)
 end
 check_permissions(meta, MOVE_COMMANDS)
-local count = 0
+local ids, members, forgotten, deleted, expired_jobs, expired_outputs = {}, {}, {}, {}, {}, {}
 for offset = 1, #ARGV, 2 do
-  local id = ARGV[offset]
-  index_children(id, parse_parent(redis.call('HGET', parents, id)))
-  local is_unused = redis.call('ZLEXCOUNT', children, '[' .. id .. ' a', '(' .. id .. ' d')
-    <= tonumber(ARGV[offset + 1])
-  local members = {}
-  if is_unused and count < DEPENDENCIES_MAX then members = child_members(id, 'a', 'd', DEPENDENCIES_MAX - count) end
-  write('ZREM', children, members)
-  count = count + #members
-  if is_unused and count < DEPENDENCIES_MAX then
-    local parent = parse_parent(redis.call('HGET', parents, id))
-    if has_mark(parent, 't') then redis.call('ZADD', keep, now_text, id) end
-    if has_mark(parent, 'o') then redis.call('ZADD', keep_outputs, now_text, id) end
-    if parent.replayed == '' then
-      redis.call('HDEL', parents, id)
-    else
-      parent.marks = ''
-      save_parent(id, parent)
-    end
-    for _, set in ipairs({ untold, leaving }) do
-      redis.call('ZREM', set, id)
-    end
+  ids[#ids + 1] = ARGV[offset]
+end
+
+-- Returns the next `limit` members of `children` to remove, or nil if the parent has gained a child.
+local function unused_members(id, finished_count, limit)
+  local page = child_members(id, 'a', 'd', limit)
+  local count = #page < limit and #page or redis.call('ZLEXCOUNT', children, '[' .. id .. ' a', '(' .. id .. ' d')
+  return count <= finished_count and page or nil
+end
+
+local function forget(id, parent)
+  forgotten[#forgotten + 1] = id
+  if has_mark(parent, 't') then add(expired_jobs, now_text, id) end
+  if has_mark(parent, 'o') then add(expired_outputs, now_text, id) end
+  if parent.replayed == '' then
+    deleted[#deleted + 1] = id
+  else
+    parent.marks = ''
+    save_parent(id, parent)
   end
 end
-return count
+
+for index, text in ipairs(read('HMGET', parents, ids)) do
+  local id, parent = ids[index], parse_parent(text)
+  index_children(id, parent)
+  local page = unused_members(id, tonumber(ARGV[index * 2]), DEPENDENCIES_MAX - #members)
+  for _, member in ipairs(page or {}) do
+    members[#members + 1] = member
+  end
+  if #members == DEPENDENCIES_MAX then break end
+  if page then forget(id, parent) end
+end
+write('ZREM', children, members)
+write('ZADD', keep, expired_jobs)
+write('ZADD', keep_outputs, expired_outputs)
+write('HDEL', parents, deleted)
+for _, set in ipairs({ untold, leaving }) do
+  write('ZREM', set, forgotten)
+end
+return #members

@@ -80,6 +80,28 @@ local function store_dependencies(text, reply, sequence)
   end
 end
 
+-- A debounced job that was merged into another job (letter d) passes its triggers on to that job.
+local function add_merged_triggers(reply)
+  local owner_at, owner_count = {}, 0
+  for position in string.gmatch(reply[1], '()d') do
+    owner_count = owner_count + 1
+    -- The spec of a debounced job starts with #d or #r (see unique_rules.lua).
+    if string.find(job_args[position * 3 - 1], '^#[dr]') then owner_at[position] = reply[2][owner_count] end
+  end
+  if not next(owner_at) then return end
+  for arg_index = #job_args + 1, #all_args - 1 do
+    local position, child_ids = string.match(all_args[arg_index], '^(%d+).*|([^|]*)$')
+    local id = owner_at[tonumber(position)]
+    for trigger in string.gmatch(id and ' ' .. child_ids or '', ' (~%S+)') do
+      local parent = parse_parent(redis.call('HGET', parents, id))
+      index_children(id, parent)
+      mark(parent, 'n')
+      save_parent(id, parent)
+      redis.call('ZADD', children, 0, id .. ' a' .. trigger)
+    end
+  end
+end
+
 local function run_wrapped()
   local ARGV = job_args
 --@script
@@ -100,5 +122,6 @@ write('HSET', parents, records)
 for key, list in pairs({ [questions] = polling, [open_parents] = open_members, [children] = child_entries }) do
   write('ZADD', key, list)
 end
+add_merged_triggers(reply)
 redis.call('HSET', meta, 'linked', 1)
 return reply

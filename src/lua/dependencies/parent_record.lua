@@ -74,16 +74,18 @@ local function unnotified_children(id, parent, limit)
   return child_members(id, 'a', has_mark(parent, 'g') and 'c' or 'b', limit)
 end
 
--- Adds a finished parent to the reply, with as many unnotified children as still fit.
+-- Adds a finished parent to the reply, with as many unnotified children as still fit. Returns whether it has any.
 local function report_finished(id, parent)
+  if reported_count == REPORTED_MAX then return #unnotified_children(id, parent, 1) > 0 end
   local members = unnotified_children(id, parent, math.min(CHILDREN_MAX, REPORTED_MAX - reported_count))
-  if #members == 0 then return end
+  if #members == 0 then return false end
   local entry = { id, parent.state .. (has_mark(parent, 'g') and 'g' or '') }
   for index, member in ipairs(members) do
     entry[index + 2] = string.sub(member, #id + 3)
   end
   finished_parents[#finished_parents + 1] = entry
   reported_count = reported_count + #members
+  return true
 end
 
 local function mark_for_notification(id, parent)

@@ -66,7 +66,7 @@ end
 -- Cancels (`letter` c) or dead-letters (`letter` d) a child, and returns the letter.
 local function finish_child(id, header, notification, letter)
   unplace(id, header, nil)
-  if notification.keep_ms ~= '0' then redis.call('HSET', failures, id, notification.failure) end
+  redis.call('HSET', failures, id, notification.failure)
   local ending = { set = dlq, state = 'D', code = notification.code }
   if letter == 'c' then ending = { set = cancelled, state = 'K', code = '' } end
   ending.keep_ms = notification.keep_ms

@@ -67,10 +67,7 @@ local function complete_indexed_parents(ids, parent_texts, is_retained)
   write('HSET', parents, records)
   release_same_queue(ids)
   for _, id in ipairs(ids) do
-    if #unnotified_children(id, parsed[id], 1) > 0 then
-      add(times, now_text, id)
-      report_finished(id, parsed[id])
-    end
+    if report_finished(id, parsed[id]) then add(times, now_text, id) end
   end
   write('ZADD', untold, times)
   write('ZADD', leaving, pinned)

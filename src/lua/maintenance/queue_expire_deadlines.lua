@@ -20,7 +20,7 @@ for _, id in ipairs(ids) do
   local job = header and (run_text and parse_run(run_text) or first_run(header))
   if job then
     unplace(id, header, run_text and job)
-    if keep_ms ~= '0' then redis.call('HSETNX', failures, id, failure) end
+    redis.call('HSETNX', failures, id, failure)
     finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = 'DEADLINE_EXCEEDED' })
     dead_lettered_ids[#dead_lettered_ids + 1] = id
   else

@@ -68,7 +68,7 @@ local function dead_letter(member, failure)
   local ready_at = math.max(tonumber(string.sub(member, 51, 63)) or 0, changed_at)
   if now - ready_at < tonumber(dead_after_ms) then return end
   unplace(id, header, run_text and job)
-  if keep_ms ~= '0' then redis.call('HSETNX', failures, id, failure) end
+  redis.call('HSETNX', failures, id, failure)
   finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = 'UNKNOWN_JOB_TYPE' })
   dead_lettered_ids[#dead_lettered_ids + 1] = id
 end

@@ -113,6 +113,7 @@ describe('PostgreSQL statements', () => {
       'admitted',
       'deduplication',
       'linked',
+      'is_parent',
     ]
     // Only `job_enqueue` inserts into a fair queue, which parks new jobs.
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'

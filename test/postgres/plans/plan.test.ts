@@ -149,6 +149,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['dependency_due', () => ({}), undefined],
   ['parent_find', waiting, undefined],
   ['parent_states', found, undefined],
+  ['parent_add', held, undefined],
   ['parent_mark', (index) => ({ ...held(index), waits: 0 }), undefined],
   ['parent_pin', (index) => ({ id: `c/${JOBS - index}` }), undefined],
   ['parent_finish', (index) => ({ ...over(index), queue: 'c', state: 'dlq', keep_ms: 1, leave_ms: 1 }), undefined],

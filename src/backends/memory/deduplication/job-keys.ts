@@ -1,6 +1,7 @@
 /** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
+import type { Dependencies } from '../dependencies/dependencies.ts'
 import type { JobAccess } from '../jobs/control.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { redefine } from './edit.ts'
@@ -33,7 +34,7 @@ export class JobKeys {
   /** The number of follow-ups that have become owners. The backend wakes workers when it changes. */
   released = 0
 
-  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue'>) {}
+  constructor(private readonly store: Pick<JobAccess, 'jobs' | 'queue'> & { readonly dependencies: Dependencies }) {}
 
   /** Merges a job into the job that holds its key. Returns null if the job must be created. */
   merge(job: JobDefinition, rule: Deduplication, mayBeResend: boolean, now: number): EnqueueResult | null {
@@ -54,6 +55,7 @@ export class JobKeys {
     const runAt = Math.min(now + rule.waitMs, newest.createdAt + (rule.maxWaitMs ?? Number.POSITIVE_INFINITY))
     const definition = { ...job, id: newest.definition.id }
     redefine(newest, this.store.queue(job.queue), { definition, runAt, now })
+    this.store.dependencies.onReplaced(definition)
     rememberSender(holders, rule, job.id)
     return duplicateOf(newest)
   }

@@ -1,5 +1,6 @@
 /** Job dependencies in the memory store. Combines the index of parents with the set of blocked children. */
-import type { JobId } from '../../../core/job.ts'
+import type { JobDefinition, JobId } from '../../../core/job.ts'
+import { isTrigger } from '../../../core/trigger.ts'
 import type { Reply, Request, StoredJob, WithFinishedParents } from '../../protocol/index.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { toStoredJob } from '../jobs/view.ts'
@@ -21,6 +22,11 @@ export class Dependencies {
     if (row.definition.after !== undefined) this.blocked.add(row, now)
     const { id, children } = row.definition
     if (children !== undefined) this.parents.add(id, children)
+  }
+
+  /** Called when `debounce` has given a job a new definition. */
+  onReplaced({ id, children = [] }: JobDefinition): void {
+    this.parents.add(id, children.filter(isTrigger))
   }
 
   /** Called for every job that finishes. */

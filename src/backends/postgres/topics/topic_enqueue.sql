@@ -4,7 +4,7 @@
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, key_hash bigint, source text, deduplication json
+--! rows: admitted integer, key_hash bigint, source text, deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT
@@ -14,7 +14,7 @@ input AS MATERIALIZED (
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
     max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
-    source, deduplication, i
+    source, deduplication, is_parent, i
   )
   JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
   -- A topic with an enqueue rate limit accepts only admitted jobs.
@@ -50,7 +50,7 @@ inserted_jobs AS (
     CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
     deduplication,
-    CASE WHEN deduplication IS NOT NULL THEN true END,
+    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     concurrency_key, true, key_hash,
     CASE WHEN input.source IS NOT NULL THEN coalesce(source.place, source.seq, 0) END,
     CASE

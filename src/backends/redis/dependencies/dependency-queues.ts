@@ -10,9 +10,6 @@ export const TERMINAL_STATE_CODES: Readonly<Record<string, TerminalState>> = {
   D: 'dlq',
 }
 
-/** The size of the buffer. `dependency.due` finds any further finished parents. */
-const BUFFERED_MAX = 1000
-
 /** Each entry has the parent's id, its state letter (followed by `g` if a replay resolved it), and its children. */
 export function readFinishedParents(queue: string, reply: RedisReply | undefined): readonly FinishedParent[] {
   return listOf(reply).map((each) => {
@@ -28,6 +25,7 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
 
 export class DependencyQueues {
   private readonly queues = new Set<string>()
+  /** Every message that can finish jobs empties this buffer, so it needs no limit. */
   private finishedParents: FinishedParent[] = []
   /** Called when a script has written feed events in a queue. */
   onFeedWritten: (queue: string) => void = () => {}
@@ -46,8 +44,7 @@ export class DependencyQueues {
    */
   readReply(queue: string, [parentEntries, isOver, hasWrittenFeed]: readonly RedisReply[]): void {
     if (hasWrittenFeed === 1) this.onFeedWritten(queue)
-    if (this.finishedParents.length < BUFFERED_MAX)
-      this.finishedParents.push(...readFinishedParents(queue, parentEntries))
+    this.finishedParents.push(...readFinishedParents(queue, parentEntries))
     if (isOver === 1) this.queues.delete(queue)
   }
 

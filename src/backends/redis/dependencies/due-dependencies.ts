@@ -40,8 +40,9 @@ export async function dependenciesDue(
   { session, registry }: DependencyContext,
   { notified, forget, finishedChildren, limit }: Request<'dependency.due'>,
 ): Promise<Reply<'dependency.due'>> {
-  await markNotified(session, notified)
+  // A job is often confirmed and forgotten in the same call. Forgetting comes first, because it makes the rest cheaper.
   await unregisterChildren(session, forget, finishedChildren)
+  await markNotified(session, notified)
   if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
   await registry.list()
   const pendingParents: Reply<'dependency.due'>['pendingParents'][number][] = []

@@ -149,6 +149,7 @@ export async function maintain(
     ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
     ...(deferred.length > 0 && { deferred: deferred.slice(0, DEFERRED_TYPES_MAX) }),
     ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
+    ...session.dependencyQueues.takeFinished(),
   }
 }
 
@@ -219,7 +220,7 @@ export async function remove(
     }
     onRemoved(queue, isReleased)
   }
-  return { outcomes }
+  return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
 /** The indexes that a purge scans, in order. Each has its letter from `job_list.lua` and its job states. */
@@ -248,5 +249,9 @@ export async function purge(
   )
   if (numberOf(removed) > 0) onRemoved(queue, isReleased === 1)
   const next = textOf(lastSequence) === '' ? { order: order + 1, after: 0 } : { order, after: numberOf(lastSequence) }
-  return { removed: numberOf(removed), cursor: next.order < sources.length ? toPurgeCursor(next) : null }
+  return {
+    removed: numberOf(removed),
+    cursor: next.order < sources.length ? toPurgeCursor(next) : null,
+    ...session.dependencyQueues.takeFinished(),
+  }
 }

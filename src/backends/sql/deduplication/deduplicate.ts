@@ -6,6 +6,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
 import type { EnqueueResult } from '../../protocol/index.ts'
+import { registerChildren } from '../dependencies/parent.ts'
 import type { Waits } from '../dependencies/release.ts'
 import { createdAs, enqueueRow } from '../jobs/enqueue-row.ts'
 import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
@@ -110,6 +111,9 @@ function* replaceJobs(keys: readonly Key[]): Plan<void> {
   )
   const { written } = yield* write('job_replace', rows)
   if (written.includes(false)) throw new HoldfastError('INTERNAL', 'a debounced job changed although it was locked')
+  yield* registerChildren(
+    keys.flatMap(({ holders }) => holders.flatMap(({ job, isNew }) => (isNew ? [] : (job ?? [])))),
+  )
 }
 
 /** Inserts the new holders and the jobs without a key in request order. Returns the results of all jobs. */

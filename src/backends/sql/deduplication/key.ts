@@ -6,6 +6,7 @@
  * was enqueued after the owner had started, and waits until the owner has finished.
  */
 import type { Deduplication, JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import { isTrigger } from '../../../core/trigger.ts'
 import { DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
 import { readObject, readState } from '../jobs/row.ts'
 import type { Row } from '../plan.ts'
@@ -124,10 +125,10 @@ export class Key {
     const deduplication = followUpOf === undefined ? rule : { ...rule, followUpOf }
     // The wait of a new job counts from its insert.
     const startTime = holder.isNew ? { runAt: null, delayMs: rule.waitMs } : { runAt, delayMs: 0 }
-    // A replacement keeps the children of the job that it replaces.
-    const { children: _, ...fields } = job
-    const children = holder.job?.children
-    holder.job = { ...fields, ...startTime, ...(children && { children }), id: holder.id, deduplication }
+    // A replacement keeps the children of the job that it replaces, and adds its own triggers.
+    const { children: newChildren = [], ...fields } = job
+    const children = [...new Set([...(holder.job?.children ?? []), ...newChildren.filter(isTrigger)])]
+    holder.job = { ...fields, ...startTime, ...(children.length > 0 && { children }), id: holder.id, deduplication }
     if (followUpOf === undefined) holder.state = runAt > now ? 'scheduled' : 'queued'
   }
 

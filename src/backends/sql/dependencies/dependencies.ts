@@ -63,7 +63,7 @@ function* register(dependencies: readonly Dependency[], ids: readonly JobId[]): 
 }
 
 /** Returns the parameters of `parent_mark` that skip a locked job instead of waiting for it. */
-export const parentMarkRow = (id: JobId): Row => ({ id, waits: 0 })
+const parentMarkRow = (id: JobId): Row => ({ id, waits: 0 })
 
 /** The reply gives the caller the parent's current status, so the child counts as already notified of that status. */
 function dependencyRows({ parent, child }: Dependency, row: ParentStatusRow | undefined): readonly Row[] {
@@ -88,13 +88,15 @@ export const dueDependencyWork = ({
   limit,
 }: Request<'dependency.due'>): Plan<Reply<'dependency.due'>> =>
   atomically(function* () {
-    const deliveries = notified
+    const forgotten = new Set(yield* withoutNewChildren(forget, finishedChildren))
+    // A job is often confirmed and forgotten in the same call. Its rows are deleted, so they need no update.
+    const confirmed = notified.filter(({ parent }) => !forgotten.has(parent))
+    const deliveries = confirmed
       .flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
       .sort(byParentAndChild)
     yield* change('dependency_notified', deliveries)
-    yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
-    const parentsToForget = yield* withoutNewChildren(forget, finishedChildren)
-    yield* change('parent_forget', byId([...new Set(parentsToForget)].sort()))
+    yield* markNotified([...new Set(confirmed.map(({ parent }) => parent))].sort())
+    yield* change('parent_forget', byId([...forgotten].sort()))
     // The caller only reports results and does not want more work.
     if (limit === 0) return { pendingParents: [], polls: [], expiring: [] }
     return {

@@ -3,9 +3,9 @@
  * a deduplication key, and replays that complete. Those jobs are finished in a transaction that also records which
  * children to notify and frees the keys.
  */
-import type { JobId, TerminalState } from '../../../core/job.ts'
+import type { JobDefinition, JobId, TerminalState } from '../../../core/job.ts'
 import { isTrigger } from '../../../core/trigger.ts'
-import { CHILDREN_MAX, type Dependency, type FinishedParent } from '../../protocol/index.ts'
+import { CHILDREN_MAX, type Dependency, type FinishedParent, type WithFinishedParents } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { freeKeys, type KeyedJobRow, releaseDeferred } from '../deduplication/stored-keys.ts'
 import { finishRow, type JobFinish } from '../jobs/finish.ts'
@@ -40,15 +40,24 @@ export interface FinishResult extends Written {
   readonly finishedParents: readonly FinishedParent[]
 }
 
+/** Registers the `children` of jobs that the open transaction has inserted or locked. */
+export function* registerChildren(jobs: readonly JobDefinition[]): Plan<void> {
+  const parents = jobs.filter(({ children = [] }) => children.length > 0)
+  yield* change('parent_add', byId(parents.map(({ id }) => id)))
+  const dependencies = parents.flatMap(({ id, children = [] }) =>
+    children.map((child) => ({ parent: id, child, told: 0 })),
+  )
+  yield* change('dependency_add', dependencies)
+}
+
 export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
   const finishRows = finishes.map((jobFinish) => finishRow(jobFinish))
   const firstWrite = yield* write('job_finish', finishRows)
   const skipped = unwrittenItems(finishes, firstWrite)
-  const relatedRows = yield* read<RelatedRow>('parent_find', byId(skipped.map(({ id }) => id)))
-  if (relatedRows.length === 0) return { ...firstWrite, finishedParents: [] }
-  const rows = new Map(relatedRows.map((row) => [row.id, row]))
-  const relatedFinishes = skipped.filter(({ id }) => rows.has(id))
+  if (skipped.length === 0) return { ...firstWrite, finishedParents: [] }
   const { appliedFinishes, finishedParents, freed } = yield* atomically(function* () {
+    const rows = yield* lockRelated(skipped)
+    const relatedFinishes = skipped.filter(({ id }) => rows.has(id))
     const finished = yield* finishRelated(relatedFinishes, rows)
     return { ...finished, freed: yield* freeKeys(finished.appliedFinishes.flatMap(({ id }) => rows.get(id) ?? [])) }
   })
@@ -73,6 +82,21 @@ interface SourceRow extends Replay {
 
 interface RelatedRow extends Replay, KeyedJobRow {
   readonly is_parent: number
+}
+
+/**
+ * A job can become a parent while the first statement waits for its lock, and that statement does not see the change.
+ * The other jobs are therefore read again. A trigger never polls its job, so it would be lost otherwise.
+ */
+function* lockRelated(finishes: readonly JobFinish[]): Plan<ReadonlyMap<JobId, RelatedRow>> {
+  // The tokens only determine the lock order.
+  const locked = yield* read<RelatedRow>(
+    'parent_find',
+    finishes.map(({ id, token }) => ({ id, token })),
+  )
+  const childless = locked.filter(({ is_parent }) => is_parent === 0)
+  const rechecked = yield* read<RelatedRow>('parent_find', byId(childless.map(({ id }) => id)))
+  return new Map([...locked, ...rechecked].map((row) => [row.id, row]))
 }
 
 interface RelatedFinish {
@@ -101,15 +125,15 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
   for (const { id, to } of appliedFinishes)
     if (to === 'completed')
       resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
-  const { triggersByParent, released } = yield* notifyChildrenInline(
+  const { remainingByParent, released } = yield* notifyChildrenInline(
     parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
   )
-  const unread = parents.flatMap(({ id, to }) => (triggersByParent.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
-  const triggered = [...triggersByParent].flatMap(([parent, children]): FinishedParent[] =>
+  const unread = parents.flatMap(({ id, to }) => (remainingByParent.has(id) ? [] : [{ id, state: to, news: FINISHED }]))
+  const remaining = [...remainingByParent].flatMap(([parent, children]): FinishedParent[] =>
     children.length === 0 ? [] : [{ parent, state: 'completed', isResolvedByReplay: false, children }],
   )
   const pending = yield* withChildren([...unread, ...resolved])
-  return { appliedFinishes, finishedParents: [...released, ...triggered, ...pending] }
+  return { appliedFinishes, finishedParents: [...released, ...remaining, ...pending] }
 }
 
 /**
@@ -119,8 +143,11 @@ function* finishRelated(finishes: readonly JobFinish[], rows: ReadonlyMap<JobId,
 const INLINE_CHILDREN_MAX = 500
 
 interface InlineNotifications {
-  /** The parents whose child jobs have all been notified, each with its triggers. Only the resolver runs triggers. */
-  readonly triggersByParent: ReadonlyMap<JobId, readonly string[]>
+  /**
+   * The parents whose dependencies were all read, each with those that are left to the resolver: triggers, and children
+   * that were not found. Such a child may be stored before this transaction commits, and see its parent still running.
+   */
+  readonly remainingByParent: ReadonlyMap<JobId, readonly string[]>
   readonly released: readonly FinishedParent[]
 }
 
@@ -129,21 +156,18 @@ function* notifyChildrenInline(parents: readonly JobId[]): Plan<InlineNotificati
   const limit = Math.max(2, Math.floor(INLINE_CHILDREN_MAX / Math.max(1, parents.length)))
   const pages = parents.map((id) => ({ id, news: FINISHED, limit }))
   const pending = yield* read<Dependency>('dependency_pending', pages)
+  const { notifiedIds, releasedIds } = yield* removeCompletedParents(pending.filter(({ child }) => !isTrigger(child)))
+  const notified = pending.filter(({ child }) => notifiedIds.has(child))
+  yield* change('dependency_notified', notified.map(({ parent, child }) => ({ parent, child })).sort(byParentAndChild))
+  yield* markNotified([...new Set(notified.map(({ parent }) => parent))].sort())
   const children = childrenByParent(pending)
-  const triggersByParent = new Map<JobId, readonly string[]>()
+  const remainingByParent = new Map<JobId, readonly JobId[]>()
   for (const id of parents) {
     const page = children.get(id) ?? []
-    if (page.length < limit) triggersByParent.set(id, page.filter(isTrigger))
+    const remaining = page.filter((child) => !notifiedIds.has(child))
+    if (page.length < limit) remainingByParent.set(id, remaining)
   }
-  const dependencies = pending.filter(({ child }) => !isTrigger(child))
-  if (dependencies.length === 0) return { triggersByParent, released: [] }
-  const releasedIds = yield* removeCompletedParents(dependencies)
-  yield* change(
-    'dependency_notified',
-    dependencies.map(({ parent, child }) => ({ parent, child })).sort(byParentAndChild),
-  )
-  yield* markNotified([...new Set(dependencies.map(({ parent }) => parent))].sort())
-  return { triggersByParent, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
+  return { remainingByParent, released: releasedJobsEntry(parents[0] ?? '', releasedIds) }
 }
 
 /** Reports released jobs, so that workers are woken for them. The entry has no children to notify. */
@@ -203,6 +227,12 @@ export function* withChildren(parents: readonly ParentRow[]): Plan<readonly Fini
     if (pending === undefined) return []
     return [{ parent: id, state, isResolvedByReplay: news === RESOLVED, children: pending }]
   })
+}
+
+/** Adds the parents among jobs that were just dead-lettered to a reply. */
+export function* withDeadParents<T extends WithFinishedParents>(reply: T, deadIds: readonly JobId[]): Plan<T> {
+  const parents = yield* withChildren(deadIds.map((id) => ({ id, state: 'dlq', news: FINISHED })))
+  return parents.length === 0 ? reply : { ...reply, finishedParents: [...(reply.finishedParents ?? []), ...parents] }
 }
 
 /** Groups children by parent. */

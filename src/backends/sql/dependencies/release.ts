@@ -25,10 +25,14 @@ export interface ChildRow {
   readonly now: number
 }
 
-/**
- * Removes completed parents from their children's lists. Releases and returns the children that have no parents left.
- */
-export function* removeCompletedParents(dependencies: readonly Dependency[]): Plan<readonly JobId[]> {
+interface UpdatedChildren {
+  /** The children that were stored and waiting. */
+  readonly notifiedIds: ReadonlySet<JobId>
+  readonly releasedIds: readonly JobId[]
+}
+
+/** Removes completed parents from their children's lists, and releases the children that have no parents left. */
+export function* removeCompletedParents(dependencies: readonly Dependency[]): Plan<UpdatedChildren> {
   const completedParents = new Map<JobId, Set<JobId>>()
   for (const { child, parent } of dependencies)
     completedParents.set(child, (completedParents.get(child) ?? new Set()).add(parent))
@@ -46,7 +50,7 @@ export function* removeCompletedParents(dependencies: readonly Dependency[]): Pl
   yield* change('child_set', updates)
   const releases = unblocked.map(({ id, waits }) => ({ id, delay_ms: waits.delayMs }))
   yield* change('child_release', releases)
-  return unblocked.map(({ id }) => id)
+  return { notifiedIds: new Set(updatedChildren.map(({ id }) => id)), releasedIds: unblocked.map(({ id }) => id) }
 }
 
 /**

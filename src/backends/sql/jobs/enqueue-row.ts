@@ -20,12 +20,17 @@ const runAtOf = ({ runAt, delayMs }: JobDefinition, now: number): number => runA
 
 const COLUMNS = JOB_FIELD_LIST.flatMap(([name, { sql }]) => (sql === 'separate' ? [] : [{ name, ...sql }]))
 /** Rows are copied from this one, so that they share a shape and only the fields that are set need a write. */
-const EMPTY_ROW: Row = Object.fromEntries([...COLUMNS.map(({ param }) => [param, null]), ['admitted', 0]])
+const EMPTY_ROW: Row = Object.fromEntries([
+  ...COLUMNS.map(({ param }) => [param, null]),
+  ['admitted', 0],
+  ['is_parent', 0],
+])
 
 /** Builds the parameters of `job_enqueue` for a job. */
 export function enqueueRow(job: JobDefinition, isAdmitted: boolean): Row {
   const row: Record<string, unknown> = { ...EMPTY_ROW }
   row.admitted = isAdmitted ? 1 : 0
+  if (job.children !== undefined && job.children.length > 0) row.is_parent = 1
   for (const { name, param, as } of COLUMNS) {
     const value = job[name]
     if (value === null || value === undefined) continue

@@ -4,7 +4,7 @@ import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { childBlockRow, isWaiting } from '../dependencies/child.ts'
-import { parentMarkRow } from '../dependencies/dependencies.ts'
+import { registerChildren } from '../dependencies/parent.ts'
 import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, type Plan, type Row, read, unwrittenItems, write, writtenItems } from '../plan.ts'
 import { continueSources } from '../steps/checkpoints.ts'
@@ -91,13 +91,7 @@ function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean
   const created = jobs.filter((job) => stored.created.has(job))
   yield* change('child_block', created.filter(isWaiting).map(childBlockRow))
   yield* continueSources(created)
-  const parents = created.filter(({ children = [] }) => children.length > 0)
-  const parentMarks = parents.map(({ id }) => parentMarkRow(id))
-  yield* write('parent_mark', parentMarks)
-  const dependencies = parents.flatMap(({ id, children = [] }) =>
-    children.map((child) => ({ parent: id, child, told: 0 })),
-  )
-  yield* change('dependency_add', dependencies)
+  yield* registerChildren(created)
   return stored
 }
 

@@ -3,8 +3,9 @@
  * from the archive. Running jobs are never removed.
  */
 import { isTerminal, type JobId, type JobState, TERMINAL_STATES } from '../../../core/job.ts'
-import type { RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
+import type { FinishedParent, RemoveOutcome, Reply, Request } from '../../protocol/index.ts'
 import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
+import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
 import { byId, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { CONFLICT_RETRIES_MAX, concurrentChangeError } from './control.ts'
@@ -13,13 +14,16 @@ import { type FoundRow, readState } from './row.ts'
 
 export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'>> {
   const outcomes = new Map<JobId, RemoveOutcome>()
+  const finishedParents: FinishedParent[] = []
   let pendingIds: readonly JobId[] = [...new Set(ids)]
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
     const jobRows = yield* read<FoundRow>('job_find', byId(pendingIds))
     const rows = new Map(jobRows.map((row) => [row.id, row]))
     for (const id of pendingIds) if (!rows.has(id)) outcomes.set(id, 'not_found')
     for (const { id, state } of jobRows) if (state === 'running') outcomes.set(id, 'running')
-    for (const id of yield* removeUnchanged(jobRows)) outcomes.set(id, 'removed')
+    const removal = yield* removeUnchanged(jobRows)
+    for (const id of removal.ids) outcomes.set(id, 'removed')
+    finishedParents.push(...removal.finishedParents)
     pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
   if (pendingIds.length > 0) throw concurrentChangeError(pendingIds.length, 'removed')
@@ -31,16 +35,22 @@ export function* remove({ ids }: Request<'job.remove'>): Plan<Reply<'job.remove'
       if (outcome === 'removed') removedIds.add(id)
       return outcome
     }),
+    ...finishedParentsField(finishedParents),
   }
 }
 
 type RemovableRow = Pick<FoundRow, 'id' | 'state' | 'token'>
 
+interface Removal {
+  readonly ids: readonly JobId[]
+  readonly finishedParents: readonly FinishedParent[]
+}
+
 /**
  * Removes the jobs that have not changed since they were read, and returns their ids. Most pending jobs have no rows in
  * other tables, so the cheap `job_delete` is tried first.
  */
-function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId[]> {
+function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<Removal> {
   const finished = jobRows.filter(({ id, state }) => isTerminal(readState(state, id)))
   const pending = jobRows.filter((row) => !finished.includes(row) && row.state !== 'running')
   const archiveRemoval = yield* write('archive_remove', byId(finished.map(({ id }) => id)))
@@ -53,7 +63,8 @@ function* removeUnchanged(jobRows: readonly RemovableRow[]): Plan<readonly JobId
     undeleted.map(({ id, state, token }) => ({ ...finishFields, id, from: state, token })),
   )
   const unremoved = new Set([...unwrittenItems(finished, archiveRemoval), ...unwrittenItems(undeleted, cancellation)])
-  return [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
+  const ids = [...finished, ...pending].flatMap((row) => (unremoved.has(row) ? [] : [row.id]))
+  return { ids, finishedParents: cancellation.finishedParents }
 }
 
 interface ScannedRow extends RemovableRow {
@@ -85,11 +96,12 @@ export function* purge(request: Request<'queue.purge'>): Plan<Reply<'queue.purge
   const expiredRows = rows.filter(
     (row) => row.lane === queue && row.age_ms >= olderThanMs && states.includes(readState(row.state, row.id)),
   )
-  const removed = yield* removeUnchanged(expiredRows)
+  const { ids, finishedParents } = yield* removeUnchanged(expiredRows)
   const last = rows.at(-1)
   // Jobs are scanned in enqueue order, so once a job is too recent, all later ones are too. `SET_BACK_MS` allows for a
   // clock that was set back in between.
   const isScanComplete = last === undefined || rows.length < limit || last.enqueued_ms < olderThanMs - SET_BACK_MS
   const next = isScanComplete ? { order: order + 1, after: 0 } : { order, after: last.seq }
-  return { removed: removed.length, cursor: next.order < scans.length ? toPurgeCursor(next) : null }
+  const cursor = next.order < scans.length ? toPurgeCursor(next) : null
+  return { removed: ids.length, cursor, ...finishedParentsField(finishedParents) }
 }

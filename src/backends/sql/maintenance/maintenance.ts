@@ -6,7 +6,7 @@ import type { JobId } from '../../../core/job.ts'
 import { DEFERRED_TYPES_MAX, type QueueType, type Reply, type Request, type TypeReport } from '../../protocol/index.ts'
 import { unknownTypeFailure } from '../../rules.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
-import { finishJobs } from '../dependencies/parent.ts'
+import { finishJobs, withDeadParents } from '../dependencies/parent.ts'
 import { listDeferredTypes, typeLabel } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { FINISH_DEFAULTS } from '../jobs/finish.ts'
@@ -59,7 +59,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
     hasMoreFeedEvents ||
     hasMoreKeys ||
     [pruned + outputsDropped, promoted, deadlined, unknownTypeIds.length, expiredKeys].some((count) => count >= limit)
-  return {
+  const reply: Reply<'store.maintain'> = {
     pruned,
     outputsDropped,
     promoted,
@@ -69,6 +69,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
     ...(deferred.length > 0 && { deferred }),
     ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
   }
+  return yield* withDeadParents(reply, [...deadlinedIds, ...unknownTypeIds])
 }
 
 /** Lists the types that have deferred jobs. Only queues that are marked `limited` can have any. */

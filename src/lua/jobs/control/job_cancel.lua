@@ -42,7 +42,7 @@ for arg_index = args_read + 1, #ARGV do
     -- @guard redis-force-cancel-clears-token
     job.token = revoked_token(job.token)
     if dead_letter_code then
-      if keep_ms ~= '0' then redis.call('HSET', failures, id, failure) end
+      redis.call('HSET', failures, id, failure)
       finish(id, job, { set = dlq, state = 'D', keep_ms = keep_ms, code = dead_letter_code })
     else
       finish(id, job, { set = cancelled, state = 'K', keep_ms = keep_ms, code = '' })

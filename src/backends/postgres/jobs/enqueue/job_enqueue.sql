@@ -4,7 +4,7 @@
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, deduplication json
+--! rows: admitted integer, deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT
@@ -19,7 +19,7 @@ input AS MATERIALIZED (
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
     max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted,
-    deduplication, i
+    deduplication, is_parent, i
   )
   -- A queue with an enqueue rate limit accepts only admitted jobs. Topics use topic_enqueue instead.
   WHERE NOT EXISTS (
@@ -60,7 +60,7 @@ inserted_jobs AS (
     CASE WHEN left(payload, 2) <> E'\\x' THEN payload::json END,
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
     deduplication,
-    CASE WHEN deduplication IS NOT NULL THEN true END,
+    CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
     -- A fair queue parks ready jobs by key. Character 1 is the label for jobs without a key.
     coalesce(concurrency_key, CASE WHEN is_fair AND eligible_at <= now THEN E'\x01' END),
     is_fair AND eligible_at <= now
