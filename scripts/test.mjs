@@ -4,7 +4,7 @@
 // Slow tests (seeds, random faults, planted bugs) are split into slices, and the commit id selects one slice.
 // A test that fails in the full run and passes when rerun alone is reported as flaky.
 //
-//   --all    runs every slice, and fails on flaky tests
+//   --all    runs every slice, keeps temporary files on disk, and fails on flaky tests
 //   --quick  runs only tests that need no server and no disk
 //
 // Other arguments are passed to vitest. Lint, type check, reruns and planted bugs are then skipped.
@@ -13,6 +13,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { createMemoryFolder } from './memory-folder.mjs'
 import { sliceOfCommit } from './slice.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -88,6 +89,18 @@ function findServices() {
     failed += 1
     failures.push('services for the tests')
   }
+}
+
+/**
+ * The tests copy PostgreSQL data directories and sync files thousands of times, which is much cheaper in memory. The
+ * power cut and full disk tests intercept system calls, so they do not need a disk either.
+ */
+function keepTemporaryFilesInMemory() {
+  const services = Object.values(JSON.parse(process.env.HOLDFAST_TEST_SERVICES ?? '{}'))
+  // A container engine may not see this machine's /dev/shm.
+  if (tmpdir() !== '/tmp' || services.some(({ kind }) => kind !== 'local')) return
+  const folder = createMemoryFolder()
+  if (folder !== null) process.env.TMPDIR = folder
 }
 
 function vitest(args) {
@@ -176,6 +189,8 @@ if (isBuilt) {
     step('types of the tests', bin('tsc'), ['-p', 'tsconfig.test.json'])
   }
   if (!isQuick) findServices()
+  if (!isAll) keepTemporaryFilesInMemory()
+  console.log(`> tests, with temporary files in ${tmpdir()}`)
   suites()
   if (filters.length === 0)
     step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs'), '--after-suites'])
