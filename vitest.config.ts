@@ -2,17 +2,10 @@ import { fileURLToPath } from 'node:url'
 import { defaultExclude, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
-import { hasTurn } from './scripts/slice.mjs'
+import { hasOuterTurn, hasTurn } from './scripts/slice.mjs'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url))
-
-/** Files that take minutes on any machine. They start longest first, so that none runs alone at the end. */
-const LONG = [
-  /\/conformance\/(postgres|redis|sqlite)/,
-  /\/(conformance|chaos)\/|\/scenario\.test\.ts$/,
-  /\/(demo-kill|explore|heap|power|simulation)\.test\.ts$/,
-]
 
 /** The random-fault tests of each store. A slice runs each kind on one store, and tests the helpers of one store. */
 const IN_TURN = [
@@ -32,38 +25,83 @@ const ROUNDS = [
   ['chaos/services', 'chaos/streams'],
   ['chaos/graph', 'chaos/steps'],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
-/** The slowest other test files, in two groups of similar cost. A slice runs one group. */
-const HALVES = [
+/** The slowest other test files and the server fault tests, in four groups of similar cost. A slice runs one group. */
+const QUARTERS = [
   [
-    'package/install',
-    'redis/presence',
-    'runtime/heap',
-    'lua/damage',
-    'cli/demo',
+    'cli/examples',
     'dashboard/live-page',
-    'dashboard/incident-page',
+    'package/install',
     'postgres/cases',
+    'postgres/connection/process-exit',
+    'postgres/power',
+    'redis/connection/sentinel-and-tls',
+    'redis/faults/fault-clock',
+    'redis/presence',
+    'support/servers/proxy',
     'transactional/sqlite',
   ],
   [
+    'adapters/examples',
     'cli/stop',
-    'bundle/bundle',
-    'redis/faults/fault-process',
-    'redis/cluster/cluster-load',
-    'lua/refusal',
-    'lua/value',
-    'postgres/plans/plan',
     'dashboard/page',
+    'lua/refusal',
+    'postgres/connection/pooler',
+    'postgres/maintenance/sweep',
+    'postgres/plans/plan',
+    'redis/faults/fault-failover',
+    'redis/faults/fault-process',
+    'sqlite/power',
+    'support/servers/services',
+  ],
+  [
+    'chaos/debounce',
+    'cli/demo',
+    'dashboard/incident-page',
+    'dashboard/operation',
+    'lua/damage',
+    'postgres/connection/database-faults',
+    'postgres/fault-full',
+    'postgres/maintenance/expired-partitions',
+    'redis/connection/server-states',
+    'runtime/heap',
+    'support/servers/pooler',
+  ],
+  [
+    'bundle/bundle',
+    'dashboard/job-page',
+    'lua/value',
+    'postgres/plans/hostile-plan',
+    'redis/cluster/cluster-load',
+    'redis/faults/fault-full',
     'redis/faults/fault-server',
+    'sqlite/faults',
+    'support/power/power-cut',
     'transactional/postgres',
   ],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
 const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
-const waiting = [...IN_TURN.flatMap(notInTurn), ...[ROUNDS, HALVES].flatMap(notInTurn).flat()]
+const waiting = [
+  ...IN_TURN.flatMap(notInTurn),
+  ...notInTurn(ROUNDS).flat(),
+  ...QUARTERS.filter((_, index) => !hasOuterTurn(index, QUARTERS.length)).flat(),
+]
+
+/**
+ * The order in which files start, so that no slow file runs alone at the end. Vitest's own order is by file size, but
+ * a small file may run a large shared suite.
+ */
+const START_ORDER = [
+  /\/conformance\/(postgres|redis|sqlite)/,
+  /\/(conformance|chaos)\/|\/scenario\.test\.ts$/,
+  /\/(applications|demo-kill|explore|simulation)\.test\.ts$/,
+  new RegExp(`/(${QUARTERS.flat().join('|')})$`),
+  // These tests start servers or processes. The remaining files are mostly unit tests that take a second or two.
+  /\/test\/(cli|docs|pool|postgres|redis|released|sqlite|support|transactional)\//,
+]
 
 const rankOf = ({ moduleId }: TestSpecification): number => {
-  const rank = LONG.findIndex((pattern) => pattern.test(moduleId))
-  return rank === -1 ? LONG.length : rank
+  const rank = START_ORDER.findIndex((pattern) => pattern.test(moduleId))
+  return rank === -1 ? START_ORDER.length : rank
 }
 
 class LongFirst extends BaseSequencer {

@@ -58,6 +58,18 @@ export function someOf(items, most) {
  */
 export const hasTurn = (index, parts) => slice === null || index % parts === slice % parts
 
+/** A multiple of the periods 2 to 5, with which the tests inside a file or suite rotate. */
+const INNER_PERIOD = 60
+
+/**
+ * Like `hasTurn`, for files and suites whose own tests may rotate too. The choice is independent of `hasTurn`. With the
+ * same period, a selected file would always run the same part of its tests.
+ * @param {number} index
+ * @param {number} parts
+ */
+export const hasOuterTurn = (index, parts) =>
+  slice === null || index % parts === Math.floor(slice / INNER_PERIOD) % parts
+
 /** The slice of the checked-out commit, or null if there is no commit. */
 export function sliceOfCommit() {
   const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], {

@@ -16,7 +16,7 @@ import { systemRandom } from '#dist/src/core/random.js'
 import type { AppContext } from '#dist/src/definitions/job-definition.js'
 import type { Transaction } from '#dist/src/transactions/caller-transaction.js'
 import type { NeedsContext, Worker, WorkerOptions } from '#dist/src/worker/worker.js'
-import { hasTurn } from '../../scripts/slice.mjs'
+import { hasOuterTurn } from '../../scripts/slice.mjs'
 import { dashboardSuite } from '../dashboard/backends.suite.ts'
 import { casesSuite } from '../hostile/cases.suite.ts'
 import { hostileCodeSuite } from '../hostile/code.suite.ts'
@@ -201,15 +201,15 @@ const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
   typeLeaseSuite,
 ])
 const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
-const PARTS = 3
+const PARTS = 4
 
 /**
- * A slice runs each suite on every third store, so that three slices cover all stores. The memory store is fast, so it
- * also runs every suite that is not in `OF_WORKERS`.
+ * A slice runs each suite on one of the four durable stores. The memory store is fast, so it also runs every suite that
+ * is not in `OF_WORKERS`.
  */
 function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
   const turn = STORES.indexOf(store) + SUITES.indexOf(suite)
-  return hasTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
+  return hasOuterTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
 }
 
 /** The optional monitoring data that a store can record. */

@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest'
 import { decodeValue, encodeValue } from '#dist/src/backends/codec.js'
 import { OBJECT_KEYS_MAX, VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspection.js'
 import { type HoldfastError, isHoldfastError } from '#dist/src/core/errors.js'
+import { shareOf } from '../../scripts/slice.mjs'
 
 const LONE = fc.constantFrom('\ud800', 'a\udfff', '\udc00\ud800', 'x\ud83d')
 const text = fc.oneof(
@@ -60,9 +61,9 @@ describe('round trip', () => {
         // Vitest's own strict equality is misled by a key named `constructor`.
         expect(isDeepStrictEqual(roundTrip(given), given)).toBe(true)
       }),
-      { numRuns: 5_000 },
+      { numRuns: shareOf(5_000) },
     )
-  })
+  }, 120_000)
 
   test('stores pure JSON as JSON text', () => {
     fc.assert(
@@ -239,7 +240,7 @@ describe('corrupt data', () => {
         flipped[index] = (flipped[index] ?? 0) ^ (1 << bit)
         survives(typeof payload === 'string' ? Buffer.from(flipped).toString() : flipped)
       }),
-      { numRuns: 1_000 },
+      { numRuns: shareOf(1_000) },
     )
   })
 
