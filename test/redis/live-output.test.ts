@@ -189,7 +189,7 @@ it('appends to and reads from long output with few commands', async () => {
 
 it('defers a large deletion to maintenance, and hides the leftovers from a later job with the same id', async () => {
   const [first, second] = [await claimed(), await claimed()]
-  await write(first, chunks(21_000))
+  await write(first, chunks(6_000))
   await write(second, chunks(2))
   const acks = [first, second].map((job) => ({ ...complete(job), retentionMs: 0 }))
   await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })

@@ -2,7 +2,10 @@
 -- Appends and deletes live output. This is part of the checkpoint store, and shares its `deletions_left`. The name of
 -- every header field is also a member of `stepped`, so that maintenance finds chunks whose job no longer exists.
 
--- Deleting this many bytes counts as deleting one more field.
+-- A chunk counts as several deletions, so that one script deletes at most 5,000 chunks. Deleting 20,000 blocked Redis
+-- for about 50 ms (measured 2026-12-26).
+local DELETIONS_PER_CHUNK = 4
+-- Deleting this many bytes counts as one more deletion.
 local BYTES_PER_DELETION = 4096
 
 local function format_output_header(header)
@@ -16,7 +19,7 @@ local function delete_output(field, id, header_text)
   while header and header.count > 0 and deletions_left > 0 do
     fields[#fields + 1] = chunk_field(header, header.count)
     header.count, header.bytes = header.count - 1, header.bytes - chunk_bytes
-    deletions_left = deletions_left - 1 - math.floor(chunk_bytes / BYTES_PER_DELETION)
+    deletions_left = deletions_left - DELETIONS_PER_CHUNK - math.floor(chunk_bytes / BYTES_PER_DELETION)
   end
   write('HDEL', steps, fields)
   redis.call('ZREM', stepped, field)
