@@ -191,7 +191,10 @@ test('rejects ctx.emit in a batch handler by name', async () => {
   const hf = await open()
   const { id } = await hf.enqueue(emits, null)
   await hf.runUntilEmpty({ handlers: [handleBatch(emits, (_, ctx) => (ctx as JobContext).emit(1), { size: 1 })] })
-  expect((await hf.get(id))?.lastFailure).toMatchObject({ code: 'UNSUPPORTED', message: expect.stringContaining('ctx.emit') })
+  expect((await hf.get(id))?.lastFailure).toMatchObject({
+    code: 'UNSUPPORTED',
+    message: expect.stringContaining('ctx.emit'),
+  })
 })
 
 test.each([{}, { crash: 'everywhere' }] as const)('rehearse returns the emitted values: %o', async (options) => {

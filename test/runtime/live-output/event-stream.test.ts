@@ -28,7 +28,13 @@ async function serve(run: (context: JobContext) => unknown) {
       return () => listeners.delete(listener) && unsubscribe()
     },
   })
-  const hf = connectWith({ backend, clock: systemClock, timers: systemTimers, random: systemRandom, options: { logger: silent } })
+  const hf = connectWith({
+    backend,
+    clock: systemClock,
+    timers: systemTimers,
+    random: systemRandom,
+    options: { logger: silent },
+  })
   const app = express()
   app.get('/output/:id', (req, res) => toNodeHandler((request) => hf.watchResponse(req.params.id, request))(req, res))
   const server = app.listen(0, '127.0.0.1')
