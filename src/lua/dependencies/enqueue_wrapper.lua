@@ -40,11 +40,17 @@ local function store_dependencies(text, reply, sequence)
   local short_position, only_child = string.match(text, '^(%d+)|(.+)$')
   -- One call can carry the same id twice, from concurrent replays. Only the entry that was stored gets dependencies.
   -- Its letter in the reply is q (queued), s (scheduled) or f (follow-up).
-  if not string.find(reply, '^[qsf]', tonumber(string.match(text, '^%d+'))) then return end
+  if not string.find(reply, '^[qsf]', tonumber(short_position or string.match(text, '^%d+'))) then return end
   if short_position and is_stored[only_child] then
     is_inline[job_args[short_position * 3 - 2]] = true
     -- The parent record: unfinished (-), has children (n), no checks, not a replay, and one inline child.
     return add(records, job_args[short_position * 3 - 2], '-n 0  ' .. only_child)
+  end
+  if short_position and string.find(only_child, '^~') then
+    -- The only child is a trigger, which is never inline.
+    local id = job_args[short_position * 3 - 2]
+    add(child_entries, '0', id .. ' a' .. only_child)
+    return add(records, id, '-n 0 ')
   end
   if short_position then text = short_position .. ' - 0 0 - ||' .. only_child end
   local position, policy, priority, delay, run_at, replayed, parent_ids, child_ids = string.match(text, DEPENDENCIES)
