@@ -7,8 +7,8 @@ import type { Output } from './output/output.ts'
 import type { ProgressBar } from './output/progress-bar.ts'
 import { hasPassword } from './output/text.ts'
 
-/** 0: success. 1: failure. 2: invalid usage or input. */
-export type ExitCode = 0 | 1 | 2
+/** 0: success. 1: failure. 2: invalid usage or input. 130: `watch` was interrupted. */
+export type ExitCode = 0 | 1 | 2 | 130
 
 export interface CommandContext extends ParsedArguments {
   readonly output: Output

@@ -30,6 +30,7 @@ import { scheduleCommand, schedulesCommand } from './command/schedule.ts'
 import { streamCommand, streamsCommand } from './command/stream.ts'
 import { tailCommand } from './command/tail.ts'
 import { topicCommand, topicsCommand } from './command/topic.ts'
+import { watchCommand } from './command/watch.ts'
 import { workCommand } from './command/work.ts'
 import { workersCommand } from './command/workers.ts'
 import type { Command, CommandContext, ExitCode } from './command.ts'
@@ -48,6 +49,7 @@ const COMMANDS: readonly Command[] = [
   jobCommand,
   stepsCommand,
   logsCommand,
+  watchCommand,
   explainCommand,
   machineCommand,
   cancelCommand,
@@ -102,7 +104,12 @@ export async function dispatch(argv: readonly string[], io: ProcessIo): Promise<
 }
 
 const createOutput = (isJson: boolean, { stdout, env }: ProcessIo): Output =>
-  new Output({ isJson, hasColour: mayColour(stdout, env), write: (text) => stdout.write(text) })
+  new Output({
+    isJson,
+    hasColour: mayColour(stdout, env),
+    isTerminal: stdout.isTTY === true,
+    write: (text) => stdout.write(text),
+  })
 
 async function run(argv: readonly string[], io: ProcessIo, warn: (line: string) => void): Promise<ExitCode> {
   const { env, stderr } = io

@@ -38,6 +38,8 @@ function statsOf(completed: number, dlq: number): Stats {
   }
 }
 
+const summaryId = 'demo-pipeline/1'
+
 const session = {
   run: { number: 3, queue: 'demo-x-3', scanId: 'demo-x-3/1', isResumed: true },
   url: 'redis://:s3cret@host',
@@ -49,7 +51,7 @@ const session = {
 describe('the demo result', () => {
   it('reports no lost jobs when the scan, the listing and the counters agree', () => {
     // The store also counts the scan and the report.
-    const result = toResult({ session, report, stats: statsOf(10, 2) })
+    const result = toResult({ session, report, summaryId, stats: statsOf(10, 2) })
     expect(result).toMatchObject({ lost: 0, failed: 0, run: 3, resumed: true, doneBefore: 4, elapsedMs: 1_000 })
     expect(result.jobsPerSecond).toBe(3)
     expect(result.url).toBe('redis://***@host')
@@ -60,7 +62,7 @@ describe('the demo result', () => {
       const written: string[] = []
       const write = (text: string) => written.push(text)
       const output = new Output({ isJson: false, hasColour: false, write })
-      const result = toResult({ session: { ...session, url }, report, stats: statsOf(10, 2) })
+      const result = toResult({ session: { ...session, url }, report, summaryId, stats: statsOf(10, 2) })
       showResult(output, result, { explanations: [], storeFlags: " --url 'sqlite:./my jobs.db'" })
       return written.at(-1) ?? ''
     }
@@ -69,15 +71,15 @@ describe('the demo result', () => {
   })
 
   it('reports an accepted job as lost if it is not listed', () => {
-    expect(toResult({ session, report: { ...report, found: 9 }, stats: statsOf(10, 2) }).lost).toBe(1)
+    expect(toResult({ session, report: { ...report, found: 9 }, summaryId, stats: statsOf(10, 2) }).lost).toBe(1)
   })
 
   it('reports an accepted job as lost if it is not counted', () => {
-    expect(toResult({ session, report, stats: statsOf(8, 2) }).lost).toBe(2)
+    expect(toResult({ session, report, summaryId, stats: statsOf(8, 2) }).lost).toBe(2)
   })
 
   it('reports a file as failed if it was found but not digested', () => {
-    expect(toResult({ session, report: { ...report, completed: 5 }, stats: statsOf(9, 3) })).toMatchObject({
+    expect(toResult({ session, report: { ...report, completed: 5 }, summaryId, stats: statsOf(9, 3) })).toMatchObject({
       failed: 1,
       lost: 0,
     })

@@ -21,6 +21,7 @@ interface Demo {
   readonly dlq: number
   readonly crashes: number
   readonly lost: number
+  readonly summaryId: string
   readonly jobsPerSecond: number
   readonly totals: {
     readonly bytes: number
@@ -95,6 +96,8 @@ describe('demo', () => {
       delayed: { state: 'completed', attempts: 1 },
     })
     expect(result.extras.delayed?.waitedMs).toBeGreaterThanOrEqual(2_000)
+    const summary = await runCli(['watch', result.summaryId, '--url', url])
+    expect(summary).toMatchObject({ code: 0, stdout: expect.stringContaining('.txt: 2 files') })
     expect(await demo(folder, url)).toMatchObject({ run: 2, resumed: false, files: 5, completed: 5, lost: 0 })
   })
 

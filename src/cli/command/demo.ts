@@ -12,6 +12,7 @@ import { type Holdfast, isHoldfastError, type Stats } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, openStore, storeUrl } from '../command.ts'
 import { reportJob, type ScanInput } from '../demo/definitions.ts'
 import { type DemoContext, demoHandlers } from '../demo/handlers.ts'
+import { PIPELINE_QUEUE, pipelineHandlers, runPipeline } from '../demo/pipeline.ts'
 import { showResult, toResult } from '../demo/result.ts'
 import { findOrStartRun, RETENTION_DAYS, type Run } from '../demo/run.ts'
 import { NO_PERSISTENCE_ADVICE } from '../doctor/store.ts'
@@ -98,8 +99,8 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
   const run = await findOrStartRun(store, input)
   const initialStats = await store.stats(run.queue)
   const worker = await store.worker<DemoContext>({
-    handlers: demoHandlers,
-    queues: [run.queue],
+    handlers: [...demoHandlers, ...pipelineHandlers],
+    queues: [run.queue, PIPELINE_QUEUE],
     concurrency: SLOTS,
     context: { store },
     lease: LEASE,
@@ -113,6 +114,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     return showResumeHint(demo, await store.stats(run.queue))
   }
   const report = await awaitReport(store, run)
+  const summaryId = await runPipeline(store, run, report)
   await worker.stop({ deadline: STOP_DEADLINE })
   context.bar.clear()
   const session = {
@@ -122,7 +124,7 @@ async function runDemo(demo: Demo): Promise<ExitCode> {
     elapsedMs: performance.now() - startedAt,
     doneBefore: finishedCount(initialStats),
   }
-  const result = toResult({ session, report, stats: await store.stats(run.queue) })
+  const result = toResult({ session, report, summaryId, stats: await store.stats(run.queue) })
   const explanations = await Promise.all(
     ['flaky', 'poison'].map(async (name) => {
       const id = report.extras[name]?.id

@@ -30,7 +30,7 @@ export const jobCommand: Command = {
   name: 'job',
   usage: 'job ID [--graph]',
   summary: 'show one job with its input, output, attempts and steps',
-  options: { graph: { type: 'boolean', meaning: "show the job's parents and children as a tree" } },
+  options: { graph: { type: 'boolean', meaning: "show the job's caller, parents, sub-jobs and children as a tree" } },
   words: [1, 1],
   wordFlag: 'id',
   async run(context) {
@@ -84,6 +84,7 @@ function showJob({ output }: CommandContext, job: JobDetail, attempts: readonly 
       ? []
       : [[DEDUPLICATION_LABELS[job.deduplication.kind], job.deduplication.key] as const]),
     ...(job.followUpOf === undefined ? [] : [['follow-up of', job.followUpOf] as const]),
+    ...(job.invokedBy === undefined ? [] : [['invoked by', job.invokedBy] as const]),
     ['trace', job.traceId ?? '-'],
     ['replay of', job.replayOf ?? '-'],
     ...(job.hookOf === undefined ? [] : [[`${job.hookOf.hook} hook of`, job.hookOf.id] as const]),

@@ -6,7 +6,7 @@ import { defineJob, type JobRecord, retry } from '../../index.ts'
 
 /** A digest is idempotent, so its limits are high enough that killing the process never dead-letters it. */
 const MANY_ATTEMPTS = 5_000
-const persistent = {
+export const persistent = {
   retry: retry.exponential({ attempts: MANY_ATTEMPTS, base: '100ms', cap: '2s' }),
   maxCrashes: MANY_ATTEMPTS,
 }

@@ -1,5 +1,5 @@
 /** Builds and prints the final result of the demo, as JSON or as text. */
-import { type Explanation, JOB_STATES, type Stats } from '../../index.ts'
+import { type Explanation, JOB_STATES, type JobId, type Stats } from '../../index.ts'
 import { showExplanation } from '../output/explanation.ts'
 import type { Cell, Output } from '../output/output.ts'
 import { maskStoreUrl, shorten, showBytes, showNumber, showSpan } from '../output/text.ts'
@@ -26,6 +26,8 @@ export interface DemoResult extends Omit<RunReport, 'found' | 'spanMs'> {
   readonly folder: string
   readonly run: number
   readonly queue: string
+  /** The job that has sub-jobs and live output. */
+  readonly summaryId: JobId
   /** True if the run already existed, because another process was stopped or is still working on it. */
   readonly resumed: boolean
   readonly doneBefore: number
@@ -40,10 +42,11 @@ export interface DemoResult extends Omit<RunReport, 'found' | 'spanMs'> {
 interface ResultParts {
   readonly session: Session
   readonly report: RunReport
+  readonly summaryId: JobId
   readonly stats: Stats
 }
 
-export function toResult({ session, report, stats }: ResultParts): DemoResult {
+export function toResult({ session, report, summaryId, stats }: ResultParts): DemoResult {
   const { run, url, folder, elapsedMs, doneBefore } = session
   const { accepted, found, spanMs, files, completed, ...details } = report
   // Jobs are counted twice, by listing them and from the store's counters. The lower count is used.
@@ -53,6 +56,7 @@ export function toResult({ session, report, stats }: ResultParts): DemoResult {
     folder,
     run: run.number,
     queue: run.queue,
+    summaryId,
     resumed: run.isResumed,
     doneBefore,
     files,
@@ -97,6 +101,7 @@ export function showResult(output: Output, result: DemoResult, { explanations, s
   showSummary(output, result)
   // An in-memory store ends with this process, so there is nothing to open in the dashboard.
   if (result.url.includes('memory:')) return
+  output.line(`Read the live output of a job with sub-jobs: npx holdfast watch ${result.summaryId}${storeFlags}`)
   output.line({ text: `See it in a browser: npx holdfast dashboard${storeFlags}`, style: 'bold' })
 }
 

@@ -5,6 +5,7 @@
 import { withLaneKeys } from '../../core/lane-aliases.ts'
 import { toJson } from '../../core/values/json-value.ts'
 import { maskUrls, plain } from './text.ts'
+import { TextStream } from './text-stream.ts'
 
 /** The ANSI codes that turn each style on and off. */
 const STYLES = {
@@ -28,17 +29,20 @@ const displayWidth = (text: string): number => [...text].length
 export interface OutputOptions {
   readonly isJson: boolean
   readonly hasColour: boolean
+  readonly isTerminal?: boolean
   readonly write: (text: string) => void
 }
 
 export class Output {
   readonly isJson: boolean
   readonly #hasColour: boolean
+  readonly #isTerminal: boolean
   readonly #write: (text: string) => void
 
   constructor(options: OutputOptions) {
     this.isJson = options.isJson
     this.#hasColour = options.hasColour
+    this.#isTerminal = options.isTerminal ?? false
     this.#write = options.write
   }
 
@@ -51,6 +55,10 @@ export class Output {
   /** Prints one line. Control characters in the cells are removed. */
   line(...cells: readonly Cell[]): void {
     this.#write(`${cells.map((cell) => this.#paint(cell, safeText(cell))).join('')}\n`)
+  }
+
+  textStream(): TextStream {
+    return new TextStream(this.#write, { isTerminal: this.#isTerminal })
   }
 
   /** Prints a table. Each column is as wide as its widest cell, and numeric columns are right-aligned. */

@@ -15,6 +15,7 @@ const STYLES: Readonly<Record<StepRecord['outcome'], Style>> = {
   open: 'yellow',
   lost: 'dim',
 }
+const BAR_FILLS: Readonly<Partial<Record<StepRecord['kind'], string>>> = { sleep: '·', signal: '·', invoke: '░' }
 
 export interface JobSteps extends Pick<StepStanding, 'waits' | 'running' | 'unawaited'> {
   readonly steps: readonly StepRecord[]
@@ -63,14 +64,16 @@ export function showSteps(output: Output, job: JobDetail, jobSteps: JobSteps, ma
     )
 }
 
-function resultText({ failure, value }: StepRecord): string {
-  if (failure !== null) return `${failure.code}: ${failure.message}`
-  return value === undefined ? '' : toJson(value)
+function resultText({ failure, value, subJobs }: StepRecord): string {
+  const result = value === undefined ? '' : toJson(value)
+  const outcome = failure === null ? result : `${failure.code}: ${failure.message}`
+  if (subJobs === undefined) return outcome
+  return `${showNumber(subJobs.count)} × ${subJobs.type}${outcome === '' ? '' : `: ${outcome}`}`
 }
 
 function drawBar({ step, place }: StepBar<StepRecord>): string {
   if (place === null) return 'from original job'
   const from = Math.min(BAR_CHARS - 1, Math.round(place.from * BAR_CHARS))
   const width = Math.max(1, Math.round((place.from + place.width) * BAR_CHARS) - from)
-  return ' '.repeat(from) + (isWait(step.kind) ? '·' : '█').repeat(width)
+  return ' '.repeat(from) + (BAR_FILLS[step.kind] ?? '█').repeat(width)
 }

@@ -16,6 +16,14 @@ export function plain(text: string): string {
   return stripVTControlCharacters(text).replace(BLANK, ' ').replace(UNSAFE, '')
 }
 
+/**
+ * Like `plain`, but retains line breaks and tabs. An escape sequence may be split across calls. Its remainder is then
+ * printed as harmless text, because the escape character itself is always removed.
+ */
+export function plainLines(text: string): string {
+  return stripVTControlCharacters(text).replace(UNSAFE, (char) => (char === '\n' || char === '\t' ? char : ''))
+}
+
 const USERINFO = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"/?#]*@/gi
 /** An unencoded password in a store URL can contain `/`, so this matches everything up to the last `@`. */
 const USERINFO_WIDE = /([a-z][a-z0-9+.-]*:\/\/)[^\s'"]*@/gi
