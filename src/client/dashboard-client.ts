@@ -6,8 +6,12 @@ import { readHeads } from '../explain/step-summaries.ts'
 import { toRecords } from '../steps/checkpoint.ts'
 import type { Engine } from '../worker/engine.ts'
 import { polledCounts } from './cached-counts.ts'
+import { readChildIds, readLinkedJobs, readStates } from './dependencies/linked-jobs.ts'
 import { withForeignCalls } from './foreign-calls.ts'
 import { replayOnce } from './jobs/replay-once.ts'
+
+/** No job emits this many values, so a query from here returns no chunks. */
+const BEYOND_LAST_VALUE = 2 ** 31 - 1
 
 type Context = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
 
@@ -22,6 +26,13 @@ export const dataSourceOf = (
   ...calls,
   replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
   stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
+  linkedJobs: (ids) => readLinkedJobs(ids, backend),
+  states: (ids) => readStates(ids, backend),
+  childIds: (id, limit) => readChildIds(id, limit, backend),
+  hasLiveOutput: async (id) => {
+    const { pages } = await backend.ask('job.liveOutput', { queries: [{ id, after: BEYOND_LAST_VALUE }] })
+    return (pages[0]?.last ?? 0) > 0
+  },
   store: backend.backend.name,
   version: VERSION,
   now: () => clock.now(),

@@ -79,6 +79,10 @@ export interface Job extends ApiResponse {
   readonly way: readonly Transition[]
   readonly cause: string | null
   readonly hasOutput: boolean
+  /** True if the job has emitted a value. */
+  readonly hasLiveOutput: boolean
+  /** True if the job's graph contains other jobs. */
+  readonly hasRelatives: boolean
 }
 
 /** A state transition and how often it was taken. `from` is null for the enqueue. */
@@ -136,6 +140,17 @@ export interface JobLogs extends ApiResponse {
   }[]
   /** Pass this cursor as `after` to get the next lines. */
   readonly after: string | null
+}
+
+/** `GET jobs/:queue/:id/output?after=…` returns live output. Responds with 403 unless the user may see inputs. */
+export interface JobOutput extends ApiResponse {
+  /** `value` is null if it is too large to display. */
+  readonly entries: readonly { readonly attempt: number; readonly value: unknown; readonly isTooLong?: true }[]
+  /** Pass this cursor as `after` to get the next values. */
+  readonly after: string | null
+  /** True if more values are stored already. */
+  readonly more: boolean
+  readonly isFinished: boolean
 }
 
 /** `POST jobs/:queue/:id/replay|cancel|retry|signal|remove`. Requests with the same `requestId` act once. */

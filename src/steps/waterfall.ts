@@ -27,7 +27,9 @@ export function stepWaterfall<Step extends Timed>(steps: readonly Step[], nowMs:
     const { at, durationMs, leaseEpoch } = step
     const isOpen = durationMs === null
     const [start, end] = isOpen ? [at, Math.max(at, nowMs)] : [at - Math.max(0, durationMs), at]
-    return { step, start, end, ranInThisJob: isOpen || leaseEpoch !== COPIED_EPOCH, isWork: !isWait(step.kind) }
+    // Sub-jobs work while their caller waits, so their time is drawn to scale.
+    const isWork = step.kind === 'invoke' || !isWait(step.kind)
+    return { step, start, end, ranInThisJob: isOpen || leaseEpoch !== COPIED_EPOCH, isWork }
   })
   const { positions, length } = compressIdleTime(spans.filter(({ ranInThisJob }) => ranInThisJob))
   return spans.map(({ step, start, end, ranInThisJob }) => {

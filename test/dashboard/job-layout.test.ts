@@ -3,10 +3,11 @@
 import { describe, expect, test } from 'vitest'
 import { TRANSITIONS } from '#dist/src/core/job-machine.js'
 import { toApiParams, toJobFilter, withParam } from '#dist/src/dashboard/server/jobs/job-query.js'
-import { buildDependencyGraph, layOutGraph } from '../../src/dashboard/ui/job/dependencies-graph.ts'
+import { layOutGraph, NODE_WIDTH } from '../../src/dashboard/ui/graph/layout.ts'
 import { splitInvisible } from '../../src/dashboard/ui/job/invisible-characters.ts'
 import { type DiagramState, transitionLines } from '../../src/dashboard/ui/job/lifecycle-lines.ts'
 import { layOutAttempts } from '../../src/dashboard/ui/job/waterfall.ts'
+import { appendValues, EMPTY_TRANSCRIPT, TRANSCRIPT_CHARS_MAX } from '../../src/dashboard/ui/live-output/transcript.ts'
 
 const HOUR = 3_600_000
 
@@ -60,21 +61,35 @@ describe('the attempt timeline', () => {
   })
 })
 
-test('the dependency graph contains each job once, with edges from parents to children', async () => {
-  const none = { count: 0, first: [] }
-  const graph = buildDependencyGraph([
-    { id: 'a/1', state: 'completed', parents: [], children: { count: 30, first: [{ id: 'a/2', state: 'queued' }] } },
-    { id: 'a/2', state: 'running', parents: [{ id: 'a/1', state: 'running' }], children: none },
-  ])
-  expect([...graph.nodes]).toEqual([
-    ['a/2', 'running'],
-    ['a/1', 'completed'],
-  ])
-  expect(graph).toMatchObject({ edges: [['a/1', 'a/2']], frontier: [], unlisted: 29 })
-  const picture = await layOutGraph(graph)
-  const xOf = (id: string) => picture.nodes.find((node) => node.id === id)?.x ?? 0
-  expect(xOf('a/1')).toBeLessThan(xOf('a/2'))
-  expect(picture.lines).toHaveLength(1)
+test('the graph is laid out from left to right without overlapping nodes', async () => {
+  const nodes = ['a', 'b', 'c'].map((key) => ({ key, height: 90 }))
+  const { corners, paths } = await layOutGraph({ nodes, edges: ['b', 'c'].map((to) => ({ from: 'a', to })) })
+  const [a, b, c] = nodes.map(({ key }) => corners.get(key) as { x: number; y: number })
+  expect(b.x - a.x).toBeGreaterThan(NODE_WIDTH)
+  expect(c.y - b.y).toBeGreaterThan(90)
+  expect(paths.size).toBe(2)
+})
+
+describe('the transcript of live output', () => {
+  const emitted = (attempt: number, ...values: unknown[]) => values.map((value) => ({ attempt, value }))
+
+  test('joins strings, puts other values on their own lines, and separates attempts', () => {
+    const first = appendValues(EMPTY_TRANSCRIPT, emitted(1, 'He', 'l'))
+    expect(appendValues(first, [...emitted(1, 'lo', { a: 1 }, 2, 'x'), ...emitted(2, null)])).toEqual({
+      attempts: [
+        { attempt: 1, text: 'Hello\n{"a":1}\n2\nx' },
+        { attempt: 2, text: 'null\n' },
+      ],
+      values: 7,
+      isCut: false,
+    })
+  })
+
+  test('retains only the newest text', () => {
+    const filler = 'x'.repeat(TRANSCRIPT_CHARS_MAX)
+    const { attempts, isCut } = appendValues(EMPTY_TRANSCRIPT, [...emitted(1, 'old'), ...emitted(2, filler, 'end')])
+    expect({ attempts, isCut }).toEqual({ attempts: [{ attempt: 2, text: `${filler.slice(3)}end` }], isCut: true })
+  })
 })
 
 describe('invisible characters', () => {

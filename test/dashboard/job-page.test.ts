@@ -6,9 +6,10 @@ import type { AddressInfo } from 'node:net'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
+import { runVideo, startTalk } from '../support/pipeline.ts'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 
@@ -273,4 +274,56 @@ test('states each blocker once, and gives a next step for a job whose parent is 
   expect(text).toMatch(/Next step\s+Fix the parent that failed, then replay it/)
   await page.getByRole('link', { name: 'Open parent' }).click()
   await page.waitForURL(`${base}/jobs/${oddId}`)
+})
+
+/** Serves the dashboard of a new store, and allows the page to load it. */
+async function openOwnStore() {
+  const own = await connect('memory:', { logger: silent })
+  onTestFinished(() => own.close())
+  await context.close()
+  context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
+  context.setDefaultTimeout(10_000)
+  page = await context.newPage()
+  page.on('pageerror', (error) => alarms.push(error.message))
+  return { own, url: await serve(own.dashboard()) }
+}
+
+test('draws the sub-jobs of a job, and reaches a folded dead letter with the keyboard', async () => {
+  const { own, url } = await openOwnStore()
+  await page.goto(`${url}/jobs/${await runVideo(own, { segments: 9, broken: 7 })}`)
+  const graph = page.getByRole('region', { name: 'Related jobs' })
+  await graph.locator('.is-drawn .edge.is-failed').nth(3).waitFor({ state: 'attached' })
+  expect(await graph.locator('[aria-current]').textContent()).toMatch(/^video this job dead letter/)
+  expect(await graph.getByRole('listitem').last().textContent()).toMatch(/^Hook job of video, on the failed path/)
+  await page.getByRole('button', { name: /^split 9 × encode done/ }).waitFor()
+  await graph.getByRole('button', { name: /9 × encode/ }).press('Enter')
+  const deadLetter = graph.getByRole('link', { name: /^#7/ })
+  await deadLetter.waitFor()
+  await page.evaluate(AXE)
+  expect(await violations('{}')).toEqual([])
+  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' })
+  await page.setViewportSize({ width: 390, height: 844 })
+  await graph.getByRole('button', { name: 'List' }).press('Enter')
+  expect(await violations("{ runOnly: ['color-contrast'] }")).toEqual([])
+  expect(await page.evaluate('document.documentElement.scrollWidth > innerWidth')).toBe(false)
+  await deadLetter.press('Enter')
+  await graph.getByText('Caller of encode').waitFor()
+})
+
+test('appends live output as text, and updates the graph when the job finishes', async () => {
+  const { own, url } = await openOwnStore()
+  const { id, finish } = await startTalk(own, MARKUP)
+  await own.enqueue('publish', null, { after: [id] })
+  await page.goto(`${url}/jobs/${id}`)
+  await page.getByRole('link', { name: /^publish .* waiting/ }).waitFor()
+  expect(await page.content()).not.toContain('onerror')
+  await page.getByRole('button', { name: 'Show live output' }).click()
+  const output = page.getByRole('log', { name: 'Emitted values' })
+  await output.getByText('onerror').waitFor()
+  finish({ tokens: 2 })
+  await output.getByText('tokens').waitFor()
+  expect(await output.textContent()).toBe(`${MARKUP}\n{"tokens":2}\n`)
+  await page.getByRole('link', { name: /^publish .* ready/ }).waitFor()
+  await page.evaluate(AXE)
+  expect(await violations('{}')).toEqual([])
 })

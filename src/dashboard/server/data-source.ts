@@ -4,15 +4,17 @@
  */
 import type { Capabilities } from '../../backends/capabilities.ts'
 import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
-import type { AttemptRecord, JobDetail, JobId } from '../../core/job.ts'
+import type { AttemptRecord, JobDetail, JobId, JobRecord, JobState } from '../../core/job.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import type { KeyListOptions, KeyPage } from '../../definitions/key-policy.ts'
 import type { PauseOptions, QueuePolicyOptions, ResumeOptions } from '../../definitions/queue-policy.ts'
 import type { StepRecord } from '../../definitions/step.ts'
 import type { StreamInfo } from '../../definitions/stream.ts'
+import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
 import type { Explanation } from '../../explain/explain.ts'
+import type { HookStatus } from '../../explain/hook-status.ts'
 import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
@@ -38,6 +40,15 @@ export interface ClientMethods {
   retryNow(id: JobId): Promise<void>
   signal(id: JobId, name: string, value?: unknown, options?: { readonly key?: string }): Promise<string>
   steps(id: JobId): Promise<readonly StepRecord[]>
+  subJobs(id: JobId): Promise<readonly SubJobGroup[]>
+  liveOutput(
+    id: JobId,
+    options?: { readonly after?: string | null; readonly limit?: number },
+  ): Promise<{
+    readonly entries: readonly { readonly value: unknown; readonly cursor: string; readonly attempt: number }[]
+    readonly more: boolean
+    readonly isFinished: boolean
+  }>
   pause(queue: string, options?: PauseOptions): Promise<void>
   resume(queue: string, options?: ResumeOptions): Promise<void>
   keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
@@ -76,7 +87,22 @@ export interface ReplayOnceOptions extends Omit<ReplayOptions, 'children' | 'run
  */
 export type ReplayedOnce = { readonly id: JobId } | 'gone' | 'open' | 'before' | 'duplicate'
 
+/** A job's record with the IDs of its parents and of its first children. */
+export interface LinkedJob extends JobRecord {
+  readonly parentIds: readonly JobId[]
+  readonly hookJob: HookStatus | null
+  readonly children: { readonly count: number; readonly ids: readonly JobId[] }
+}
+
 export interface DataSource extends ClientMethods {
+  /** Returns the jobs that exist, without their inputs and outputs. */
+  linkedJobs(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, LinkedJob>>
+  /** A state is null if the job does not exist. */
+  states(ids: readonly JobId[]): Promise<readonly (JobState | null)[]>
+  /** Returns the IDs of the job's first `limit` children. */
+  childIds(id: JobId, limit: number): Promise<readonly JobId[]>
+  /** Checks for live output without reading it. */
+  hasLiveOutput(id: JobId): Promise<boolean>
   /** Replays finished jobs. Repeating the call, from any process, creates no further jobs. */
   replayOnce(ids: readonly JobId[], options: ReplayOnceOptions): Promise<readonly ReplayedOnce[]>
   /** Like `steps`, but without the step values, and cheap to repeat. */

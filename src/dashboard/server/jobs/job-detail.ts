@@ -7,13 +7,14 @@ import { withRuns } from '../../../steps/waterfall.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { Job, JobLogs, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
+import { hasSubJobs } from '../graph/job-groups.ts'
 import { jsonResponse } from '../reply.ts'
 import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
 
 /** Larger values are offered as a download instead of being displayed. */
-const DISPLAY_BYTES_MAX = 256 * 1024
+export const DISPLAY_BYTES_MAX = 256 * 1024
 const LOG_PAGE_SIZE = 200
 
 export async function requireJob(ctx: RouteContext): Promise<JobDetail> {
@@ -26,8 +27,13 @@ export async function requireJob(ctx: RouteContext): Promise<JobDetail> {
 export async function showJob(ctx: RouteContext): Promise<Job> {
   const { source, redact } = ctx
   const { input: _input, output: _output, hasOutput, parents = [], children, ...job } = await requireJob(ctx)
-  const [attempts, explanation] = await Promise.all([source.attempts(job.id), source.explain(job.id)])
+  const [attempts, explanation, hasLiveOutput] = await Promise.all([
+    source.attempts(job.id),
+    source.explain(job.id),
+    source.hasLiveOutput(job.id),
+  ])
   if (explanation === null) throw jobNotFound(job.id)
+  const isCaller = explanation.steps !== undefined && (await hasSubJobs(source, job))
   const redactedJob = redactRecord(job, redact)
   return {
     nowMs: source.now(),
@@ -39,13 +45,15 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     way: transitionsOf(job, attempts, parents, explanation.steps?.suspended),
     cause: causeOfJob(job)?.id ?? null,
     hasOutput,
+    hasLiveOutput,
+    hasRelatives: isCaller || [job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
   }
 }
 
 const jsonDownload = (value: unknown, name: string): Response =>
   jsonResponse(value, 200, { 'content-disposition': `attachment; filename="${name}.json"` })
 
-function requireInputs({ access }: RouteContext): void {
+export function requireInputs({ access }: RouteContext): void {
   if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view inputs and outputs')
 }
 

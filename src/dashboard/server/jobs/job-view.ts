@@ -64,7 +64,7 @@ export function toJobRow(job: JobRecord): JobRow {
 }
 
 /** Formats a failure on one line: its code or error name, then its message. */
-function formatFailure({ code, name, message }: Failure): string {
+export function formatFailure({ code, name, message }: Failure): string {
   const kind = code === 'HANDLER_ERROR' ? (name ?? 'Error') : code
   const text = message.replace(/\s+/g, ' ').trim()
   const line = kind === 'Error' || text.startsWith(kind) ? text : `${kind}: ${text}`

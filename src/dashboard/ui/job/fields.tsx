@@ -19,6 +19,7 @@ const LINKS: Readonly<Partial<{ [Name in keyof JobFields]: (value: string) => st
   type: (type) => `/jobs?type=${encodeURIComponent(type)}`,
   replayOf: jobPath,
   followUpOf: jobPath,
+  invokedBy: jobPath,
   workerId: (worker) => `/jobs?worker=${encodeURIComponent(worker)}`,
   concurrencyKey: (key) => `/jobs?key=${encodeURIComponent(key)}`,
 }

@@ -1,15 +1,16 @@
 /** The "Logs" tab. It scrolls to new lines until the user scrolls up. */
 
 import { useSignal } from '@preact/signals'
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
+import { useRef } from 'preact/hooks'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { Job, JobLogs } from '../../job-api.ts'
 import { Select } from '../parts/form.tsx'
 import { plural } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
 import { Clock } from '../parts/time.tsx'
-import { fetchOnce, isLive } from '../requests.ts'
 import { jobApiPath } from '../routes.ts'
+import { FollowingBox } from './following-box.tsx'
+import { useTail } from './use-tail.ts'
 
 const EVERY_MS = 1_000
 /** The page keeps at most this many lines, and drops the oldest first. */
@@ -17,8 +18,6 @@ const LINES_MAX = 2_000
 
 const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal']
 const LEVEL_OPTIONS = { trace: 'All levels', info: 'Info and above', warn: 'Warnings and errors', error: 'Errors' }
-/** The view counts as scrolled to the end within this many pixels. */
-const END_MARGIN_PX = 24
 
 const levelRank = (level: string): number => {
   const rank = LEVELS.indexOf(level)
@@ -66,38 +65,11 @@ export function Logs({ job: { job } }: { job: Job }) {
         </span>
         {errorMessage !== null && <span class="error-text">{errorMessage}</span>}
       </div>
-      <Lines lines={visibleLines} />
-    </div>
-  )
-}
-
-function Lines({ lines }: { lines: readonly LogLine[] }) {
-  const logBox = useRef<HTMLDivElement>(null)
-  const isFollowing = useSignal(true)
-  const scrollToEnd = (): void => {
-    logBox.current?.scrollTo({ top: logBox.current.scrollHeight })
-  }
-  const lastLine = lines.at(-1)
-  useLayoutEffect(() => {
-    if (isFollowing.peek()) scrollToEnd()
-  }, [lastLine, lines.length])
-  const onScroll = ({ currentTarget }: { currentTarget: HTMLElement }): void => {
-    const { scrollHeight, scrollTop, clientHeight } = currentTarget
-    isFollowing.value = scrollHeight - scrollTop - clientHeight < END_MARGIN_PX
-  }
-  return (
-    <div class="log-frame">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll the log */}
-      <div ref={logBox} class="log code" role="log" aria-label="Log" aria-live="off" tabIndex={0} onScroll={onScroll}>
-        {lines.map((line, index) => (
+      <FollowingBox label="Log">
+        {visibleLines.map((line, index) => (
           <Line key={index} line={line} />
         ))}
-      </div>
-      {!isFollowing.value && (
-        <button type="button" class="button is-plain follow" onClick={scrollToEnd}>
-          Follow ↓
-        </button>
-      )}
+      </FollowingBox>
     </div>
   )
 }
@@ -125,38 +97,17 @@ type LogLine = JobLogs['lines'][number]
 /** Loads the logs, then polls until the job finishes. `lines` is null until the first response arrives. */
 function useLogLines(id: JobId, hasFinished: boolean) {
   const lines = useSignal<readonly LogLine[] | null>(null)
-  const errorMessage = useSignal<string | null>(null)
   const isFinished = useRef(hasFinished)
   isFinished.current = hasFinished
-  useEffect(() => {
-    let isUnmounted = false
-    let timer = 0
-    let after: string | null = null
-    const poll = async (): Promise<void> => {
-      // The last lines are stored when the job finishes, so poll once more after that.
-      const wasFinished = isFinished.current
-      const query: string = after === null ? '' : `?after=${encodeURIComponent(after)}`
-      const response = await fetchOnce<JobLogs>(`${jobApiPath(id)}/logs${query}`).catch((error: Error) => error)
-      if (isUnmounted) return
-      const isError = response instanceof Error
-      errorMessage.value = isError ? response.message : null
-      if (!isError) {
-        after = response.after
-        if (lines.peek() === null || response.lines.length > 0)
-          lines.value = [...(lines.peek() ?? []), ...response.lines].slice(-LINES_MAX)
-        if (response.lines.length > 0) return poll()
-        if (wasFinished) return
-      }
-      scheduleNextPoll()
-    }
-    const scheduleNextPoll = (): void => {
-      timer = window.setTimeout(() => (document.hidden || !isLive.peek() ? scheduleNextPoll() : void poll()), EVERY_MS)
-    }
-    void poll()
-    return () => {
-      isUnmounted = true
-      clearTimeout(timer)
-    }
-  }, [id])
-  return { lines: lines.value, errorMessage: errorMessage.value }
+  const wasFinished = useRef(hasFinished)
+  const errorMessage = useTail<JobLogs>(`${jobApiPath(id)}/logs`, (page) => {
+    if (lines.peek() === null || page.lines.length > 0)
+      lines.value = [...(lines.peek() ?? []), ...page.lines].slice(-LINES_MAX)
+    if (page.lines.length > 0) return 0
+    if (wasFinished.current) return null
+    // The last lines are stored when the job finishes, so poll once more after that.
+    wasFinished.current = isFinished.current
+    return EVERY_MS
+  })
+  return { lines: lines.value, errorMessage }
 }

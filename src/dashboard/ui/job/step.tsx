@@ -4,7 +4,7 @@ import { isTerminal, type JobState } from '../../../core/job.ts'
 import { isWait, type StepBar, stepStatusLabel } from '../../../steps/waterfall.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
-import { formatDuration } from '../parts/format.ts'
+import { formatDuration, number } from '../parts/format.ts'
 import { StateIcon } from '../parts/state.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
@@ -15,9 +15,16 @@ import { Bar } from './attempts.tsx'
 import { FailureText } from './failure.tsx'
 import { confirmReplayFrom, promptSignal } from './job-actions.tsx'
 
+const BAR_KINDS: Readonly<Partial<Record<StepRow['kind'], 'pause' | 'invoke'>>> = {
+  sleep: 'pause',
+  signal: 'pause',
+  invoke: 'invoke',
+}
+const KIND_NOUNS: Readonly<Partial<Record<StepRow['kind'], string>>> = { signal: 'wait', invoke: 'sub-job call' }
+
 /** Returns the job state whose icon and colour represent the step. */
 function displayStateOf({ kind, outcome }: StepRow): JobState {
-  if (outcome === 'open') return isWait(kind) ? 'scheduled' : 'running'
+  if (outcome === 'open') return isWait(kind) && kind !== 'invoke' ? 'scheduled' : 'running'
   return ({ done: 'completed', failed: 'dlq', timed_out: 'cancelled', lost: 'cancelled' } as const)[outcome]
 }
 
@@ -36,13 +43,19 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
           <StateIcon state={state} size={14} />
           <span class="label">
             <Text>{step.name}</Text>
+            {step.subJobs && (
+              <span class="muted">
+                {' '}
+                {number(step.subJobs.count)} × <Text>{step.subJobs.type}</Text>
+              </span>
+            )}
           </span>
         </span>
         <span class="step-word">{stepStatusLabel(step, isTerminal(job.job.state))}</span>
         <span class="duration">{(place !== null || !isWait(step.kind)) && formatDuration(ms)}</span>
         {place !== null && (
           <span class="track" aria-hidden="true">
-            <Bar kind={isWait(step.kind) ? 'pause' : 'run'} position={place}>
+            <Bar kind={BAR_KINDS[step.kind] ?? 'run'} position={place}>
               {place.isFolded && <s />}
             </Bar>
           </span>
@@ -57,7 +70,7 @@ function StepDetails({ job: { job, explanation }, step }: { job: Job; step: Step
   const { name, kind, outcome, at, failure } = step
   const value = useSignal<StepValue | null>(null)
   const stepPath = `${jobApiPath(job.id)}/steps/${step.number}`
-  const wait = explanation.steps?.waits.find((each) => each.name === name)
+  const wait = kind === 'invoke' ? undefined : explanation.steps?.waits.find((each) => each.name === name)
   const signal = wait?.signal ?? null
   const canShowResult = outcome === 'done' && kind !== 'sleep' && session.value?.inputs === true
   const loadResult = async (): Promise<void> => {
@@ -66,7 +79,7 @@ function StepDetails({ job: { job, explanation }, step }: { job: Job; step: Step
   return (
     <div class="step-more">
       <p class="muted">
-        The {kind === 'signal' ? 'wait' : kind}{' '}
+        The {KIND_NOUNS[kind] ?? kind}{' '}
         <b>
           <Text>{name}</Text>
         </b>{' '}

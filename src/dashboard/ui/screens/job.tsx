@@ -1,9 +1,9 @@
-/** The job page: the job's status and next step, followed by its steps, attempts, errors, logs and data. */
+/** The job page: the job's status and next step, then its live output, related jobs, steps, attempts and details. */
 import { useSignal } from '@preact/signals'
 import { isTerminal, type JobId } from '../../../core/job.ts'
 import type { Job } from '../../job-api.ts'
+import { RelatedJobs } from '../graph/graph.tsx'
 import { Attempts } from '../job/attempts.tsx'
-import { DependenciesTab } from '../job/dependencies.tsx'
 import { JobStatus } from '../job/explanation.tsx'
 import { Failures } from '../job/failure.tsx'
 import { Fields, Values } from '../job/fields.tsx'
@@ -13,6 +13,7 @@ import { Logs } from '../job/logs.tsx'
 import { Neighbours } from '../job/neighbours.tsx'
 import { Progress } from '../job/progress.tsx'
 import { Steps } from '../job/steps.tsx'
+import { LiveOutput } from '../live-output/live-output.tsx'
 import { Copy } from '../parts/copy.tsx'
 import { JobLink } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
@@ -56,7 +57,7 @@ function JobLoader({ id }: { id: JobId }) {
 
 function Screen({ job: detail }: { job: Job }) {
   const { job } = detail
-  const { id, type, state, createdAt, deduplication, followUpOf } = job
+  const { id, type, state, createdAt, deduplication, followUpOf, invokedBy, hookOf } = job
   return (
     <div class="job">
       <ScreenHeader
@@ -72,12 +73,22 @@ function Screen({ job: detail }: { job: Job }) {
               <Text>{id}</Text>
             </span>
             <Copy subject="the job ID" text={id} /> enqueued <Time at={createdAt} />
-            {deduplication !== undefined && (
+            {deduplication !== undefined && hookOf === undefined && (
               <>
                 , {deduplication.kind === 'debounce' ? 'debounce' : 'unique'} key{' '}
                 <span class="id">
                   <Text>{deduplication.key}</Text>
                 </span>
+              </>
+            )}
+            {invokedBy !== undefined && (
+              <>
+                , invoked by <JobLink id={invokedBy} />
+              </>
+            )}
+            {hookOf !== undefined && (
+              <>
+                , {hookOf.hook} hook of <JobLink id={hookOf.id} />
               </>
             )}
             {followUpOf !== undefined && (
@@ -93,6 +104,8 @@ function Screen({ job: detail }: { job: Job }) {
       </ScreenHeader>
       <JobStatus job={detail} />
       <Progress job={job} />
+      {detail.hasLiveOutput && <LiveOutput job={detail} />}
+      {detail.hasRelatives && <RelatedJobs job={detail} />}
       {detail.explanation.steps !== undefined && <Steps job={detail} />}
       <div class="history">
         <Lifecycle transitions={detail.way} state={state} />
@@ -103,25 +116,22 @@ function Screen({ job: detail }: { job: Job }) {
   )
 }
 
-type TabName = 'failure' | 'logs' | 'values' | 'dependencies' | 'fields'
+type TabName = 'failure' | 'logs' | 'values' | 'fields'
 
 const PANELS = {
   failure: Failures,
   logs: Logs,
   values: Values,
-  dependencies: DependenciesTab,
   fields: Fields,
 }
 
 function Details({ job }: { job: Job }) {
-  const { parents, children, attempts } = job
+  const { attempts } = job
   const failures = attempts.filter(({ failure }) => failure !== null).length
-  const relatives = parents.length + children.count
   const tabs: Tab<TabName>[] = [
     ...(failures > 0 || job.job.lastFailure !== null ? [{ name: 'failure', label: 'Errors' } as const] : []),
     { name: 'logs', label: 'Logs' },
     { name: 'values', label: job.hasOutput ? 'Input and output' : 'Input' },
-    ...(relatives > 0 ? [{ name: 'dependencies', label: `Dependencies (${relatives})` } as const] : []),
     { name: 'fields', label: 'Fields' },
   ]
   const selectedTab = useSignal<TabName | null>(null)

@@ -1,0 +1,46 @@
+/** The routes for the graph around a job. */
+import { invalidArgument } from '../../../core/errors.ts'
+import { JOB_STATES } from '../../../core/job.ts'
+import type { GroupMembers, JobGraph, NodeStatus } from '../../graph-api.ts'
+import type { RouteContext, Routes } from '../context.ts'
+import type { LinkedJob } from '../data-source.ts'
+import { intParam, jobNotFound, requireVisibleJobId } from '../jobs/job-access.ts'
+import { markFailedPath } from './failed-path.ts'
+import { buildGraph } from './graph-builder.ts'
+import { COUNTED_MAX, downstreamGroups, readMembers, upstreamGroups } from './job-groups.ts'
+
+const STATUSES: readonly NodeStatus[] = [...JOB_STATES, 'removed', 'pending', 'hidden']
+
+async function requireLinkedJob(ctx: RouteContext): Promise<LinkedJob> {
+  const id = requireVisibleJobId(ctx)
+  const job = (await ctx.source.linkedJobs([id])).get(id)
+  if (job === undefined) throw jobNotFound(id)
+  return job
+}
+
+async function showGraph(ctx: RouteContext): Promise<JobGraph> {
+  const { nodes, edges } = await buildGraph(ctx, await requireLinkedJob(ctx))
+  return { nowMs: ctx.source.now(), nodes, edges: markFailedPath(nodes, edges) }
+}
+
+async function listMembers(ctx: RouteContext): Promise<GroupMembers> {
+  const { source, query } = ctx
+  const limit = intParam(query, 'limit', { min: 1, max: 1_000, fallback: 50 })
+  const from = intParam(query, 'from', { min: 0, max: COUNTED_MAX, fallback: 0 })
+  const wanted = query.get('status') || null
+  if (wanted !== null && !STATUSES.some((status) => status === wanted))
+    throw invalidArgument('status', `expected one of ${STATUSES.join(', ')}`)
+  const job = await requireLinkedJob(ctx)
+  const groups = [...upstreamGroups(job), ...(await downstreamGroups(ctx, job))]
+  const group = groups.find(({ name }) => name === query.get('group'))
+  if (group === undefined) throw invalidArgument('group', "expected the name of a group in this job's graph")
+  const matching = (await readMembers(ctx, group, COUNTED_MAX))
+    .map(({ id, status }, index) => ({ id: status === 'hidden' ? null : id, index, status }))
+    .filter(({ status }) => wanted === null || status === wanted)
+  return { nowMs: source.now(), members: matching.slice(from, from + limit), matching: matching.length }
+}
+
+export const GRAPH_ROUTES: Routes = {
+  'GET jobs/:queue/:id/graph': showGraph,
+  'GET jobs/:queue/:id/graph/members': listMembers,
+}
