@@ -1,5 +1,5 @@
 /** Tests the behaviour of `ctx.emit` that does not depend on the store: isolation modes, limits and slow writes. */
-import { connect, type Holdfast, handle, handleBatch, type JobContext } from 'holdfast'
+import { connect, defineJob, type Holdfast, handle, handleBatch, type JobContext } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { JobUpdate, MessageType, Request } from '#dist/src/backends/protocol/index.js'
@@ -201,4 +201,17 @@ test.each([{}, { crash: 'everywhere' }] as const)('rehearse returns the emitted 
   const signals = { first: 1, third: 3 }
   const { emitted } = await rehearse((await sceneHandler()) as never, { scene: 'workflow' }, { ...options, signals })
   expect(emitted.map((value) => `1:${value}`)).toEqual(WORKFLOW_OUTPUT)
+})
+
+test('does not repeat values when a caller resumes after its sub-job', async () => {
+  const hf = await open()
+  const subJob = defineJob<null, string>('sub-job')
+  const job = await hf.enqueue(emits, null)
+  const caller = handle(emits, async (_, ctx) => {
+    ctx.emit('before')
+    ctx.emit(await ctx.invoke('call', subJob, null))
+  })
+  // With one slot, the sub-job runs only after the caller is suspended.
+  await hf.worker({ handlers: [caller, handle(subJob, () => 'result')], concurrency: 1 })
+  expect(await attemptsAndValues(hf, job.id)).toEqual(['1:before', '1:result'])
 })
