@@ -62,7 +62,8 @@ describe('watch', () => {
     const url = `sqlite:${join(folder, 'watch.db')}`
     const { hf } = await open(url)
     const { id, finish } = await startTalk(hf, 'first ')
-    const [patient, interrupted, piped] = [0, 1, 2].map(() => startCli(['watch', id, '--url', url]))
+    const start = () => startCli(['watch', id, '--url', url])
+    const [patient, interrupted, piped] = [start(), start(), start()]
     await Promise.all([patient, interrupted, piped].map(({ said }) => said('first')))
     interrupted.child.kill('SIGINT')
     expect(await interrupted.ended).toMatchObject({ code: 130, stderr: expect.stringContaining('pass --after 1') })
@@ -76,12 +77,12 @@ describe('watch', () => {
 it('shows sub-jobs in the job tree and the steps, and names the caller of a sub-job', async () => {
   const { hf, holdfast } = await open()
   const id = await runVideo(hf, { segments: 12, broken: 0 })
-  const [probe, encodes] = (await hf.subJobs(id)).map(({ ids }) => ids)
-  const upload = (await hf.subJobs(encodes[0]))[0]?.ids[0]
+  const [[probe = ''] = [], encodes = []] = (await hf.subJobs(id)).map(({ ids }) => ids)
+  const upload = (await hf.subJobs(encodes[0] ?? ''))[0]?.ids[0]
   expect((await holdfast('job', id, '--graph')).stdout.trimEnd().split('\n')).toEqual([
     `${id}  video  dlq`,
     `├─ step 'inspect' invokes 1 × probe`,
-    `│  └─ ${probe[0]}  probe  completed`,
+    `│  └─ ${probe}  probe  completed`,
     `└─ step 'split' invokes 12 × encode`,
     `   ├─ ${encodes[0]}  encode  dlq`,
     `   │  └─ step 'store' invokes 1 × upload`,
@@ -89,7 +90,7 @@ it('shows sub-jobs in the job tree and the steps, and names the caller of a sub-
     ...encodes.slice(1, 10).map((each) => `   ├─ ${each}  encode  completed`),
     '   └─ and 2 more',
   ])
-  expect((await holdfast('job', probe[0], '--graph')).stdout).toContain(`invoked by ${id}  video  dlq\n`)
-  expect((await holdfast('job', probe[0])).stdout).toMatch(new RegExp(`^invoked by +${id}$`, 'm'))
+  expect((await holdfast('job', probe, '--graph')).stdout).toContain(`invoked by ${id}  video  dlq\n`)
+  expect((await holdfast('job', probe)).stdout).toMatch(new RegExp(`^invoked by +${id}$`, 'm'))
   expect((await holdfast('steps', id)).stdout).toMatch(/inspect +done .*░ +1 × probe: "h264"/)
 })

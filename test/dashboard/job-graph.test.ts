@@ -45,7 +45,7 @@ const groups = ({ nodes }: JobGraph) => nodes.filter((node) => node.kind === 'gr
 describe('the graph of a job', () => {
   test('has its ancestors and descendants, and marks the jobs that a dead letter has stopped', async () => {
     const { hf, graph, enqueueGraph } = setUp()
-    const [a, , , c, d] = await enqueueGraph({ a: [], sibling: ['a'], b: ['a'], c: ['b'], d: ['c'] })
+    const [a = '', , , c = '', d = ''] = await enqueueGraph({ a: [], sibling: ['a'], b: ['a'], c: ['b'], d: ['c'] })
     await hf.runUntilEmpty({
       handlers: [handle(defineJob('a'), () => {}), handle(defineJob('b'), () => Promise.reject(new Error('no')))],
     })
@@ -67,16 +67,17 @@ describe('the graph of a job', () => {
       join: parts,
     })
     const lines = ['split queued -> 600 jobs (dependency)', '600 jobs -> join waiting (dependency)']
-    const fromSplit = await graph(ids[0])
+    const fromSplit = await graph(ids[0] ?? '')
     expect(edgeLines(fromSplit)).toEqual(lines)
     expect(groups(fromSplit)).toMatchObject([{ name: 'children', counts: { waiting: 600 } }])
-    expect(edgeLines(await graph(ids[601]))).toEqual(lines.toReversed())
+    expect(edgeLines(await graph(ids[601] ?? ''))).toEqual(lines.toReversed())
   })
 
   test('stops at 40 nodes, and marks where it is cut off', async () => {
     const { graph, enqueueGraph } = setUp()
     const chain = Array.from({ length: 50 }, (_, index) => [`job${index}`, index === 0 ? [] : [`job${index - 1}`]])
-    const { nodes } = await graph((await enqueueGraph(Object.fromEntries(chain)))[0])
+    const [first = ''] = await enqueueGraph(Object.fromEntries(chain))
+    const { nodes } = await graph(first)
     expect(nodes).toHaveLength(40)
     expect(nodes.filter((node) => node.kind === 'job' && node.hasMore)).toMatchObject([{ type: 'job39' }])
   })
