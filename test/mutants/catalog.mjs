@@ -34,6 +34,14 @@ export const MUTANTS = [
   { guard: 'retry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
   { guard: 'lease-expiry-checks-max-attempts', change: 'false', test: 'test/model/rules.test.ts' },
 
+  // Failure hooks
+  {
+    guard: 'hook-is-not-enqueued-again',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/hooks/delivery.suite.ts',
+  },
+
   // Dispatcher
   { guard: 'dispatcher-resends-unanswered-acks', change: 'drop', test: 'test/simulation/simulation.test.ts' },
   { guard: 'dispatcher-marks-resent-claim', change: 'false', test: 'test/simulation/simulation.test.ts' },

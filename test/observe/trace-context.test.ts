@@ -57,6 +57,17 @@ it('passes baggage to the handler, its steps, retries, replays and the jobs that
   expect([...seen].sort()).toEqual(expected)
 })
 
+it('passes the trace and baggage of a cancelled job to its hook', async () => {
+  const hf = await open()
+  const refund = defineJob('order.refund')
+  const { id } = await asTenant('acme', () => hf.enqueue(defineJob('order.place', { onCancelled: refund }), {}))
+  await asTenant('operator', () => hf.cancel(id))
+  const seen: unknown[] = []
+  const handler = handle(refund, () => void seen.push(tenant(), trace.getActiveSpan()?.spanContext().traceId))
+  await hf.runUntilEmpty({ handlers: [handler] })
+  expect(seen).toEqual(['acme', (await hf.get(id))?.traceId])
+})
+
 it('suppresses tracing for background calls to the store, but not for enqueues and handlers', async () => {
   const calls: { readonly type: string; readonly isTraced: boolean }[] = []
   const { call } = MemoryBackend.prototype

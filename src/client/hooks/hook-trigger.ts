@@ -58,8 +58,9 @@ export class HookTrigger implements TriggerHandler {
       const triggerIds = source.children?.ids ?? []
       if (!triggerIds.includes(HOOK_TRIGGER)) continue
       const hook = findDueHook(source)
-      if (hook === null) unpin([source.id], 1)
-      else if (triggerIds.includes(HOOK_ENQUEUED_MARKER)) unpin([source.id], 2)
+      // @guard hook-is-not-enqueued-again
+      if (triggerIds.includes(HOOK_ENQUEUED_MARKER)) unpin([source.id], 2)
+      else if (hook === null) unpin([source.id], 1)
       else pending.push({ source, hook })
     }
     const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook)))

@@ -1,6 +1,6 @@
 /** Tests that every way to dead-letter or cancel a job runs its hook. Most tests retain no finished jobs. */
 import { once } from 'node:events'
-import { defineJob, handle, retry } from 'holdfast'
+import { defineJob, handle, handleBatch, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { eventually, gate } from '../../support/event.ts'
 import { charge, decline, NO_RETENTION, refund, restock, runHooks } from '../../support/hooks.ts'
@@ -42,6 +42,17 @@ export function hookCausesSuite({ harness }: SuiteContext): void {
         { hook: 'refund', id: crashed.id, failure: { code: 'LEASE_EXPIRED' } },
         { hook: 'refund', id: late.id, failure: { code: 'DEADLINE_EXCEEDED' } },
       ])
+    })
+
+    it('runs onDead only for the jobs of a batch that fail', async () => {
+      const hf = await harness().connect(NO_RETENTION)
+      await hf.enqueueMany([1, 2].map((input) => ({ job: charge, input, options: { retry: retry.none() } })))
+      const handler = handleBatch(
+        charge,
+        (jobs) => jobs.find(({ input }) => input === 2)?.fail(new Error('declined')),
+        { size: 2 },
+      )
+      expect(await runHooks(hf, [handler])).toMatchObject([{ input: 2, failure: { message: 'declined' } }])
     })
 
     it('runs onCancelled for the descendants of a failed parent', async () => {

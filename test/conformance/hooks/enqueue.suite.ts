@@ -57,6 +57,13 @@ export function hookEnqueueSuite({ harness, capabilities }: SuiteContext): void 
       ])
     })
 
+    it('runs the hook when a debounced enqueue with hooks replaces a job without hooks', async () => {
+      const hf = await harness().connect(NO_RETENTION)
+      await hf.enqueue('charge', 1, { debounce: { key: 'd', wait: 0 } })
+      await hf.enqueue(charge, 2, { debounce: { key: 'd', wait: 0 } })
+      expect(await runHooks(hf, declining)).toMatchObject([{ input: 2 }])
+    })
+
     it('runs the hooks again for replays that fail, including the replays of children', async () => {
       const hf = await harness().connect()
       const parent = await hf.enqueue(charge, 'parent')
