@@ -57,13 +57,13 @@ it('passes baggage to the handler, its steps, retries, replays and the jobs that
   expect([...seen].sort()).toEqual(expected)
 })
 
-it('passes the trace and baggage of a cancelled job to its hook', async () => {
+it('passes the trace id and baggage of a cancelled job to its hook', async () => {
   const hf = await open()
   const refund = defineJob('order.refund')
   const { id } = await asTenant('acme', () => hf.enqueue(defineJob('order.place', { onCancelled: refund }), {}))
   await asTenant('operator', () => hf.cancel(id))
   const seen: unknown[] = []
-  const handler = handle(refund, () => void seen.push(tenant(), trace.getActiveSpan()?.spanContext().traceId))
+  const handler = handle(refund, (_, ctx) => void seen.push(tenant(), ctx.traceId))
   await hf.runUntilEmpty({ handlers: [handler] })
   expect(seen).toEqual(['acme', (await hf.get(id))?.traceId])
 })

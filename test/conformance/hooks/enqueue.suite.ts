@@ -34,6 +34,16 @@ export function hookEnqueueSuite({ harness, capabilities }: SuiteContext): void 
       expect(runs).toMatchObject([{ hook: 'refund', id: await parent.result(), input: 7 }])
     })
 
+    it('stores the hooks with sub-jobs, which are cancelled with their caller', async () => {
+      const hf = await harness().connect(NO_RETENTION)
+      const caller = handle(task, async (_, ctx) => String(await ctx.invokeMany('charge', charge, [1, 2])))
+      const { id } = await hf.enqueue(task, null)
+      expect(await runHooks(hf, [caller])).toEqual([])
+      await hf.cancel(id)
+      const runs = await runHooks(hf)
+      expect(runs.map(({ hook, input }) => `${hook} ${input}`).sort()).toEqual(['restock 1', 'restock 2'])
+    })
+
     it('stores the hooks with each job of a schedule', async () => {
       const hf = await harness().connect()
       await hf.schedule('billing', charge, 1, { every: '1h' })
