@@ -31,7 +31,7 @@ const PAGES = [
     /^definitions\/(queue-policy|key-policy|retention)/,
   ],
   ['schedules', 'Schedules', 'Cron and interval schedules', /^(client\/)?schedules\//],
-  ['steps', 'Steps', 'Durable steps, sleeps and signals', /^(client\/steps\/|definitions\/step)/],
+  ['steps', 'Steps', 'Durable steps, sleeps, signals and sub-jobs', /^(client\/steps\/|definitions\/(step|sub-jobs))/],
   [
     'unique-jobs',
     'Unique jobs',

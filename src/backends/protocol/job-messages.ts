@@ -341,12 +341,16 @@ export interface JobProtocol {
     reply: { readonly outcomes: readonly PromoteOutcome[] }
   }
   /**
-   * A state is null if the job does not exist. `progress` is returned on request, and is at least as recent as the
-   * state.
+   * A state is null if the job does not exist. `progress` and `outputs` are returned on request, and are at least as
+   * recent as the state. An output is the same as in `job.get`, which is much slower for many jobs.
    */
   'job.states': {
-    request: { readonly ids: readonly JobId[]; readonly withProgress?: boolean }
-    reply: { readonly states: readonly (JobState | null)[]; readonly progress?: readonly (Payload | null)[] }
+    request: { readonly ids: readonly JobId[]; readonly withProgress?: boolean; readonly withOutputs?: boolean }
+    reply: {
+      readonly states: readonly (JobState | null)[]
+      readonly progress?: readonly (Payload | null)[]
+      readonly outputs?: readonly (Payload | null)[]
+    }
   }
   /**
    * `childrenAfter` returns up to CHILDREN_MAX children after that id instead of the first 25. `''` starts at the first

@@ -1,14 +1,14 @@
 /** Reads the outputs and failures of sub-jobs, for the end checkpoint of their call and for a replay of their caller. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
-import { type Failure, failureClass, type JobId } from '../../core/job.ts'
+import { type Failure, failureClass, type JobId, type Payload } from '../../core/job.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { SubJobResult } from '../../definitions/sub-jobs.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
+import { eachJob } from '../dependencies/relatives.ts'
 
 export interface ResultsContext {
   readonly backend: BackendActor
@@ -17,25 +17,24 @@ export interface ResultsContext {
 
 /** The limit on the results of one call, as a multiple of the maximum payload size. */
 const PAYLOADS_MAX = 4
-/** Records include inputs and outputs, so the size of a batch follows the size of the records read so far. */
-const READ = { firstJobs: 8, growth: 8, maxJobs: 500, bytes: 2 * 1024 * 1024 } as const
+/** The size of a batch follows the size of the outputs read so far. */
+const READ = { firstJobs: 16, growth: 8, maxJobs: 1_000, bytes: 2 * 1024 * 1024 } as const
 
-async function* readInBatches(
-  ids: readonly JobId[],
+/** Yields each id with its output, which is null unless the job has completed and its output was stored. */
+async function* readOutputs(
+  allIds: readonly JobId[],
   backend: BackendActor,
-): AsyncGenerator<readonly (readonly [JobId, StoredJob | null])[]> {
+): AsyncGenerator<readonly (readonly [JobId, Payload | null])[]> {
   let largestBytes = 1
-  for (let from = 0, size: number = READ.firstJobs; from < ids.length; ) {
-    const batch = ids.slice(from, from + size)
-    const { jobs } = await backend.ask('job.get', { ids: batch })
-    for (const job of jobs) largestBytes = Math.max(largestBytes, (job?.payload.length ?? 0) + outputBytes(job))
-    yield batch.map((id, index) => [id, jobs[index] ?? null])
+  for (let from = 0, size: number = READ.firstJobs; from < allIds.length; ) {
+    const ids = allIds.slice(from, from + size)
+    const { outputs = [] } = await backend.ask('job.states', { ids, withOutputs: true })
+    for (const output of outputs) largestBytes = Math.max(largestBytes, output?.length ?? 0)
+    yield ids.map((id, index) => [id, outputs[index] ?? null])
     from += size
     size = Math.min(READ.maxJobs, READ.growth * size, Math.ceil(READ.bytes / largestBytes))
   }
 }
-
-const outputBytes = (job: StoredJob | null): number => sizeOf(job?.output ?? '')
 
 export async function readOutcome(
   call: StoredCall,
@@ -44,28 +43,27 @@ export async function readOutcome(
   { backend, payloadBytesMax }: ResultsContext,
 ): Promise<CallOutcome> {
   const ids = idsInInputOrder(call)
-  const failedAt = (id: JobId, failure: Failure): CallOutcome => ({
-    value: '',
-    failure,
-    failedSubJob: { id, index: ids.indexOf(id) },
-  })
-  if (failedId !== undefined)
-    return failedAt(failedId, describeFailure((await backend.ask('job.get', { ids: [failedId] })).jobs[0] ?? null))
+  const failedAt = async (id: JobId): Promise<CallOutcome> => {
+    const [job = null] = (await backend.ask('job.get', { ids: [id] })).jobs
+    return { value: '', failure: describeFailure(job), failedSubJob: { id, index: ids.indexOf(id) } }
+  }
+  if (failedId !== undefined) return failedAt(failedId)
   const bytesMax = PAYLOADS_MAX * payloadBytesMax
   const { isSettled } = call.group
   const toResult = (value: unknown): unknown => (isSettled ? { status: 'fulfilled', value } : value)
   const results = new Map(call.inherited.map(([, id, output]) => [id, toResult(output)]))
   let bytes = 0
-  for await (const batch of readInBatches(subJobIds(call.group), backend)) {
-    for (const [id, job] of batch) {
-      bytes += outputBytes(job)
+  for await (const batch of readOutputs(subJobIds(call.group), backend)) {
+    for (const [id, output] of batch) {
+      bytes += sizeOf(output ?? '')
       if (bytes > bytesMax) return tooLarge(bytesMax)
-      if (job?.state === 'completed' && job.output !== null) results.set(id, toResult(decodeValue(job.output)))
-      else if (isSettled) results.set(id, rejected(describeFailure(job)))
-      else return failedAt(id, describeFailure(job))
+      if (output !== null) results.set(id, toResult(decodeValue(output)))
+      else if (!isSettled) return failedAt(id)
     }
   }
-  const ordered = ids.map((id) => results.get(id))
+  const failedIds = ids.filter((id) => !results.has(id))
+  for await (const job of eachJob(failedIds, backend)) results.set(job.id, rejected(describeFailure(job)))
+  const ordered = ids.map((id) => (results.has(id) ? results.get(id) : rejected(describeFailure(null))))
   return encodeOutcome(method === 'invoke' ? ordered[0] : ordered, bytesMax)
 }
 
@@ -109,15 +107,13 @@ export async function readCompleted(
   { backend, payloadBytesMax }: ResultsContext,
 ): Promise<readonly InheritedResult[]> {
   const indexes = new Map(idsInInputOrder(call).map((id, index) => [id, index]))
-  const states = await readStates(subJobIds(call.group), backend)
-  const completedIds = [...states].flatMap(([id, state]) => (state === 'completed' ? [id] : []))
   const results = [...call.inherited]
   let bytes = sizeOf(encodeValue(results, 'results', Number.POSITIVE_INFINITY))
-  for await (const batch of readInBatches(completedIds, backend)) {
-    for (const [id, job] of batch) {
-      bytes += outputBytes(job)
+  for await (const batch of readOutputs(subJobIds(call.group), backend)) {
+    for (const [id, output] of batch) {
+      bytes += sizeOf(output ?? '')
       if (bytes > PAYLOADS_MAX * payloadBytesMax) return results
-      if (job !== null && job.output !== null) results.push([indexes.get(id) ?? 0, id, decodeValue(job.output)])
+      if (output !== null) results.push([indexes.get(id) ?? 0, id, decodeValue(output)])
     }
   }
   return results

@@ -48,10 +48,14 @@ export function attemptsOf(row: JobRow | undefined): readonly AttemptRecord[] {
 
 export function readStates(
   jobs: ReadonlyMap<string, JobRow>,
-  { ids, withProgress }: Request<'job.states'>,
+  { ids, withProgress, withOutputs }: Request<'job.states'>,
 ): Reply<'job.states'> {
   const states = ids.map((id) => jobs.get(id)?.state ?? null)
-  return withProgress === true ? { states, progress: ids.map((id) => jobs.get(id)?.view.progress ?? null) } : { states }
+  return {
+    states,
+    ...(withProgress === true && { progress: ids.map((id) => jobs.get(id)?.view.progress ?? null) }),
+    ...(withOutputs === true && { outputs: ids.map((id) => jobs.get(id)?.view.output ?? null) }),
+  }
 }
 
 /** Converts a row to a claimed job. */

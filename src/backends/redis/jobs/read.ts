@@ -1,5 +1,5 @@
 /** Reads jobs and their attempts, and decodes the reply of `job_read.lua`. Reads never write. */
-import type { AttemptRecord, JobId, JobState } from '../../../core/job.ts'
+import type { AttemptRecord, JobId, JobState, Payload } from '../../../core/job.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import { NEWEST_ATTEMPTS, trimHistory } from '../../shared/retention.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -154,6 +154,20 @@ export function readJobs(
     return chunk.map(({ item: id }, position) => {
       const row = rows[position] ?? null
       return row === null ? null : decodeJob({ id, queue, placement: placements[position] ?? null }, listOf(row))
+    })
+  })
+}
+
+/** An output of `undefined` is stored as a mark in the run record. */
+export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
+  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) => {
+    const readFields = async (key: string): Promise<readonly RedisReply[]> =>
+      listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
+    const keys = session.keys(queue)
+    const [runs, outputs] = await Promise.all([readFields(keys.key('run')), readFields(keys.key('outputs'))])
+    return outputs.map((output, position) => {
+      const runText = output === null ? optionalText(runs[position]) : null
+      return runText !== null && parseRun(runText).finishDetails?.isOutputUndefined === true ? '' : storedValue(output)
     })
   })
 }

@@ -18,6 +18,7 @@ import type { RedisArgument } from '../connection/servers.ts'
 import { STATES } from '../dependencies/dependencies.ts'
 import { hasGoneFlag, hasMissing, hasNone, listOf, meaningOf, optionalText, storedValue, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
+import { readOutputs } from './read.ts'
 
 const UPDATE_RESULTS: Readonly<Record<string, AckResult>> = { a: 'applied', l: 'leaseLost', g: 'gone' }
 
@@ -141,7 +142,7 @@ function parseLogLine(line: string, id: string): StoredLogLine {
 
 export async function states(
   session: RedisSession,
-  { ids, withProgress }: Request<'job.states'>,
+  { ids, withProgress, withOutputs }: Request<'job.states'>,
 ): Promise<Reply<'job.states'>> {
   const batching = { idOf: (id: JobId) => id, maxItems: BATCH.leases, fallback: null }
   const jobStates = await mapInBatches(ids, batching, async (queue, chunk): Promise<(JobState | null)[]> => {
@@ -149,7 +150,11 @@ export async function states(
     const letters = textOf(await session.runOnJobs('job_states', queue, args, hasMissing))
     return chunk.map((_job, position) => meaningOf(STATES, letters[position]))
   })
-  return { states: jobStates, ...(withProgress === true && { progress: await readProgress(session, ids) }) }
+  return {
+    states: jobStates,
+    ...(withProgress === true && { progress: await readProgress(session, ids) }),
+    ...(withOutputs === true && { outputs: await readOutputs(session, ids) }),
+  }
 }
 
 function readProgress(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {

@@ -67,14 +67,21 @@ export function* positions({ ids, limit }: Request<'job.position'>): Plan<Reply<
   return { positions: ids.map((id) => positionById.get(id) ?? null) }
 }
 
-export function* states({ ids, withProgress }: Request<'job.states'>): Plan<Reply<'job.states'>> {
+export function* states({ ids, withProgress, withOutputs }: Request<'job.states'>): Plan<Reply<'job.states'>> {
   const rows = yield* read<FoundRow>('job_find', byId([...new Set(ids)]))
   const stateById = new Map(rows.map(({ id, state }) => [id, readState(state, id)]))
   const states = ids.map((id) => stateById.get(id) ?? null)
-  if (withProgress !== true) return { states }
+  const outputs = withOutputs === true && { outputs: yield* readOutputs(ids) }
+  if (withProgress !== true) return { states, ...outputs }
   const progressRows = yield* read<{ id: string; progress: unknown }>('job_progress', byId([...stateById.keys()]))
   const progressById = new Map(progressRows.map(({ id, progress }) => [id, readPayload(progress, id, 'progress')]))
-  return { states, progress: ids.map((id) => progressById.get(id) ?? null) }
+  return { states, ...outputs, progress: ids.map((id) => progressById.get(id) ?? null) }
+}
+
+function* readOutputs(ids: readonly JobId[]): Plan<readonly StoredJob['output'][]> {
+  const rows = yield* read<JobRow>('job_get', byId([...new Set(ids)]))
+  const outputById = new Map(rows.map((row) => [row.id, readJob(row).output]))
+  return ids.map((id) => outputById.get(id) ?? null)
 }
 
 interface LastAttemptRow
