@@ -68,6 +68,21 @@ it('passes the trace id and baggage of a cancelled job to its hook', async () =>
   expect(seen).toEqual(['acme', (await hf.get(id))?.traceId])
 })
 
+it('passes the context of a caller to its sub-jobs, also after the caller has resumed', async () => {
+  const hf = await open()
+  const [caller, part] = [defineJob('caller'), defineJob('part')]
+  const handlers = [
+    handle(caller, async (_, ctx) => [
+      await ctx.invoke('first', part, null),
+      await ctx.invokeMany('second', part, [1, 2], { concurrency: 1 }),
+    ]),
+    handle(part, tenant),
+  ]
+  const job = await asTenant('acme', () => hf.enqueue(caller, null))
+  await hf.runUntilEmpty({ handlers })
+  expect(await job.result()).toEqual(['acme', ['acme', 'acme']])
+})
+
 it('suppresses tracing for background calls to the store, but not for enqueues and handlers', async () => {
   const calls: { readonly type: string; readonly isTraced: boolean }[] = []
   const { call } = MemoryBackend.prototype

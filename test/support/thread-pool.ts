@@ -39,6 +39,8 @@ export function recorder(overrides: Partial<ThreadServices> = {}): { services: T
       drainSteps: async () => undefined,
       stepped: () => undefined,
       wait: () => undefined,
+      invoke: () => undefined,
+      receiveSubJobs: () => undefined,
       awaited: async () => null,
       interest: () => undefined,
     },
