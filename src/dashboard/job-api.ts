@@ -83,6 +83,8 @@ export interface Job extends ApiResponse {
   readonly hasLiveOutput: boolean
   /** True if the job's graph contains other jobs. */
   readonly hasRelatives: boolean
+  /** The step names of the `ctx.invoke` and `ctx.invokeMany` calls that have not ended. */
+  readonly openCalls: readonly string[]
 }
 
 /** A state transition and how often it was taken. `from` is null for the enqueue. */

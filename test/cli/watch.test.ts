@@ -1,6 +1,6 @@
 /** `holdfast watch`, and sub-jobs in `job` and `steps`. */
 import { join } from 'node:path'
-import { connect } from 'holdfast'
+import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
@@ -93,4 +93,14 @@ it('shows sub-jobs in the job tree and the steps, and names the caller of a sub-
   expect((await holdfast('job', probe, '--graph')).stdout).toContain(`invoked by ${id}  video  dlq\n`)
   expect((await holdfast('job', probe)).stdout).toMatch(new RegExp(`^invoked by +${id}$`, 'm'))
   expect((await holdfast('steps', id)).stdout).toMatch(/inspect +done .*░ +1 × probe: "h264"/)
+})
+
+it('says that a suspended caller waits for its sub-jobs', async () => {
+  const { hf, holdfast } = await open('memory:caller')
+  const [caller, unhandled] = [defineJob<null>('caller'), defineJob<null>('unhandled', { queue: 'elsewhere' })]
+  await hf.worker({ handlers: [handle(caller, (_input, ctx) => ctx.invoke('ask', unhandled, null))] })
+  const { id } = await hf.enqueue(caller, null)
+  await expect.poll(async () => (await hf.get(id))?.state, { timeout: 20_000 }).toBe('scheduled')
+  const { stdout } = await holdfast('steps', id)
+  expect(stdout).toMatch(/ask +waiting .* 1 × unhandled\nWaiting for the sub-jobs of 'ask' since [^\n]+\n$/)
 })

@@ -2,6 +2,7 @@
 import { defineJob, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Overview, QueueKeys, Queues } from '#dist/src/dashboard/api.js'
+import type { JobGraph } from '#dist/src/dashboard/graph-api.js'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventually } from '../support/event.ts'
 
@@ -18,6 +19,20 @@ export function dashboardSuite({ harness }: SuiteContext): void {
         { key: 'b', waiting: 2, blockedBy: null },
         { key: 'a', waiting: 1, blockedBy: 'paused' },
       ])
+    })
+
+    it('counts the children of a job that also has a hook, and finds no live output', async () => {
+      const hf = await harness().connect()
+      const get = async (path: string) =>
+        (await hf.dashboard()(new Request(`http://localhost/api/jobs/${path}`))).json()
+      const { id } = await hf.enqueue(defineJob<null>('split', { onDead: defineJob('clean-up') }), null)
+      await hf.enqueueMany(Array(30).fill({ job: send, input: { isBad: false }, options: { after: id } }))
+      const { nodes } = (await get(`${id}/graph`)) as JobGraph
+      expect(nodes).toEqual([
+        expect.objectContaining({ id, status: 'queued' }),
+        expect.objectContaining({ total: 30, counts: { waiting: 30 } }),
+      ])
+      expect(await get(id)).toMatchObject({ hasRelatives: true, hasLiveOutput: false })
     })
 
     it('reports job counts, throughput and findings', async () => {

@@ -151,7 +151,7 @@ describe('the graph of a job', () => {
   })
 
   test('counts at most 12,000 sub-jobs, in a few reads that viewers share', { timeout: 60_000 }, async () => {
-    const { hf, store, graph } = setUp()
+    const { hf, store, get, graph } = setUp()
     const [crawl, page] = [defineJob<null>('crawl'), defineJob<null>('page', { queue: 'pages' })]
     const fanOut = handle(crawl, (_input, ctx) =>
       Promise.all([10_000, 2_500].map((length) => ctx.invokeMany(`${length}`, page, Array(length).fill(null)))),
@@ -160,6 +160,7 @@ describe('the graph of a job', () => {
     const { id } = await hf.enqueue(crawl, null)
     await expect.poll(async () => (await hf.get(id))?.state, { timeout: 50_000 }).toBe('scheduled')
     await worker.stop()
+    expect((await get<Job>('', id)).openCalls.toSorted()).toEqual(['10000', '2500'])
     vi.useFakeTimers({ toFake: ['Date'] })
     onTestFinished(() => void vi.useRealTimers())
     const calls = vi.spyOn(store, 'call')

@@ -54,7 +54,10 @@ export function showSteps(output: Output, job: JobDetail, jobSteps: JobSteps, ma
   if (rows.length > 0) output.table(['RUN', 'STEP', 'OUTCOME', 'DURATION', 'TIMELINE', 'RESULT'], rows)
   const since = (at: number): string => `since ${new Date(at).toISOString()} (${showSpan(Math.max(0, asOf - at))})`
   for (const step of running) output.line(`Running '${step.name}' ${since(step.since)}.`)
-  for (const wait of waits.slice(0, maxSteps)) {
+  const calls = new Map(steps.flatMap((step) => (step.subJobs === undefined ? [] : [[step.name, step] as const])))
+  for (const { name, outcome, at } of job.finishedAt === null ? [...calls.values()].slice(-maxSteps) : [])
+    if (outcome === 'open') output.line(`Waiting for the sub-jobs of '${name}' ${since(at)}.`)
+  for (const wait of waits.filter(({ name }) => !calls.has(name)).slice(0, maxSteps)) {
     const activity = wait.signal === null ? `Sleeping in '${wait.name}'` : `Waiting for the signal '${wait.signal}'`
     output.line(`${activity} ${since(wait.since)}, until ${new Date(wait.until).toISOString()}.`)
   }

@@ -49,7 +49,7 @@ export const upstreamGroups = (job: LinkedJob): readonly JobGroup[] =>
     .map((group) => ({ ...group, isUpstream: true }))
 
 /** Unlike `subJobs`, this check reads no step values. */
-export const hasSubJobs = async (source: DataSource, job: Pick<LinkedJob, 'id' | 'createdAt'>): Promise<boolean> =>
+const hasSubJobs = async (source: DataSource, job: Pick<LinkedJob, 'id' | 'createdAt'>): Promise<boolean> =>
   (await source.stepHeads(job)).some(({ kind }) => kind === 'invoke')
 
 export async function downstreamGroups({ source }: GroupReader, job: LinkedJob): Promise<readonly JobGroup[]> {

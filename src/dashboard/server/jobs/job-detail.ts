@@ -7,7 +7,6 @@ import { withRuns } from '../../../steps/waterfall.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { Job, JobLogs, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
-import { hasSubJobs } from '../graph/job-groups.ts'
 import { jsonResponse } from '../reply.ts'
 import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
@@ -33,7 +32,8 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     source.hasLiveOutput(job.id),
   ])
   if (explanation === null) throw jobNotFound(job.id)
-  const isCaller = explanation.steps !== undefined && (await hasSubJobs(source, job))
+  const steps = explanation.steps === undefined ? [] : await source.stepHeads(job)
+  const calls = steps.filter(({ kind }) => kind === 'invoke')
   const redactedJob = redactRecord(job, redact)
   return {
     nowMs: source.now(),
@@ -46,7 +46,8 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     cause: causeOfJob(job)?.id ?? null,
     hasOutput,
     hasLiveOutput,
-    hasRelatives: isCaller || [job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
+    hasRelatives: [calls[0], job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
+    openCalls: calls.filter(({ outcome }) => outcome === 'open').map(({ name }) => name),
   }
 }
 

@@ -180,9 +180,11 @@ const confirmWake = (id: JobId, wait: OpenWait): void =>
   })
 
 /** The actions that apply only to jobs with steps. */
-function StepActions({ job: { job, explanation } }: { job: Job }) {
+function StepActions({ job: { job, explanation, openCalls } }: { job: Job }) {
   const { id, state } = job
-  const { waits = [], done = 0 } = explanation.steps ?? {}
+  const done = explanation.steps?.done ?? 0
+  // Neither a signal nor waking the job ends a wait for sub-jobs.
+  const waits = explanation.steps?.waits.filter(({ name }) => !openCalls.includes(name)) ?? []
   const [firstWait] = waits
   const awaitedSignal = waits.find((wait) => wait.signal !== null)?.signal ?? ''
   const isResumable = (state === 'dlq' || state === 'cancelled') && done > 0
