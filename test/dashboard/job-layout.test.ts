@@ -64,9 +64,9 @@ describe('the attempt timeline', () => {
 test('the graph is laid out from left to right without overlapping nodes', async () => {
   const nodes = ['a', 'b', 'c'].map((key) => ({ key, height: 90 }))
   const { corners, paths } = await layOutGraph({ nodes, edges: ['b', 'c'].map((to) => ({ from: 'a', to })) })
-  const [a, b, c] = nodes.map(({ key }) => corners.get(key) as { x: number; y: number })
-  expect(b.x - a.x).toBeGreaterThan(NODE_WIDTH)
-  expect(c.y - b.y).toBeGreaterThan(90)
+  const corner = (key: string) => corners.get(key) ?? { x: Number.NaN, y: Number.NaN }
+  expect(corner('b').x - corner('a').x).toBeGreaterThan(NODE_WIDTH)
+  expect(corner('c').y - corner('b').y).toBeGreaterThan(90)
   expect(paths.size).toBe(2)
 })
 
