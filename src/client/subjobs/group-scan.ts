@@ -30,6 +30,8 @@ export class GroupScan {
   readonly #window: number
   /** The scanned jobs that had not finished, least recently checked first. */
   readonly #unfinished = new Set<JobId>()
+  /** The jobs after the scanned ones whose triggers have run in this process. Their states need not be read. */
+  readonly #finishedAhead = new Set<JobId>()
   #position = 0
   #isEnqueued = false
 
@@ -49,7 +51,10 @@ export class GroupScan {
 
   /** Records finished jobs. Returns the ids whose states `advance` will probably need, so that one call can read them. */
   onFinished(ids: readonly JobId[]): readonly JobId[] {
-    for (const id of ids) this.#unfinished.delete(id)
+    for (const id of ids) {
+      if (this.hasReached(id)) this.#unfinished.delete(id)
+      else this.#finishedAhead.add(id)
+    }
     return [...this.#nextToRecheck(), ...this.#nextPage(PAGE.first)]
   }
 
@@ -88,6 +93,7 @@ export class GroupScan {
       const state = states.get(id) ?? null
       if (state === null && !this.#isEnqueued) return false
       this.#position += 1
+      this.#finishedAhead.delete(id)
       this.#track(id, state)
       if (state === 'waiting') startable.push(id)
     }
@@ -106,7 +112,9 @@ export class GroupScan {
     return this.#position < this.#group.size && this.#unfinished.size < this.#window
   }
 
+  /** Moves past the jobs that are known to have finished, and returns the ids that follow. */
   #nextPage(minimum: number): readonly JobId[] {
+    while (this.#finishedAhead.delete(subJobId(this.#group, this.#position))) this.#position += 1
     const size = Math.min(Math.max(minimum, this.#window - this.#unfinished.size), PAGE.max)
     return subJobIds(this.#group, this.#position, this.#position + size)
   }

@@ -158,9 +158,9 @@ export function readJobs(
   })
 }
 
-/** An output of `undefined` is stored as a mark in the run record. */
+/** The caller limits the number of large outputs. An output of `undefined` is stored as a mark in the run record. */
 export function readOutputs(session: RedisSession, ids: readonly JobId[]): Promise<readonly (Payload | null)[]> {
-  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.values, fallback: null }, async (queue, chunk) => {
+  return mapInBatches(ids, { idOf: (id) => id, maxItems: BATCH.reads, fallback: null }, async (queue, chunk) => {
     const readFields = async (key: string): Promise<readonly RedisReply[]> =>
       listOf(await session.servers.command('HMGET', key, [key, ...chunk.map(({ local }) => local)]))
     const keys = session.keys(queue)
