@@ -1,25 +1,14 @@
 /** Runs each example against the build under test. It must exit with 0 and print the expected output. */
-import { cpSync, mkdirSync, symlinkSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { MAIN, startNode, temporaryFolder } from '../support/cli.ts'
+import { startNode, temporaryFolder } from '../support/cli.ts'
+import { installExamples } from '../support/examples.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const project = temporaryFolder()
 
-/** Creates a separate project in which `holdfast` resolves like an installed package. */
-beforeAll(() => {
-  cpSync(join(ROOT, 'examples'), join(project, 'examples'), { recursive: true })
-  const modules = join(project, 'node_modules')
-  mkdirSync(join(modules, 'holdfast'), { recursive: true })
-  cpSync(join(ROOT, 'package.json'), join(modules, 'holdfast/package.json'))
-  symlinkSync(dirname(dirname(dirname(MAIN))), join(modules, 'holdfast/dist'))
-  for (const name of ['better-sqlite3', '@statelyai'])
-    symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
-})
+beforeAll(() => installExamples(project))
 
 describe('examples', () => {
   it.each<[string, RegExp[]]>([
