@@ -9,7 +9,7 @@ const cleanUp = defineJob('story.clean-up')
 export const story = defineJob('story', { onCancelled: cleanUp, onDead: cleanUp })
 
 /** Runs from the top after each suspension or crash. Calls that have finished return their stored results. */
-export const storyHandler = handle(story, async ({ topic }, ctx) => {
+const storyHandler = handle(story, async ({ topic }, ctx) => {
   await ctx.step('create-draft', () => drafts.create(ctx.jobId))
 
   const text = await ctx.step('write', async ({ signal }) => {

@@ -38,7 +38,9 @@ export async function route(hf, request) {
     case 'POST /approve':
     case 'POST /reject':
       // Signals with the same key are deduplicated, so only the first decision counts.
-      return Response.json(await hf.signal(job.id, 'review', { isApproved: action === 'POST /approve' }, { key: 'page' }))
+      return Response.json(
+        await hf.signal(job.id, 'review', { isApproved: action === 'POST /approve' }, { key: 'page' }),
+      )
     case 'POST /cancel':
       // This also cancels the unfinished sub-jobs.
       return Response.json(await hf.cancel(job.id))

@@ -334,7 +334,7 @@ function createServices(platform: Platform) {
     inspect: options.inspect,
     enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
-    subJobs: subJobs.service,
+    subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
     parents: (job) => parentsOf(job, backend),
   }
   const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }

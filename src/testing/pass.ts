@@ -18,6 +18,7 @@ import { headOf, isReceipts } from '../steps/checkpoint.ts'
 import { RECORDS_MAX } from '../steps/checkpoint-cache.ts'
 import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
 import { SkippingTime } from './skipping-time.ts'
+import { StubbedSubJobs } from './stubbed-sub-jobs.ts'
 import { type RunWatcher, WatchedRun } from './watched-run.ts'
 
 /** A dedicated queue, so that jobs that the handler enqueues do not run. */
@@ -50,12 +51,13 @@ export class Pass implements RunWatcher {
   readonly queue: string
   readonly names = new Set<string>()
   readonly signals = new Set<string>()
-  /** The step results that differ from those of the first pass, keyed by step name. */
+  /** The step results and sub-job inputs that differ from those of the first pass, keyed by step name. */
   readonly changedResults = new Map<string, unknown>()
   readonly #handler: InlineHandler<unknown>
   readonly #options: RehearseOptions<unknown>
   readonly #baselinePass: Pass | null
   readonly #store: Backend
+  readonly #subJobs: StubbedSubJobs
   readonly #effectCounts = new Map<string, number>()
   /** The number of the run in which each step last threw. */
   readonly #thrownIn = new Map<string, number>()
@@ -77,6 +79,12 @@ export class Pass implements RunWatcher {
       random: systemRandom,
       warn: () => undefined,
       openDeadlineMs: 0,
+    })
+    this.#subJobs = new StubbedSubJobs({
+      stubs: options.subJobs ?? {},
+      baseline: baselinePass === null ? null : baselinePass.#subJobs,
+      fail: (problem) => this.#fail(problem),
+      holdTime: (work) => this.#run?.holdTime(work) ?? work,
     })
     this.#handler = {
       kind: 'inline',
@@ -102,6 +110,7 @@ export class Pass implements RunWatcher {
       timers: time,
       random: systemRandom,
       options: { logger: silentLogger() },
+      replaceSubJobs: (subJobs) => this.#subJobs.createService(subJobs),
     })
     try {
       const id = await this.#enqueue(hf, input)
@@ -111,10 +120,19 @@ export class Pass implements RunWatcher {
       )
       this.#records = new Map(steps.map((step) => [step.name, step]))
       const output = await hf.result(id)
-      return { output, steps, emitted: await readEmitted(hf, id), runs: this.#runs }
+      const invocations = [...this.names].flatMap((name) => this.#subJobs.invocations.get(name) ?? [])
+      this.#recordChangedInputs()
+      return { output, steps, invocations, emitted: await readEmitted(hf, id), runs: this.#runs }
     } finally {
       await hf.close()
     }
+  }
+
+  #recordChangedInputs(): void {
+    if (this.#baselinePass === null) return
+    for (const { step, inputs } of this.#subJobs.invocations.values())
+      if (!isDeepStrictEqual(inputs, this.#baselinePass.#subJobs.invocations.get(step)?.inputs))
+        this.changedResults.set(step, inputs)
   }
 
   /** Every pass enqueues the identical job, because its id and step keys may appear in step names and in the output. */

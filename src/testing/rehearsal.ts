@@ -2,12 +2,40 @@
 import type { AppContext } from '../definitions/job-definition.ts'
 import type { StepRecord } from '../definitions/step.ts'
 
+/** Declared as a method, so that a stub can annotate its input with a narrower type. */
+interface StubFunction {
+  run(input: unknown, index: number): unknown
+}
+
+/**
+ * Replaces the sub-jobs of one call: an output, an `Error`, or a function that is called with each input and its index.
+ * For `ctx.invokeMany`, outputs are given as an array with one element per input.
+ */
+export type SubJobStub = StubFunction['run'] | NonNullable<unknown> | null | undefined
+
+/** One `ctx.invoke` or `ctx.invokeMany` call of a rehearsed handler. */
+export interface Invocation {
+  /** The step name of the call. */
+  readonly step: string
+  /** The job type of the sub-jobs. */
+  readonly type: string
+  /** The queue of the sub-jobs. */
+  readonly queue: string
+  /** The input of each sub-job, as the handler passed it. A call of `ctx.invoke` has one input. */
+  readonly inputs: readonly unknown[]
+}
+
 export interface RehearseOptions<Context = AppContext> {
   /**
    * Stubbed results, keyed by step or transaction name. The function of a stubbed step is not called. If the stubbed
    * value is an `Error`, the step throws it.
    */
   readonly results?: Readonly<Record<string, unknown>>
+  /**
+   * Stubs for `ctx.invoke` and `ctx.invokeMany`, keyed by step name. Every call with inputs needs one. A sub-job fails,
+   * without retries, if its stub is an `Error`, returns one or throws.
+   */
+  readonly subJobs?: Readonly<Record<string, SubJobStub>>
   /**
    * Signals to send before the first run, as an object that maps signal names to values. To send the same name more
    * than once, pass an array of `[name, value]` pairs. A `ctx.waitFor` without a matching signal times out.
@@ -33,6 +61,8 @@ export interface Rehearsal {
   readonly output: unknown
   /** The stored steps and waits of the job, in order. */
   readonly steps: readonly StepRecord[]
+  /** The calls of `ctx.invoke` and `ctx.invokeMany`, in order. A call is listed once, however often the job runs. */
+  readonly invocations: readonly Invocation[]
   /** The values of `ctx.emit` from all attempts, in order. Values that simulated crashes repeat are not included. */
   readonly emitted: readonly unknown[]
   /**

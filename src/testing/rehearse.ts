@@ -8,11 +8,11 @@ import { refuseUnknown, show } from '../core/options/config.ts'
 import type { AppContext, InlineHandler } from '../definitions/job-definition.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { mismatchError, Pass } from './pass.ts'
-import type { Rehearsal, RehearseOptions } from './rehearsal.ts'
+import type { Invocation, Rehearsal, RehearseOptions, SubJobStub } from './rehearsal.ts'
 
-export type { Rehearsal, RehearseOptions }
+export type { Invocation, Rehearsal, RehearseOptions, SubJobStub }
 
-const OPTIONS = new Set(['results', 'signals', 'crash', 'context', 'transaction'])
+const OPTIONS = new Set(['results', 'subJobs', 'signals', 'crash', 'context', 'transaction'])
 
 /**
  * Runs a handler to completion in a test, without waiting for sleeps, `waitFor` timeouts or retry delays. Rejects with
@@ -43,6 +43,7 @@ export async function rehearse<Context = AppContext>(
       'results',
       `the handler never called the step '${unused}'; it called ${inspect([...baselinePass.names])}`,
     )
+  checkStubsWereUsed(options, baseline)
   const { signals = {} } = options
   for (const [name] of Array.isArray(signals) ? signals : Object.entries(signals))
     if (!baselinePass.signals.has(name))
@@ -66,8 +67,11 @@ export async function rehearse<Context = AppContext>(
   const createPass = (withCrashes: boolean) =>
     new Pass(handler as InlineHandler<unknown>, withCrashes ? options : withoutCrash, baselinePass)
   const changed = await findLostState([...crashPass.changedResults.keys()], createPass, input)
-  if (changed === undefined) return { ...crashResult, emitted: baseline.emitted }
+  if (changed === undefined) return { ...crashResult, invocations: baseline.invocations, emitted: baseline.emitted }
   const actual = inspect(crashPass.changedResults.get(changed))
+  const inputs = baseline.invocations.find(({ step }) => step === changed)?.inputs
+  if (inputs !== undefined)
+    throw mismatchError(`'${changed}' has the inputs ${actual} instead of ${inspect(inputs)}; ${advice}`, changed)
   const expected = inspect(baseline.steps.find(({ name }) => name === changed)?.value)
   throw mismatchError(`the step '${changed}' returns ${actual} instead of ${expected}; ${advice}`, changed)
 }
@@ -100,12 +104,19 @@ async function findLostState(
   return suspects[0]
 }
 
+function checkStubsWereUsed({ subJobs = {} }: RehearseOptions<unknown>, { invocations }: Rehearsal): void {
+  const invoked = invocations.map(({ step }) => step)
+  const unused = Object.keys(subJobs).find((name) => !invoked.includes(name))
+  if (unused !== undefined)
+    throw invalidArgument('subJobs', `the handler never invoked '${unused}'; it invoked ${inspect(invoked)}`)
+}
+
 function checkOptions(options: RehearseOptions<unknown>): void {
   refuseUnknown(options, OPTIONS, 'options')
-  const { crash, results = {}, signals = {}, transaction } = options
+  const { crash, results = {}, subJobs = {}, signals = {}, transaction } = options
   if (crash !== undefined && crash !== 'everywhere')
     throw invalidArgument('crash', `expected 'everywhere'; got ${show(crash)}`)
-  for (const [field, value] of Object.entries({ results, signals }))
+  for (const [field, value] of Object.entries({ results, subJobs, signals }))
     if (typeof value !== 'object' || value === null)
       throw invalidArgument(field, `expected values by name; got ${show(value)}`)
   if (Array.isArray(signals) && !signals.every(Array.isArray))

@@ -32,6 +32,7 @@ export class WatchedRun {
   /** The calls that the handler is awaiting. `#runningSteps` holds the steps whose functions are running. */
   readonly #awaitedCalls = new Set<object>()
   readonly #runningSteps = new Set<StepInfo>()
+  #timeHolds = 0
   #hasFinished = false
   #isSkipping = false
   #resolveAsKilled: () => void = () => undefined
@@ -67,6 +68,15 @@ export class WatchedRun {
     this.#resolveAsKilled()
   }
 
+  /** Keeps the clock from skipping ahead until `work` has settled. */
+  holdTime<T>(work: Promise<T>): Promise<T> {
+    this.#timeHolds += 1
+    return work.finally(() => {
+      this.#timeHolds -= 1
+      this.#skipTimeIfIdle()
+    })
+  }
+
   #createOverrides(): Partial<JobContext<unknown>> {
     const [real, watcher] = [this.#real, this.#watcher]
     return {
@@ -82,6 +92,8 @@ export class WatchedRun {
         watcher.signals.add(options?.signal ?? name)
         return this.#track(name, () => real.waitFor(name, options))
       },
+      invoke: (name, ...call) => this.#track(name, () => real.invoke(name, ...call)),
+      invokeMany: (name, ...call) => this.#track(name, () => real.invokeMany(name, ...call)),
       enqueue: async (job, input, options) => {
         const enqueued = await this.#unlessKilled(() => real.enqueue(job, input, options))
         if (!enqueued.deduplicated)
@@ -138,7 +150,7 @@ export class WatchedRun {
     this.#isSkipping = true
     systemTimers.defer(() => {
       this.#isSkipping = false
-      const isOnlyWaiting = this.#awaitedCalls.size > 0 && this.#runningSteps.size === 0
+      const isOnlyWaiting = this.#awaitedCalls.size > 0 && this.#runningSteps.size === 0 && this.#timeHolds === 0
       if (this.#hasFinished || this.#real.signal.aborted || !isOnlyWaiting) return
       this.#watcher.time.skipToNext()
       this.#skipTimeIfIdle()

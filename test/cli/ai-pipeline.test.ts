@@ -100,7 +100,8 @@ test('streams a story across a reload, illustrates each paragraph, and publishes
   const text = readFileSync(join(folder, 'story.txt'), 'utf8')
   expect(text).toContain(MARKUP)
   await poll(readText).toBe(text)
-  const readWidths = () => page.locator('img').evaluateAll((images) => images.map((image) => Reflect.get(image, 'naturalWidth')))
+  const readWidths = () =>
+    page.locator('img').evaluateAll((images) => images.map((image) => Reflect.get(image, 'naturalWidth')))
   await poll(readWidths).toEqual(text.split('\n\n').map(() => 320))
 
   await page.getByRole('link', { name: 'Open in the dashboard' }).click()

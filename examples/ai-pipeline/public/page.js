@@ -5,7 +5,7 @@ const PICTURE_LABELS = { running: 'Rendering', completed: 'Done', cancelled: 'Ca
 const id = new URLSearchParams(location.search).get('id')
 const element = (name) => document.getElementById(name)
 const toUrl = (path, parameters = { id }) => `${path}?${new URLSearchParams(parameters)}`
-const isFinished = ({ state }) => ['completed', 'cancelled', 'dlq'].includes(state)
+const isFinished = (state) => ['completed', 'cancelled', 'dlq'].includes(state)
 
 /** Sets plain text, never HTML. Unchanged text is skipped, so that screen readers do not repeat it. */
 function setText(target, text) {
@@ -40,25 +40,26 @@ function streamText() {
 async function pollStatus() {
   const status = await call('GET', '/status')
   if (status !== undefined) render(status)
-  if (status?.result === undefined) setTimeout(pollStatus, POLL_MS)
+  const isFinal = status?.result !== undefined && status.pictures.every(isFinished)
+  if (!isFinal) setTimeout(pollStatus, POLL_MS)
 }
 
 function render(status) {
-  const { topic, steps, pictures, result } = status
+  const { topic, state, steps, pictures, result } = status
   if (element('story').hidden) element('topic').value = topic
   element('story').hidden = false
   setText(element('status'), describe(status))
-  element('cancel').hidden = isFinished(status)
-  for (const name of ['approve', 'reject']) element(name).hidden = isFinished(status) || steps.review !== 'open'
+  element('cancel').hidden = isFinished(state)
+  for (const name of ['approve', 'reject']) element(name).hidden = isFinished(state) || steps.review !== 'open'
 
   const stages = [...element('stages').children]
-  const current = isFinished(status) ? undefined : stages.find(({ dataset }) => steps[dataset.step] !== 'done')
+  const current = isFinished(state) ? undefined : stages.find(({ dataset }) => steps[dataset.step] !== 'done')
   for (const stage of stages) {
     stage.classList.toggle('done', steps[stage.dataset.step] === 'done')
     stage.ariaCurrent = stage === current ? 'step' : null
   }
-  const isDeleted = isFinished(status) && result?.publishedTo === undefined
-  for (const [index, state] of pictures.entries()) renderPicture(index, state, isDeleted)
+  const isDeleted = isFinished(state) && result?.publishedTo === undefined
+  for (const [index, picture] of pictures.entries()) renderPicture(index, picture, isDeleted)
 }
 
 function renderPicture(index, state, isDeleted) {
@@ -94,7 +95,7 @@ for (const name of ['approve', 'reject', 'cancel'])
   element(name).addEventListener('click', () => call('POST', `/${name}`))
 
 if (id !== null) {
-  element('dashboard').href = `/dashboard/jobs/${encodeURIComponent(id)}`
+  element('dashboard').href = `/dashboard/jobs/${id}`
   streamText()
-  pollStatus()
+  await pollStatus()
 }

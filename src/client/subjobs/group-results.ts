@@ -7,7 +7,7 @@ import { isHoldfastError } from '../../core/errors.ts'
 import { type Failure, failureClass, type JobId, type Payload } from '../../core/job.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { SubJobResult } from '../../definitions/sub-jobs.ts'
-import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
+import { type InheritedResult, idsInInputOrder, type StoredCall, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 
 export interface ResultsContext {
@@ -65,6 +65,23 @@ export async function readOutcome(
   for await (const job of eachJob(failedIds, backend)) results.set(job.id, rejected(describeFailure(job)))
   const ordered = ids.map((id) => (results.has(id) ? results.get(id) : rejected(describeFailure(null))))
   return encodeOutcome(method === 'invoke' ? ordered[0] : ordered, bytesMax)
+}
+
+/** Builds the outcome of a call from results in input order, for sub-jobs that are not in the store. */
+export function toOutcome(
+  call: StoredCall,
+  method: InvokeMethod,
+  results: readonly SubJobResult<unknown>[],
+  payloadBytesMax: number,
+): CallOutcome {
+  const { isSettled } = call.group
+  const values: unknown[] = []
+  for (const [index, result] of results.entries()) {
+    if (result.status === 'fulfilled') values.push(isSettled ? result : result.value)
+    else if (isSettled) values.push(rejected(result.reason))
+    else return { value: '', failure: result.reason, failedSubJob: { id: subJobId(call.group, index), index } }
+  }
+  return encodeOutcome(method === 'invoke' ? values[0] : values, PAYLOADS_MAX * payloadBytesMax)
 }
 
 /** Leaves out the stack and the nested errors, because thousands of them would exceed the size limit. */

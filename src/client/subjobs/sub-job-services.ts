@@ -2,6 +2,7 @@
 import type { TriggerHandlers } from '../../actors/dependencies/triggers.ts'
 import type { SubJobService } from '../../actors/steps/sub-job-service.ts'
 import type { JobId } from '../../core/job.ts'
+import type { Group } from '../../steps/sub-jobs.ts'
 import { GroupEnqueue, type GroupEnqueueContext } from './group-enqueue.ts'
 import { readOutcome } from './group-results.ts'
 import { GroupStore, type GroupStoreContext } from './group-store.ts'
@@ -11,10 +12,14 @@ export interface SubJobsContext extends GroupEnqueueContext, GroupStoreContext {
   readonly unpin: (ids: readonly JobId[]) => void
 }
 
-export function createSubJobs(context: SubJobsContext): {
+export interface SubJobs {
   readonly service: SubJobService
   readonly triggers: TriggerHandlers
-} {
+  /** Signals the caller that the group has finished. */
+  readonly resumeCaller: (group: Group) => Promise<unknown>
+}
+
+export function createSubJobs(context: SubJobsContext): SubJobs {
   const store = new GroupStore(context)
   const groups = new GroupTriggers(store, context.unpin)
   const results = { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax }
@@ -26,5 +31,6 @@ export function createSubJobs(context: SubJobsContext): {
       readOutcome: (call, method, failedId) => readOutcome(call, method, failedId, results),
     },
     triggers: { subjob: groups.subjob, caller: groups.caller },
+    resumeCaller: (group) => store.resumeCaller(group, undefined),
   }
 }
