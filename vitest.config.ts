@@ -68,6 +68,7 @@ const QUARTERS = [
   ],
   [
     'bundle/bundle',
+    'cli/ai-pipeline',
     'dashboard/job-page',
     'lua/value',
     'postgres/plans/hostile-plan',

@@ -9,7 +9,7 @@ const SCENES = [
   'On the third night the sea began to glow, and spirals of light turned slowly under the keel.',
   'She found an island where every bay held a smaller island, with smaller bays of its own.',
   'A storm took the mast and the compass. It left her the notebook, which was all that she needed.',
-  'An old keeper poured her tea and said that nobody had ever finished measuring that coast.',
+  'An old keeper poured her tea and said that the coast grew longer each time he measured it.',
   'The stars there grew like frost on a window, and she drew them until the pencil was gone.',
 ]
 

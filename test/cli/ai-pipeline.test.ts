@@ -111,11 +111,11 @@ test('streams a story across a reload, illustrates each paragraph, and publishes
 test('cancels the sub-jobs with the story, and the hook deletes the draft', async () => {
   const resume = pauseModel('pictures')
   const folder = await startStory('whales')
-  await poll(async () => (await readTiles()).slice(0, 4)).toEqual(['', 'Rendering', 'Rendering', 'Waiting'])
+  await poll(readTiles).toEqual(['', 'Rendering', 'Rendering', 'Waiting'])
   expect(readdirSync(folder)).toEqual(['0.bmp'])
   await click('Cancel')
   await waitForStatus('The onCancelled hook deleted the draft and its 1 file.')
-  await poll(async () => [...new Set(await readTiles())]).toEqual(['Deleted', 'Cancelled'])
+  await poll(readTiles).toEqual(['Deleted', 'Cancelled', 'Cancelled', 'Cancelled'])
   expect(existsSync(folder)).toBe(false)
   resume()
 })
@@ -131,7 +131,7 @@ test('refuses an invalid topic, an unknown story and a request from another webs
 
 test('continues a story after the server is killed, and exits cleanly on SIGINT', async () => {
   const resume = pauseModel('text')
-  const folder = await startStory('tides')
+  const folder = await startStory('whales')
   await poll(readText).toBe(FIRST_WORDS)
   server.child.kill('SIGKILL')
   await server.ended
@@ -139,7 +139,7 @@ test('continues a story after the server is killed, and exits cleanly on SIGINT'
   await startServer()
   await click('Reject')
   await waitForStatus('Not approved')
-  await poll(readText).toMatch(/^Everyone in the harbour had a theory about tides\..*better question\.$/s)
+  await poll(readText).toMatch(/^Everyone in the harbour had a theory about whales\..*better question\.$/s)
   expect(existsSync(folder)).toBe(false)
   server.child.kill('SIGINT')
   expect(await server.ended).toMatchObject({ code: 0 })
