@@ -167,6 +167,8 @@ export type {
 } from './deprecated.ts'
 export type { Blocker } from './explain/blockers.ts'
 export type { ExplainEvent, Explanation, NextAction } from './explain/explain.ts'
+export type { RetentionReason } from './explain/retention-status.ts'
+export type { SubJobProgress } from './explain/sub-job-status.ts'
 export type { HookStatus } from './explain/hook-status.ts'
 export type { OpenWait, StepStanding } from './explain/step-status.ts'
 export type { MetricsRegistry } from './observe/registry.ts'

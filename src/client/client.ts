@@ -338,7 +338,7 @@ function createServices(platform: Platform) {
     parents: (job) => parentsOf(job, backend),
   }
   const metricsContext = { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts }
-  const metrics = createMetrics({ ...metricsContext, registry: options.metrics })
+  const metrics = createMetrics({ ...metricsContext, outputs, registry: options.metrics })
   const operations = { jobs, schedules, store, topics, streams }
   return {
     namespace,

@@ -9,6 +9,7 @@ const ENQUEUE_MANY = 'hf.enqueueMany([{ job, input }])'
 const WORKER = 'hf.worker({ handlers: [handle(job, handler)] })'
 const SCHEDULE = 'hf.schedule(id, job, input, { cron })'
 
+const INVOKE = 'ctx.invoke(name, job, input) in a handler, which frees the slot until the sub-job has finished'
 const REPLAY = 'hf.replay(id), which creates a new job with a new id'
 
 const EQUIVALENTS = {
@@ -31,6 +32,9 @@ const EQUIVALENTS = {
   setGlobalConcurrency: 'hf.setPolicy(queue, { maxInFlight })',
   setGlobalRateLimit: 'hf.setPolicy(queue, { rate: { limit, per } })',
   ...{ retry: REPLAY, retryJobs: REPLAY },
+  ...{ invoke: INVOKE, executeChild: INVOKE, startChild: INVOKE, triggerAndWait: INVOKE },
+  batchTriggerAndWait: 'ctx.invokeMany(name, job, inputs) in a handler',
+  waitUntilFinished: `job.result() or hf.result(id) outside handlers, and ${INVOKE}`,
 } as const
 
 const stub = (name: string, equivalent: string) => () => {
@@ -49,5 +53,5 @@ export function withForeignCalls<Client extends object>(client: Client): Client 
 
 /** BullMQ has these methods on the job that `add` returns. */
 export function addForeignJobCalls(prototype: object): void {
-  for (const name of ['updateData', 'changeDelay', 'changePriority'] as const) defineStub(prototype, 'job', name)
+  for (const name of ['updateData', 'changeDelay', 'changePriority', 'waitUntilFinished'] as const) defineStub(prototype, 'job', name)
 }

@@ -7,6 +7,7 @@ import type { Engine, WorkerSettings } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { listWorkers } from '../worker/worker-list.ts'
 import { polledCounts } from './cached-counts.ts'
+import type { OutputReader } from './live-output/output-reader.ts'
 import type { StreamOperations } from './streams/stream-operations.ts'
 import type { TopicOperations } from './topics/topic-operations.ts'
 
@@ -24,6 +25,7 @@ interface MetricsContext extends Pick<Engine, 'backend' | 'clock' | 'timers' | '
   readonly namespace: string
   readonly topics: TopicOperations
   readonly streams: StreamOperations
+  readonly outputs: OutputReader
   readonly runtimes: ReadonlySet<Runtime>
   /** Null if the application did not pass a registry. */
   readonly registry: MetricsRegistry | null
@@ -41,6 +43,7 @@ export function createMetrics(context: MetricsContext): Metrics {
     topics: async () => (backend.backend.capabilities.partitions ? topics.list() : []),
     streams: async () => (backend.backend.capabilities.streams ? streams.list() : []),
     handled: () => [...runtimes].flatMap(({ settings }) => handledTypes(settings)),
+    viewers: () => context.outputs.viewerCount,
     slots: () => [...runtimes].map(({ currentStatus, lostSlots }) => ({ ...currentStatus, lostSlots })),
   }
   return new Metrics(source, meter, registry)

@@ -9,6 +9,7 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { HookStatus } from './hook-status.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { type CallerStatus, describeProgress, type SubJobProgress } from './sub-job-status.ts'
 import { formatDuration, listNames, pluralize } from './wording.ts'
 
 /** The limits of a queue and their current usage. An absent or null field means no limit, or unknown. */
@@ -48,6 +49,12 @@ export interface ExplainContext {
   /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
   readonly hookJob?: HookStatus
+  /** Absent if the job is not a sub-job. */
+  readonly caller?: CallerStatus
+  /** The calls that a suspended job is waiting for, each with the blockers of its sub-job `jobId`. */
+  readonly subJobs?: readonly (SubJobProgress & { readonly blockers: readonly Blocker[] })[]
+  /** True if the finished job is retained for the viewers of its live output. */
+  readonly isOutputPinned?: boolean
   /** Whether the job was enqueued with parents, finished or not. */
   readonly hasParents?: boolean
   /** The number of jobs that depend or depended on this one. Absent if there are none. */
@@ -100,6 +107,12 @@ export type Blocker = Described &
     | { readonly kind: 'not_due'; readonly at: number; readonly inMs: number; readonly signals?: readonly string[] }
     /** `parents` lists the unfinished parents. It is empty if they are unknown. */
     | { readonly kind: 'waiting_for_parent'; readonly parents: readonly JobRelative[] }
+    /** The job is suspended in `ctx.invoke` or `ctx.invokeMany`. `blockers` are those of the sub-job `jobId`. */
+    | ({ readonly kind: 'sub_jobs'; readonly blockers: readonly Blocker[] } & SubJobProgress)
+    /** The job is a sub-job that waits for the `concurrency` limit of its call. `jobId` is the caller. */
+    | { readonly kind: 'sub_job_limit'; readonly jobId: JobId; readonly concurrency: number }
+    /** Every slot of these workers runs a handler that waits for another job, and no other worker has a free slot. */
+    | { readonly kind: 'slots_waiting'; readonly workerIds: readonly string[] }
     /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
     | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
     | { readonly kind: 'deadline_passed'; readonly at: number }
@@ -129,11 +142,11 @@ const UNREAPED_MS = 1_000
 export function blockersOf(job: JobRecord, context: ExplainContext): readonly Blocker[] {
   switch (job.state) {
     case 'waiting':
-      return [...deadlinePassed(job, context), followUpBlocker(job, context) ?? parentBlocker(context.parents ?? [])]
+      return [...deadlinePassed(job, context), followUpBlocker(job, context) ?? subJobLimitBlocker(context) ?? parentBlocker(context.parents ?? [])]
     case 'scheduled':
     case 'retry_wait':
       return [
-        notDue(job, context),
+        ...waitBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
         ...headBlockers(context),
@@ -157,6 +170,24 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
     default:
       return job.state satisfies never
   }
+}
+
+/** A call of sub-jobs has no due time. */
+function waitBlockers(job: JobRecord, context: ExplainContext): readonly Blocker[] {
+  const { subJobs = [], steps } = context
+  const calls = subJobs.map((call): Blocker => {
+    const [cause] = call.blockers
+    const causeText = cause === undefined ? '' : `; sub-job ${call.jobId}: ${cause.text}`
+    return { kind: 'sub_jobs', ...call, text: `it is ${describeProgress(call)}${causeText}` }
+  })
+  return calls.length > 0 && steps?.waits.length === 0 ? calls : [notDue(job, context), ...calls]
+}
+
+function subJobLimitBlocker({ caller }: ExplainContext): Blocker | null {
+  if (caller?.concurrency === undefined) return null
+  const { id: jobId, concurrency } = caller
+  const text = `it is waiting for earlier sub-jobs of ${jobId}, which runs ${concurrency} at a time`
+  return { kind: 'sub_job_limit', jobId, concurrency, text }
 }
 
 function notDue({ state, runAt }: JobRecord, { nowMs, steps }: ExplainContext): Blocker {
@@ -272,6 +303,11 @@ function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: Explain
   const slots = capable.reduce((sum, { concurrency }) => sum + concurrency, 0)
   const isBusy = capable.length > 0 && capable.every(({ running, concurrency }) => running >= concurrency)
   const blockers: Blocker[] = []
+  const workerIds = capable.filter(({ isWaitingForJobs }) => isWaitingForJobs === true).map(({ id }) => id)
+  if (isBusy && workerIds.length > 0) {
+    const text = `every slot of ${listNames(workerIds)} runs a handler that waits for another job instead of using ctx.invoke`
+    blockers.push({ kind: 'slots_waiting', workerIds, text })
+  }
   if (isBusy) {
     const text = `all worker slots are in use (${pluralize(slots, 'slot')} on ${pluralize(capable.length, 'live worker')})`
     blockers.push({ kind: 'busy', workers: capable.length, slots, text })

@@ -5,13 +5,15 @@
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { KeyUsage, QueuePolicy, StoredJob, Topic } from '../backends/protocol/index.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
-import { type AttemptRecord, isTerminal, type JobId, type JobRelative } from '../core/job.ts'
+import { type AttemptRecord, isTerminal, type JobId, type JobRecord, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
 import { sharedReplayId } from '../core/replay-id.ts'
 import { isTrigger } from '../core/trigger.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
-import type { ExplainContext, Head } from './blockers.ts'
+import { type Blocker, blockersOf, type ExplainContext, type Head } from './blockers.ts'
+import { isPinnedForOutput } from './retention-status.ts'
+import { readCallerStatus, readSubJobProgress } from './sub-job-status.ts'
 import { readHookStatus } from './hook-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
@@ -20,12 +22,21 @@ import { readHeads } from './step-summaries.ts'
 const QUEUE_POSITION_MAX = 1_000
 /** How many running jobs of the queue are searched for those with the same concurrency key. */
 const RUNNING_MAX = 500
+/** How many levels of sub-jobs are followed to find what blocks a caller. */
+const SUB_JOB_LEVELS = 3
+
+export interface ExplainReader {
+  readonly backend: BackendActor
+  readonly toRecord: (job: StoredJob) => JobRecord
+}
 
 export async function readExplainContext(
   job: StoredJob,
   attempts: readonly AttemptRecord[],
-  backend: BackendActor,
+  reader: ExplainReader,
+  levels = SUB_JOB_LEVELS,
 ): Promise<ExplainContext> {
+  const { backend } = reader
   const readState = async (id: JobId) => (await orNull(readStates([id], backend)))?.[0]
   const { nowMs } = await backend.ask('store.health', {})
   const { children } = job
@@ -34,7 +45,10 @@ export async function readExplainContext(
   const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
   const hookJob = await orNull(readHookStatus(job, backend))
+  const caller = await orNull(readCallerStatus(job, backend))
   const relatives = {
+    ...(caller !== null && { caller }),
+    ...((await orNull(isPinnedForOutput(job, backend))) === true && { isOutputPinned: true }),
     ...(hookJob !== null && { hookJob }),
     ...(previous?.state != null && { previousState: previous.state }),
     ...(replay?.state != null && { replayedAs: replay }),
@@ -54,14 +68,30 @@ export async function readExplainContext(
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
   const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
   const steps = await readStepStatus(job, backend, { running, attempts })
+  const invoking = job.state === 'scheduled' ? steps.steps?.invoking : undefined
+  const subJobs = invoking === undefined ? null : await orNull(readSubJobs(job, invoking, reader, levels))
   return {
     ...baseContext,
+    ...(subJobs !== null && { subJobs }),
     workers: workerList && infosOf(workerList),
     ahead: position,
     ...policy,
     ...(head !== null && { head }),
     ...steps,
   }
+}
+
+/** Follows one sub-job per level, so that the number of reads does not grow with the size of a workflow. */
+async function readSubJobs(job: StoredJob, stepNames: readonly string[], reader: ExplainReader, levels: number) {
+  const calls = await readSubJobProgress(job, stepNames, reader.backend)
+  const followedId = levels === 0 ? null : (calls.find(({ waiting, jobId }) => waiting > 0 && jobId !== null) ?? calls[0])?.jobId
+  const blockers = followedId == null ? null : await orNull(readBlockers(followedId, reader, levels - 1))
+  return calls.map((call) => ({ ...call, blockers: (call.jobId === followedId ? blockers : null) ?? [] }))
+}
+
+async function readBlockers(id: JobId, reader: ExplainReader, levels: number): Promise<readonly Blocker[]> {
+  const [job = null] = (await reader.backend.ask('job.get', { ids: [id] })).jobs
+  return job === null ? [] : blockersOf(reader.toRecord(job), await readExplainContext(job, [], reader, levels))
 }
 
 async function readStepStatus(job: StoredJob, backend: BackendActor, runs: Runs) {

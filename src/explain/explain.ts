@@ -18,6 +18,8 @@ import {
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
 import { describeHooks, type HookStatus } from './hook-status.ts'
+import { describeRetention, type RetentionReason, retentionReasons } from './retention-status.ts'
+import { describeCaller } from './sub-job-status.ts'
 import { wasRetried } from './retried.ts'
 import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
@@ -43,6 +45,10 @@ export type NextAction =
   | { readonly kind: 'asleep'; readonly name: string; readonly at: number }
   /** The job is suspended in `ctx.waitFor`. It resumes when one of `signals` arrives, or at `at`. */
   | { readonly kind: 'wait_for_signal'; readonly signals: readonly string[]; readonly at: number }
+  /** The job is suspended in `ctx.invoke` or `ctx.invokeMany`. `steps` names the calls. */
+  | { readonly kind: 'wait_for_sub_jobs'; readonly steps: readonly string[] }
+  /** The job is a sub-job that starts when earlier sub-jobs of the caller `jobId` have finished. */
+  | { readonly kind: 'wait_for_sub_job_limit'; readonly jobId: JobId }
   | { readonly kind: 'replayable' }
   | { readonly kind: 'none' }
 
@@ -101,6 +107,10 @@ export interface Explanation extends LaneAlias {
   readonly hookOf?: HookCause
   /** Set on a dead letter with an `onDead` hook, and on a cancelled job with an `onCancelled` hook. */
   readonly hookJob?: HookStatus
+  /** Set on a sub-job: the job that invoked it. */
+  readonly caller?: JobRelative
+  /** Why retention does not delete this finished job yet. Absent if only its retention applies. */
+  readonly retainedFor?: readonly RetentionReason[]
   /** The schedule that created the job, and the tick it was created for. Null if no schedule created it. */
   readonly schedule: { readonly id: string; readonly at: number } | null
   /** Whether cancellation was requested while the job was running. */
@@ -150,7 +160,8 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 }
 
 export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], context: ExplainContext): Explanation {
-  const { nowMs, steps, replayedAs } = context
+  const { nowMs, steps, replayedAs, caller } = context
+  const retainedFor = retentionReasons(job, context)
   const blockers = blockersOf(job, context)
   const processingMs = attempts.reduce(
     (sum, attempt) => sum + inHandlerMs(attempt, nowMs),
@@ -178,6 +189,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     ...(replayedAs !== undefined && { replayedAs }),
     ...(job.hookOf !== undefined && { hookOf: job.hookOf }),
     ...(context.hookJob !== undefined && { hookJob: context.hookJob }),
+    ...(caller !== undefined && { caller: { id: caller.id, state: caller.state } }),
+    ...(retainedFor.length > 0 && { retainedFor }),
     schedule: scheduleOf(job),
     cancelRequested: job.cancelRequested,
     traceId: job.traceId,
@@ -188,7 +201,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
-    summary: `${summarize(job, attempts, context, blockers)}${stepsText(steps, nowMs)}${describeHooks(job, context.hookJob)}${childrenText(job, context)}`,
+    summary: [summarize(job, attempts, context, blockers), describeCaller(job, caller), stepsText(steps, nowMs), describeHooks(job, context.hookJob), childrenText(job, context), describeRetention(job, retainedFor)].join(''),
   }
 }
 
@@ -216,6 +229,7 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   deadline_passed:
     'The job missed its deadline. Add workers or extend the deadline, then replay the job once it is dead-lettered.',
   lease_expired: 'Start a worker or run holdfast maintain to recover the job.',
+  slots_waiting: 'Replace result() in the handlers with ctx.invoke, which frees the slot while the other job runs. Until then, start a worker that handles only the awaited jobs.',
   busy: 'To start the job sooner, add workers or raise their concurrency, or check the running jobs (holdfast jobs --state running).',
   behind_head:
     'Wait for the blocking job to finish. If it cannot succeed, fail it manually (holdfast topic fail-head) and replay it after you fix the cause.',
@@ -232,15 +246,21 @@ function adviceForBlockers(blockers: readonly Blocker[]): string | null {
 /** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
 function adviceFor(blocker: Blocker): string | undefined {
   if ((blocker.kind === 'paused' || blocker.kind === 'key_paused') && blocker.until !== undefined) return undefined
+  if (blocker.kind === 'sub_jobs') {
+    const advice = adviceForBlockers(blocker.blockers)
+    const isDeepest = blocker.blockers[0]?.kind !== 'sub_jobs'
+    return advice !== null && isDeepest ? `For the sub-job ${blocker.jobId}: ${advice}` : (advice ?? undefined)
+  }
   if (blocker.kind !== 'waiting_for_parent') return ADVICE[blocker.kind]
   return blocker.parents.some(({ state }) => state === 'dlq' || state === 'cancelled')
     ? 'Fix the parent that failed, then replay it. This job keeps waiting until that replay completes.'
     : undefined
 }
 
-function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextAction {
+function nextActionOf(job: JobRecord, { workers, steps, caller }: ExplainContext): NextAction {
   switch (job.state) {
     case 'waiting':
+      if (caller?.concurrency !== undefined) return { kind: 'wait_for_sub_job_limit', jobId: caller.id }
       return job.followUpOf === undefined
         ? { kind: 'wait_for_parent' }
         : { kind: 'wait_for_key', jobId: job.followUpOf }
@@ -269,6 +289,7 @@ function nextActionOf(job: JobRecord, { workers, steps }: ExplainContext): NextA
 }
 
 function scheduledAction(at: number, steps: StepStanding | undefined): NextAction {
+  if (steps?.invoking !== undefined && steps.waits.length === 0) return { kind: 'wait_for_sub_jobs', steps: steps.invoking }
   if (steps?.waits[0] === undefined) return { kind: 'run_at', at }
   const signals = awaitedSignals(steps)
   return signals.length === 0
@@ -349,6 +370,7 @@ function summarize(
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
+      if (blockers[0]?.kind === 'sub_jobs') return blockers[0].text.replace('it is waiting', 'waiting')
       return `${waitText(job, steps, nowMs) ?? `${notDueText(job, attempts)}; becomes ready in ${timeUntilDue}`}${reason}`
     case 'queued':
       return readySummary(job, error, reason)

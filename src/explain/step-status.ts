@@ -3,8 +3,9 @@
  * The `head` of a checkpoint is its metadata: the step's name, kind, outcome and lease epoch.
  */
 import type { StoredCheckpoint, StoredWorker } from '../backends/protocol/index.ts'
-import { type AttemptRecord, isTerminal, type JobRecord } from '../core/job.ts'
+import { type AttemptRecord, isTerminal, type JobId, type JobRecord } from '../core/job.ts'
 import { endOf, headOf, isReceipts, type StepHead, stepFailedPrefix } from '../steps/checkpoint.ts'
+import { SUB_JOBS_SIGNAL_PREFIX } from '../steps/sub-jobs.ts'
 import { COPIED_EPOCH, isWait } from '../steps/waterfall.ts'
 import type { StepHeads } from './step-summaries.ts'
 
@@ -27,6 +28,10 @@ export interface StepStanding {
   readonly lastNumber: number
   /** The sleeps and waits for signals that are in progress, earliest timeout first. A finished job has none. */
   readonly waits: readonly OpenWait[]
+  /** The step names of the `ctx.invoke` and `ctx.invokeMany` calls in progress. Absent if there are none. */
+  readonly invoking?: readonly string[]
+  /** The sub-job whose failure dead-lettered the job, and the step that invoked it. Absent if there is none. */
+  readonly failedSubJob?: { readonly step: string; readonly id: JobId }
   /** Steps that were running at the worker's last heartbeat (up to 5 s ago) and have no result yet, oldest first. */
   readonly running: readonly { readonly name: string; readonly since: number }[]
   /**
@@ -61,7 +66,8 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
   const openRecords = isTerminal(job.state)
     ? []
     : records.filter(({ head }) => head.outcome === 'open' && head.lost === undefined && isOpen(head.name))
-  const waits = openRecords.map(({ step, head }) => {
+  const invoking = [...new Set(openRecords.flatMap(({ head }) => (head.kind === 'invoke' ? [head.name] : [])))]
+  const waits = openRecords.filter(({ head }) => head.kind !== 'invoke').map(({ step, head }) => {
     const { name, kind, signal = name } = head
     return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
   })
@@ -69,15 +75,20 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
   const awaited = new Set(['', ...waits.map(({ signal }) => signal)])
   const unawaitedCounts = new Map<string, number>()
   for (const { name } of signals)
-    if (!awaited.has(name)) unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
+    if (!awaited.has(name) && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX)) unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
   const deadLetterMessage = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
   const fatal = records.find(
     ({ head }) => head.outcome === 'failed' && deadLetterMessage.startsWith(stepFailedPrefix(head.name)),
   )?.head
+  const failedSubJob = records
+    .flatMap(({ head }) => (head.failedSubJob === undefined ? [] : [{ step: head.name, id: head.failedSubJob.id }]))
+    .find(({ id }) => deadLetterMessage.includes(id))
   return {
     done: records.filter(({ head }) => head.outcome === 'done' && !isWait(head.kind)).length,
     lastNumber: steps.at(-1)?.number ?? 0,
     waits: waits.sort((a, b) => a.until - b.until),
+    ...(invoking.length > 0 && { invoking }),
+    ...(failedSubJob !== undefined && { failedSubJob }),
     running: running.filter(({ name }) => !latestByName.has(name)),
     fatal: fatal === undefined ? null : { name: fatal.name, tries: fatal.tries ?? null },
     suspended: summarizeSuspensions(records, attempts),

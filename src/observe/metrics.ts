@@ -14,6 +14,8 @@ export interface MetricsSource extends StoreSource {
   ended(): readonly SeriesPoint[]
   /** The job types that the workers of this client can run. */
   handled(): readonly QueueAndType[]
+  /** The number of this client's viewers of live output. */
+  viewers(): number
   /** Slot usage of this client's workers. */
   slots(): readonly { readonly running: number; readonly concurrency: number; readonly lostSlots: number }[]
 }
@@ -55,7 +57,7 @@ export class Metrics {
       // The tally has no such method if version 0.2.0 of this package used the registry first.
       tally.declare?.(this.#source.handled())
       // The collector of version 0.2.0 throws on metrics that it has not registered, such as `holdfast_queue_jobs`.
-      const samples = [...(await storeMetrics.read()), ...this.#slots()]
+      const samples = [...(await storeMetrics.read()), ...this.#slots(), ...this.#viewers()]
       return new Map(samples.filter(([name]) => registry.getSingleMetric(name) !== undefined))
     }
     const reader = { namespace, read }
@@ -75,6 +77,10 @@ export class Metrics {
       slots.at('lost').value += lostSlots
     }
     return new Map([['holdfast_slots', slots.all()]])
+  }
+
+  #viewers(): Samples {
+    return new Map([['holdfast_live_output_viewers', [{ labels: {}, value: this.#source.viewers() }]]])
   }
 
   /** Counters remain in an application's registry after the client closes. */

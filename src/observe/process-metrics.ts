@@ -2,11 +2,14 @@
  * Counts what this process does, starting when metrics are first requested. These counters never decrease and never
  * query the store.
  */
+import { parseChunk } from '../actors/live-output/chunk.ts'
 import type { Meter } from '../actors/kernel/meter.ts'
 import type {
   Ack,
+  AckResult,
   ClaimedJob,
   MessageType,
+  OutputChunk,
   PauseChange,
   Reply,
   Request,
@@ -15,7 +18,8 @@ import type {
 } from '../backends/protocol/index.ts'
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
-import { FAILURE_CLASSES, type JobState } from '../core/job.ts'
+import { FAILURE_CLASSES, type JobId, type JobState } from '../core/job.ts'
+import { originOf } from '../core/origin.ts'
 import { bucketsIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
 import { METRICS, type MetricName, type Samples } from './metric-list.ts'
 import { Counts, Histogram, OTHER } from './series.ts'
@@ -63,17 +67,27 @@ const CALL_COUNTERS: {
   readonly [T in MessageType]?: (metrics: ProcessSeries, request: Request<T>, reply: Reply<T>) => void
 } = {
   'job.enqueue': (metrics, { jobs }, { results }) => {
-    jobs.forEach(({ queue, type }, index) => {
+    jobs.forEach(({ queue, type, metadata }, index) => {
       const outcome = results[index]?.outcome
       if (outcome === undefined) return
       const count = metrics.holdfast_jobs_enqueued_total.at(queue, type, outcome)
       if (count.value === 0) declareEnqueues(metrics, queue, type)
       count.value += 1
+      const { invokedBy, hookOf } = (outcome === 'created' ? originOf(metadata) : null) ?? {}
+      if (invokedBy !== undefined) metrics.holdfast_sub_jobs_invoked_total.at(queue, type).value += 1
+      if (hookOf !== undefined) metrics.holdfast_hook_jobs_enqueued_total.at(queueOf(hookOf.id), hookOf.hook).value += 1
+    })
+  },
+  'job.update': (metrics, { updates }, { ackResults }) => {
+    updates.forEach(({ id, emitted }, index) => {
+      if (emitted !== undefined && isStored(ackResults[index])) countLiveOutput(metrics, id, emitted)
     })
   },
   'job.ackAndClaim': (metrics, { claims, acks }, { claimResults, ackResults }) => {
     acks.forEach((ack, index) => {
       if (ack.kind === 'dead' && ackResults[index] === 'applied') countDeadLetter(metrics, ack.id, ack.code)
+      const emitted = ack.update?.emitted
+      if (emitted !== undefined && isStored(ackResults[index])) countLiveOutput(metrics, ack.id, emitted)
     })
     claims.forEach((_, index) => {
       const { jobs = [], deadlined = [], throttled = [] } = claimResults[index] ?? {}
@@ -128,6 +142,23 @@ function declareEnqueues(metrics: ProcessSeries, queue: string, type: string): v
   for (const outcome of ENQUEUE_OUTCOMES) metrics.holdfast_jobs_enqueued_total.declare(queue, type, outcome)
 }
 
+const isStored = (result: AckResult | undefined): boolean => result !== undefined && result !== 'leaseLost' && result !== 'gone'
+
+/** A chunk is sent again if its first write is not confirmed in time. */
+const countedChunks = new WeakSet<OutputChunk>()
+
+function countLiveOutput(metrics: ProcessSeries, id: JobId, chunks: readonly OutputChunk[]): void {
+  const values = metrics.holdfast_live_output_values_total.at(queueOf(id))
+  const bytes = metrics.holdfast_live_output_bytes_total.at(queueOf(id))
+  for (const chunk of chunks) {
+    if (countedChunks.has(chunk)) continue
+    countedChunks.add(chunk)
+    const { lines } = parseChunk(chunk)
+    values.value += lines.length
+    for (const line of lines) bytes.value += Buffer.byteLength(line)
+  }
+}
+
 function countDeadLetter(metrics: ProcessSeries, id: string, code: string): void {
   metrics.holdfast_dead_letters_total.at(queueOf(id), codeLabel(code)).value += 1
 }
@@ -161,6 +192,7 @@ export class Tally implements Meter {
       metrics.holdfast_attempt_duration_seconds.declare(queue, type)
       metrics.holdfast_step_duration_seconds.declare(queue, type)
       metrics.holdfast_snoozes_total.declare(queue, type)
+      metrics.holdfast_sub_jobs_invoked_total.declare(queue, type)
       metrics.holdfast_schedules_fired_total.declare(queue, type)
       metrics.holdfast_schedules_skipped_total.declare(queue, type)
     }
@@ -170,6 +202,9 @@ export class Tally implements Meter {
       for (const scope of ['key', 'queue']) metrics.holdfast_rate_limit_pauses_total.declare(queue, scope)
       metrics.holdfast_job_wait_duration_seconds.declare(queue)
       metrics.holdfast_leases_expired_total.declare(queue)
+      for (const hook of ['onDead', 'onCancelled']) metrics.holdfast_hook_jobs_enqueued_total.declare(queue, hook)
+      metrics.holdfast_live_output_values_total.declare(queue)
+      metrics.holdfast_live_output_bytes_total.declare(queue)
     }
   }
 

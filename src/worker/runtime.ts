@@ -7,6 +7,7 @@ import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
 import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
+import { resultWaits } from '../actors/attempt/result-waits.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
 import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
@@ -38,6 +39,7 @@ import type { ThreadHandler } from '../definitions/job-definition.ts'
 import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
+import { WaitingSlots } from './waiting-slots.ts'
 import { attemptFields, WorkerListeners } from './worker-events.ts'
 import { assessWorkerHealth, type WorkerHealth } from './worker-health.ts'
 
@@ -66,6 +68,7 @@ export class Runtime {
   private stopListening: () => void = () => {}
   private fatalError: HoldfastError | null = null
   private readonly shutdown: Shutdown
+  private readonly waitingSlots: WaitingSlots
   private readonly lostSlotTracker = new LostSlots((slot, change) => this.onSlotChanged(slot, change))
 
   constructor(
@@ -124,11 +127,17 @@ export class Runtime {
     })
     this.keeper = keeper
     this.shutdown = new Shutdown({ timers, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
+    this.waitingSlots = new WaitingSlots({
+      ...{ backend, timers, warn, settings, dispatcher: this.dispatcher, waits: resultWaits(shared.timers) },
+      actors: () => keeper.actors,
+      onChange: () => this.heartbeats.heartbeatNow(),
+    })
     // A worker that is not claiming must not offer to own partitions, because they would stall.
     const status = () => ({
       ...this.currentStatus,
       ...this.partitionAssignment.heartbeatFields(this.isClaiming),
       ...env.steps.observer.heartbeatFields(),
+      ...(this.waitingSlots.areAllWaiting && { isWaitingForJobs: true }),
     })
     const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (reply) => {
       void this.partitionAssignment.refresh()
@@ -161,6 +170,7 @@ export class Runtime {
 
   async start(): Promise<void> {
     this.stopListening = this.engine.backend.backend.onChange(() => this.engine.inContext(() => this.keeper.renewNow()))
+    this.waitingSlots.start()
     try {
       await this.pool?.start()
       for (const actor of this.actors) {
@@ -171,6 +181,7 @@ export class Runtime {
       // Other workers refresh after their first heartbeat, which reuses the same connection.
       if (this.partitionAssignment.isMember) void this.partitionAssignment.refresh()
     } catch (error) {
+      this.waitingSlots.stop()
       this.stopListening()
       await this.supervisor.stop()
       await this.pool?.stop()
@@ -211,6 +222,7 @@ export class Runtime {
       ...this.dispatcher.claimHealth.read(),
       ...facts,
       lostSlots: this.lostSlots,
+      isDeadlocked: this.waitingSlots.isDeadlocked,
       moduleProblems: this.pool?.moduleFailures.problems ?? [],
       slowInputWarning: this.dispatcher.claims.sizeLimiter.slowInputWarning,
     })
@@ -271,6 +283,7 @@ export class Runtime {
   }
 
   private async shutDown(drained: Promise<void>): Promise<void> {
+    this.waitingSlots.stop()
     await drained
     if (this.dispatcher.isQuiet) this.leaveTopics()
     else this.heartbeats.giveUpOnStore()

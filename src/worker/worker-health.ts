@@ -38,6 +38,8 @@ export interface WorkerFacts extends ClaimHealthReading {
   readonly slots: number
   readonly running: number
   readonly lostSlots: number
+  /** True if every slot runs a handler that waits for a job that needs a slot. */
+  readonly isDeadlocked?: boolean
   /** One sentence for each reason why some job types cannot start. */
   readonly moduleProblems: readonly string[]
   /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
@@ -74,6 +76,8 @@ function listProblems(facts: WorkerFacts): readonly string[] {
   if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
   const problems: string[] = [...facts.moduleProblems]
   if (facts.slowInputWarning !== null) problems.push(facts.slowInputWarning)
+  if (facts.isDeadlocked === true)
+    problems.push('cannot claim jobs, because every slot waits for a job that needs a slot; use ctx.invoke instead of result()')
   if (facts.failuresInARow > 0) problems.push(describeClaimFailures(facts))
   else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
   // A worker without a free slot does not claim, so its inactivity is normal.

@@ -42,6 +42,8 @@ export interface WorkerInfo {
   readonly nodeVersion: string
   /** The Holdfast version. */
   readonly version: string
+  /** True if every slot runs a handler that waits for another job, for example in `result()`. Absent otherwise. */
+  readonly isWaitingForJobs?: boolean
   /** The stream and group of a consumer, such as `orders/billing`. Absent for job workers. */
   readonly groups?: readonly string[]
   /**

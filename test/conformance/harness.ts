@@ -88,6 +88,7 @@ import { feedMovesSuite } from './streams/feed-moves.suite.ts'
 import { streamSuite } from './streams/stream.suite.ts'
 import { streamClientSuite } from './streams/stream-client.suite.ts'
 import { streamTraceSuite } from './streams/stream-trace.suite.ts'
+import { subJobExplainSuite } from './subjobs/explain.suite.ts'
 import { invokeSuite } from './subjobs/invoke.suite.ts'
 import { subJobLifetimeSuite } from './subjobs/lifetime.suite.ts'
 import { topicSuite } from './topics/topic.suite.ts'
@@ -154,6 +155,7 @@ const SUITES = [
   stepTransactionSuite,
   invokeSuite,
   subJobLifetimeSuite,
+  subJobExplainSuite,
   outputProtocolSuite,
   watchSuite,
   outputHintSuite,

@@ -43,7 +43,7 @@ export class HandlerCall {
   /** The run in the pool. Null for an inline handler, and until the input is validated. */
   thread: ThreadRun | null = null
   /** Settles when an asynchronous inline handler has finished. */
-  private inlineResult: PromiseLike<unknown> | null = null
+  inlineResult: PromiseLike<unknown> | null = null
 
   constructor(
     readonly owner: CallOwner,

@@ -103,6 +103,11 @@ export class JobActor implements CallOwner, Member {
     return this.call !== null && this.call.thread !== null
   }
 
+  /** Settles when an asynchronous inline handler has finished. Null for other handlers. */
+  get inlineResult(): PromiseLike<unknown> | null {
+    return this.call?.inlineResult ?? null
+  }
+
   get deadlineInMs(): number | null {
     const { deadlineInMs } = this.job
     return deadlineInMs === null ? null : deadlineInMs - (this.env.clock.monotonic() - this.hooks.claimedAt)

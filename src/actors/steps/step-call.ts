@@ -184,3 +184,6 @@ function promiseOf(call: () => unknown): Promise<unknown> {
     return Promise.reject(error)
   }
 }
+
+/** Returns the attempt whose step function is running in the current async context, or null. */
+export const currentStepOwner = (): AttemptOwner | null => currentStep.getStore()?.owner ?? null

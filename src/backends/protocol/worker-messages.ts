@@ -43,6 +43,8 @@ export interface Heartbeat {
   readonly topics?: readonly string[]
   /** For a consumer, the groups whose partitions it competes for, as `<stream>/<group>`. Absent for other workers. */
   readonly groups?: readonly string[]
+  /** True if every slot runs a handler that waits for another job. Absent otherwise. */
+  readonly isWaitingForJobs?: boolean
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }

@@ -41,6 +41,7 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       ...(Array.isArray(info.topics) ? { topics: stringsOrEmpty(info.topics) } : {}),
       ...(Array.isArray(info.groups) ? { groups: stringsOrEmpty(info.groups) } : {}),
       ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(parseStep) } : {}),
+      ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
       heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
     },
   ]

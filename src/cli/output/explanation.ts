@@ -110,6 +110,10 @@ function nextActionText({ nextAction: action, blockers }: Explanation, now: numb
       return `the job resumes at ${new Date(action.at).toISOString()}, or earlier with holdfast retry.`
     case 'wait_for_signal':
       return `the job resumes when the signal arrives, or times out at ${new Date(action.at).toISOString()}.`
+    case 'wait_for_sub_jobs':
+      return 'the job resumes when its sub-jobs have finished.'
+    case 'wait_for_sub_job_limit':
+      return `the job becomes ready when earlier sub-jobs of ${action.jobId} have finished.`
     case 'replayable':
       return 'nothing, unless you replay the job.'
     case 'none':

@@ -162,7 +162,7 @@ export class JobOperations {
     if (job === null) return null
     const { backend } = this.#context
     const [attempts = []] = (await backend.ask('job.history', { ids: [id] })).attempts
-    return explainJob(toRecord(job), attempts, await readExplainContext(job, attempts, backend))
+    return explainJob(toRecord(job), attempts, await readExplainContext(job, attempts, { backend, toRecord }))
   }
 
   /** See `Holdfast.cancel`. The side effects that a running handler has already had are not undone. */

@@ -57,6 +57,10 @@ export class OutputReader {
     })
   }
 
+  get viewerCount(): number {
+    return [...this.#schedules.values()].reduce((sum, { job }) => sum + job.viewerCount, 0)
+  }
+
   /** Adds a viewer, which must call `leave` once. Throws CLOSED. */
   join(id: JobId): WatchedJob {
     if (this.#isClosed) throw closedError()

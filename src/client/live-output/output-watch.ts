@@ -1,4 +1,5 @@
 /** The iterator that `hf.watch()` returns. It holds one chunk at a time, and decodes its own copy of each value. */
+import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { decodeLine, type ParsedChunk } from '../../actors/live-output/chunk.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
@@ -92,7 +93,7 @@ export class Watch implements OutputWatch {
         this.#signal?.throwIfAborted()
         if (this.hasEntry) return { done: false, value: entryAfter(this.#position++, this.#chunk as ParsedChunk) }
         this.#waiting ??= this.#fetchNext()
-        if (this.#waiting !== null) await this.#waiting
+        if (this.#waiting !== null) await resultWaits(this.#reader.options.timers).track(this.#followed.id, this.#waiting)
       }
       return DONE
     } catch (error) {

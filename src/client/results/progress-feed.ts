@@ -3,6 +3,7 @@
  * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
  * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
  */
+import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -72,7 +73,7 @@ class Feed implements ProgressFeed {
           })
     const reply = this.lastNextCall.then(next, next)
     this.lastNextCall = reply
-    return reply
+    return this.owner.trackWait(this.id, reply)
   }
 
   return(): Promise<IteratorReturnResult<void>> {
@@ -141,6 +142,10 @@ export class ProgressFeeds {
 
   open(followed: Followed): ProgressFeed {
     return new Feed(this, followed, this.options.clock.monotonic())
+  }
+
+  trackWait(id: JobId, reply: Promise<Next>): Promise<Next> {
+    return resultWaits(this.options.timers).track(id, reply)
   }
 
   /** Throws JOB_NOT_FOUND for a malformed id. */

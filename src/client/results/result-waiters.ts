@@ -3,6 +3,7 @@
  * poll is in flight, and polls start at least `POLL_GAP_MS` apart. A job is read immediately when it finishes in this
  * process or the store sends a notification. Polling with backoff is the fallback.
  */
+import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -81,13 +82,14 @@ export class ResultWaiters {
   /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */
   wait(wait: Wait): Promise<unknown> {
     if (this.isClosed) return Promise.reject(closedError())
-    return new Promise((resolve, reject) => {
+    const output = new Promise((resolve, reject) => {
       const now = this.options.clock.monotonic()
       const { wasSeen, timeoutMs } = wait
       const times = { timeoutAt: now + timeoutMs, backoffMs: BACKOFF_FIRST_MS / BACKOFF_FACTOR, pollAt: now }
       this.add({ wait, wasSeen, state: null, hasTimedOut: false, ...times, resolve, reject })
       this.wakeBy(now)
     })
+    return resultWaits(this.options.timers).track(wait.id, output)
   }
 
   /** Called when a job has finished, to read its result immediately. */

@@ -103,13 +103,17 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
       return jobLinks(blocker.holders)
     case 'behind_head':
     case 'follow_up':
+    case 'sub_job_limit':
       return jobLinks([blocker.jobId])
+    case 'sub_jobs':
+      return jobLinks(blocker.jobId === null ? [] : [blocker.jobId])
     case 'limit':
     case 'rate':
     case 'key_rate':
     case 'key_paused':
       return queueLink(queue)
     case 'busy':
+    case 'slots_waiting':
       return link(jobListPath(queue, 'state=running'), 'View running jobs')
     case 'behind':
       return link(jobListPath(queue, 'state=queued'), 'View ready jobs')
@@ -143,7 +147,10 @@ function shortenSummary({ state, summary, blockers }: Pick<Explanation, 'state' 
     (blockers[0]?.kind === 'not_due' && DUE_IN.test(clause))
   const clauses = summary.split('; ').filter((clause) => !isRepeated(clause))
   const cause = blockers.some(({ kind }) => kind === 'follow_up') ? 'the previous job' : 'its dependencies'
-  const text = (state === 'waiting' ? [`blocked by ${cause}`, ...clauses] : clauses).join('; ')
+  const isLimited = blockers.some(({ kind }) => kind === 'sub_job_limit')
+  if (state === 'waiting') clauses.unshift(`blocked by ${isLimited ? 'the concurrency limit of its caller' : cause}`)
+  if (blockers[0]?.kind === 'sub_jobs') clauses.unshift('suspended until its sub-jobs finish')
+  const text = clauses.join('; ')
   return text === 'ready' ? 'ready, but cannot start yet' : text
 }
 

@@ -1,0 +1,123 @@
+/**
+ * Detects that every slot of a worker runs an inline handler that waits for another job. If those jobs need a slot of
+ * the same worker, it is deadlocked. Checks run only while the process has a pending wait.
+ */
+import type { JobActor } from '../actors/attempt/job-actor.ts'
+import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
+import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
+import { readStates } from '../actors/kernel/store-reads.ts'
+import { queueOf } from '../backends/shared/retention.ts'
+import type { TimerHandle } from '../core/clock.ts'
+import type { JobId } from '../core/job.ts'
+import type { Engine, WorkerSettings } from './engine.ts'
+
+const CHECK_EVERY_MS = 1_000
+/** The number of awaited jobs per handler whose state is read. */
+const STATES_MAX = 10
+
+export interface WaitingSlotsOptions extends Pick<Engine, 'backend' | 'timers' | 'warn'> {
+  readonly settings: Pick<WorkerSettings, 'id' | 'queues'>
+  readonly waits: ResultWaits
+  readonly dispatcher: Dispatcher
+  readonly actors: () => readonly JobActor[]
+  /** Called when `areAllWaiting` changes. */
+  readonly onChange: () => void
+}
+
+export class WaitingSlots {
+  readonly #options: WaitingSlotsOptions
+  readonly #markers = new WeakMap<JobActor, string>()
+  #timer: TimerHandle = null
+  #isChecking = false
+  #hasWarned = false
+  /** The number of started jobs at the last check. */
+  #startedCount: number | null = null
+  #areAllWaiting = false
+  /** The number of consecutive checks at which every handler waited for a job that needed a slot of this worker. */
+  #starvedChecks = 0
+
+  constructor(options: WaitingSlotsOptions) {
+    this.#options = options
+  }
+
+  get areAllWaiting(): boolean {
+    return this.#areAllWaiting && this.#isStalled
+  }
+
+  /** One check is not enough, because another worker may be about to claim the awaited jobs. */
+  get isDeadlocked(): boolean {
+    return this.areAllWaiting && this.#starvedChecks > 1
+  }
+
+  start(): void {
+    this.#options.waits.listeners.add(this.#scheduleCheck)
+  }
+
+  stop(): void {
+    this.#options.waits.listeners.delete(this.#scheduleCheck)
+    this.#options.timers.clear(this.#timer)
+  }
+
+  get #isStalled(): boolean {
+    const { active, concurrency, counts } = this.#options.dispatcher
+    return active > 0 && active >= concurrency && counts.started === this.#startedCount
+  }
+
+  readonly #scheduleCheck = (): void => {
+    if (this.#isChecking) return
+    this.#isChecking = true
+    this.#timer = this.#options.timers.set(() => void this.#check(), CHECK_EVERY_MS, true)
+  }
+
+  async #check(): Promise<void> {
+    const { waits, dispatcher, onChange } = this.#options
+    const awaitedIds = this.#isStalled && waits.pending.size > 0 ? await this.#findAwaitedIds() : []
+    const areAllWaiting = awaitedIds.length > 0 && awaitedIds.length >= dispatcher.active
+    const hasChanged = areAllWaiting !== this.#areAllWaiting
+    this.#startedCount = dispatcher.counts.started
+    this.#areAllWaiting = areAllWaiting
+    if (areAllWaiting) this.#warnOnce()
+    if (hasChanged) onChange()
+    this.#starvedChecks = areAllWaiting && (await this.#areStarved(awaitedIds)) ? this.#starvedChecks + 1 : 0
+    this.#isChecking = false
+    const isNeeded = areAllWaiting || waits.pending.size > 0
+    if (isNeeded && waits.listeners.has(this.#scheduleCheck)) this.#scheduleCheck()
+  }
+
+  /** Returns the ids of the awaited jobs, for each handler that waits. */
+  async #findAwaitedIds(): Promise<readonly (readonly JobId[])[]> {
+    const { waits, actors } = this.#options
+    const idsByHandler = new Map<unknown, JobId[]>()
+    for (const actor of actors()) {
+      const { inlineResult } = actor
+      if (inlineResult === null || actor.isOver) continue
+      const marker = this.#markers.get(actor) ?? markHandler(inlineResult)
+      this.#markers.set(actor, marker)
+      const ids: JobId[] = []
+      idsByHandler.set(marker, ids).set(actor, ids)
+    }
+    if (idsByHandler.size > 0) await waits.probe()
+    for (const { id, awaitedBy } of waits.pending) idsByHandler.get(awaitedBy)?.push(id)
+    return [...new Set(idsByHandler.values())].filter((ids) => ids.length > 0)
+  }
+
+  /** Returns true if every handler waits for a job that is ready in one of this worker's queues. */
+  async #areStarved(awaitedIds: readonly (readonly JobId[])[]): Promise<boolean> {
+    const { backend, settings } = this.#options
+    const ownIds = awaitedIds.map((ids) => ids.filter((id) => settings.queues.includes(queueOf(id))).slice(-STATES_MAX))
+    if (ownIds.some((ids) => ids.length === 0)) return false
+    // `health()` reports an unavailable store by itself.
+    const states = await readStates(ownIds.flat(), backend).catch(() => null)
+    return ownIds.every((ids) => ids.some((id) => states?.get(id) === 'queued'))
+  }
+
+  #warnOnce(): void {
+    if (this.#hasWarned) return
+    this.#hasWarned = true
+    const { warn, settings, dispatcher } = this.#options
+    warn(
+      { code: 'SLOTS_WAITING', worker_id: settings.id, slots: dispatcher.concurrency },
+      'every slot of the worker runs a handler that waits for another job, so the worker cannot start any job. Use ctx.invoke instead of result(): it frees the slot while the other job runs',
+    )
+  }
+}
