@@ -53,5 +53,6 @@ export function withForeignCalls<Client extends object>(client: Client): Client 
 
 /** BullMQ has these methods on the job that `add` returns. */
 export function addForeignJobCalls(prototype: object): void {
-  for (const name of ['updateData', 'changeDelay', 'changePriority', 'waitUntilFinished'] as const) defineStub(prototype, 'job', name)
+  for (const name of ['updateData', 'changeDelay', 'changePriority', 'waitUntilFinished'] as const)
+    defineStub(prototype, 'job', name)
 }

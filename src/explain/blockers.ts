@@ -142,7 +142,10 @@ const UNREAPED_MS = 1_000
 export function blockersOf(job: JobRecord, context: ExplainContext): readonly Blocker[] {
   switch (job.state) {
     case 'waiting':
-      return [...deadlinePassed(job, context), followUpBlocker(job, context) ?? subJobLimitBlocker(context) ?? parentBlocker(context.parents ?? [])]
+      return [
+        ...deadlinePassed(job, context),
+        followUpBlocker(job, context) ?? subJobLimitBlocker(context) ?? parentBlocker(context.parents ?? []),
+      ]
     case 'scheduled':
     case 'retry_wait':
       return [

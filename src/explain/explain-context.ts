@@ -12,11 +12,11 @@ import { isTrigger } from '../core/trigger.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head } from './blockers.ts'
-import { isPinnedForOutput } from './retention-status.ts'
-import { readCallerStatus, readSubJobProgress } from './sub-job-status.ts'
 import { readHookStatus } from './hook-status.ts'
+import { isPinnedForOutput } from './retention-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
+import { readCallerStatus, readSubJobProgress } from './sub-job-status.ts'
 
 /** The queue position is counted up to this limit. */
 const QUEUE_POSITION_MAX = 1_000
@@ -84,7 +84,8 @@ export async function readExplainContext(
 /** Follows one sub-job per level, so that the number of reads does not grow with the size of a workflow. */
 async function readSubJobs(job: StoredJob, stepNames: readonly string[], reader: ExplainReader, levels: number) {
   const calls = await readSubJobProgress(job, stepNames, reader.backend)
-  const followedId = levels === 0 ? null : (calls.find(({ waiting, jobId }) => waiting > 0 && jobId !== null) ?? calls[0])?.jobId
+  const followedId =
+    levels === 0 ? null : (calls.find(({ waiting, jobId }) => waiting > 0 && jobId !== null) ?? calls[0])?.jobId
   const blockers = followedId == null ? null : await orNull(readBlockers(followedId, reader, levels - 1))
   return calls.map((call) => ({ ...call, blockers: (call.jobId === followedId ? blockers : null) ?? [] }))
 }

@@ -19,10 +19,10 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
 import { describeHooks, type HookStatus } from './hook-status.ts'
 import { describeRetention, type RetentionReason, retentionReasons } from './retention-status.ts'
-import { describeCaller } from './sub-job-status.ts'
 import { wasRetried } from './retried.ts'
 import { fatalText, stepAdvice, stepsText, waitText } from './step-messages.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { describeCaller } from './sub-job-status.ts'
 import { formatDuration, pluralize } from './wording.ts'
 
 /** What happens to a job next, or what you can do with it. */
@@ -201,7 +201,14 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
-    summary: [summarize(job, attempts, context, blockers), describeCaller(job, caller), stepsText(steps, nowMs), describeHooks(job, context.hookJob), childrenText(job, context), describeRetention(job, retainedFor)].join(''),
+    summary: [
+      summarize(job, attempts, context, blockers),
+      describeCaller(job, caller),
+      stepsText(steps, nowMs),
+      describeHooks(job, context.hookJob),
+      childrenText(job, context),
+      describeRetention(job, retainedFor),
+    ].join(''),
   }
 }
 
@@ -229,7 +236,8 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   deadline_passed:
     'The job missed its deadline. Add workers or extend the deadline, then replay the job once it is dead-lettered.',
   lease_expired: 'Start a worker or run holdfast maintain to recover the job.',
-  slots_waiting: 'Replace result() in the handlers with ctx.invoke, which frees the slot while the other job runs. Until then, start a worker that handles only the awaited jobs.',
+  slots_waiting:
+    'Replace result() in the handlers with ctx.invoke, which frees the slot while the other job runs. Until then, start a worker that handles only the awaited jobs.',
   busy: 'To start the job sooner, add workers or raise their concurrency, or check the running jobs (holdfast jobs --state running).',
   behind_head:
     'Wait for the blocking job to finish. If it cannot succeed, fail it manually (holdfast topic fail-head) and replay it after you fix the cause.',
@@ -289,7 +297,8 @@ function nextActionOf(job: JobRecord, { workers, steps, caller }: ExplainContext
 }
 
 function scheduledAction(at: number, steps: StepStanding | undefined): NextAction {
-  if (steps?.invoking !== undefined && steps.waits.length === 0) return { kind: 'wait_for_sub_jobs', steps: steps.invoking }
+  if (steps?.invoking !== undefined && steps.waits.length === 0)
+    return { kind: 'wait_for_sub_jobs', steps: steps.invoking }
   if (steps?.waits[0] === undefined) return { kind: 'run_at', at }
   const signals = awaitedSignals(steps)
   return signals.length === 0

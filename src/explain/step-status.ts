@@ -67,15 +67,18 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
     ? []
     : records.filter(({ head }) => head.outcome === 'open' && head.lost === undefined && isOpen(head.name))
   const invoking = [...new Set(openRecords.flatMap(({ head }) => (head.kind === 'invoke' ? [head.name] : [])))]
-  const waits = openRecords.filter(({ head }) => head.kind !== 'invoke').map(({ step, head }) => {
-    const { name, kind, signal = name } = head
-    return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
-  })
+  const waits = openRecords
+    .filter(({ head }) => head.kind !== 'invoke')
+    .map(({ step, head }) => {
+      const { name, kind, signal = name } = head
+      return { name, signal: kind === 'sleep' ? null : signal, since: step.at, until: endOf(step, head) }
+    })
   // `retryNow` sends a signal with an empty name.
   const awaited = new Set(['', ...waits.map(({ signal }) => signal)])
   const unawaitedCounts = new Map<string, number>()
   for (const { name } of signals)
-    if (!awaited.has(name) && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX)) unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
+    if (!awaited.has(name) && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX))
+      unawaitedCounts.set(name, (unawaitedCounts.get(name) ?? 0) + 1)
   const deadLetterMessage = job.state === 'dlq' ? (job.lastFailure?.message ?? '') : ''
   const fatal = records.find(
     ({ head }) => head.outcome === 'failed' && deadLetterMessage.startsWith(stepFailedPrefix(head.name)),

@@ -45,8 +45,14 @@ export const METRICS = {
     'Step calls by job type and outcome: done or failed. Excludes stored results, sleeps and waits',
   ),
   holdfast_step_duration_seconds: histogram(['queue', 'type'], 'Step run time, for all outcomes'),
-  holdfast_sub_jobs_invoked_total: counter(['queue', 'type'], 'Sub-jobs created by ctx.invoke and ctx.invokeMany, by their own queue and type'),
-  holdfast_hook_jobs_enqueued_total: counter(['queue', 'hook'], 'Hook jobs created, by the queue of the failed job and by hook: onDead or onCancelled'),
+  holdfast_sub_jobs_invoked_total: counter(
+    ['queue', 'type'],
+    'Sub-jobs created by ctx.invoke and ctx.invokeMany, by their own queue and type',
+  ),
+  holdfast_hook_jobs_enqueued_total: counter(
+    ['queue', 'hook'],
+    'Hook jobs created, by the queue of the failed job and by hook: onDead or onCancelled',
+  ),
   holdfast_live_output_values_total: counter(['queue'], 'Values of ctx.emit that were stored'),
   holdfast_live_output_bytes_total: counter(['queue'], 'Encoded size of the values of ctx.emit that were stored'),
   holdfast_live_output_viewers: processGauge([], 'Open iterators of watch() and streams of watchResponse()'),

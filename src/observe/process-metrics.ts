@@ -2,8 +2,9 @@
  * Counts what this process does, starting when metrics are first requested. These counters never decrease and never
  * query the store.
  */
-import { parseChunk } from '../actors/live-output/chunk.ts'
+
 import type { Meter } from '../actors/kernel/meter.ts'
+import { parseChunk } from '../actors/live-output/chunk.ts'
 import type {
   Ack,
   AckResult,
@@ -142,7 +143,8 @@ function declareEnqueues(metrics: ProcessSeries, queue: string, type: string): v
   for (const outcome of ENQUEUE_OUTCOMES) metrics.holdfast_jobs_enqueued_total.declare(queue, type, outcome)
 }
 
-const isStored = (result: AckResult | undefined): boolean => result !== undefined && result !== 'leaseLost' && result !== 'gone'
+const isStored = (result: AckResult | undefined): boolean =>
+  result !== undefined && result !== 'leaseLost' && result !== 'gone'
 
 /** A chunk is sent again if its first write is not confirmed in time. */
 const countedChunks = new WeakSet<OutputChunk>()

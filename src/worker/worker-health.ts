@@ -77,7 +77,9 @@ function listProblems(facts: WorkerFacts): readonly string[] {
   const problems: string[] = [...facts.moduleProblems]
   if (facts.slowInputWarning !== null) problems.push(facts.slowInputWarning)
   if (facts.isDeadlocked === true)
-    problems.push('cannot claim jobs, because every slot waits for a job that needs a slot; use ctx.invoke instead of result()')
+    problems.push(
+      'cannot claim jobs, because every slot waits for a job that needs a slot; use ctx.invoke instead of result()',
+    )
   if (facts.failuresInARow > 0) problems.push(describeClaimFailures(facts))
   else if (facts.lastClaimMs === null && !isStopping) problems.push('no claim has succeeded yet')
   // A worker without a free slot does not claim, so its inactivity is normal.

@@ -135,6 +135,21 @@ describe('the graph of a job', () => {
     await expect(graph(id, { access: { queues: ['storage'] } })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' })
   })
 
+  test('explains a caller without the hidden queues and the keys of its sub-jobs', async () => {
+    const { hf, get } = setUp()
+    const order = defineJob<null>('order')
+    await hf.pause('billing', { key: 'tenant-77' })
+    const { id } = await hf.enqueue(order, null)
+    const options = { queue: 'billing', concurrencyKey: 'tenant-77' }
+    await hf.runUntilEmpty({ handlers: [handle(order, (_, ctx) => ctx.invoke('pay', 'charge', null, options))] })
+    const explain = async (queues: string[]) =>
+      JSON.stringify((await get<Job>('', id, { access: { queues } })).explanation)
+    expect((await hf.explain(id))?.summary).toContain('tenant-77')
+    expect(await explain(['default', 'billing'])).toContain('1 waiting')
+    expect(await explain(['default', 'billing'])).not.toContain('tenant-77')
+    expect(await explain(['default'])).not.toMatch(/billing|charge/)
+  })
+
   test('folds the earlier calls of a job that invokes in a loop', async () => {
     const { hf, graph } = setUp()
     const [agent, tool] = [defineJob<null>('agent'), defineJob<null>('tool')]

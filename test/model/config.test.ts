@@ -302,6 +302,8 @@ describe('numbers and options', () => {
   test('a method from another library suggests its equivalent and is not enumerable', () => {
     const client = withForeignCalls({ enqueue: () => {} })
     expect(() => Reflect.get(client, 'add')('greet', {})).toThrow('hf.add does not exist in Holdfast. Use hf.enqueue(')
+    for (const name of ['invoke', 'executeChild', 'waitUntilFinished'])
+      expect(() => Reflect.get(client, name)()).toThrow('ctx.invoke(')
     expect(Object.keys({ ...client })).toEqual(['enqueue'])
   })
 

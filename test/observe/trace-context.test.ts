@@ -1,7 +1,12 @@
 /** The OpenTelemetry context in which handlers and calls to the store run. */
 import { context, propagation, trace } from '@opentelemetry/api'
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks'
-import { CompositePropagator, isTracingSuppressed, W3CBaggagePropagator, W3CTraceContextPropagator } from '@opentelemetry/core'
+import {
+  CompositePropagator,
+  isTracingSuppressed,
+  W3CBaggagePropagator,
+  W3CTraceContextPropagator,
+} from '@opentelemetry/core'
 import { BasicTracerProvider } from '@opentelemetry/sdk-trace-base'
 import { connect, defineJob, type Holdfast, handle, inThread, retry } from 'holdfast'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
@@ -12,7 +17,9 @@ import { silent } from '../support/silent.ts'
 beforeAll(() => {
   trace.setGlobalTracerProvider(new BasicTracerProvider())
   context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable())
-  propagation.setGlobalPropagator(new CompositePropagator({ propagators: [new W3CTraceContextPropagator(), new W3CBaggagePropagator()] }))
+  propagation.setGlobalPropagator(
+    new CompositePropagator({ propagators: [new W3CTraceContextPropagator(), new W3CBaggagePropagator()] }),
+  )
 })
 afterAll(() => {
   for (const api of [trace, context, propagation]) api.disable()
@@ -106,7 +113,7 @@ it('suppresses tracing for background calls to the store, but not for enqueues a
   expect(calls).toContainEqual({ type: 'job.enqueue', isTraced: true })
 })
 
-it("runs sub-jobs in the trace and with the baggage of their caller, also after it has resumed", async () => {
+it('runs sub-jobs in the trace and with the baggage of their caller, also after it has resumed', async () => {
   const hf = await open()
   const [order, price] = [defineJob('order.place'), defineJob('order.price')]
   const { id } = await asTenant('acme', () => hf.enqueue(order, {}))

@@ -93,7 +93,8 @@ export class Watch implements OutputWatch {
         this.#signal?.throwIfAborted()
         if (this.hasEntry) return { done: false, value: entryAfter(this.#position++, this.#chunk as ParsedChunk) }
         this.#waiting ??= this.#fetchNext()
-        if (this.#waiting !== null) await resultWaits(this.#reader.options.timers).track(this.#followed.id, this.#waiting)
+        if (this.#waiting !== null)
+          await resultWaits(this.#reader.options.timers).track(this.#followed.id, this.#waiting)
       }
       return DONE
     } catch (error) {

@@ -20,7 +20,11 @@ export function subJobExplainSuite({ harness }: SuiteContext): void {
         steps: { waits: [], invoking: ['all'] },
         children: 0,
       })
-      expect(explanation?.blockers[0]).toMatchObject({ kind: 'sub_jobs', waiting: 3, blockers: [{ kind: 'no_worker' }] })
+      expect(explanation?.blockers[0]).toMatchObject({
+        kind: 'sub_jobs',
+        waiting: 3,
+        blockers: [{ kind: 'no_worker' }],
+      })
       expect(await hf.explain(second)).toMatchObject({
         summary: `waiting for earlier sub-jobs of ${id}, which runs 1 at a time`,
         blockers: [{ kind: 'sub_job_limit', jobId: id, concurrency: 1 }],
@@ -39,7 +43,8 @@ export function subJobExplainSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(caller, 'root')
       const options = calling(async (ctx, input) => {
-        if (input === 'root') await ctx.invokeMany('outer', caller, ['ok', 'fail', 'nest'], { settle: true, maxAttempts: 1 })
+        if (input === 'root')
+          await ctx.invokeMany('outer', caller, ['ok', 'fail', 'nest'], { settle: true, maxAttempts: 1 })
         if (input === 'fail') throw new Error('failed')
         if (input === 'nest') await ctx.invoke('inner', double, 1, UNSERVED)
       })
@@ -78,7 +83,7 @@ export function subJobExplainSuite({ harness }: SuiteContext): void {
       })
     })
 
-    it("tells another client that a job is starved by handlers that wait for its result", async () => {
+    it('tells another client that a job is starved by handlers that wait for its result', async () => {
       const [hf, other] = [await harness().connect(), await harness().connect()]
       const inner = await hf.enqueue(double, 1, { delay: '1h' })
       const { id } = await hf.enqueue(caller, null)

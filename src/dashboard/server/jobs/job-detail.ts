@@ -11,6 +11,7 @@ import { jsonResponse } from '../reply.ts'
 import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
+import { restrictSubJobs } from './sub-job-view.ts'
 
 /** Larger values are offered as a download instead of being displayed. */
 export const DISPLAY_BYTES_MAX = 256 * 1024
@@ -39,7 +40,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     nowMs: source.now(),
     job: redactedJob,
     attempts: attempts.map((attempt) => redactAttempt(attempt, job.type, redact)),
-    explanation: redactExplanation(explanation, { job, shown: redactedJob, redact }),
+    explanation: redactExplanation(restrictSubJobs(explanation, ctx.access), { job, shown: redactedJob, redact }),
     parents,
     children: children ?? { count: 0, first: [] },
     way: transitionsOf(job, attempts, parents, explanation.steps?.suspended),

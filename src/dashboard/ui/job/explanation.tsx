@@ -19,6 +19,8 @@ import { retryNow } from './job-actions.tsx'
 /** The clause of a summary that the `not_due` blocker repeats in other words. */
 const DUE_IN = /^(?:becomes ready|retries) in /
 
+const SUSPENDED = 'suspended until its sub-jobs finish'
+
 const LINKS_MAX = 5
 /** Matches the CLI hints in explanations. They are removed, because the page offers buttons instead. */
 const CLI_HINT = /\s*\((?:holdfast|failHead|children)\b(?:\\'|'[^']*'|[^)'\\])*\)/g
@@ -149,7 +151,7 @@ function shortenSummary({ state, summary, blockers }: Pick<Explanation, 'state' 
   const cause = blockers.some(({ kind }) => kind === 'follow_up') ? 'the previous job' : 'its dependencies'
   const isLimited = blockers.some(({ kind }) => kind === 'sub_job_limit')
   if (state === 'waiting') clauses.unshift(`blocked by ${isLimited ? 'the concurrency limit of its caller' : cause}`)
-  if (blockers[0]?.kind === 'sub_jobs') clauses.unshift('suspended until its sub-jobs finish')
+  if (blockers[0]?.kind === 'sub_jobs' && clauses[0] !== SUSPENDED) clauses.unshift(SUSPENDED)
   const text = clauses.join('; ')
   return text === 'ready' ? 'ready, but cannot start yet' : text
 }
