@@ -24,6 +24,9 @@ const timeout = 300_000 + count * 500
 
 /** The generator must keep producing these situations, or the rules about them would pass without being tested. */
 const SITUATIONS = [
+  'a caller receives the results of its sub-jobs',
+  'a failure hook runs',
+  'a viewer follows live output',
   'a child runs with zero retention',
   'a job is cancelled',
   'a job runs again after Snooze',

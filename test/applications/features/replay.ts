@@ -72,7 +72,7 @@ const withoutChildren: Setting = {
 }
 
 export default {
-  statement: { weight: 5, arbitrary: () => outage },
+  statement: { weight: 7, arbitrary: () => outage },
   setting: fc.constantFrom(null, null, null, null, null, withoutChildren),
   check: async (run) => {
     for (const { id, type, lastFailure } of (await run.hf.list({ state: 'dlq' })).jobs)

@@ -17,7 +17,7 @@ interface Postponement {
 /** By unit of work and step. */
 const postponements = perRun(() => new Map<string, Postponement>())
 
-const postponingStep = fc.constantFrom('job', 'key', 'queue').map(
+const postponingStep = fc.constantFrom('job', 'job', 'key', 'queue').map(
   (scope): Statement => ({
     lines: [`step: throws ${scope === 'job' ? 'Snooze' : `RateLimited for its ${scope}`} once, for ${DELAY_MS} ms`],
     execute: ({ run, ctx, execution, path }) =>
@@ -41,7 +41,7 @@ function delayStart(run: Run, { execution, error, thrownAt }: Postponement): num
 }
 
 export default {
-  statement: { weight: 1, arbitrary: () => postponingStep },
+  statement: { weight: 2, arbitrary: () => postponingStep },
   check: (run) => {
     for (const [name, postponement] of postponements(run)) {
       const { execution, error } = postponement

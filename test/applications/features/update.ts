@@ -32,13 +32,14 @@ export default {
   trait: sometimes(6, update),
   check: (run) => {
     // Replays have the same unit of work, and copy the input of their source.
-    for (const { job, work, input, startedAt } of run.executions) {
+    for (const { job, jobId, work, input, startedAt } of run.executions) {
       if (work !== job.name) continue
       const earliestStart = earliestStarts(run).get(job)
       const isUpdated = earliestStart !== undefined
       const detail = `${work} ran with ${JSON.stringify(input)}, and was ${isUpdated ? '' : 'not '}updated`
       run.expect('only an accepted update changes the input', 'isUpdated' in input === isUpdated, detail)
-      if (!isUpdated) continue
+      // A replay does not copy the delay.
+      if (!isUpdated || jobId !== run.idOf(job)) continue
       run.reached.add('an updated job runs')
       run.expect('an update delays its job', startedAt >= earliestStart, `${work} started early`)
     }
