@@ -21,6 +21,7 @@ export interface TrackedJob {
   /** Null unless the job is a sub-job. */
   readonly group: Group | null
   readonly hasParents: boolean
+  readonly isBare: boolean
   /** The last state that the store had. */
   state: JobState
   isDeleted: boolean
@@ -31,6 +32,7 @@ export interface TrackedJob {
   outputEnd: number
 }
 
+export const BARE_TYPE = 'bare-part'
 export const HOOK_TYPES: Partial<Record<JobState, string>> = { dlq: 'on-dead', cancelled: 'on-cancelled' }
 
 export const hasEnded = ({ state, isDeleted }: TrackedJob): boolean => isDeleted || isTerminal(state)
@@ -98,7 +100,7 @@ export class SubJobStore extends SimulatedStore {
         isDeleted: false,
         wasRemoved: false,
       },
-      ...{ hooks: [], output: [], outputEnd: 0 },
+      ...{ hooks: [], output: [], outputEnd: 0, isBare: type === BARE_TYPE },
     }
     if (group !== null) {
       // No store remembers a deleted id. A late request can repeat a job that was removed, or whose caller has ended.
@@ -146,12 +148,12 @@ export class SubJobStore extends SimulatedStore {
     for (const job of changed) this.#checkChange(job)
   }
 
-  #checkChange({ id, state, group, output, isDeleted, wasRemoved, hasParents }: TrackedJob): void {
+  #checkChange({ id, state, group, output, isDeleted, wasRemoved, hasParents, isBare }: TrackedJob): void {
     if (isDeleted) {
       this.expect(wasRemoved || isTerminal(state), `${id} was deleted before its trigger could run`)
       return
     }
-    if (state === 'completed')
+    if (state === 'completed' && !isBare)
       this.expect(output.at(-1)?.isLast === true, `${id} completed before its output was stored`)
     if (state === 'cancelled' && !hasParents && !this.cancelledByOperator.has(id)) {
       const isOrphan = group !== null && !group.isDetached && this.#hasCallerEnded(group)

@@ -15,7 +15,7 @@ import { silent } from '../support/silent.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, FaultyBackend, NO_FAULTS } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
-import { type Emitted, HOOK_TYPES, hasEnded, SubJobStore, type TrackedJob } from './sub-job-store.ts'
+import { BARE_TYPE, type Emitted, HOOK_TYPES, hasEnded, SubJobStore, type TrackedJob } from './sub-job-store.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
 
 const ALL = 12
@@ -33,6 +33,7 @@ const FAULTS: Faults = {
 }
 
 interface Call {
+  readonly isBare: boolean
   readonly inputs: readonly Task[]
   readonly options: { readonly concurrency?: number; readonly settle: boolean; readonly detached: boolean }
   /** The caller races the call against a sleep. */
@@ -56,6 +57,8 @@ const onDead = defineJob<HookInput<Task>>('on-dead', { ...patient, queue: 'hooks
 const onCancelled = defineJob<HookInput<Task>>('on-cancelled', { ...patient, queue: 'hooks' })
 const root = defineJob<Task, Result>('root', { ...patient, onDead, onCancelled })
 const part = defineJob<Task, Result>('part', { ...patient, onDead, onCancelled, queue: 'parts' })
+/** Has no hooks and emits nothing, so that only its caller protects it from retention. */
+const barePart = defineJob<Task, Result>(BARE_TYPE, { ...patient, queue: 'parts' })
 
 function planTask(path: string, depth: number, random: SeededRandom, mayBeEndless = false): Task {
   const planCall = (_: unknown, number: number): Call => {
@@ -70,7 +73,12 @@ function planTask(path: string, depth: number, random: SeededRandom, mayBeEndles
       ),
     )
     const limit = random.chance(0.6) ? { concurrency: random.integer(1, 2) } : {}
-    return { inputs, options: { ...limit, settle: random.chance(0.5), detached }, timeoutMs }
+    return {
+      inputs,
+      options: { ...limit, settle: random.chance(0.5), detached },
+      timeoutMs,
+      isBare: random.chance(0.4),
+    }
   }
   const kind = random.pick(['plain', 'plain', 'plain', 'plain', 'plain', 'flaky', 'failing'] as const)
   const calls = Array.from({ length: depth === 0 ? 0 : random.integer(1, depth) }, planCall)
@@ -83,12 +91,13 @@ interface Scene {
   readonly random: SeededRandom
 }
 
-async function invoke({ inputs, options, timeoutMs }: Call, name: string, ctx: JobContext, store: SubJobStore) {
+async function invoke(planned: Call, name: string, ctx: JobContext, store: SubJobStore): Promise<void> {
+  const { inputs, options, timeoutMs, isBare } = planned
   const hasFailed = ({ path }: Task): boolean =>
     [...store.jobs.values()].some(
       (job) => job.path === path && (job.wasRemoved || store.repeated.has(job.id) || job.state in HOOK_TYPES),
     )
-  const call = ctx.invokeMany(name, part, inputs, options)
+  const call = ctx.invokeMany(name, isBare ? barePart : part, inputs, options)
   const results = await (timeoutMs === null
     ? call
     : Promise.race([call, ctx.sleep(`${name}:timeout`, timeoutMs)])
@@ -111,7 +120,10 @@ async function invoke({ inputs, options, timeoutMs }: Call, name: string, ctx: J
 async function runTask({ path, kind, calls }: Task, ctx: JobContext, scene: Scene): Promise<Result> {
   const { store, process, random } = scene
   let number = 0
-  const emit = (isLast = false) => ctx.emit({ leaseEpoch: ctx.leaseEpoch, number: ++number, isLast } satisfies Emitted)
+  const emit = async (isLast = false): Promise<void> => {
+    const value: Emitted = { leaseEpoch: ctx.leaseEpoch, number: ++number, isLast }
+    if (store.jobs.get(ctx.jobId)?.isBare === false) await ctx.emit(value)
+  }
   await emit()
   await ctx.step('work', async () => {
     await delay(random.integer(1, 600), process)
@@ -201,6 +213,8 @@ class Simulation {
       }
       process.set(produce, random.integer(1_000, 7_000))
     }
+    // Workers apply retention rarely, which would hide a job that is unpinned too early.
+    for (let at = 0; at < FAULTY_MS; at += 500) process.set(() => void client.maintain().catch(() => {}), at)
     produce()
     return client
   }
@@ -211,7 +225,7 @@ class Simulation {
     const scene = { store, process, random }
     const client = this.#connect(process, backend)
     const handlers = [
-      ...[root, part].map((job) => handle(job, (task, ctx) => runTask(task, ctx, scene))),
+      ...[root, part, barePart].map((job) => handle(job, (task, ctx) => runTask(task, ctx, scene))),
       ...[onDead, onCancelled].map((job) =>
         handle(job, ({ id, input }) =>
           store.expect(store.jobs.get(id)?.path === input.path, `wrong hook input: ${id}`),
@@ -271,8 +285,8 @@ async function check(seed: number): Promise<void> {
     ],
     () => void producer.maintain(),
   )
-  for (const { id, state, hooks, wasRemoved } of store.jobs.values())
-    store.expect(wasRemoved || !(state in HOOK_TYPES) || hooks.length > 0, `${id} is ${state} and has no hook job`)
+  for (const { id, state, hooks, wasRemoved, isBare } of store.jobs.values())
+    if (state in HOOK_TYPES && !wasRemoved && !isBare) store.expect(hooks.length > 0, `${id} has no hook job`)
   expect({ leftovers, problems: [...store.failures, ...store.violations] }).toEqual({ leftovers: [], problems: [] })
   expect(store.counts.get('sub-job')).toBeGreaterThan(0)
 }
