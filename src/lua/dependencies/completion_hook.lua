@@ -1,5 +1,6 @@
 --@include dependencies/release_children_same_queue
 --@include dependencies/release_children_same_batch
+--@include dependencies/only_children
 -- The hook that jobs/ack/ack_retained.lua calls after jobs complete in a queue with dependencies. This is where a
 -- completed parent releases its children.
 
@@ -43,6 +44,30 @@ local function complete_inline_parents(parent_texts, is_retained)
   return indexed
 end
 
+-- Completes the parents whose only child is a trigger, and removes them from `parent_texts`. They release no job, so
+-- they are only reported.
+local function complete_trigger_parents(ids, parent_texts, is_retained)
+  local candidates, records, times = {}, {}, {}
+  for _, id in ipairs(ids) do
+    -- Unfinished (-), has children (n), no checks, not a replay, and no inline children.
+    if parent_texts[id] == '-n 0 ' then candidates[#candidates + 1] = id end
+  end
+  local only_child = read_only_children(candidates)
+  for _, id in ipairs(candidates) do
+    local member = only_child[id]
+    if member and string.find(member, '^ a~', #id + 1) and reported_count < REPORTED_MAX then
+      parent_texts[id] = nil
+      finished_parents[#finished_parents + 1] = { id, 'C', string.sub(member, #id + 3) }
+      reported_count = reported_count + 1
+      add(records, id, is_retained and 'Cn 0 ' or 'Cnt 0 ')
+      add(times, now_text, id)
+    end
+  end
+  write('HSET', parents, records)
+  write('ZADD', untold, times)
+  if not is_retained then write('ZADD', leaving, times) end
+end
+
 -- `parent_texts` holds the entries of these jobs in `parents`, by id.
 local function after_jobs_completed(ids, parent_texts, is_retained)
   local finished, unretained, childless = {}, {}, {}
@@ -60,6 +85,7 @@ local function after_jobs_completed(ids, parent_texts, is_retained)
   end
   record_all_finished(ids, 'C')
   write('HDEL', parents, childless)
+  if next(finished) then complete_trigger_parents(ids, finished, is_retained) end
   if next(finished) then
     local indexed = complete_inline_parents(finished, is_retained)
     if #indexed > 0 then complete_indexed_parents(indexed, finished, is_retained) end

@@ -7,6 +7,7 @@
 -- skipped. parent_record.lua lists the marks and the notification letters.
 --@include lib/now
 --@include dependencies/parent_record
+--@include dependencies/only_children
 --@include lib/permissions
 local DEPENDENCIES_MAX = 1000
 for _, set in ipairs({ keep, keep_outputs }) do
@@ -37,10 +38,15 @@ local function forget(id, parent)
   end
 end
 
+-- Most parents are completed and expired, and have no further data. `forget` does not change such a parent.
+local EXPIRED_TEXT = 'Cnt 0 '
+local expired_parent, only_child = parse_parent(EXPIRED_TEXT), read_only_children(ids)
 for index, text in ipairs(read('HMGET', parents, ids)) do
-  local id, parent = ids[index], parse_parent(text)
+  local id, finished_count = ids[index], tonumber(ARGV[index * 2])
+  local parent = text == EXPIRED_TEXT and expired_parent or parse_parent(text)
+  local page = only_child[id] and parent.inline == '' and finished_count > 0 and { only_child[id] }
   index_children(id, parent)
-  local page = unused_members(id, tonumber(ARGV[index * 2]), DEPENDENCIES_MAX - #members)
+  page = page or unused_members(id, finished_count, DEPENDENCIES_MAX - #members)
   for _, member in ipairs(page or {}) do
     members[#members + 1] = member
   end

@@ -12,6 +12,7 @@ import { debounced, HOUR, send, unique } from '../../support/deduplication.ts'
 import { due, LOST_AFTER_MS, newsFrom, newsOf, note, putAfter, tell, tellAll } from '../../support/dependencies.ts'
 import {
   cancelled,
+  claim as claimMany,
   claimOf,
   claimOne,
   complete,
@@ -214,6 +215,33 @@ export function triggerSuite({ capabilities, harness }: SuiteContext): void {
       const { pendingParents } = await due(raw, { notified: [{ parent: id, children }] })
       expect(sorted(pendingParents)).toEqual([{ parent: id, state: 'completed', children: [HOOK, SUBJOB] }])
       expect((await stored(raw, id)).output).toBe('"done"')
+    })
+
+    it('reports, confirms and unpins a batch of jobs that have one or several triggers', async () => {
+      const raw = await harness().raw()
+      const triggers = [HOOK, OUTPUT, SUBJOB]
+      // Redis reads two triggers per job at once. In the second batch, that read ends within the last job's triggers.
+      for (const counts of ['1121111311', '1333321123']) {
+        const ids = [...counts].map(() => definition().id).sort()
+        const jobs = ids.map((id, index) => definition({ id, children: triggers.slice(0, Number(counts[index])) }))
+        const expected = jobs.map(({ id, children = [] }) => ({ parent: id, state: 'completed', children }))
+        const byId = (parents?: readonly FinishedParent[]) =>
+          sorted(parents).sort((left, right) => ids.indexOf(left.parent) - ids.indexOf(right.parent))
+        await raw.call('job.enqueue', { jobs })
+        const acks = (await claimMany(raw, { limit: 10 })).map((job) => ({ ...complete(job), retentionMs: 0 }))
+        const reply = await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
+        expect(byId(reply.finishedParents)).toEqual(expected)
+
+        const withSeveral = expected.filter(({ children }) => children.length > 1)
+        const { pendingParents } = await due(raw, { notified: ids.map((parent) => ({ parent, children: [HOOK] })) })
+        expect(byId(pendingParents)).toEqual(withSeveral.map((each) => ({ ...each, children: each.children.slice(1) })))
+
+        await due(raw, { forget: ids, finishedChildren: ids.map(() => 1) })
+        await maintain(raw)
+        const { states } = await raw.call('job.states', { ids })
+        expect(states).toEqual([...counts].map((count) => (count === '1' ? null : 'completed')))
+        await due(raw, { forget: ids })
+      }
     })
 
     it('registers the triggers of unique, debounced, scheduled and transactional jobs', async () => {
