@@ -27,16 +27,20 @@ const OURS = [
   'long-stream',
   'feed',
   'flow',
+  'invoke-many',
   'lanes',
   'fair',
   'dashboard',
 ]
 
+/** These need a store that two processes can share. */
+const LIVE_OUTPUT = ['emit', 'viewers']
+
 export const STORES = {
   memory: OURS,
-  sqlite: [...OURS, 'transactional'],
-  redis: [...OURS, 'idle', 'processes'],
-  postgres: [...OURS, 'processes', 'transactional', 'steady', 'held-xmin', 'notify'],
+  sqlite: [...OURS, ...LIVE_OUTPUT, 'transactional'],
+  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'processes'],
+  postgres: [...OURS, ...LIVE_OUTPUT, 'processes', 'transactional', 'steady', 'held-xmin', 'notify'],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']
@@ -49,7 +53,7 @@ export const PEERS = {
   sqlite: { bare: ['enqueue-one', 'transactional'], plainjob: EMBEDDED, 'plainjob-defaults': EMBEDDED },
   redis: {
     bare: ['enqueue-one'],
-    bullmq: [...ON_REDIS, 'threads-noop', 'ordered', 'flow', 'enqueue-unique'],
+    bullmq: [...ON_REDIS, 'threads-noop', 'ordered', 'flow', 'invoke-many', 'enqueue-unique'],
     'bullmq-processes': ['threads-noop'],
     'bee-queue': ON_REDIS,
   },

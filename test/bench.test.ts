@@ -36,12 +36,13 @@ test('every row has a unique name and is a valid benchmark command', () => {
   }
 })
 
-test('a target is missed if any of its figures is too low or absent', () => {
+test('a target is missed if any of its figures is out of range or absent', () => {
   const report = { ratio: 5, ours: { median: 100, extra: { share: 0.5 } } }
   const met = { ratio: 5, rate: 100, least: { share: 0.5 } }
   const changes = [{}, { ratio: 5.001 }, { rate: 101 }, { least: { share: 0.6 } }, { least: { other: 1 } }]
   const missed = changes.map((change) => isBelowTarget({ target: { ...met, ...change } }, report))
   expect(missed).toEqual([false, true, true, true, true])
+  expect([100, 101].map((under) => isBelowTarget({ target: { under } }, report))).toEqual([true, false])
   expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.64', '4.82', '1 k', '108 k', '1.23 M'])
 })
 

@@ -20,8 +20,10 @@ export function figure(value) {
   return rounded >= 1e3 ? `${rounded / 1e3} k` : String(rounded)
 }
 
-export function isBelowTarget({ target: { ratio, rate, least = {} } }, report) {
+export function isBelowTarget({ target }, report) {
+  const { ratio, rate, under, least = {} } = target
   if (report === undefined) return false
+  if (under !== undefined && !(report.ours.median < under)) return true
   const further = Object.entries(least).map(([key, wanted]) => [wanted, report.ours.extra?.[key]])
   return [[ratio, report.ratio], [rate, report.ours.median], ...further].some(
     ([wanted, reached]) => wanted !== undefined && !(reached >= wanted),

@@ -43,6 +43,8 @@ const ALSO = {
   backlog: { ofShort: '# × a short queue' },
   latency: { p99: 'p99 # ms' },
   signal: { p99: 'p99 # ms' },
+  emit: { p99: 'p99 # ms' },
+  viewers: { reads: '# reads', readsOfOne: '# for one viewer', p50: 'p50 # ms' },
   fair: { percentOfPlain: '# % of a plain queue' },
   'thread-batch': { speedup: '# × single jobs' },
   ordered: { ofUnordered: '# × unordered', one: 'one partition #' },
@@ -97,9 +99,11 @@ function alsoOf({ scenario, ours, peer }) {
 }
 
 function targetOf(row) {
-  const { ratio, rate, least = {} } = row.target
+  const { ratio, rate, under, least = {} } = row.target
   const further = Object.entries(least).map(([key, wanted]) => ALSO[row.scenario][key].replace('#', figure(wanted)))
-  const wanted = [ratio && `${ratio} ×`, rate && figure(rate), ...further].filter(Boolean).join(', ')
+  const wanted = [ratio && `${ratio} ×`, rate && figure(rate), under && `under ${figure(under)}`, ...further]
+    .filter(Boolean)
+    .join(', ')
   return wanted && `${wanted}: ${isBelowTarget(row, row.report) ? '**missed**' : 'met'}`
 }
 

@@ -1,6 +1,7 @@
 // The rows of --all. Each is one benchmark command: [name, options, sizes for --quick, more].
 // A name is the scenario plus an optional /variant. With --quick, the slower side takes 1 to 7 s on two cores.
-// In `more`, `ratio` (to the other side), `rate` and `least` (extra figures) are targets. `full` has the normal sizes.
+// In `more`, the targets are `ratio` (to the other side), `rate`, `under` (an upper limit) and `least` (extra figures).
+// `full` has the normal sizes.
 
 const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' : ` --peer ${peer}`}`
 /** For bytes, which do not vary. */
@@ -8,6 +9,10 @@ const ONCE = '--runs 1 --cold'
 const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
 const HALF_OF_PLAIN = { least: { percentOfPlain: 50 } }
+const LIVE_OUTPUT = [
+  ['emit', '', '--jobs 150 --runs 1', { under: 25 }],
+  ['viewers', '', '--jobs 60 --runs 1 --cold'],
+]
 
 const ROWS = {
   redis: [
@@ -39,6 +44,8 @@ const ROWS = {
     ['resume', '', '--jobs 5'],
     ['sleepers', '', '--jobs 10000 --runs 1'],
     ['signal', '', '--jobs 200 --runs 1'],
+    ['invoke-many', '--peer bullmq', '--jobs 5000', { ratio: 2 }],
+    ...LIVE_OUTPUT,
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   postgres: [
@@ -65,6 +72,8 @@ const ROWS = {
     ['resume', '', '--jobs 5 --runs 1'],
     ['sleepers', '', '--jobs 5000 --runs 1'],
     ['signal', '--peer dbos', '--jobs 100 --runs 1'],
+    ['invoke-many', '', '--jobs 3000'],
+    ...LIVE_OUTPUT,
     ['lanes', '--lanes 200', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   sqlite: [
@@ -85,6 +94,8 @@ const ROWS = {
     ['resume', '', '--jobs 5 --runs 1'],
     ['sleepers', '', '--jobs 5000 --runs 1'],
     ['signal', '', '--jobs 200 --runs 1'],
+    ['invoke-many', '', '--jobs 3000'],
+    ...LIVE_OUTPUT,
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   memory: [

@@ -1,5 +1,6 @@
 // The scenarios driven through a queue of bench/queue, so that every peer does the same work as our side does.
 import { backlog } from '../queue/backlog.mjs'
+import { fanOut } from '../queue/fan-out.mjs'
 import { flows } from '../queue/flows.mjs'
 import { heldXmin } from '../queue/held-xmin.mjs'
 import { idle } from '../queue/idle.mjs'
@@ -12,7 +13,17 @@ import { enqueueUnique } from '../scenario/enqueue/enqueue-unique.mjs'
 import { inputOf, measured, perSecond, prove, timed } from '../scenario/shared.mjs'
 
 /** Those that open the queue themselves, in this process and in others. */
-const whole = { latency, backlog, flow: flows, idle, ordered, processes: several, steady, 'held-xmin': heldXmin }
+const whole = {
+  latency,
+  backlog,
+  flow: flows,
+  idle,
+  ordered,
+  processes: several,
+  steady,
+  'held-xmin': heldXmin,
+  'invoke-many': fanOut,
+}
 
 const SANDBOX = new URL('../thread/noop.mjs', import.meta.url)
 

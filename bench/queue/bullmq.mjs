@@ -68,8 +68,38 @@ export async function openFlows({ url, name: queueName }) {
   }
 }
 
-async function work(queueName, concurrency, handler, options) {
+/** A producer and a worker for flows in which the parent reads the return values of its children. */
+export async function openFanOuts({ url, name: queueName, concurrency }) {
+  const clients = [createClient({ url }), createClient({ url })]
+  const producer = new FlowProducer({ connection: clients[0], skipVersionCheck: true })
+  await producer.waitUntilReady()
+  let onOutputs = () => {}
+  const processor = async (job) =>
+    job.name === 'part' ? job.data.index : onOutputs(Object.values(await job.getChildrenValues()))
+  const worker = await openWorker(queueName, concurrency, processor, { connection: clients[1] })
+  worker.start()
+  return {
+    /** Resolves with the values that the parent has read. */
+    run: (inputs) =>
+      new Promise((resolve, reject) => {
+        onOutputs = resolve
+        const children = inputs.map((data) => ({ name: 'part', queueName, data }))
+        producer.add({ name: 'whole', queueName, data: {}, children }).catch(reject)
+      }),
+    async close() {
+      await worker.stop()
+      await producer.close()
+      for (const client of clients) if (client.isOpen) client.destroy()
+    },
+  }
+}
+
+function work(queueName, concurrency, handler, options) {
   const processor = handler instanceof URL ? handler : (job) => handler(job.data)
+  return openWorker(queueName, concurrency, processor, options)
+}
+
+async function openWorker(queueName, concurrency, processor, options) {
   const worker = new Worker(queueName, processor, {
     ...options,
     concurrency,
