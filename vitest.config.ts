@@ -69,6 +69,7 @@ const QUARTERS = [
   [
     'bundle/bundle',
     'cli/ai-pipeline',
+    'chaos/sub-jobs',
     'dashboard/job-page',
     'lua/value',
     'postgres/plans/hostile-plan',

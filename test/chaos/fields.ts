@@ -1,14 +1,22 @@
 /** Starts each store that several processes can share, by name. */
 import Database from 'better-sqlite3'
 import * as postgres from '../postgres/dump.ts'
+import { dumpOf } from '../redis/cluster/cluster-scene.ts'
+import { recount } from '../redis/recount/recount.ts'
 import * as redis from '../redis/stage.ts'
 import { miscounts } from '../sqlite/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisCluster } from '../support/servers/redis-cluster.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import type { Field } from './processes.suite.ts'
 
-interface CountedField extends Field {
+interface InspectedField extends Field {
+  /** Names the tables that have rows, or the keys that exist, apart from those that describe queues and workers. */
+  storedJobData(namespace: string): Promise<readonly string[]>
+}
+
+interface CountedField extends InspectedField {
   /** Counts the raw records of unique and debounce keys. On Redis, it reads the default queue only. */
   storedKeys(namespace: string): Promise<number>
 }
@@ -32,6 +40,38 @@ async function postgresKeys(server: PostgresServer): Promise<number> {
   }
 }
 
+const QUEUE_TABLE = /^(holdfast_)?(namespace|lane|counter|series|worker|migration)$/
+const QUEUE_KEY = /:(meta|lanes|linked|keyspace|workers|beats|series_names|series:.*|wake:.*|nudge:.*)$/
+
+function sqliteJobTables(path: string): readonly string[] {
+  const database = new Database(path)
+  try {
+    const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'holdfast%'")
+    const hasRows = (name: string) => database.prepare(`SELECT 1 FROM ${name} LIMIT 1`).get() !== undefined
+    return (tables.pluck().all() as string[]).filter((name) => !QUEUE_TABLE.test(name) && hasRows(name))
+  } finally {
+    database.close()
+  }
+}
+
+async function postgresJobTables(server: PostgresServer): Promise<readonly string[]> {
+  const client = await server.connect()
+  try {
+    const { rows } = await client.query("SELECT tablename FROM pg_tables WHERE schemaname = 'holdfast'")
+    const found: string[] = []
+    for (const name of rows.map(({ tablename }) => String(tablename)).filter((each) => !QUEUE_TABLE.test(each)))
+      if ((await client.query(`SELECT 1 FROM holdfast.${name} LIMIT 1`)).rows.length > 0) found.push(name)
+    return found
+  } finally {
+    await client.end()
+  }
+}
+
+async function redisJobKeys(server: RedisServer, namespace: string): Promise<readonly string[]> {
+  const keys = (await server.command('KEYS', `hf:{${namespace}[:}]*`)) as readonly string[]
+  return keys.filter((key) => !QUEUE_KEY.test(key))
+}
+
 export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
   sqlite: async () => {
     const path = freshPath()
@@ -39,6 +79,7 @@ export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
       url: `sqlite:${path}`,
       miscounts: async () => miscounts(path),
       storedKeys: async () => sqliteKeys(path),
+      storedJobData: async () => sqliteJobTables(path),
       stop: async () => {},
     }
   },
@@ -48,6 +89,7 @@ export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
       url: server.url,
       miscounts: () => postgres.miscounts(server),
       storedKeys: () => postgresKeys(server),
+      storedJobData: () => postgresJobTables(server),
       stop: () => server.stop(),
     }
   },
@@ -57,7 +99,20 @@ export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
       url: server.url,
       miscounts: (namespace) => redis.miscounts(server, namespace),
       storedKeys: async (namespace) => Number(await server.command('HLEN', `hf:{${namespace}:default}:dedupe`)),
+      storedJobData: (namespace) => redisJobKeys(server, namespace),
       stop: () => server.stop(),
     }
   },
+}
+
+/** A Redis Cluster of three primaries. */
+export async function clusterField(): Promise<InspectedField> {
+  const cluster = await RedisCluster.start({ replicas: 0 })
+  return {
+    url: cluster.url,
+    miscounts: async (namespace) => recount(await dumpOf(cluster, namespace), namespace),
+    storedJobData: async (namespace) =>
+      (await Promise.all(cluster.nodes.map((node) => redisJobKeys(node, namespace)))).flat(),
+    stop: () => cluster.stop(),
+  }
 }
