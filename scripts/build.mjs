@@ -1,9 +1,11 @@
 // Builds dist/. Compiles src/ and workers/, generates modules for the SQL and Lua files, the dashboard page and the
-// version, links modules that load together, and makes the CLI executable.
+// version, links modules that load together, writes the CommonJS copy, and makes the CLI executable.
 // The unlinked modules stay in .compiled/ for mutation tests.
 import { execFileSync } from 'node:child_process'
 import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { writeCommonJs } from './common-js.mjs'
 import { writeCommonJsTypes } from './common-js-types.mjs'
 import { link } from './link.mjs'
 import { writePage } from './page.mjs'
@@ -26,9 +28,11 @@ writeFileSync(`${compiled}/src/manifest.js`, `export const VERSION = ${JSON.stri
 await writePage(root, compiled)
 cpSync(compiled, dist, { recursive: true, filter: (path) => !/\.js(\.map)?$/.test(path) })
 const entries = Object.values(exports).map((entry) => (entry.default ?? entry).replace('./dist/', ''))
-await link(compiled, dist, entries)
-await writeCommonJsTypes(`${dist}/src`, 'index')
-await writeCommonJsTypes(`${dist}/src/testing`, 'rehearse')
-for (const name of ['express', 'fastify', 'hono', 'koa', 'nest', 'node'])
-  await writeCommonJsTypes(`${dist}/src/adapters`, name)
+const required = Object.values(exports).filter((entry) => entry.require !== undefined)
+const commonJsInput = Object.fromEntries(
+  required.map((entry) => [basename(entry.require.default, '.cjs'), entry.default.replace('./dist', compiled)]),
+)
+await Promise.all([link(compiled, dist, entries), writeCommonJs(root, commonJsInput, `${dist}/cjs`)])
+for (const entry of required)
+  await writeCommonJsTypes(join(root, dirname(entry.default)), basename(entry.default, '.js'))
 chmodSync(`${dist}/src/cli/main.js`, 0o755)

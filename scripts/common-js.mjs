@@ -1,0 +1,40 @@
+// Builds dist/cjs/, the CommonJS copy for loaders that cannot `require` an ES module, such as Jest. Node, Bun and
+// bundlers do not select it: the `exports` map gives them the ES module for `require` too, so that they load one copy.
+import { readFileSync } from 'node:fs'
+import { isAbsolute, join } from 'node:path'
+import { build } from 'rolldown'
+
+/** This dependency has no CommonJS build, so the copy includes it. */
+const INLINED = 'tinyqueue'
+
+/**
+ * Replaces `import.meta.url`, which the library reads only in `worker-file.ts`. Node itself starts threads and
+ * processes, so they run the ES modules next to that file.
+ */
+const MODULE_URL =
+  "require('node:url').pathToFileURL(require('node:path').join(__dirname, '../src/worker-file.js')).href"
+
+/** Writes `NAME.cjs` into the folder `to` for each entry of `input`, which maps names to compiled modules. */
+export async function writeCommonJs(root, input, to) {
+  const license = readFileSync(join(root, 'node_modules', INLINED, 'LICENSE'), 'utf8')
+  await build({
+    input,
+    platform: 'node',
+    external: (id) => !id.startsWith('.') && !isAbsolute(id) && id !== INLINED,
+    transform: { define: { 'import.meta.url': MODULE_URL } },
+    output: {
+      dir: to,
+      format: 'cjs',
+      entryFileNames: '[name].cjs',
+      chunkFileNames: '[name].part.cjs',
+      banner: ({ moduleIds }) => (moduleIds.some((id) => id.includes(INLINED)) ? `/*! ${INLINED}\n${license}*/` : ''),
+      // Jest supports `import()` only with a flag.
+      dynamicImportInCjs: false,
+      esModule: true,
+      exports: 'named',
+      strict: true,
+      comments: { jsdoc: false },
+      keepNames: true,
+    },
+  })
+}
