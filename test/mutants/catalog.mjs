@@ -219,6 +219,27 @@ export const MUTANTS = [
   { guard: 'redis-child-waits-for-all-parents', change: 'false', test: 'test/redis/graph-model.test.ts' },
   { guard: 'resolver-keeps-failed-trigger-pending', change: 'true', test: 'test/runtime/triggers.test.ts' },
   { guard: 'resolver-fires-trigger-before-unpin', change: 'drop', test: 'test/runtime/triggers.test.ts' },
+  { guard: 'redis-only-child-checks-limit', change: 'false', test: 'test/redis/dependencies.test.ts' },
+
+  // Sub-jobs and live output
+  {
+    guard: 'sub-job-stays-pinned-for-caller',
+    change: 'true',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/subjobs/lifetime.suite.ts',
+  },
+  {
+    guard: 'sub-jobs-respect-concurrency',
+    change: 'false',
+    test: 'test/conformance/memory.test.ts',
+    suite: 'test/conformance/subjobs/invoke.suite.ts',
+  },
+  {
+    guard: 'redis-output-ignores-resent-chunk',
+    change: 'true',
+    test: 'test/conformance/redis.test.ts',
+    suite: 'test/conformance/live-output/output-protocol.suite.ts',
+  },
 
   // Topics
   { guard: 'sql-new-partition-waits-for-old-jobs', change: 'true', test: 'test/postgres/topic.test.ts' },

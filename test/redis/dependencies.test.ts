@@ -263,3 +263,37 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
   // Each command takes about 2 µs.
   expect(Math.max(...costs)).toBeLessThan(2_500)
 }, 60_000)
+
+// In the second case, the range that is read for all parents ends after the first trigger of the last parent.
+it.each([[[1, 1, 2, 1, 1, 1, 1, 1]], [[3, 2, 2, 2, 2, 2, 2, 2]]])(
+  'reports and unpins adjacent parents with %j triggers in batches',
+  async (counts) => {
+    const backend = await open()
+    const triggers = ['~hook/', '~output/', '~subjob/default/a']
+    const jobs = counts.map((count, index) =>
+      definition({ id: `default/job${index}`, children: triggers.slice(0, count) }),
+    )
+    await backend.call('job.enqueue', { jobs })
+    const acks = []
+    for (const _ of jobs) acks.push(completeUnkept(await claimOne(backend)))
+    const { finishedParents = [] } = await backend.call('job.ackAndClaim', { acks, claims: [], resend: false })
+    const byParent = (parents: readonly FinishedParent[]) =>
+      Object.fromEntries(parents.map(({ parent, children }) => [parent, children]))
+    expect(byParent(finishedParents)).toEqual(Object.fromEntries(jobs.map(({ id, children }) => [id, children])))
+
+    const withSeveral = jobs.filter(({ children = [] }) => children.length > 1)
+    const notified = jobs.map(({ id }) => ({ parent: id, children: triggers.slice(0, 1) }))
+    const { pendingParents } = await due(backend, { notified })
+    expect(byParent(pendingParents)).toEqual(
+      Object.fromEntries(withSeveral.map(({ id, children = [] }) => [id, children.slice(1)])),
+    )
+    await sound()
+
+    const ids = jobs.map(({ id }) => id)
+    await due(backend, { forget: ids, finishedChildren: ids.map(() => 1), limit: 0 })
+    await backend.call('store.maintain', { limit: 10, deadRetentionMs: null })
+    const { states } = await backend.call('job.states', { ids })
+    expect(states).toEqual(counts.map((count) => (count > 1 ? 'completed' : null)))
+    await sound()
+  },
+)

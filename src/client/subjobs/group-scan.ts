@@ -89,6 +89,7 @@ export class GroupScan {
   /** Returns false if it stopped at a job that may not be enqueued yet. */
   #scanPage(ids: readonly JobId[], states: States, startable: JobId[]): boolean {
     for (const id of ids) {
+      // @guard sub-jobs-respect-concurrency
       if (!this.#hasRoom) break
       const state = states.get(id) ?? null
       if (state === null && !this.#isEnqueued) return false

@@ -90,6 +90,7 @@ export class GroupTriggers {
     const ids = triggers.map(({ parent }) => parent)
     scan.failedId ??= triggers.find(({ state }) => state !== 'completed')?.parent ?? null
     const callerState = await this.#advance(group, scan, ids)
+    // @guard sub-job-stays-pinned-for-caller
     if (!needsSubJobs(callerState)) this.#unpin(ids)
     return hasFinished(callerState) || !mustResumeCaller(group, scan)
   }

@@ -19,6 +19,7 @@ local function read_only_children(ids)
     previous = id
   end
   -- The limit can split a parent.
+  -- @guard redis-only-child-checks-limit
   if #members == limit then only_child[previous] = nil end
   return only_child
 end

@@ -43,6 +43,7 @@ function Checkpoints.append_output(id, run_text, list, first_index, count)
   for index = first_index, first_index + count - 1 do
     local chunk = list[index]
     local chunk_end = tonumber(string.match(chunk, '^%d+'))
+    -- @guard redis-output-ignores-resent-chunk
     if chunk_end > header.last then
       header.count, header.last, header.bytes = header.count + 1, chunk_end, header.bytes + #chunk
       add(fields, chunk_field(header, header.count), chunk)
