@@ -124,6 +124,12 @@ export interface ThreadStep {
   readonly outerStep: string | null
 }
 
+/** The start of a `ctx.invoke` or `ctx.invokeMany` call. */
+export interface ThreadInvoke extends ThreadStep {
+  readonly method: InvokeMethod
+  readonly isDetached: boolean
+}
+
 /** The result of a finished step. `hasThrown` tells the thread to rethrow the last error of the step's function. */
 export type StepReply = { readonly value: unknown } | { readonly hasThrown: true }
 
@@ -166,7 +172,7 @@ export type ThreadMessage =
   /** Starts a sleep or a wait for a signal. The thread requests its result with `awaited`. */
   | Notice<'wait', ThreadStep & { wait: number; isSleep: boolean }>
   /** Starts a call of sub-jobs, which is awaited like a wait. Its arguments follow once they are validated. */
-  | Notice<'invoke', ThreadStep & { wait: number; method: InvokeMethod }>
+  | Notice<'invoke', ThreadInvoke & { wait: number }>
   | Notice<'subJobs', { wait: number; subJobs: ThreadSubJobs }>
   | Call<'awaited', { wait: number }>
   /** The handler has started to await the wait, or the wait has lost a race. */

@@ -32,6 +32,8 @@ export class TaskScope {
   onAbort: () => void = () => undefined
   /** Waits for the steps that are still running. Null if the handler has used no steps. */
   drainSteps: ((failure: Failure) => Promise<unknown>) | null = null
+  /** Resolves when the main thread has been sent the inputs of all detached sub-jobs. Null if there are none. */
+  detachedSent: Promise<unknown> | null = null
   #reason: HoldfastError | null = null
   #controller: AbortController | null = null
 

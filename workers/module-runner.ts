@@ -112,6 +112,7 @@ export class ModuleRunner {
       const outcome = request.isBatch
         ? ([await runBatch(module.handler, input as readonly ItemMessage[], context)] as const)
         : prepareOutput(await awaitUnlessSuspended(scope, module.handler(input, context)))
+      if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)
       this.#channel.flushAttempt(scope)
       return [scope.sentMessages, ...outcome]
     } catch (error) {

@@ -10,7 +10,7 @@ import { systemClock } from '../src/core/clock.ts'
 import { HoldfastError } from '../src/core/errors.ts'
 import { tagWithStep, toFailure } from '../src/core/failure.ts'
 import { Awaited } from '../src/core/steps/awaited.ts'
-import type { InvokeMethod } from '../src/core/steps/invoke-arguments.ts'
+import { type InvokeMethod, isDetachedCall } from '../src/core/steps/invoke-arguments.ts'
 import { reportAsMisuse, requireFunction, unstorableResult } from '../src/core/steps/misuse.ts'
 import { LazyStepInfo } from '../src/core/steps/step-info.ts'
 import { Unawaited } from '../src/core/steps/unawaited.ts'
@@ -119,11 +119,13 @@ export class ThreadSteps implements StepTransport {
   invoke(method: InvokeMethod, ...[name, ...args]: InvokeParameters): Promise<unknown> {
     const { task } = this.#scope
     return this.#wait(name, (wait) => {
-      const stepArguments = reportAsMisuse(method, name, () => toStepArguments(name, null))
-      this.#channel.post(this.#scope, { type: 'invoke', task, wait, method, ...stepArguments })
-      void prepareSubJobs(method, args, this.#copyEnqueue).then((subJobs) =>
+      const stepArguments = toStepArguments(typeof name === 'string' ? name : null, null)
+      const isDetached = isDetachedCall(args[2])
+      this.#channel.post(this.#scope, { type: 'invoke', task, wait, method, isDetached, ...stepArguments })
+      const sent = prepareSubJobs(method, args, this.#copyEnqueue).then((subJobs) =>
         this.#channel.post(this.#scope, { type: 'subJobs', task, wait, subJobs }),
       )
+      if (isDetached) this.#scope.detachedSent = Promise.all([this.#scope.detachedSent, sent])
     })
   }
 

@@ -72,11 +72,15 @@ export function expiryFailure(workerId: string): Failure {
   return { code: 'LEASE_EXPIRED', message: `the lease of ${workerId} expired before the attempt finished` }
 }
 
-/** The failure recorded for a job that could not start before its deadline. */
+/** The failure recorded for a job that was not running when its deadline passed. */
 export const DEADLINE_FAILURE: Failure = {
   code: 'DEADLINE_EXCEEDED',
-  message: 'the deadline passed before the job could start',
+  message: 'the deadline passed while the job was waiting to start or resume',
 }
+
+/** Also recognizes the message that releases up to 0.3.0 have stored. */
+export const isDeadlineWhileWaiting = (failure: Failure | null): boolean =>
+  failure?.message === DEADLINE_FAILURE.message || failure?.message === 'the deadline passed before the job could start'
 
 /** The failure recorded for a job whose type no worker handled in time. */
 export const unknownTypeFailure = (type: string): Failure => ({

@@ -190,3 +190,8 @@ export function invalidArgument(
 ): HoldfastError {
   return new HoldfastError('INVALID_ARGUMENT', `${field}: ${problem}`, { details: { field, ...details } })
 }
+
+/** Creates the INVALID_ARGUMENT error for an option of `defineJob()`. */
+export function invalidJobOption(type: string, field: string, problem: string): HoldfastError {
+  return invalidArgument(`defineJob('${type}').${field}`, problem, { field })
+}

@@ -2,7 +2,7 @@
  * The options `unique` and `debounce`, and their validation. Handler threads load this file, so it must import values
  * from `core/` only.
  */
-import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import { type HoldfastError, invalidArgument, invalidJobOption } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { isText, LIMITS, refuseUnknown, show } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseSpan } from '../core/time/duration.ts'
@@ -83,10 +83,10 @@ export function parseDeduplicationContract(
 ): ParsedDeduplication<KeyFunction> {
   const parseKey: ParseKey<KeyFunction> = (value, field) => {
     if (typeof value === 'function') return value as KeyFunction
-    throw invalidArgument(field, `defineJob('${type}'): expected a key function, (input) => key; got ${show(value)}`)
+    throw invalidJobOption(type, field, `expected a key function, (input) => key; got ${show(value)}`)
   }
   if (unique !== undefined && debounce !== undefined)
-    throw invalidArgument('debounce', `defineJob('${type}'): set either unique or debounce, not both`)
+    throw invalidJobOption(type, 'debounce', 'set either unique or debounce, not both')
   if (debounce !== undefined && topic !== undefined) throw conflictsWithDebounce('topic')
   if (unique !== undefined) return { unique: parseUnique(unique, parseKey) }
   return debounce === undefined ? {} : { debounce: parseDebounce(debounce, parseKey) }

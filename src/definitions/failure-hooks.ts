@@ -1,5 +1,5 @@
 /** The options `onDead` and `onCancelled` of a job definition, and their validation. */
-import { invalidArgument } from '../core/errors.ts'
+import { invalidArgument, invalidJobOption } from '../core/errors.ts'
 import type { Failure, HookName, JobId, RetryPolicy } from '../core/job.ts'
 import { show } from '../core/options/config.ts'
 import type { FailureHooks, HookSettings } from '../core/origin.ts'
@@ -67,7 +67,7 @@ export function parseHookContract(options: HookContract<never>, type: string): {
 }
 
 function parseHook(value: unknown, name: HookName, ownerType: string): HookSettings {
-  const invalid = (problem: string) => invalidArgument(name, `defineJob('${ownerType}'): ${problem}`)
+  const invalid = (problem: string) => invalidJobOption(ownerType, name, problem)
   if (!isDefinition(value)) {
     const hint = typeof value === 'function' ? '. Define a job, and pass this function to handle() as its handler' : ''
     throw invalid(`expected a job definition from defineJob(); got ${show(value)}${hint}`)

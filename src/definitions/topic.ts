@@ -3,7 +3,7 @@
  * partition.
  */
 
-import { type HoldfastError, invalidArgument } from '../core/errors.ts'
+import { type HoldfastError, invalidArgument, invalidJobOption } from '../core/errors.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import { parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
 import { PARTITIONS_MAX } from '../partitions/partition.ts'
@@ -48,13 +48,10 @@ export function parseTopicContract(
   type: string,
 ): { readonly topic?: string; readonly key?: (input: unknown) => TopicKey } {
   if (topic === undefined && key === undefined) return {}
-  if (topic === undefined) throw invalidArgument('key', `defineJob('${type}'): requires the option topic`)
+  if (topic === undefined) throw invalidJobOption(type, 'key', 'requires the option topic')
   if (queue !== undefined) throw conflictsWithTopic('queue')
   if (typeof key !== 'function') {
-    throw invalidArgument(
-      'key',
-      `defineJob('${type}'): a topic requires a key function, (input) => key; got ${show(key)}`,
-    )
+    throw invalidJobOption(type, 'key', `a topic requires a key function, (input) => key; got ${show(key)}`)
   }
   return { topic: parseName(topic, 'topic'), key: key as (input: unknown) => TopicKey }
 }

@@ -3,7 +3,7 @@
  * are pure functions, so the wording is the same on every backend.
  */
 
-import { DEADLINE_FAILURE } from '../backends/rules.ts'
+import { isDeadlineWhileWaiting } from '../backends/rules.ts'
 import {
   type AttemptRecord,
   type Failure,
@@ -397,7 +397,7 @@ function summarize(
       if (job.attempts === 0 && wasReleased(attempts)) return 'cancelled while it was waiting to run again'
       return job.attempts === 0 ? 'cancelled before it ran' : `cancelled after ${pluralize(job.attempts, 'attempt')}`
     case 'dlq': {
-      if (wasReleased(attempts) && job.lastFailure?.message === DEADLINE_FAILURE.message)
+      if (wasReleased(attempts) && isDeadlineWhileWaiting(job.lastFailure))
         return `dead-lettered with ${job.dlqCode}: the deadline passed while the job was waiting to run again`
       // The last failure often has the code of the dead letter, which is then not repeated.
       const cause = job.lastFailure?.code === job.dlqCode ? errorDetail : error && `; ${error}`

@@ -1,5 +1,6 @@
 /** The BAD_STEP errors. Each reports a mistake in the handler that a retry cannot fix, and says what to do instead. */
 import { HoldfastError } from '../core/errors.ts'
+import type { InvokeMethod } from '../core/steps/invoke-arguments.ts'
 import type { SubJobsHead } from './checkpoint.ts'
 
 export type StepMistake = 'name' | 'name_taken' | 'nested' | 'kind' | 'too_many' | 'too_large' | 'retry' | 'inputs'
@@ -26,6 +27,13 @@ export const kindChangedError = (name: string, storedKind: string, currentKind: 
     'kind',
     name,
     `'${name}' was stored as a ${storedKind} by an earlier run but is now a ${currentKind}; rename the new call and replay the job`,
+  )
+
+export const missingInvokeNameError = (method: InvokeMethod): HoldfastError =>
+  badStep(
+    'name',
+    '',
+    `the first argument must be a step name: ctx.${method}(name, job, ${method === 'invoke' ? 'input' : 'inputs'}, options)`,
   )
 
 type SubJobs = Pick<SubJobsHead, 'type' | 'queue' | 'count'>

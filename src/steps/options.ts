@@ -27,11 +27,7 @@ export function parseStepName(name: unknown): string {
 export function parseSignalName(value: unknown): string {
   const name = parseStepName(value)
   if (!name.startsWith(SUB_JOBS_SIGNAL_PREFIX)) return name
-  throw badStep(
-    'name',
-    name,
-    `signal name: the prefix ${SUB_JOBS_SIGNAL_PREFIX} is reserved by Holdfast; use another name`,
-  )
+  throw invalidArgument('name', `signal names that start with ${SUB_JOBS_SIGNAL_PREFIX} are reserved; use another name`)
 }
 
 export interface StepSettings {

@@ -22,7 +22,7 @@ interface Outcome {
 
 export const DEADLINE_PASSED: Failure = {
   code: 'DEADLINE_EXCEEDED',
-  message: 'a job passed its deadline before it could start',
+  message: 'a job passed its deadline while it was waiting to start or resume',
 }
 export const UNKNOWN_TYPE: Failure = {
   code: 'UNKNOWN_JOB_TYPE',

@@ -135,6 +135,29 @@ describe('the graph of a job', () => {
     await expect(graph(id, { access: { queues: ['storage'] } })).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' })
   })
 
+  test('omits the related jobs of hidden queues from the job route', async () => {
+    const { hf, get } = setUp()
+    const refund = defineJob<unknown>('refund', { queue: 'billing' })
+    const order = defineJob<null>('order', { onCancelled: refund })
+    const job = await hf.enqueue(order, null)
+    const child = await hf.enqueue('invoice', null, { queue: 'billing', after: job.id })
+    const options = { queue: 'billing', concurrency: 1 }
+    await hf.runUntilEmpty({ handlers: [handle(order, (_, ctx) => ctx.invokeMany('pay', 'charge', [1, 2], options))] })
+    const show = async (id: JobId, queues: string[]) => JSON.stringify(await get<Job>('', id, { access: { queues } }))
+    const expectHidden = async (id: JobId, queue: string, relative: JobId) => {
+      expect(await show(id, ['default', 'billing'])).toContain(relative)
+      expect(await show(id, [queue])).not.toContain(relative)
+    }
+    const related = [child.id, ...((await hf.subJobs(job.id))[0]?.ids ?? [])]
+    for (const id of related) await expectHidden(id, 'billing', job.id)
+    await hf.cancel(job.id)
+    await hf.runUntilEmpty({ handlers: [handle(refund, () => {})] })
+    const hookId = (await hf.explain(job.id))?.hookJob?.id ?? ''
+    for (const id of [...related, hookId]) await expectHidden(id, 'billing', job.id)
+    for (const id of [child.id, hookId]) await expectHidden(job.id, 'default', id)
+    expect(await show(job.id, ['default'])).not.toContain('refund')
+  })
+
   test('explains a caller without the hidden queues and the keys of its sub-jobs', async () => {
     const { hf, get } = setUp()
     const order = defineJob<null>('order')

@@ -52,6 +52,11 @@ export interface RunningSteps {
   enqueueOnce(step: string, key: string, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
   drainSteps(failure: Failure): Promise<unknown> | null
+  /**
+   * Called when the handler has returned. Resolves when the sub-jobs of its detached calls are stored, and rejects if
+   * the attempt is aborted first. Returns null if there is nothing to wait for.
+   */
+  storeDetached(): Promise<unknown> | null
   /** The handler's error, once `drainSteps` was called. */
   readonly failure: Failure | null
   /** The number of steps and waits that have returned to the handler. */

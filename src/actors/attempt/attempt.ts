@@ -97,7 +97,7 @@ export function warnIfHooksMissing({ warn }: AttemptEnvironment, { id, type, met
   if (originOf(metadata)?.hooks !== undefined) return
   warn(
     { code: 'HOOKS_MISSING', job_id: id, type },
-    `the definition of '${type}' has failure hooks, but this job was enqueued without them, so they will not run. Enqueue it with the job definition, not by type name`,
+    `the definition of '${type}' has failure hooks, but this job was enqueued without them, so they will not run. It was enqueued by type name, or with a definition that has no hooks. Enqueue it with the definition that sets onDead or onCancelled`,
   )
 }
 

@@ -4,6 +4,7 @@
  */
 import { encodeValue } from '../../backends/codec.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
+import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
@@ -142,6 +143,7 @@ function createSteps(owner: AttemptOwner): StepTransport {
     },
     sleep: (name, until) => steps.sleep(name, until),
     waitFor: (name, options) => steps.waitFor(name, options),
-    invoke: (method, name, ...args) => steps.invoke({ name, method, prepare: prepareNow(owner, method, ...args) }),
+    invoke: (method, name, ...args) =>
+      steps.invoke({ name, method, isDetached: isDetachedCall(args[2]), prepare: prepareNow(owner, method, ...args) }),
   }
 }

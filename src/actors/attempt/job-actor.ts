@@ -255,6 +255,17 @@ export class JobActor implements CallOwner, Member {
   }
 
   complete(output: Payload | null): void {
+    if (this.isOver) return
+    const detachedStored = this.updateBuffer?.steps?.storeDetached() ?? null
+    if (detachedStored === null) this.endWithOutput(output)
+    else
+      detachedStored.then(
+        () => this.endWithOutput(output),
+        (error: unknown) => this.endWithError(error),
+      )
+  }
+
+  private endWithOutput(output: Payload | null): void {
     if (!this.isOver) this.end(ackSuccess(this.env, this.job, { output, durationMs: this.elapsedMs() }))
   }
 

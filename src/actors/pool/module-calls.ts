@@ -89,7 +89,7 @@ export function serveMessage(run: PoolRun, message: ThreadMessage, post: Post): 
   else if (message.type === 'badEmit') services.rejectEmit(message.message, message.details).catch(ignoreEmitError)
   else if (message.type === 'stepped') services.steps.stepped(message.step, message.value, message.failure)
   else if (message.type === 'wait') services.steps.wait(message.wait, message, message.isSleep, post)
-  else if (message.type === 'invoke') services.steps.invoke(message.wait, message, message.method, post)
+  else if (message.type === 'invoke') services.steps.invoke(message.wait, message, post)
   else if (message.type === 'subJobs') services.steps.receiveSubJobs(message.wait, message.subJobs)
   else if (message.type === 'interest') services.steps.interest(message.wait, message.interest, message.isNew)
   else if (message.type === 'unawaited') services.steps.unawaited(message.name)

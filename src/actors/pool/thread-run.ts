@@ -11,13 +11,13 @@ import type {
   EmittedValue,
   MainMessage,
   StepReply,
+  ThreadInvoke,
   ThreadStep,
   ThreadSubJobs,
 } from '../../../workers/handler-protocol.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
-import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type AbortReason, encodeRun, type JobInfo, type RunMessage } from './run-message.ts'
@@ -80,7 +80,7 @@ export interface ThreadStepServices {
   /** Starts a sleep or a wait for a signal. `wait` identifies it in `awaited` and `interest`. */
   wait(wait: number, step: ThreadStep, isSleep: boolean, post: (message: MainMessage) => void): void
   /** Starts a call of sub-jobs, which counts as a wait. `receiveSubJobs` provides its arguments. */
-  invoke(wait: number, step: ThreadStep, method: InvokeMethod, post: (message: MainMessage) => void): void
+  invoke(wait: number, step: ThreadInvoke, post: (message: MainMessage) => void): void
   receiveSubJobs(wait: number, subJobs: ThreadSubJobs): void
   /** Resolves with the result of a wait. */
   awaited(wait: number): Promise<unknown>

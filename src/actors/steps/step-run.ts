@@ -7,17 +7,19 @@
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { tagWithStep } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
-import { Awaited } from '../../core/steps/awaited.ts'
+import { Awaited, type Interest } from '../../core/steps/awaited.ts'
 import { reportAsMisuse, requireFunction } from '../../core/steps/misuse.ts'
 import { Unawaited } from '../../core/steps/unawaited.ts'
 import type { StepKind, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { endOf } from '../../steps/checkpoint.ts'
 import type { NamedCheckpoints } from '../../steps/checkpoint-cache.ts'
+import { missingInvokeNameError } from '../../steps/errors.ts'
 import { parseSleep, parseStepName, parseStepOptions, parseWaitFor, type WaitEnd } from '../../steps/options.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
 import type { AttemptOwner } from '../attempt/attempt-owner.ts'
-import type { Enqueued, RunningSteps } from '../attempt/attempt-updates.ts'
+import { type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
+import { PendingInvocations } from './pending-invocations.ts'
 import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
 import { StepReceipts } from './step-receipts.ts'
 import { type Commit, StepTransaction } from './step-transaction.ts'
@@ -52,6 +54,8 @@ const neverSettles = (): Promise<never> => new Promise(() => undefined)
 
 export class StepRun implements RunningSteps {
   readonly unawaited = new Unawaited()
+  /** Called if calls are still in progress after the handler has returned. */
+  onOutlivesHandler: () => void = () => undefined
   readonly #owner: AttemptOwner
   readonly #checkpoints: Checkpoints
   readonly #receipts: StepReceipts
@@ -72,6 +76,8 @@ export class StepRun implements RunningSteps {
   #drainTimer: TimerHandle = null
   #onStepEnd: (() => void) | null = null
   readonly #attemptEndListeners: (() => void)[] = []
+  #invocations: PendingInvocations | null = null
+  #hasReturned = false
 
   constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
     this.#owner = owner
@@ -144,25 +150,61 @@ export class StepRun implements RunningSteps {
   }
 
   invoke(invocation: Invocation): Promise<unknown> {
-    const { name } = invocation
-    return this.#trackWait(name, async (use, onOpen) => {
-      const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
-      if (earlier !== null && earlier.end !== null) return this.#checkpoints.deliverStored(earlier.end)
-      let history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
-      const wait: SubJobCallParts['wait'] = (fields, finish) => {
-        this.#checkpoints.requireActive()
-        const openWait: OpenWait = { ...history, ...fields, name, until: null, use }
-        history = openWait
-        onOpen(openWait)
-        const ended = this.#waits.open(openWait, async (signal) => {
-          if (this.#isInterrupted) await this.#requireRunnable()
-          return finish(signal)
-        })
-        return ended as Promise<never>
-      }
-      const attemptEnded = new Promise<void>((resolve) => this.#attemptEndListeners.push(resolve))
-      return new SubJobCall({ ...invocation, checkpoints: this.#checkpoints, earlier, attemptEnded, wait }).run()
-    })
+    const { name, isDetached } = invocation
+    this.#invocations ??= new PendingInvocations(this.#owner, () => this.#requireRunnable())
+    const invocations = this.#invocations
+    const cancelWarning = this.unawaited.add(name)
+    const enqueued = newDeferred()
+    const onEnqueued = (): void => {
+      if (isDetached) cancelWarning()
+      enqueued.resolve()
+    }
+    const result = this.#trackWait(
+      name,
+      (use, onOpen) => invocations.untilAborted(this.#runInvocation({ ...invocation, onEnqueued }, use, onOpen)),
+      (interest) => {
+        // A `catch` alone does not keep the sub-jobs from being cancelled.
+        if (interest !== 'none' && !this.#hasReturned) cancelWarning()
+      },
+    )
+    if (isDetached) invocations.addDetached(result, enqueued.promise)
+    return result
+  }
+
+  async #runInvocation(
+    invocation: Invocation & Pick<SubJobCallParts, 'onEnqueued'>,
+    use: WaitUse,
+    onOpen: (wait: OpenWait) => void,
+  ): Promise<unknown> {
+    const { name, method } = invocation
+    if (typeof name !== 'string') throw missingInvokeNameError(method)
+    const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
+    if (earlier !== null && earlier.end !== null) {
+      invocation.onEnqueued()
+      return this.#checkpoints.deliverStored(earlier.end)
+    }
+    let history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
+    const wait: SubJobCallParts['wait'] = (fields, finish) => {
+      this.#checkpoints.requireActive()
+      const openWait: OpenWait = { ...history, ...fields, name, until: null, use }
+      history = openWait
+      onOpen(openWait)
+      const ended = this.#waits.open(openWait, async (signal) => {
+        if (this.#isInterrupted) await this.#requireRunnable()
+        return finish(signal)
+      })
+      return ended as Promise<never>
+    }
+    const attemptEnded = new Promise<void>((resolve) => this.#attemptEndListeners.push(resolve))
+    return new SubJobCall({ ...invocation, checkpoints: this.#checkpoints, earlier, attemptEnded, wait }).run()
+  }
+
+  storeDetached(): Promise<unknown> | null {
+    this.#hasReturned = true
+    const stored = this.#invocations?.storeDetached() ?? null
+    if (stored === null) return null
+    this.onOutlivesHandler()
+    return stored.then(() => this.#checkpoints.requireActive())
   }
 
   get #isInterrupted(): boolean {
@@ -263,6 +305,7 @@ export class StepRun implements RunningSteps {
   #trackWait(
     name: string,
     call: (use: WaitUse, onOpen: (wait: OpenWait) => void) => Promise<unknown>,
+    onInterest: (interest: Interest) => void = this.unawaited.add(name),
   ): Promise<unknown> {
     let openWait: OpenWait | null = null
     const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
@@ -270,9 +313,8 @@ export class StepRun implements RunningSteps {
       openWait = wait
     }
     const result = this.#trackCall(() => call(use, onOpen))
-    const markAwaited = this.unawaited.add(name)
     return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
-      markAwaited()
+      onInterest(interest)
       use.isReused ||= use.interest === 'lost' && interest !== 'lost'
       use.interest = interest
       if (isNew) use.awaitedAt = this.#returnedCalls

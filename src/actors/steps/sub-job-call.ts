@@ -23,6 +23,7 @@ import type { PreparedSubJobs } from './sub-job-service.ts'
 export interface Invocation {
   readonly name: string
   readonly method: InvokeMethod
+  readonly isDetached: boolean
   /** Called only if sub-jobs remain to be enqueued. Throws or rejects if the arguments are invalid. */
   readonly prepare: () => PreparedSubJobs | Promise<PreparedSubJobs>
 }
@@ -47,6 +48,8 @@ export interface SubJobCallParts extends Invocation {
   readonly checkpoints: Checkpoints
   readonly earlier: NamedCheckpoints | null
   readonly attemptEnded: Promise<void>
+  /** Called when all sub-jobs are stored, so that they no longer depend on this run. */
+  readonly onEnqueued: () => void
   /** Opens a wait, which may suspend the job. `finish` is called with the signal that ended it, or with null. */
   readonly wait: <T>(
     wait: Pick<OpenWait, 'signal' | 'endsAt' | 'invoke'>,
@@ -79,9 +82,10 @@ export class SubJobCall {
     const { checkpoints, earlier } = this.#parts
     const isEnqueued = this.#call !== null && earlier?.isEnqueued === true
     const call = isEnqueued && this.#call !== null ? this.#call : await this.#start()
-    if (call.group.size === 0) return (await this.#recordOutcome(call, null)).result
     // The previous attempt may have died between the marker and its own check.
-    if (isEnqueued && checkpoints.owner.job.attempt > 1) await this.#advance(call)
+    if (isEnqueued && checkpoints.owner.job.attempt > 1 && call.group.size > 0) await this.#advance(call)
+    this.#parts.onEnqueued()
+    if (call.group.size === 0) return (await this.#recordOutcome(call, null)).result
     for (;;) {
       const recorded = await this.#wait(call, groupSignal(call.group), WAIT_MS_MAX)
       if (recorded !== null) return recorded.result

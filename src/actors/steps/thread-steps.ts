@@ -6,13 +6,13 @@ import type {
   MainMessage,
   StepCallRef,
   StepReply,
+  ThreadInvoke,
   ThreadStep,
   ThreadSubJobs,
 } from '../../../workers/handler-protocol.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
-import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
@@ -69,6 +69,11 @@ export class ThreadSteps {
       // Deferred so that the request follows the last result, which has not been posted yet.
       owner.env.timers.defer(this.#requestTick)
     })
+    // The thread has left the attempt, and answers no more requests for a tick.
+    this.#stepRun.onOutlivesHandler = () => {
+      this.#requestTick = () => this.ticked()
+      this.ticked()
+    }
   }
 
   ticked(): void {
@@ -158,7 +163,8 @@ export class ThreadSteps {
     this.#waits.set(wait, result)
   }
 
-  invoke(wait: number, step: ThreadStep, method: InvokeMethod, post: Post): void {
+  invoke(wait: number, step: ThreadInvoke, post: Post): void {
+    const { method, isDetached } = step
     const received = new Promise<ThreadSubJobs>((resolve) => this.#subJobReceivers.set(wait, resolve))
     const prepare = async (): Promise<PreparedSubJobs> => {
       const subJobs = await received
@@ -174,7 +180,7 @@ export class ThreadSteps {
     }
     this.#waits.set(
       wait,
-      this.#begin(step, post, (name) => this.#stepRun.invoke({ name, method, prepare })),
+      this.#begin(step, post, (name) => this.#stepRun.invoke({ name, method, isDetached, prepare })),
     )
   }
 

@@ -11,6 +11,11 @@ export const invalidCursor = (cursor: unknown): HoldfastError =>
 /** Returns the number of the last value that the viewer has. Throws INVALID_ARGUMENT. */
 export function parseCursor(cursor: unknown): number {
   if (cursor === undefined || cursor === null) return 0
+  if (typeof cursor === 'number')
+    throw invalidArgument(
+      'after',
+      `cursors are strings; got the number ${cursor}. Pass the cursor of an entry unchanged`,
+    )
   if (typeof cursor !== 'string' || !CURSOR_PATTERN.test(cursor)) throw invalidCursor(cursor)
   return Number(cursor)
 }

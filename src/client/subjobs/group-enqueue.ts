@@ -8,7 +8,7 @@ import { invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { withOrigin } from '../../core/origin.ts'
-import { type InvokeSettings, withInputIndex } from '../../core/steps/invoke-arguments.ts'
+import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../core/steps/invoke-arguments.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { groupTrigger, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
@@ -18,7 +18,9 @@ import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
 
 export type GroupEnqueueContext = Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'>
 
-const INVOKE_OPTIONS = new Set([...ENQUEUE_OPTIONS, 'concurrency', 'settle', 'detached'])
+const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
+const SHARED_OPTIONS = [...ENQUEUE_OPTIONS, 'settle', 'detached'].filter(isAvailable)
+const VALID_OPTIONS = { invoke: new Set(SHARED_OPTIONS), invokeMany: new Set([...SHARED_OPTIONS, 'concurrency']) }
 
 export class GroupEnqueue implements PreparedSubJobs {
   readonly settings: InvokeSettings
@@ -35,7 +37,9 @@ export class GroupEnqueue implements PreparedSubJobs {
     this.count = entries.length
     this.#request = request
     this.#context = context
-    refuseUnknown(entries[0]?.options ?? {}, INVOKE_OPTIONS, 'options')
+    // `parseInvokeArguments` has rejected the unavailable options, except for those that are turned off.
+    const options = Object.entries(entries[0]?.options ?? {}).filter(([name]) => isAvailable(name))
+    refuseUnknown(Object.fromEntries(options), VALID_OPTIONS[method], 'options')
     const definition = { ...context.definition, ulid: () => '' }
     const sizeGuard = new BatchSizeGuard(definition.payloadBytesMax)
     this.#entries = entries.map((entry, index) => {

@@ -24,8 +24,16 @@ export interface InvokeArguments {
 
 type Fields = Readonly<Record<string, unknown>>
 
+const DEDUPLICATION_OPTIONS = ['idempotencyKey', 'unique', 'debounce']
+const DEPENDENCY_OPTIONS = ['after', 'onParentFailure']
 const ONCE_PER_CALL = 'is not available for sub-jobs, because each call enqueues its own sub-jobs exactly once'
 const NO_DEPENDENCIES = 'is not available for sub-jobs. To order sub-jobs, await one call before the next'
+
+/** The options of `enqueue` that a sub-job cannot have. */
+export const UNAVAILABLE_OPTIONS = [...DEDUPLICATION_OPTIONS, ...DEPENDENCY_OPTIONS]
+
+/** Reads the option before the arguments are validated, which is asynchronous in a thread. */
+export const isDetachedCall = (options: unknown): boolean => Object(options).detached === true
 
 /** `input` is the array of inputs if `method` is `invokeMany`. */
 export function parseInvokeArguments(
@@ -61,14 +69,13 @@ function parseInputs(inputs: unknown): readonly unknown[] {
 }
 
 function rejectUnavailableOptions(definition: Fields, options: Fields): void {
-  for (const name of ['idempotencyKey', 'unique', 'debounce']) {
+  for (const name of DEDUPLICATION_OPTIONS) {
     if (options[name] === null) continue
     if (options[name] !== undefined) throw invalidArgument(name, `${ONCE_PER_CALL}. Remove the option`)
     if (definition[name] !== undefined)
       throw invalidArgument(name, `${ONCE_PER_CALL}. Pass { ${name}: null } to ignore the job definition's option`)
   }
-  for (const name of ['after', 'onParentFailure'])
-    if (options[name] !== undefined) throw invalidArgument(name, NO_DEPENDENCIES)
+  for (const name of DEPENDENCY_OPTIONS) if (options[name] !== undefined) throw invalidArgument(name, NO_DEPENDENCIES)
 }
 
 /** Adds the position of the input to an error of `ctx.invokeMany`. */

@@ -169,7 +169,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       await hf.retryNow(id)
       expect(await hf.runUntilEmpty(options)).toBe(1)
       expect(await hf.steps(id)).toMatchObject([{ name: 'one', outcome: 'open' }])
-      expect(await codeOf(hf.signal(id, '~invoke/default/0'))).toBe('BAD_STEP')
+      expect(await codeOf(hf.signal(id, '~invoke/default/0'))).toBe('INVALID_ARGUMENT')
       await hf.runUntilEmpty({ ...options, queues: ['default', UNSERVED.queue] })
       const raw = await harness().raw()
       expect((await raw.call('job.steps', { queries: [{ id, after: 0 }] })).jobs[0]?.signals).toEqual([])

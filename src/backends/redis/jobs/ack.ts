@@ -30,7 +30,7 @@ export const ACK_RESULTS: Readonly<Record<string, AckResult>> = {
 /** The failure of a job whose deadline passed while it waited. */
 const DEADLINE_PASSED = JSON.stringify({
   code: 'DEADLINE_EXCEEDED',
-  message: 'the deadline passed before the job could start',
+  message: 'the deadline passed while the job was waiting to start or resume',
 })
 
 const numberOrEmpty = (value: number | null): RedisArgument => (value === null ? '' : value)

@@ -8,6 +8,7 @@ import { causeOfJob } from '../../causes.ts'
 import type { Job, JobLogs, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import { jsonResponse } from '../reply.ts'
+import { hideRelatives } from './hidden-relatives.ts'
 import { intParam, jobNotFound, requireVisibleJobId } from './job-access.ts'
 import { transitionsOf } from './job-path.ts'
 import { redactAttempt, redactExplanation, redactFailure, redactRecord } from './job-view.ts'
@@ -36,7 +37,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
   const steps = explanation.steps === undefined ? [] : await source.stepHeads(job)
   const calls = steps.filter(({ kind }) => kind === 'invoke')
   const redactedJob = redactRecord(job, redact)
-  return {
+  const reply: Job = {
     nowMs: source.now(),
     job: redactedJob,
     attempts: attempts.map((attempt) => redactAttempt(attempt, job.type, redact)),
@@ -50,6 +51,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     hasRelatives: [calls[0], job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
     openCalls: calls.filter(({ outcome }) => outcome === 'open').map(({ name }) => name),
   }
+  return hideRelatives(reply, ctx.access)
 }
 
 const jsonDownload = (value: unknown, name: string): Response =>

@@ -126,7 +126,7 @@ function replacementsFor(job: JobRecord, shown: JobRecord): readonly Replacement
 /** These fields hold no user data. A short key such as `7` would otherwise corrupt them. */
 const STRUCTURAL_FIELDS = new Set(['id', 'jobId', 'holders', 'kind', 'state'])
 
-function replaceStrings(value: unknown, pairs: readonly Replacement[]): unknown {
+export function replaceStrings(value: unknown, pairs: readonly Replacement[]): unknown {
   if (typeof value === 'string') return pairs.reduce((text, [from, to]) => text.replaceAll(from, () => to), value)
   if (Array.isArray(value)) return value.map((item) => replaceStrings(item, pairs))
   if (typeof value !== 'object' || value === null) return value

@@ -1,0 +1,60 @@
+/** Removes the related jobs that are in hidden queues from the reply of the job route, as the graph route does. */
+import { queueOf } from '../../../backends/shared/retention.ts'
+import type { JobId } from '../../../core/job.ts'
+import type { Blocker } from '../../../explain/blockers.ts'
+import type { Explanation } from '../../../explain/explain.ts'
+import type { Job } from '../../job-api.ts'
+import type { Access } from '../context.ts'
+import { canView } from './job-access.ts'
+import { HIDDEN, replaceStrings } from './job-view.ts'
+
+export function hideRelatives(reply: Job, access: Access): Job {
+  const { job, explanation, parents, children } = reply
+  const { invokedBy, hookOf, ...ownFields } = job
+  const relatives = [...parents, ...children.first]
+  const hiddenIds = [invokedBy, hookOf?.id, explanation.hookJob?.id, ...relatives.map(({ id }) => id)].filter(
+    (id): id is JobId => id !== undefined && !canView(access, queueOf(id)),
+  )
+  if (hiddenIds.length === 0) return reply
+  const hidden = new Set(hiddenIds)
+  const restricted: Job = {
+    ...reply,
+    job: {
+      ...ownFields,
+      ...(invokedBy !== undefined && !hidden.has(invokedBy) && { invokedBy }),
+      ...(hookOf !== undefined && !hidden.has(hookOf.id) && { hookOf }),
+    },
+    explanation: restrictExplanation(explanation, hidden),
+    parents: parents.filter(({ id }) => !hidden.has(id)),
+    children: { ...children, first: children.first.filter(({ id }) => !hidden.has(id)) },
+  }
+  // Messages quote a related job by its id, and a parent also with its state.
+  const parentTexts = parents
+    .filter(({ id }) => hidden.has(id))
+    .map(({ id, state }) => `${id} (${state ?? 'not found'})`)
+  return replaceStrings(
+    restricted,
+    [...parentTexts, ...hidden].map((text) => [text, HIDDEN]),
+  ) as Job
+}
+
+function restrictExplanation(explanation: Explanation, hidden: ReadonlySet<JobId>): Explanation {
+  const { hookOf, hookJob, nextAction, blockers, summary, ...ownFields } = explanation
+  const isAboutVisibleJobs = (clause: string): boolean => ![...hidden].some((id) => clause.includes(id))
+  return {
+    ...ownFields,
+    ...(hookOf !== undefined && !hidden.has(hookOf.id) && { hookOf }),
+    ...(hookJob !== undefined && !hidden.has(hookJob.id) && { hookJob }),
+    nextAction: 'jobId' in nextAction && hidden.has(nextAction.jobId) ? { kind: 'wait_for_parent' } : nextAction,
+    blockers: blockers.flatMap((blocker): readonly Blocker[] => {
+      if (blocker.kind === 'sub_job_limit' && hidden.has(blocker.jobId)) return []
+      if (blocker.kind !== 'waiting_for_parent') return [blocker]
+      return [{ ...blocker, parents: blocker.parents.filter(({ id }) => !hidden.has(id)) }]
+    }),
+    // The first clause is about the job itself. Later ones can give the type and state of a caller or a hook job.
+    summary: summary
+      .split('; ')
+      .filter((clause, index) => index === 0 || isAboutVisibleJobs(clause))
+      .join('; '),
+  }
+}
