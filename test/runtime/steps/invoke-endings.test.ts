@@ -31,7 +31,8 @@ describe.each(STAGES)('while %s', (stage, stalledType, stalledCall) => {
     let calls = 0
     let hasStarted = false
     const { client, world, process, store, warnings } = virtualClient((store) => ({
-      call: beforeCalls((type) => {
+      call: beforeCalls((type, request) => {
+        if (isAfterEnqueue && Object(request).withOutputs !== true) return undefined
         if (!hasStarted || type !== stalledType || ++calls !== stalledCall) return undefined
         isStalled.open()
         return mayContinue.passed
@@ -75,18 +76,22 @@ describe.each(STAGES)('while %s', (stage, stalledType, stalledCall) => {
         thrown = error
         throw error
       })
-    const { client, id, worker, finish, loseLease } = await stall(run, cause === 'timeout' || cause === 'deadline' ? cause : null)
+    const { client, id, worker, finish, loseLease } = await stall(
+      run,
+      cause === 'timeout' || cause === 'deadline' ? cause : null,
+    )
     if (cause === 'cancellation') void client.cancel(id)
     if (cause === 'lost lease') await loseLease()
     if (cause === 'shutdown') void worker.stop({ deadline: 0 })
     expect([await finish(), thrown?.code]).toEqual([state, code])
   })
 
-  if (!isAfterEnqueue) test('a timeout fails a handler that has returned without awaiting a detached call', async () => {
-    const options = { concurrency: 1, detached: true, ...PARTS }
-    const { finish } = await stall((ctx) => void ctx.invokeMany('all', 'part', [1, 2], options), 'timeout')
-    expect(await finish()).toBe('dlq')
-  })
+  if (!isAfterEnqueue)
+    test('a timeout fails a handler that has returned without awaiting a detached call', async () => {
+      const options = { concurrency: 1, detached: true, ...PARTS }
+      const { finish } = await stall((ctx) => void ctx.invokeMany('all', 'part', [1, 2], options), 'timeout')
+      expect(await finish()).toBe('dlq')
+    })
 })
 
 describe('calls that the handler does not await', () => {
