@@ -1,7 +1,9 @@
 /** Tests that the errors of sub-jobs, hooks and live output name the fix. */
 import { connect, defineJob, handle, type JobContext } from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
+import { delay } from '#dist/src/core/clock.js'
 import { silent } from '../../support/silent.ts'
+import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const caller = defineJob<null>('caller')
 
@@ -47,4 +49,19 @@ test('says that a cursor is a string', async () => {
 test('names the job definition before the option', () => {
   for (const option of ['onDead', 'unique'])
     expect(() => defineJob('a', { [option]: 'x' })).toThrow(new RegExp(`^defineJob\\('a'\\)\\.${option}: expected`))
+})
+
+test('describes missing hooks, and a deadline that passes during a suspension', async () => {
+  const { client, world, process, warnings } = virtualClient(() => ({}))
+  const withHook = defineJob<null>('caller', { onDead: defineJob('hook') })
+  const scene = async () => {
+    const { id } = await client.enqueue(caller, null, { deadline: new Date(process.now() + 5_000) })
+    await client.worker({ handlers: [handle(withHook, (_, ctx) => ctx.sleep('rest', '1h'))] })
+    await delay(60_000, process)
+    return client.get(id)
+  }
+  const job = scene()
+  await settledAt(world, job)
+  expect((await job)?.lastFailure?.message).toBe('the deadline passed while the job was waiting to start or resume')
+  expect(warnings.find(({ code }) => code === 'HOOKS_MISSING')?.msg).toContain('a definition that has no hooks')
 })
