@@ -40,13 +40,14 @@ export type JobRow = Pick<
 }
 
 /**
- * A job filter. Its query parameters are `state` (comma-separated), `queue`, `type`, `key`, `cause`, `worker`, `text`,
- * `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error message. `since` and `until`
- * bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
+ * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `cause`,
+ * `worker`, `text`, `meta.NAME`, `since` and `until`. `text` searches the ID, type, keys, metadata and error message.
+ * `since` and `until` bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
   readonly queue?: string
+  readonly partition?: number
   readonly type?: string
   readonly key?: string
   readonly cause?: string

@@ -37,6 +37,8 @@ export interface ListOptions {
   readonly type?: string
   /** Only jobs whose `concurrencyKey`, `idempotencyKey`, `unique` key or `debounce` key has this value. */
   readonly key?: DeduplicationKey
+  /** Only jobs in this topic partition, counted from 0. Pass the name of the topic as `queue`. */
+  readonly partition?: number
   /** Only jobs whose current or last attempt ran on the worker with this id. */
   readonly worker?: string
   /** Only jobs whose metadata contains these values, such as `{ tenant: 42 }`. Values are compared as text. */

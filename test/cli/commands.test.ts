@@ -389,6 +389,9 @@ describe('commands', () => {
       new RegExp(`^orders +0 +2 +${head.id} +queued +\\d+(\\.\\d)? m?s +-$`, 'm'),
     )
     expect((await holdfast('job', next.id, '--url', url)).stdout).toMatch(/^partition +0$/m)
+    const jobsInPartition = (number: string) => topic('jobs', '--queue', 'orders', '--partition', number)
+    expect(await jobsInPartition('0')).toMatchObject({ jobs: [{ id: next.id }, { id: head.id }] })
+    expect(await jobsInPartition('1')).toMatchObject({ jobs: [] })
 
     const fail = ['topic', 'fail-head', 'orders', '0']
     expect(await stderrOf(...fail, '--id', next.id)).toMatch(/has the head .* \(INVALID_STATE\)/)

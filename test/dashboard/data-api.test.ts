@@ -8,6 +8,7 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import type { Overview, QueueDetail, Queues, Schedules, Streams, Topics, Workers } from '#dist/src/dashboard/api.js'
+import type { Jobs } from '#dist/src/dashboard/job-api.js'
 import { eventually, gate } from '../support/event.ts'
 import { over } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
@@ -151,6 +152,24 @@ test('dead-letters the head of a partition only if its ID matches', async () => 
   expect((await post('topics/orders/fail-head', { ...params, requestId: 'a', id: two.id })).status).toBe(409)
   expect((await post('topics/orders/fail-head', { ...params, requestId: 'b', id: one.id })).status).toBe(200)
   expect(await hf.get(one.id)).toMatchObject({ state: 'dlq', lastFailure: { message: 'poison' } })
+})
+
+test('lists and cancels the jobs of one partition only', async () => {
+  for (const key of 'abcdefgh') await hf.enqueue('order', {}, { topic: 'orders', key })
+  const { jobs } = await hf.list({ queue: 'orders' })
+  const partition = jobs[0]?.partition
+  const ids = jobs.filter((job) => job.partition === partition).map(({ id }) => id)
+  expect(ids.length).toBeLessThan(jobs.length)
+  const { get, post } = apiClient()
+  expect((await get<Jobs>(`jobs?queue=orders&partition=${partition}`)).jobs.map(({ id }) => id)).toEqual(ids)
+  const request = { action: 'cancel', asOf: Date.now() + 60_000, requestId: 'a' }
+  expect((await post('operations', { ...request, filter: { partition: 'first' } })).status).toBe(400)
+  const { body } = await post('operations', { ...request, filter: { queue: 'orders', partition } })
+  const { id: operation } = body as { id: string }
+  await hf.result(operation)
+  expect((await hf.list({ queue: 'orders', state: 'cancelled' })).jobs.map(({ id }) => id)).toEqual(ids)
+  // An earlier release reads only `filter`, which must not select the whole topic.
+  expect((await hf.get(operation))?.input).toMatchObject({ filter: { until: 0 } })
 })
 
 test("reports each consumer group's lag, slowest partition and oldest unread event", async () => {

@@ -33,6 +33,7 @@ const POLL_MS = 100
 
 const FILTER_FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },
+  partition: { type: 'string', meaning: 'only jobs in this partition of the topic that --queue names' },
   type: { type: 'string', meaning: 'only jobs of this type' },
   key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
   worker: { type: 'string', meaning: 'only jobs whose current or last attempt is on this worker' },
@@ -43,7 +44,7 @@ const FILTER_FLAGS = {
   cursor: { type: 'string', meaning: 'cursor from the previous page' },
 } as const
 const FILTER_USAGE =
-  '[--queue NAME] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
+  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--limit N] [--cursor CURSOR]'
 /** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
 const PAGE_TIMEOUT = '10s' as const
 
@@ -127,6 +128,7 @@ async function readPage(context: CommandContext, state: readonly JobState[] | un
 const parseFilter = (flags: FlagValues): ListOptions =>
   defined({
     queue: nameFlag(flags, 'queue'),
+    partition: numberFlag(flags, 'partition'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),
     worker: textFlag(flags, 'worker'),

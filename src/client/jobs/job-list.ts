@@ -23,12 +23,13 @@ import { parseDuration } from '../../core/time/duration.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
+import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { toRecord } from './job-record.ts'
 
 const OPTIONS = new Set([
   ...['queue', 'state', 'type', 'limit', 'cursor'],
-  ...['key', 'worker', 'metadata', 'since', 'until', 'within'],
+  ...['key', 'partition', 'worker', 'metadata', 'since', 'until', 'within'],
 ])
 /** Minimum store page size when filtering. Enqueue times of neighbouring jobs can be slightly out of order. */
 const PAGE_MIN = 100
@@ -105,7 +106,7 @@ function parseList(options: ListOptions): ParsedList {
 }
 
 function buildFilter(
-  { key, worker, metadata, since, until }: ListOptions,
+  { key, partition, worker, metadata, since, until }: ListOptions,
   times: { readonly since: number; readonly until: number },
 ): Filter | null {
   const rules: Filter[] = []
@@ -117,6 +118,10 @@ function buildFilter(
       (job) =>
         job.concurrencyKey === expected || job.idempotencyKey === expected || job.deduplication?.key === expected,
     )
+  }
+  if (partition !== undefined) {
+    const expected = parseInteger(partition, 'partition', 0, PARTITIONS_MAX - 1)
+    rules.push((job) => job.partition === expected)
   }
   if (worker !== undefined) {
     const expected = parseText(worker, 'worker', LIMITS.idempotencyKeyChars)

@@ -84,6 +84,27 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
   }
 
   describe('topic', () => {
+    it('lists the finished and unfinished jobs of one partition, page by page', async () => {
+      const hf = await harness().connect({ topics })
+      const finished = await put(hf, a, 2)
+      await starts(hf)
+      const waiting = await put(hf, a, 3)
+      // These newer jobs fill more than the first page that the store returns.
+      await put(hf, b, 110)
+      await hf.enqueue('plain', {})
+      const query = { queue: 'orders', partition: 0 }
+      const first = await hf.list({ ...query, limit: 4 })
+      const second = await hf.list({ ...query, limit: 4, cursor: first.cursor })
+      expect([first.jobs.length, second.cursor]).toEqual([4, null])
+      expect([...first.jobs, ...second.jobs].map(({ id }) => id)).toEqual([...finished, ...waiting].reverse())
+      expect((await hf.list({ partition: 0, state: 'queued' })).jobs.map(({ id }) => id)).toEqual(
+        [...waiting].reverse(),
+      )
+      expect((await hf.list({ queue: 'orders', partition: 2 })).jobs).toEqual([])
+      for (const partition of [-1, 0.5, 256, '0' as never])
+        expect(await codeOf(hf.list({ queue: 'orders', partition }))).toBe('INVALID_ARGUMENT')
+    })
+
     it('starts the jobs of a key in enqueue order and without overlap, across workers', async () => {
       const clients = [await harness().connect({ topics }), await harness().connect({ topics })]
       const [hf] = clients as [Holdfast]

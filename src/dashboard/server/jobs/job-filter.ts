@@ -2,8 +2,10 @@
 
 import { invalidArgument } from '../../../core/errors.ts'
 import { JOB_STATES, type JobRecord, type JobState, parseJobState } from '../../../core/job.ts'
+import { parseInteger } from '../../../core/options/config.ts'
 import { parseDuration } from '../../../core/time/duration.ts'
 import type { ListOptions } from '../../../definitions/job-requests.ts'
+import { PARTITIONS_MAX } from '../../../partitions/partition.ts'
 import { causeOfJob } from '../../causes.ts'
 import type { JobFilter } from '../../job-api.ts'
 import { META_PREFIX, TEXT_PARAMS } from './job-query.ts'
@@ -17,11 +19,13 @@ export function parseJobFilter(query: URLSearchParams, nowMs: number): JobFilter
   const meta = [...query].flatMap(([name, text]) =>
     name.startsWith(META_PREFIX) && text !== '' ? [[name.slice(META_PREFIX.length), text] as const] : [],
   )
+  const partition = query.get('partition')
   const since = parseTimeParam(query, 'since', nowMs)
   const until = parseTimeParam(query, 'until', nowMs)
   return {
     ...(states.length > 0 && { states: states.map(parseState) }),
     ...Object.fromEntries(texts),
+    ...(partition !== null && partition !== '' && { partition: parsePartition(partition) }),
     ...(meta.length > 0 && { meta: Object.fromEntries(meta) }),
     ...(since !== null && { since }),
     ...(until !== null && { until }),
@@ -34,6 +38,9 @@ function parseState(word: string): JobState {
   return state
 }
 
+const parsePartition = (text: string): number =>
+  parseInteger(/^\d+$/.test(text) ? Number(text) : text, 'partition', 0, PARTITIONS_MAX - 1)
+
 /** Returns null if the parameter is missing. */
 function parseTimeParam(query: URLSearchParams, name: 'since' | 'until', nowMs: number): number | null {
   const text = query.get(name)
@@ -42,9 +49,20 @@ function parseTimeParam(query: URLSearchParams, name: 'since' | 'until', nowMs: 
 }
 
 /** Returns the part of the filter that `hf.list` can apply: everything except `cause` and `text`. */
-export const toListOptions = ({ states, queue, type, key, worker, meta, since, until }: JobFilter): ListOptions => ({
+export const toListOptions = ({
+  states,
+  queue,
+  partition,
+  type,
+  key,
+  worker,
+  meta,
+  since,
+  until,
+}: JobFilter): ListOptions => ({
   ...(states !== undefined && { state: states }),
   ...(queue !== undefined && { queue }),
+  ...(partition !== undefined && { partition }),
   ...(type !== undefined && { type }),
   ...(key !== undefined && { key }),
   ...(worker !== undefined && { worker }),
@@ -76,10 +94,11 @@ const stringify = (value: unknown): string => (typeof value === 'string' ? value
  * data.
  */
 export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => JobRecord = (job) => job): Predicate {
-  const { states, queue, type, key, worker, meta, since, until, cause, text } = filter
+  const { states, queue, partition, type, key, worker, meta, since, until, cause, text } = filter
   const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
     queue !== undefined && ((job) => job.queue === queue),
+    partition !== undefined && ((job) => job.partition === partition),
     type !== undefined && ((job) => job.type === type),
     key !== undefined &&
       ((job) => job.concurrencyKey === key || job.idempotencyKey === key || job.deduplication?.key === key),

@@ -12,7 +12,7 @@ export interface ActiveFilter {
 }
 
 export const TEXT_PARAMS = ['queue', 'type', 'key', 'cause', 'worker', 'text'] as const
-const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'since', 'until']
+const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'partition', 'since', 'until']
 export const META_PREFIX = 'meta.'
 
 export const selectedStates = (query: URLSearchParams): readonly JobState[] => {
@@ -57,11 +57,13 @@ function parseTime(value: string | null, nowMs: number): number | null {
 export function toJobFilter(query: URLSearchParams, nowMs: number): JobFilter {
   const states = selectedStates(query)
   const meta = activeFilters(query).filter(({ param }) => param.startsWith(META_PREFIX))
+  const partition = query.get('partition')
   const since = parseTime(query.get('since'), nowMs)
   const until = parseTime(query.get('until'), nowMs)
   return {
     ...(states.length > 0 && { states }),
     ...Object.fromEntries(TEXT_PARAMS.flatMap((name) => (query.get(name) ? [[name, query.get(name)]] : []))),
+    ...(partition !== null && partition !== '' && { partition: Number(partition) }),
     ...(meta.length > 0 && {
       meta: Object.fromEntries(meta.map(({ param, value }) => [param.slice(META_PREFIX.length), value])),
     }),

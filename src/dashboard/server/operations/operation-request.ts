@@ -8,6 +8,7 @@ import type { JobFilter, OperationRequest } from '../../job-api.ts'
 import type { Access, RouteContext } from '../context.ts'
 import { canView, OPERATIONS_QUEUE } from '../jobs/job-access.ts'
 import { jobMatcher, parseJobFilter } from '../jobs/job-filter.ts'
+import { TEXT_PARAMS } from '../jobs/job-query.ts'
 
 export type Action = OperationRequest['action']
 
@@ -24,7 +25,7 @@ export interface OperationInput extends Omit<OperationRequest, 'requestId'> {
 }
 
 const BODY_FIELDS = new Set(['requestId', 'action', 'filter', 'ids', 'asOf', 'expect', 'overMs', 'children'])
-const FILTER_FIELDS = new Set(['states', 'queue', 'type', 'key', 'cause', 'worker', 'text', 'meta', 'since', 'until'])
+const FILTER_FIELDS = new Set(['states', ...TEXT_PARAMS, 'partition', 'meta', 'since', 'until'])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000
@@ -72,9 +73,18 @@ export function parseRequest({ body, access, source }: RouteContext): OperationI
 
 /** Reads the input of an operation's job. It is stored with the keys `lanes` and `filter.lane`, which every release reads. */
 export function readInput(input: unknown): OperationInput {
-  const task = withCurrentNames(input as OperationInput)
-  return { ...task, filter: withCurrentNames(task.filter) }
+  const { partitionFilter, ...task } = withCurrentNames(input as StoredInput)
+  return { ...task, filter: withCurrentNames(partitionFilter ?? task.filter) }
 }
+
+type StoredInput = OperationInput & { readonly partitionFilter?: JobFilter }
+
+/**
+ * A dashboard of release 0.3.0 may run the operation. It would ignore `filter.partition` and change the whole topic, so
+ * such a filter is stored in another field, and `filter` matches no job.
+ */
+export const toStoredInput = (task: OperationInput): StoredInput =>
+  task.filter.partition === undefined ? task : { ...task, filter: { until: 0 }, partitionFilter: task.filter }
 
 function parseJobIds(ids: unknown): readonly JobId[] {
   if (Array.isArray(ids) && ids.length <= IDS_MAX && ids.every((id) => typeof id === 'string')) return [...new Set(ids)]

@@ -13,7 +13,14 @@ import type { RouteContext, Routes } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
 import { parseRequestId } from '../idempotent-requests.ts'
 import { jobNotFound, OPERATIONS_QUEUE, requireAbility } from '../jobs/job-access.ts'
-import { canViewOperation, type OperationInput, parseRequest, readInput, requireExpected } from './operation-request.ts'
+import {
+  canViewOperation,
+  type OperationInput,
+  parseRequest,
+  readInput,
+  requireExpected,
+  toStoredInput,
+} from './operation-request.ts'
 import { type Checkpoint, OperationRun } from './operation-run.ts'
 
 /** The crash limit is high because the process also does other work, so a crash is rarely the operation's fault. */
@@ -79,7 +86,7 @@ async function startOperation(ctx: RouteContext): Promise<Operation> {
   const total = task.total ?? (await new OperationRun(source, task, redact).count(() => performance.now() < deadline))
   if (total !== null) requireExpected(total, task.expect)
   const key = { idempotencyKey: `request ${requestId}` }
-  const { id, deduplicated } = await source.enqueue(OPERATION_JOB, withLaneKeys({ ...task, total }), key)
+  const { id, deduplicated } = await source.enqueue(OPERATION_JOB, withLaneKeys(toStoredInput({ ...task, total })), key)
   const subject = task.ids === undefined ? JSON.stringify(task.filter) : `${task.ids.length} jobs`
   if (!deduplicated) audit({ action: task.action, subject, ...(total !== null && { count: total }) })
   await ensureWorker(ctx)

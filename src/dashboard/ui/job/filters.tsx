@@ -31,6 +31,7 @@ const STATE_ORDER: readonly JobState[] = [
 const FIELDS = {
   type: { name: 'Type', hint: 'mail.send' },
   queue: { name: 'Queue', hint: 'mail' },
+  partition: { name: 'Partition', hint: '3' },
   text: { name: 'Text', hint: 'in ID, key, metadata or error' },
   key: { name: 'Key', hint: 'order-4711' },
   meta: { name: 'Metadata', hint: 'tenant=42' },

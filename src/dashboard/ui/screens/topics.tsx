@@ -16,7 +16,7 @@ import { State } from '../parts/state.tsx'
 import { type Column, None, Table } from '../parts/table.tsx'
 import { showToast } from '../parts/toast.tsx'
 import { isAllowed, mutate, useResource } from '../requests.ts'
-import { apiPath } from '../routes.ts'
+import { apiPath, href } from '../routes.ts'
 import { topicSummary, topicsHeadline } from '../topic-state.ts'
 
 const EVERY_MS = 3_000
@@ -99,7 +99,18 @@ const partitionTooltip = ({ partition, depth, head, owner }: Partition): string 
   `partition ${partition}: ${depth === 0 ? 'empty' : plural(depth, 'job')}${head === null ? '' : `, head age ${formatAge(head.ageMs)}`}${owner === null ? ', no worker assigned' : ''}`
 
 const COLUMNS: readonly Column<Row>[] = [
-  { head: 'Partition', phone: 'above', cell: ({ partition }) => partition },
+  {
+    head: 'Partition',
+    phone: 'above',
+    cell: ({ topic, partition }) => (
+      <a
+        href={href(`/jobs?queue=${encodeURIComponent(topic)}&partition=${partition}`)}
+        aria-label={`Jobs in partition ${partition}`}
+      >
+        {partition}
+      </a>
+    ),
+  },
   { head: 'Head job', phone: 'above', cell: ({ head }) => (head === null ? <None /> : <JobLink id={head.id} />) },
   { head: 'State', phone: 'above', cell: ({ head }) => (head === null ? <None /> : <State state={head.state} />) },
   {
