@@ -116,6 +116,7 @@ export type {
   ReplayOptions,
 } from './definitions/job-requests.ts'
 export type { KeyInfo, KeyListOptions, KeyPage, KeyPolicyOptions } from './definitions/key-policy.ts'
+export type { EnqueuingJob, Middleware, RunningJob } from './definitions/middleware.ts'
 export type {
   EnqueueRate,
   PauseOptions,

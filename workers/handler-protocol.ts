@@ -89,6 +89,8 @@ export interface ThreadContract {
  * yet validated.
  */
 export interface ThreadEnqueue {
+  /** The metadata after the `enqueue` hooks of the handler module. Absent if the module has none. */
+  readonly metadata?: unknown
   readonly contract: ThreadContract | null
   readonly options: EnqueueOptions | null
   /** Absent outside of steps. */

@@ -28,6 +28,8 @@ export class TaskScope {
   flushOutput: (() => void) | null = null
   /** Called when the job is suspended. The attempt is then over, whatever the handler still does. */
   onSuspend: (reason: HoldfastError) => void = () => undefined
+  /** Called when the job is suspended, so that the module's middleware can finish. Null without middleware. */
+  suspendMiddleware: (() => void) | null = null
   /** Called on abort, before the listeners of the signal. */
   onAbort: () => void = () => undefined
   /** Waits for the steps that are still running. Null if the handler has used no steps. */
@@ -59,7 +61,9 @@ export class TaskScope {
     this.#reason = reason
     this.onAbort()
     this.#controller?.abort(reason)
-    if (this.isSuspended) this.onSuspend(reason)
+    if (!this.isSuspended) return
+    this.suspendMiddleware?.()
+    this.onSuspend(reason)
   }
 
   /** True if the job was suspended. The handler's pending calls are then never answered. */

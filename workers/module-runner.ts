@@ -11,15 +11,19 @@ import { HoldfastError } from '../src/core/errors.ts'
 import { toFailure } from '../src/core/failure.ts'
 import { importModule } from '../src/core/import-module.ts'
 import type { JobContext } from '../src/definitions/job-definition.ts'
+import { type Middleware, parseMiddleware, withHook } from '../src/definitions/middleware.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { runBatch } from './batch-runner.ts'
 import type { LoadMessage, LoadReply, RunReply } from './handler-protocol.ts'
 import type { MainChannel, TaskScope } from './main-channel.ts'
+import { wrapHandler } from './module-middleware.ts'
 import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
 import { createContext, type ModuleSetup } from './thread-transport.ts'
 
 interface LoadedModule extends ModuleSetup {
   readonly handler: (input: unknown, context: JobContext<unknown>) => unknown
+  /** The module's middleware that has a `run` hook. */
+  readonly runMiddleware: readonly Middleware[]
 }
 
 const asObject = (value: unknown): object | null =>
@@ -50,6 +54,14 @@ function invalidModule(href: string, problem: string, cause?: unknown): Holdfast
 const describeError = (error: unknown): string => {
   const failure = toFailure(error)
   return failure.name === undefined ? failure.message : `${failure.name}: ${failure.message}`
+}
+
+function readMiddleware(namespace: object, href: string): readonly Middleware[] {
+  try {
+    return parseMiddleware(Reflect.get(namespace, 'middleware') ?? readExport(namespace, 'middleware'))
+  } catch (error) {
+    throw invalidModule(href, `invalid export ${toFailure(error).message}`, error)
+  }
 }
 
 async function importHandlerModule(href: string): Promise<object> {
@@ -109,9 +121,12 @@ export class ModuleRunner {
       const module = this.#loaded[request.module] ?? (await this.#loadFor(scope, request))
       const context = createContext(scope, this.#channel, request, module)
       if (request.reportsStart) this.#channel.started(scope)
+      const { runMiddleware } = module
+      const handler =
+        runMiddleware.length === 0 ? module.handler : wrapHandler(module.handler, runMiddleware, request, scope)
       const outcome = request.isBatch
-        ? ([await runBatch(module.handler, input as readonly ItemMessage[], context)] as const)
-        : prepareOutput(await awaitUnlessSuspended(scope, module.handler(input, context)))
+        ? ([await runBatch(handler, input as readonly ItemMessage[], context)] as const)
+        : prepareOutput(await awaitUnlessSuspended(scope, handler(input, context)))
       if (scope.detachedSent !== null) await awaitUnlessSuspended(scope, scope.detachedSent)
       this.#channel.flushAttempt(scope)
       return [scope.sentMessages, ...outcome]
@@ -157,6 +172,7 @@ export class ModuleRunner {
     const handler = readExport(namespace, 'default')
     if (typeof handler !== 'function')
       throw invalidModule(href, 'expected `export default` of a function (input, ctx) => output')
+    const middleware = readMiddleware(namespace, href)
     const setup = readExport(namespace, 'setup')
     let context: unknown
     try {
@@ -166,6 +182,8 @@ export class ModuleRunner {
     }
     const module: LoadedModule = {
       handler: handler as LoadedModule['handler'],
+      runMiddleware: withHook(middleware, 'run'),
+      enqueueMiddleware: withHook(middleware, 'enqueue'),
       context,
       transaction: transactionOpenerOf(namespace, context),
     }

@@ -28,7 +28,10 @@ export async function prepareSubJobs(
   } catch (thrown) {
     const cause = isHoldfastError(thrown)
       ? thrown
-      : invalidArgument('job', `a key function of the job definition failed: ${toFailure(thrown).message}`)
+      : invalidArgument(
+          'job',
+          `a key function of the job definition or a middleware failed: ${toFailure(thrown).message}`,
+        )
     const { code, message, details } = index === null ? cause : withInputIndex(method, index, cause)
     return { error: { code, message, details } }
   }

@@ -5,13 +5,14 @@
 import { type ContextTransport, HandlerContext } from '../src/actors/attempt/handler-context.ts'
 import type { JobInfo, RunRequest } from '../src/actors/pool/run-message.ts'
 import { systemClock } from '../src/core/clock.ts'
-import { parseJobType, parseName } from '../src/core/options/config.ts'
+import { DEFAULTS, parseJobType, parseName } from '../src/core/options/config.ts'
 import { unwrapToJson } from '../src/core/time/instant.ts'
 import { loggedLine } from '../src/core/values/log-fields.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import { resolveDeduplication } from '../src/definitions/deduplication.ts'
 import { checkInput, requireJobDefinition } from '../src/definitions/input-validation.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../src/definitions/job-definition.ts'
+import { type Middleware, runEnqueueHooks } from '../src/definitions/middleware.ts'
 import type { TopicKey } from '../src/definitions/topic.ts'
 import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { sendable } from './clonable.ts'
@@ -30,6 +31,8 @@ export interface ModuleSetup {
   /** The value that the module's `setup()` returned. */
   readonly context: unknown
   readonly transaction: OpenTransaction | null
+  /** The module's middleware that has an `enqueue` hook. */
+  readonly enqueueMiddleware: readonly Middleware[]
 }
 
 class ThreadTransport implements ContextTransport {
@@ -39,6 +42,7 @@ class ThreadTransport implements ContextTransport {
   readonly #scope: TaskScope
   readonly #channel: MainChannel
   readonly #openTransaction: OpenTransaction | null
+  readonly #middleware: readonly Middleware[]
   #progress: ThreadProgress | null = null
   #output: ThreadOutput | null = null
   #steps: ThreadSteps | null = null
@@ -50,6 +54,7 @@ class ThreadTransport implements ContextTransport {
     this.#scope = scope
     this.#channel = channel
     this.#openTransaction = setup.transaction
+    this.#middleware = setup.enqueueMiddleware
   }
 
   get signal(): AbortSignal {
@@ -57,7 +62,9 @@ class ThreadTransport implements ContextTransport {
   }
 
   get steps(): ThreadSteps {
-    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction, enqueueRequest)
+    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction, (job, input, options) =>
+      enqueueRequest(job, input, options, this.#middleware),
+    )
     return this.#steps
   }
 
@@ -74,7 +81,7 @@ class ThreadTransport implements ContextTransport {
   async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Result<'enqueue'> {
     let request: ReturnType<typeof enqueueRequest>
     try {
-      request = enqueueRequest(job, input, options)
+      request = enqueueRequest(job, input, options, this.#middleware)
     } catch (error) {
       await validateAsClient(job, input, options ?? {})
       throw error
@@ -107,7 +114,12 @@ class ThreadTransport implements ContextTransport {
 }
 
 /** Copies the arguments now, because the handler may change them while an asynchronous schema is still validating. */
-function enqueueRequest(job: JobContract | string, input: unknown, enqueueOptions: EnqueueOptions | undefined) {
+function enqueueRequest(
+  job: JobContract | string,
+  input: unknown,
+  enqueueOptions: Options,
+  middleware: readonly Middleware[],
+) {
   const step = currentStepCall()
   const contract = typeof job === 'string' ? null : plainDefinition(requireJobDefinition(job))
   const keyed = withConcurrencyKey(job, input, withTopicKey(job, input, enqueueOptions))
@@ -116,8 +128,28 @@ function enqueueRequest(job: JobContract | string, input: unknown, enqueueOption
     contract,
     options: (sendable(withPlainTimes(plain), 'options') as EnqueueOptions | undefined) ?? null,
     ...(step !== undefined && { step }),
+    ...(middleware.length > 0 && applyMiddleware(job, input, enqueueOptions ?? {}, middleware)),
   }
   return { jobType: typeof job === 'string' ? job : job.type, input: sendable(input, 'input'), options }
+}
+
+/** Runs the module's `enqueue` hooks. The main thread validates the metadata, before and after its own hooks. */
+function applyMiddleware(
+  job: JobContract | string,
+  input: unknown,
+  options: EnqueueOptions,
+  middleware: readonly Middleware[],
+): Pick<ThreadEnqueue, 'metadata'> {
+  const original = options.metadata ?? {}
+  if (typeof original !== 'object' || Array.isArray(original)) return {}
+  const target: Pick<JobContract, 'type' | 'queue' | 'topic'> =
+    typeof job === 'string' ? { type: job, queue: DEFAULTS.queue } : job
+  const queue = options.topic ?? target.topic ?? options.queue ?? target.queue
+  const copy = fromCloneable(structuredClone(sendable(original, 'metadata'))) as Record<string, unknown>
+  const metadata = runEnqueueHooks(middleware, { type: target.type, queue, input, metadata: copy })
+  const isStillEmpty =
+    Object.keys(original).length === 0 && metadata === copy && Object.values(copy).every((value) => value === undefined)
+  return isStillEmpty ? {} : { metadata: sendable(metadata, 'metadata') }
 }
 
 /**
@@ -131,6 +163,7 @@ async function validateAsClient(job: JobContract | string, input: unknown, optio
     sender: () => '',
     now: () => systemClock.now(),
     payloadBytesMax: Number.POSITIVE_INFINITY,
+    middleware: [],
     requireTopics: NOOP,
     requireContinuations: NOOP,
   })

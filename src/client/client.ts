@@ -282,7 +282,7 @@ function createServices(platform: Platform) {
     feeds.notify(id)
     outputs.notify(id)
   }
-  const definition = definitionContext({ backend, clock, random, payloadBytesMax })
+  const definition = definitionContext({ middleware: options.middleware, backend, clock, random, payloadBytesMax })
   const hooks: HookTrigger = new HookTrigger({
     backend,
     definition,
@@ -332,7 +332,8 @@ function createServices(platform: Platform) {
     ...{ backend, clock, timers, random, retention, unknownTypeMs, payloadBytesMax, onFinished, dependencyResolver },
     ...{ warn, schedulers, logger: options.logger, release: options.release, meter, spans, attemptCounts },
     inspect: options.inspect,
-    enqueue: (job, input, enqueueOptions) => jobs.enqueue(job, input, enqueueOptions),
+    middleware: options.middleware,
+    enqueue: (job, input, enqueueOptions, added) => jobs.enqueue(job, input, enqueueOptions, added),
     publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,
     parents: (job) => parentsOf(job, backend),

@@ -8,6 +8,7 @@ import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnk
 import { createLogger, guardLogger, type Logger } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/feed.ts'
+import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
 import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
 import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
@@ -47,6 +48,8 @@ export interface ConnectOptions {
   readonly inspect?: Inspect | { readonly next?: Inspect }
   /** A prom-client `Registry`. Holdfast adds its metrics to it and starts collecting them immediately. */
   readonly metrics?: MetricsRegistry
+  /** Hooks for every job that this client enqueues, and around every attempt of its workers. The first is outermost. */
+  readonly middleware?: readonly Middleware[]
   /** Maximum size of an encoded input or output, in bytes. Default 1 MiB. */
   readonly payloadBytesMax?: number
   /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
@@ -95,6 +98,7 @@ const OPTIONS = new Set([
   'logger',
   'inspect',
   'metrics',
+  'middleware',
   'payloadBytesMax',
   'keepCompleted',
   'keepCancelled',
@@ -114,6 +118,7 @@ export interface ParsedOptions {
   readonly logger: Logger
   readonly inspect: Inspect | null
   readonly metrics: MetricsRegistry | null
+  readonly middleware: readonly Middleware[]
   readonly payloadBytesMax: number
   readonly retention: Retention
   /** Null means that jobs of an unknown type wait forever. */
@@ -138,6 +143,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
     inspect: options.inspect === undefined ? null : guardInspect(parseInspect(options.inspect), logger),
     metrics: options.metrics === undefined ? null : parseRegistry(options.metrics),
     payloadBytesMax: parseInteger(payloadBytesMax, 'payloadBytesMax', 1, PAYLOAD_BYTES_LIMIT),
+    middleware: parseMiddleware(options.middleware),
     retention: parseRetention(options),
     topics: parseTopics(options.topics),
     feed: parseFeed(options.feed),

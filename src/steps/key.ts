@@ -20,6 +20,11 @@ export interface StepEnqueue {
   readonly job: JobContract | string
   readonly input: unknown
   readonly options: EnqueueOptions
+  /**
+   * The options as the handler passed them, if the middleware of its module has changed `options`. They identify the
+   * job, because middleware may add different metadata in every retry.
+   */
+  readonly handlerOptions?: EnqueueOptions
 }
 
 /** 132 bits in base64url. */
@@ -43,7 +48,8 @@ export class EnqueueKeys {
 }
 
 /** Times such as `runAt` are left out: they are often computed from the clock, and would differ in every retry. */
-function digestOf({ job, input, options }: StepEnqueue, payloadBytesMax: number): string {
+function digestOf(enqueue: StepEnqueue, payloadBytesMax: number): string {
+  const { job, input, handlerOptions: options = enqueue.options } = enqueue
   const { queue, topic, key, concurrencyKey, idempotencyKey, metadata } = options
   const [type, defaultQueue] = typeof job === 'string' ? [job] : [job.type, job.queue]
   const target = [type, queue ?? defaultQueue, topic, key, concurrencyKey, idempotencyKey, parseAfter(options)?.parents]

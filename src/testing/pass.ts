@@ -109,7 +109,7 @@ export class Pass implements RunWatcher {
       clock: time,
       timers: time,
       random: systemRandom,
-      options: { logger: silentLogger() },
+      options: { logger: silentLogger(), middleware: this.#options.middleware ?? [] },
       replaceSubJobs: (subJobs) => this.#subJobs.createService(subJobs),
     })
     try {

@@ -1,5 +1,6 @@
 /** The options and the result of `rehearse()`. */
 import type { AppContext } from '../definitions/job-definition.ts'
+import type { Middleware } from '../definitions/middleware.ts'
 import type { StepRecord } from '../definitions/step.ts'
 
 /** Declared as a method, so that a stub can annotate its input with a narrower type. */
@@ -46,6 +47,8 @@ export interface RehearseOptions<Context = AppContext> {
    * behaves differently than it did without crashes.
    */
   readonly crash?: 'everywhere'
+  /** Middleware, as in `connect`. Its `enqueue` hook also receives the rehearsed job, and `run` wraps every run. */
+  readonly middleware?: readonly Middleware[]
   /** The value of `ctx.context` in the handler. */
   readonly context?: Context
   /**

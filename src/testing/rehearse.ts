@@ -12,7 +12,7 @@ import type { Invocation, Rehearsal, RehearseOptions, SubJobStub } from './rehea
 
 export type { Invocation, Rehearsal, RehearseOptions, SubJobStub }
 
-const OPTIONS = new Set(['results', 'subJobs', 'signals', 'crash', 'context', 'transaction'])
+const OPTIONS = new Set(['results', 'subJobs', 'signals', 'crash', 'context', 'transaction', 'middleware'])
 
 /**
  * Runs a handler to completion in a test, without waiting for sleeps, `waitFor` timeouts or retry delays. Rejects with

@@ -13,6 +13,7 @@ import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel } from '../core/telemetry.ts'
 import type { Handler, RetryOption } from '../definitions/job-definition.ts'
+import { type Middleware, withHook } from '../definitions/middleware.ts'
 import type { Retention } from '../definitions/retention.ts'
 import type { PublishEvent } from '../definitions/stream.ts'
 import type { OpenTransaction } from '../transactions/caller-transaction.ts'
@@ -37,6 +38,8 @@ export interface WorkerSettings {
   readonly reapMs: number
   readonly killGraceMs: number
   readonly handlers: ReadonlyMap<string, Handler<unknown>>
+  /** Runs after the client's middleware. */
+  readonly middleware: readonly Middleware[]
   readonly context: unknown
   readonly retry: RetryOption | null
   readonly queueRetry: ReadonlyMap<string, RetryOption>
@@ -68,7 +71,10 @@ export interface Engine extends ActorServices {
   /** The application's release name, or null if it is not set. */
   readonly release: string | null
   readonly spans: SpanSwitch
-  readonly enqueue: AttemptEnvironment['enqueue']
+  readonly middleware: readonly Middleware[]
+  readonly enqueue: (
+    ...args: [...Parameters<AttemptEnvironment['enqueue']>, workerMiddleware?: readonly Middleware[]]
+  ) => ReturnType<AttemptEnvironment['enqueue']>
   readonly publish: PublishEvent
   readonly dependencyResolver: DependencyResolver
   readonly subJobs: AttemptEnvironment['subJobs']
@@ -80,6 +86,21 @@ export interface Engine extends ActorServices {
 /** The engine of one worker. Application code runs in the async context in which the worker was created. */
 export interface WorkerEngine extends Engine {
   readonly inContext: InContext
+}
+
+/** Returns the services of an attempt that depend on the middleware of the client and of the worker. */
+export function bindMiddleware(
+  { middleware: ofClient, enqueue, subJobs }: Engine,
+  { middleware: ofWorker }: WorkerSettings,
+): Pick<AttemptEnvironment, 'middleware' | 'enqueue' | 'subJobs'> {
+  const middleware = withHook([...ofClient, ...ofWorker], 'run')
+  const workerMiddleware = withHook(ofWorker, 'enqueue')
+  if (workerMiddleware.length === 0) return { middleware, enqueue, subJobs }
+  return {
+    middleware,
+    enqueue: (job, input, options) => enqueue(job, input, options, workerMiddleware),
+    subJobs: { ...subJobs, prepare: (caller, request) => subJobs.prepare(caller, { ...request, workerMiddleware }) },
+  }
 }
 
 export function bindEngine(engine: Engine): WorkerEngine {

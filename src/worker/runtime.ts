@@ -36,7 +36,7 @@ import { DEFAULTS } from '../core/options/config.ts'
 import { originOf } from '../core/origin.ts'
 import { logAttempt } from '../core/telemetry.ts'
 import type { ThreadHandler } from '../definitions/job-definition.ts'
-import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
+import { bindEngine, bindMiddleware, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { registerWorker } from './registration.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { WaitingSlots } from './waiting-slots.ts'
@@ -151,14 +151,14 @@ export class Runtime {
   private environment(): AttemptEnvironment {
     const { settings, pool, lostSlotTracker: lostSlots, updates } = this
     const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
-    const { backend, enqueue, publish, parents, spans, meter } = this.engine
+    const { backend, publish, parents, spans, meter } = this.engine
     const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
     const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
     return {
       ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
       ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
-      ...{ pool, lostSlots, updates, enqueue, publish, parents, spans, transaction: settings.transaction },
-      subJobs: this.engine.subJobs,
+      ...{ pool, lostSlots, updates, publish, parents, spans, transaction: settings.transaction },
+      ...bindMiddleware(this.engine, settings),
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {

@@ -9,6 +9,7 @@ import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
 import { type Duration, parseDuration, parseLease } from '../core/time/duration.ts'
 import { batchInTopic } from '../definitions/batch-options.ts'
 import type { AppContext, Handler, RetryOption } from '../definitions/job-definition.ts'
+import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { type OpenTransaction, parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import type { LogRetention, WorkerSettings } from './engine.ts'
 import { parseQueues, parseRetryOption, type QueueChoice } from './queue-options.ts'
@@ -83,6 +84,11 @@ export interface WorkerOptions<Context = AppContext> {
    * `(work) => db.transaction().execute(work)`. A handler module that runs in a thread exports its own `transaction`.
    */
   readonly transaction?: OpenTransaction
+  /**
+   * Hooks that run after those of `connect`: around every attempt of this worker, and for the jobs that its handlers
+   * enqueue through `ctx`.
+   */
+  readonly middleware?: readonly Middleware[]
   /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
   readonly killGrace?: Duration
 }
@@ -119,6 +125,7 @@ const OPTIONS = new Set([
   'prefetch',
   'keepLogs',
   'transaction',
+  'middleware',
 ])
 
 const STOP_OPTIONS = new Set(['deadline'])
@@ -183,6 +190,7 @@ export function toSettings(
     prefetch: parseInteger(prefetch, 'prefetch', 0, LIMITS.prefetch),
     killGraceMs: parseDuration(killGrace, 'killGrace'),
     handlers,
+    middleware: parseMiddleware(options.middleware),
     context: options.context,
     retry: options.retry === undefined ? null : parseRetryOption(options.retry, 'retry'),
     queueRetry,

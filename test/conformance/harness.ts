@@ -97,6 +97,7 @@ import { crashSuite } from './worker/crash.suite.ts'
 import { leaseSuite } from './worker/lease.suite.ts'
 import { leaseKeeperSuite } from './worker/lease-keeper.suite.ts'
 import { leaseLossSuite } from './worker/lease-loss.suite.ts'
+import { middlewareSuite } from './worker/middleware.suite.ts'
 import { stopSuite } from './worker/stop.suite.ts'
 import { unknownTypeSuite } from './worker/unknown-type.suite.ts'
 import { workerSuite } from './worker/worker.suite.ts'
@@ -184,6 +185,7 @@ const SUITES = [
   hookCausesSuite,
   hookEnqueueSuite,
   hookDeliverySuite,
+  middlewareSuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

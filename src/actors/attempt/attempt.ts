@@ -21,6 +21,7 @@ import {
   parseRetryPolicy,
   type RetryOption,
 } from '../../definitions/job-definition.ts'
+import type { Middleware } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
@@ -47,6 +48,8 @@ export interface AttemptEnvironment {
   readonly inContext: InContext
   readonly workerId: string
   readonly handlers: ReadonlyMap<string, Handler<unknown>>
+  /** The middleware that has a `run` hook, outermost first. */
+  readonly middleware: readonly Middleware[]
   readonly pool: PoolActor | null
   /** Tracks the slots whose handlers cannot be stopped. */
   readonly lostSlots: LostSlots

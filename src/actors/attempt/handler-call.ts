@@ -4,18 +4,21 @@
  * acks. It never throws.
  */
 import { decodeValue } from '../../backends/codec.ts'
+import type { InContext } from '../../core/async-context.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
-import type { ThreadRun, ThreadTask } from '../pool/thread-run.ts'
+import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
 import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { HandlerContext } from './handler-context.ts'
 import { InlineTransport, jobInfoOf } from './inline-transport.ts'
 import { lowestEnabledLevel } from './job-log.ts'
+import { MiddlewareCall } from './middleware-call.ts'
+import { discardsOutput } from './middleware-chain.ts'
 import { outputToStore, warnOutputOmitted } from './output.ts'
 import { AttemptServices } from './thread-services.ts'
 import { failureOf, isThenable, type Schema, validateWithSchema } from './user-values.ts'
@@ -44,6 +47,8 @@ export class HandlerCall {
   thread: ThreadRun | null = null
   /** Settles when an asynchronous inline handler has finished. */
   inlineResult: PromiseLike<unknown> | null = null
+  /** Null if the worker has no `run` hooks, and until the input is validated. */
+  middleware: MiddlewareCall | null = null
 
   constructor(
     readonly owner: CallOwner,
@@ -81,10 +86,14 @@ export class HandlerCall {
    * is lost.
    */
   terminate(reason: HoldfastError): void {
-    if (this.thread !== null) {
-      this.thread.kill()
+    const { thread, middleware } = this
+    if (thread !== null && middleware?.isInHandler !== false) {
+      thread.kill()
+      // The grace period is over, so the attempt does not wait for the hooks.
+      if (middleware !== null) void thread.outcome.then(() => this.owner.endWithError(reason))
       return
     }
+    if (middleware !== null) this.inlineResult = middleware.abandon(reason)
     const { id: jobId, type, attempt } = this.owner.job
     if (isThenable(this.inlineResult))
       this.owner.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.inlineResult)
@@ -123,8 +132,33 @@ export class HandlerCall {
 
   protected run(input: unknown): void {
     if (!this.owner.begin()) return
-    if (this.handler.kind === 'thread') this.runInPool(this.handler, input)
+    if (this.owner.env.middleware.length > 0) this.runWithMiddleware(input)
+    else if (this.handler.kind === 'thread') this.runInPool(this.handler, input)
     else this.runInline(this.handler, input)
+  }
+
+  private runWithMiddleware(input: unknown): void {
+    const { owner, handler } = this
+    const decodeInput = (): unknown => (this.isSentEncoded ? decodeValue(input as Payload) : input)
+    const middleware = new MiddlewareCall(owner, { input: decodeInput, batch: null })
+    this.middleware = middleware
+    let outcome: ThreadOutcome | undefined
+    const call = async (): Promise<unknown> => {
+      // The time limit may have passed while a hook was blocking the event loop.
+      if (!owner.begin()) throw owner.abortedBy
+      if (handler.kind === 'inline') return await handler.run(input, new HandlerContext(new InlineTransport(owner)))
+      outcome = await middleware.startInPool((inHooks) => this.startInPool(handler, input, inHooks))
+      if (outcome.kind === 'succeeded') return outcome.output
+      throw middleware.toError(outcome.failure)
+    }
+    owner.env.spans.on?.begin(owner.job)
+    void middleware.run(call).then(
+      (output) => (outcome === undefined ? this.onHandlerReturned(output, null) : this.onThreadFinished(outcome)),
+      (error: unknown) => {
+        if (outcome !== undefined && middleware.isThreadError(error)) this.onThreadFinished(outcome)
+        else owner.endWithError(error)
+      },
+    )
   }
 
   private runInline(handler: InlineHandler<unknown>, input: unknown): void {
@@ -141,14 +175,22 @@ export class HandlerCall {
     }
   }
 
-  private runInPool({ module, isolation }: ThreadHandler, input: unknown): void {
+  private runInPool(handler: ThreadHandler, input: unknown): void {
+    this.owner.env.spans.on?.begin(this.owner.job)
+    void this.startInPool(handler, input, null).then((outcome) => this.onThreadFinished(outcome))
+  }
+
+  private startInPool(
+    { module, isolation }: ThreadHandler,
+    input: unknown,
+    inHooks: InContext | null,
+  ): Promise<ThreadOutcome> {
     const { owner, isSentEncoded: isEncoded } = this
     const { job, env } = owner
     if (env.pool === null) {
-      owner.endWithError(new HoldfastError('INTERNAL', 'the worker has a thread handler but no pool'))
-      return
+      const failure = { code: 'INTERNAL', message: 'the worker has a thread handler but no pool' }
+      return Promise.resolve({ kind: 'failed', failure })
     }
-    env.spans.on?.begin(job)
     const task: ThreadTask = {
       module,
       isolation,
@@ -160,11 +202,13 @@ export class HandlerCall {
       onSkipped: () => this.abortedWhileLoading(),
       job: jobInfoOf(owner),
     }
-    this.thread = env.pool.run(task, new AttemptServices(owner))
-    void this.thread.outcome.then((outcome) => {
-      if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.omitted)
-      else owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
-    })
+    this.thread = env.pool.run(task, new AttemptServices(owner, inHooks))
+    return this.thread.outcome
+  }
+
+  private onThreadFinished(outcome: ThreadOutcome): void {
+    if (outcome.kind === 'succeeded') this.onHandlerReturned(outcome.output, outcome.omitted)
+    else this.owner.endWithFailure(outcome.failure, outcome.kind === 'unloaded')
   }
 
   /**
@@ -184,9 +228,7 @@ export class HandlerCall {
   protected onHandlerReturned(output: unknown, omitted: OmittedOutput | null): void {
     const { owner } = this
     if (owner.isOver) return
-    const code = owner.abortedBy?.code
-    const isTooLate = code === 'TIMEOUT' || code === 'DEADLINE_EXCEEDED' || code === 'LEASE_LOST'
-    if (isTooLate) owner.endWithError(owner.abortedBy)
+    if (discardsOutput(owner.abortedBy)) owner.endWithError(owner.abortedBy)
     else this.validateOutput(output, omitted)
   }
 

@@ -7,6 +7,7 @@ import { originOf, ownMetadata } from '../../core/origin.ts'
 import { isDetachedCall } from '../../core/steps/invoke-arguments.ts'
 import { requireFunction } from '../../core/steps/misuse.ts'
 import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
+import type { StepEnqueue } from '../../steps/key.ts'
 import { commitStep } from '../../transactions/step-commit.ts'
 import { OutputBuffer } from '../live-output/output-buffer.ts'
 import type { JobInfo } from '../pool/run-message.ts'
@@ -76,8 +77,12 @@ export class InlineTransport implements ContextTransport {
     return this.output.emit(value, isInsideStep(this.#owner))
   }
 
-  async enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions | null): Promise<Enqueued> {
-    const { id, deduplicated } = await enqueueFrom(this.#requireLease(), { job, input, options: options ?? {} })
+  enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions | null): Promise<Enqueued> {
+    return this.enqueueRequest({ job, input, options: options ?? {} })
+  }
+
+  async enqueueRequest(request: StepEnqueue): Promise<Enqueued> {
+    const { id, deduplicated } = await enqueueFrom(this.#requireLease(), request)
     // Plain data instead of the job handle, so that it can be sent to a thread or returned as the job's output.
     return { id, deduplicated }
   }

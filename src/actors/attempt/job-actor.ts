@@ -105,7 +105,8 @@ export class JobActor implements CallOwner, Member {
 
   /** Settles when an asynchronous inline handler has finished. Null for other handlers. */
   get inlineResult(): PromiseLike<unknown> | null {
-    return this.call?.inlineResult ?? null
+    if (this.call === null || this.isInThread) return null
+    return this.call.middleware?.handlerResult ?? this.call.inlineResult
   }
 
   get deadlineInMs(): number | null {
@@ -205,10 +206,13 @@ export class JobActor implements CallOwner, Member {
     // Only a lost lease or a suspension replaces an earlier abort reason.
     const takesEffect = isFirstAbort || reason.code === 'LEASE_LOST' || suspension !== undefined
     if (this.isOver || !takesEffect) return
+    // A wait that the handler has left behind must not suspend the job while its middleware is still finishing.
+    if (suspension !== undefined && this.call?.middleware?.isInHandler === false) return
     this.abortReason = reason
     if (suspension !== undefined) {
       this.end(ackSuspension(this.env, this.job, suspension, this.elapsedMs()))
       this.controller?.abort(reason)
+      this.call?.middleware?.suspend()
       // A thread accepts only one abort reason, so a thread that was already aborted has to be killed.
       if (isFirstAbort) this.call?.thread?.abort({ code: 'SUSPENDED', message: reason.message })
       else this.call?.thread?.kill()

@@ -3,6 +3,7 @@
  * transport.
  */
 import type { EmittedValue, ThreadEnqueue } from '../../../workers/handler-protocol.ts'
+import type { InContext } from '../../core/async-context.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { LOG_LEVELS } from '../../core/telemetry.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
@@ -17,15 +18,18 @@ import { InlineTransport } from './inline-transport.ts'
 export class AttemptServices implements ThreadServices {
   readonly #owner: AttemptOwner
   readonly #inline: InlineTransport
+  readonly #inHooks: InContext | null
   #steps: ThreadSteps | null = null
 
-  constructor(owner: AttemptOwner, inline = new InlineTransport(owner)) {
+  /** `inHooks` enters the async context that the middleware has set up. Null if the worker has no `run` hooks. */
+  constructor(owner: AttemptOwner, inHooks: InContext | null, inline = new InlineTransport(owner)) {
+    this.#inHooks = inHooks
     this.#owner = owner
     this.#inline = inline
   }
 
   get steps(): ThreadSteps {
-    this.#steps ??= new ThreadSteps(this.#owner)
+    this.#steps ??= new ThreadSteps(this.#owner, this.#inHooks ?? this.#owner.env.inContext)
     return this.#steps
   }
 
@@ -46,8 +50,8 @@ export class AttemptServices implements ThreadServices {
 
   enqueue(type: string, input: unknown, request: unknown): Promise<Enqueued> {
     const { step } = request as ThreadEnqueue
-    const { job, options } = restoreEnqueue(type, input, request as ThreadEnqueue)
-    const enqueue = () => this.#inline.enqueue(job, input, options)
+    const restored = restoreEnqueue(type, input, request as ThreadEnqueue)
+    const enqueue = () => this.#inline.enqueueRequest(restored)
     return this.#inSpan(step === undefined ? enqueue : () => this.steps.inCall(step, enqueue))
   }
 
@@ -62,11 +66,14 @@ export class AttemptServices implements ThreadServices {
 
   log(level: string, fields: object, message: string | undefined): void {
     const validLevel = LOG_LEVELS.find((each) => each === level) ?? 'info'
-    this.#owner.env.inContext(() => this.#inline.log[validLevel](fields, message))
+    const inContext = this.#inHooks ?? this.#owner.env.inContext
+    inContext(() => this.#inline.log[validLevel](fields, message))
   }
 
   #inSpan<T>(call: () => T): T {
+    // The hooks run inside the job's span.
+    if (this.#inHooks !== null) return this.#inHooks(call)
     const { env, job } = this.#owner
-    return env.spans.on === null ? call() : env.spans.on.within(job, call)
+    return env.inContext(() => (env.spans.on === null ? call() : env.spans.on.within(job, call)))
   }
 }

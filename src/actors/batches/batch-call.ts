@@ -2,10 +2,13 @@
  * One call of a batch handler, inline or in the pool. `BatchRun` starts it. It acts as the attempt behind the handler's
  * `ctx`, and turns the handler's marks (`job.complete`, `job.fail`) into an outcome for each job. It never throws.
  */
+
+import { decodeValue } from '../../backends/codec.ts'
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import type { InContext } from '../../core/async-context.ts'
 import { sharedMonotonic } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
-import { type Failure, failureClass } from '../../core/job.ts'
+import { type Failure, failureClass, type Payload } from '../../core/job.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import { fromCloneable, toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/job-definition.ts'
@@ -15,6 +18,7 @@ import type { AttemptUpdates } from '../attempt/attempt-updates.ts'
 import { HandlerContext } from '../attempt/handler-context.ts'
 import { jobInfoOf } from '../attempt/inline-transport.ts'
 import { lowestEnabledLevel } from '../attempt/job-log.ts'
+import { MiddlewareCall } from '../attempt/middleware-call.ts'
 import { AttemptServices } from '../attempt/thread-services.ts'
 import { failureOf } from '../attempt/user-values.ts'
 import type { PoolActor } from '../pool/pool-actor.ts'
@@ -35,6 +39,7 @@ export class BatchCall implements AttemptOwner {
   private readonly controller = new AbortController()
   private readonly transport: BatchTransport
   private thread: ThreadRun | null = null
+  private middleware: MiddlewareCall | null = null
   /** Resolves when an inline handler has finished. */
   private inlineCall: Promise<void> = Promise.resolve()
 
@@ -60,6 +65,8 @@ export class BatchCall implements AttemptOwner {
       this.job,
       this.members.map(({ owner }) => owner.job),
     )
+    if (this.env.middleware.length > 0)
+      this.middleware = new MiddlewareCall(this, { input: () => undefined, batch: this.members.map(toMiddlewareItem) })
     if (handler.kind === 'inline') this.runInline(handler)
     else if (pool !== null) this.runInPool(handler, pool)
     else
@@ -75,24 +82,57 @@ export class BatchCall implements AttemptOwner {
 
   /** Gives up on a handler that has ignored its abort. A thread is terminated, and an inline handler loses its slot. */
   terminate(reason: HoldfastError): void {
-    if (this.thread !== null) {
-      this.thread.kill()
+    const { thread, middleware } = this
+    const giveUp = (): void => this.finish({ marks: [], thrown: failureOf(reason, this.env.clock) })
+    if (thread !== null && middleware?.isInHandler !== false) {
+      thread.kill()
+      // The grace period is over, so the batch does not wait for the hooks.
+      if (middleware !== null) void thread.outcome.then(giveUp)
       return
     }
     const { id: jobId, type, attempt } = this.job
-    this.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, this.inlineCall)
-    this.finish({ marks: [], thrown: failureOf(reason, this.env.clock) })
+    this.env.lostSlots.add({ jobId, type, attempt, where: 'inline' }, middleware?.abandon(reason) ?? this.inlineCall)
+    giveUp()
   }
 
   private runInline({ run }: InlineHandler<unknown>): void {
     const { spans, inContext, clock } = this.env
     const context = new HandlerContext(this.transport)
-    const call = () => callBatch(run, this.members.map(toBatchItem), context, (error) => failureOf(error, clock))
+    const { middleware } = this
+    const wrapped: typeof run = middleware === null ? run : (...args) => middleware.run(() => run(...args))
+    const call = () => callBatch(wrapped, this.members.map(toBatchItem), context, (error) => failureOf(error, clock))
     const outcome = inContext(() => (spans.on === null ? call() : spans.on.within(this.job, call)))
     this.inlineCall = outcome.then((finished) => this.finish(finished))
   }
 
-  private runInPool({ module, isolation }: ThreadHandler, pool: PoolActor): void {
+  private runInPool(handler: ThreadHandler, pool: PoolActor): void {
+    const { middleware } = this
+    const finish = (outcome: ThreadOutcome): void =>
+      this.finish(parseThreadOutcome(outcome), outcome.kind === 'unloaded')
+    if (middleware === null) {
+      void this.startInPool(handler, pool, null).then(finish)
+      return
+    }
+    let outcome: ThreadOutcome = { kind: 'succeeded', output: { marks: [], thrown: null }, omitted: null }
+    const call = async (): Promise<void> => {
+      outcome = await middleware.startInPool((inHooks) => this.startInPool(handler, pool, inHooks))
+      const { thrown } = parseThreadOutcome(outcome)
+      if (thrown !== null) throw middleware.toError(thrown)
+    }
+    middleware.run(call).then(
+      () => finish(outcome),
+      (error: unknown) => {
+        if (middleware.isThreadError(error)) finish(outcome)
+        else this.finish({ marks: parseThreadOutcome(outcome).marks, thrown: failureOf(error, this.env.clock) })
+      },
+    )
+  }
+
+  private startInPool(
+    { module, isolation }: ThreadHandler,
+    pool: PoolActor,
+    inHooks: InContext | null,
+  ): Promise<ThreadOutcome> {
     const { env, members } = this
     const restartTimeouts = (): void => {
       for (const { owner } of members) owner.restartTimeout()
@@ -107,8 +147,8 @@ export class BatchCall implements AttemptOwner {
       onStart: this.job.timeoutMs === null ? null : restartTimeouts,
       job: jobInfoOf(this),
     }
-    this.thread = pool.run(task, new AttemptServices(this, this.transport))
-    void this.thread.outcome.then((outcome) => this.finish(parseThreadOutcome(outcome), outcome.kind === 'unloaded'))
+    this.thread = pool.run(task, new AttemptServices(this, inHooks, this.transport))
+    return this.thread.outcome
   }
 
   private finish({ marks, thrown }: BatchOutcome, isUnloaded = false): void {
@@ -144,6 +184,15 @@ function sharedFailure(failure: Failure, size: number): Failure {
 function toBatchItem({ owner: { job }, input }: BatchMember): BatchItem {
   const { id, attempt, concurrencyKey = null } = job
   return { id, input, attempt, metadata: ownMetadata(job.metadata), concurrencyKey }
+}
+
+function toMiddlewareItem(member: BatchMember): BatchItem {
+  return {
+    ...toBatchItem(member),
+    get input() {
+      return member.isSentEncoded ? decodeValue(member.input as Payload) : member.input
+    },
+  }
 }
 
 function toItemMessage({ owner: { job, deadlineInMs }, input, isSentEncoded }: BatchMember): ItemMessage {

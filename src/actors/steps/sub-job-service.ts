@@ -1,6 +1,7 @@
 /** The store operations that a handler's sub-jobs need. The client implements them in `client/subjobs/`. */
 import type { Failure, JobId, Payload } from '../../core/job.ts'
 import type { InvokeMethod, InvokeSettings } from '../../core/steps/invoke-arguments.ts'
+import type { Middleware } from '../../definitions/middleware.ts'
 import type { StepHead } from '../../steps/checkpoint.ts'
 import type { StepEnqueue } from '../../steps/key.ts'
 import type { Group, StoredCall } from '../../steps/sub-jobs.ts'
@@ -10,6 +11,8 @@ export interface SubJobRequest {
   readonly settings: InvokeSettings
   /** One entry per input. */
   readonly entries: readonly StepEnqueue[]
+  /** The `enqueue` hooks that the caller's worker adds to those of its client. */
+  readonly workerMiddleware?: readonly Middleware[]
 }
 
 export interface PreparedSubJobs {

@@ -4,9 +4,13 @@ import { fromCloneable } from '../../core/values/structured-clone.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { StepEnqueue } from '../../steps/key.ts'
 
-export function restoreEnqueue(type: string, input: unknown, { contract, options }: ThreadEnqueue): StepEnqueue {
+export function restoreEnqueue(type: string, input: unknown, request: ThreadEnqueue): StepEnqueue {
+  const { contract } = request
   // Schemas cannot be cloned, so the thread has already validated the input. `leaseMs` matters only to workers.
   const job: JobContract | string =
     contract === null ? type : { type, input: null, output: null, leaseMs: null, ...contract }
-  return { job, input, options: (fromCloneable(options) as EnqueueOptions | null) ?? {} }
+  const options = (fromCloneable(request.options) as EnqueueOptions | null) ?? {}
+  if (!('metadata' in request)) return { job, input, options }
+  const metadata = fromCloneable(request.metadata) as NonNullable<EnqueueOptions['metadata']>
+  return { job, input, options: { ...options, metadata }, handlerOptions: options }
 }

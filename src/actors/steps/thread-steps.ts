@@ -10,6 +10,7 @@ import type {
   ThreadStep,
   ThreadSubJobs,
 } from '../../../workers/handler-protocol.ts'
+import type { InContext } from '../../core/async-context.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure } from '../../core/job.ts'
 import { Awaited, type Interest, outcomeOf } from '../../core/steps/awaited.ts'
@@ -17,6 +18,7 @@ import { fromCloneable, toCloneable } from '../../core/values/structured-clone.t
 import type { StepInfo, StepOptions, WaitForOptions } from '../../definitions/step.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import type { AbortReason } from '../pool/run-message.ts'
+import { ThreadError } from '../pool/thread-error.ts'
 import { inScope, runInStep, type StepScope } from './step-call.ts'
 import { StepRun } from './step-run.ts'
 import type { Commit } from './step-transaction.ts'
@@ -24,24 +26,6 @@ import type { PreparedSubJobs } from './sub-job-service.ts'
 import { restoreEnqueue } from './thread-enqueue.ts'
 
 type Post = (message: MainMessage) => void
-
-/** Stands in for an error that a step's function threw in the thread. */
-class ThreadError extends Error {
-  readonly code: string
-  readonly permanent: boolean
-  readonly delay: number | undefined
-  readonly snoozeScope: Failure['snoozeScope']
-
-  constructor({ code, message, name, stack, cause, permanent, retryAfterMs, snoozeScope }: Failure) {
-    super(message, cause === undefined ? undefined : { cause })
-    this.name = retryAfterMs === undefined || snoozeScope !== undefined ? (name ?? 'Error') : 'RetryAfter'
-    this.code = code
-    this.permanent = permanent === true
-    this.delay = retryAfterMs
-    this.snoozeScope = snoozeScope
-    if (stack !== undefined) this.stack = stack
-  }
-}
 
 interface RunningStep {
   readonly resolve: (value: unknown) => void
@@ -52,6 +36,7 @@ interface RunningStep {
 
 export class ThreadSteps {
   readonly #owner: AttemptOwner
+  readonly #inContext: InContext
   readonly #stepRun: StepRun
   readonly #running = new Map<number, RunningStep>()
   readonly #waits = new Map<number, Promise<unknown>>()
@@ -60,7 +45,9 @@ export class ThreadSteps {
   #requestTick: () => void = () => undefined
   #afterTick: (() => void) | null = null
 
-  constructor(owner: AttemptOwner) {
+  /** `inContext` enters the async context in which the `enqueue` hooks of sub-jobs run. */
+  constructor(owner: AttemptOwner, inContext: InContext) {
+    this.#inContext = inContext
     this.#owner = owner
     // Results are paced by the thread's event loop, not by this one. Otherwise a later result could overtake one that
     // the handler is about to request.
@@ -176,7 +163,7 @@ export class ThreadSteps {
       const entries = subJobs.entries.map((each) =>
         restoreEnqueue(each.jobType, fromCloneable(each.input), each.options),
       )
-      return env.subJobs.prepare(job.id, { method, settings: subJobs.settings, entries })
+      return this.#inContext(() => env.subJobs.prepare(job.id, { method, settings: subJobs.settings, entries }))
     }
     this.#waits.set(
       wait,

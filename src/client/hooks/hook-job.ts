@@ -32,7 +32,8 @@ export function buildHookJob(source: StoredJob, hook: DueHook, context: HookJobC
 function prepareHookJob(source: StoredJob, { name, settings }: DueHook, context: HookJobContext): JobDefinition {
   const { id, type } = source
   // The source's input was within the limit of its producer, and the other fields are small.
-  const unlimited = { ...context.definition, payloadBytesMax: Number.MAX_SAFE_INTEGER }
+  // No middleware runs, because any process may enqueue the hook job, in an unrelated async context.
+  const unlimited = { ...context.definition, middleware: [], payloadBytesMax: Number.MAX_SAFE_INTEGER }
   const prepare = (input: unknown): JobDefinition => {
     const hookInput: HookInput = {
       id,

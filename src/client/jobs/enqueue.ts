@@ -26,6 +26,7 @@ import { resolveDeduplication } from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import { type Check, checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import { type EnqueueOptions, type JobContract, parseRetryPolicy } from '../../definitions/job-definition.ts'
+import { type Middleware, runEnqueueHooks } from '../../definitions/middleware.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import { withDeduplication } from '../deduplication/job-key.ts'
@@ -37,11 +38,17 @@ export interface DefinitionContext {
   /** Epoch milliseconds. */
   readonly now: () => number
   readonly payloadBytesMax: number
+  /** The middleware that has an `enqueue` hook, in order. */
+  readonly middleware: readonly Middleware[]
   /** Throws if the store does not support topics. */
   readonly requireTopics: () => void
   /** Throws if the store does not support dependencies. */
   readonly requireContinuations: () => void
 }
+
+/** Appends the middleware of a worker, for the jobs that its handlers enqueue. */
+export const addMiddleware = (context: DefinitionContext, added?: readonly Middleware[]): DefinitionContext =>
+  added === undefined ? context : { ...context, middleware: [...context.middleware, ...added] }
 
 export const ENQUEUE_OPTIONS = new Set([
   'queue',
@@ -145,7 +152,13 @@ function toDefinition(
     keepResult,
   } = options
   const { queue, keyHash } = resolveDestination(target, input, options)
-  const metadata = parseMetadata(options.metadata)
+  let metadata = parseMetadata(options.metadata)
+  if (context.middleware.length > 0) {
+    const job = { type: target.type, queue, input, metadata: { ...metadata } }
+    const changed = parseMetadata(runEnqueueHooks(context.middleware, job))
+    // A job without metadata stays without, unless a hook has added a value.
+    if (metadata !== null || Object.keys(changed ?? {}).length > 0) metadata = changed
+  }
   const retry = options.retry === undefined ? null : parseJobRetry(options.retry)
   const explicitAttempts =
     maxAttempts === undefined ? null : parseInteger(maxAttempts, 'maxAttempts', 1, LIMITS.attempts)

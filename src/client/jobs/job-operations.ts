@@ -11,6 +11,7 @@ import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
+import type { Middleware } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
 import { type Explanation, explainJob } from '../../explain/explain.ts'
 import { readExplainContext } from '../../explain/explain-context.ts'
@@ -23,7 +24,7 @@ import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
 import type { ResultWaiters } from '../results/result-waiters.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
-import { prepareJob, toTarget, validateJob } from './enqueue.ts'
+import { addMiddleware, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { accepted } from './enqueue-errors.ts'
 import { type EnqueueManyContext, enqueueMany } from './enqueue-many.ts'
 import { type EnqueueTxRequest, enqueueTx } from './enqueue-tx.ts'
@@ -65,10 +66,15 @@ export class JobOperations {
     this.#context = context
   }
 
-  async enqueue(job: JobContract | string, input: unknown, options: EnqueueOptions = {}): Promise<JobHandle> {
+  async enqueue(
+    job: JobContract | string,
+    input: unknown,
+    options: EnqueueOptions = {},
+    workerMiddleware?: readonly Middleware[],
+  ): Promise<JobHandle> {
     this.#context.backend.requireCapacity()
     const target = toTarget(job)
-    const definition = prepareJob(target, input, options, this.#context.definition)
+    const definition = prepareJob(target, input, options, addMiddleware(this.#context.definition, workerMiddleware))
     const validation = validateJob(target, definition)
     if (validation !== undefined) await validation
     return await this.#storeTraced(definition)

@@ -169,7 +169,11 @@ async function deadLetterEvent(
   const { partition, offset, type } = event
   const metadata = { partition, offset, type }
   const options = { idempotencyKey: `${partition}/${offset}`, delay: FALLBACK_DELAY_MS, metadata }
-  const envelopeDefinition = { ...definition, payloadBytesMax: definition.payloadBytesMax + ENVELOPE_BYTES }
+  const envelopeDefinition = {
+    ...definition,
+    middleware: [],
+    payloadBytesMax: definition.payloadBytesMax + ENVELOPE_BYTES,
+  }
   const job = prepareJob(toTarget(contract), toStreamEvent(event, null), options, envelopeDefinition)
   const { results } = await backend.ask('job.enqueue', { jobs: [job], resend: false })
   const [result] = results.map(accepted)

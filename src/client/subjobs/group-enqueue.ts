@@ -12,7 +12,14 @@ import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../
 import { chunksOf } from '../../core/values/chunks.ts'
 import { groupTrigger, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
-import { ENQUEUE_OPTIONS, type EnqueueTarget, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
+import {
+  addMiddleware,
+  ENQUEUE_OPTIONS,
+  type EnqueueTarget,
+  prepareJob,
+  toTarget,
+  validateJob,
+} from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
 
@@ -40,7 +47,7 @@ export class GroupEnqueue implements PreparedSubJobs {
     // `parseInvokeArguments` has rejected the unavailable options, except for those that are turned off.
     const options = Object.entries(entries[0]?.options ?? {}).filter(([name]) => isAvailable(name))
     refuseUnknown(Object.fromEntries(options), VALID_OPTIONS[method], 'options')
-    const definition = { ...context.definition, ulid: () => '' }
+    const definition = { ...addMiddleware(context.definition, request.workerMiddleware), ulid: () => '' }
     const sizeGuard = new BatchSizeGuard(definition.payloadBytesMax)
     this.#entries = entries.map((entry, index) => {
       const target = toTarget(entry.job)

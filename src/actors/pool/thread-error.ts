@@ -1,0 +1,20 @@
+/** Turns the failure that a thread or process has sent back into an error. */
+import type { Failure } from '../../core/job.ts'
+
+/** Stands in for an error that a handler or a step's function threw in a thread or process. */
+export class ThreadError extends Error {
+  readonly code: string
+  readonly permanent: boolean
+  readonly delay: number | undefined
+  readonly snoozeScope: Failure['snoozeScope']
+
+  constructor({ code, message, name, stack, cause, permanent, retryAfterMs, snoozeScope }: Failure) {
+    super(message, cause === undefined ? undefined : { cause })
+    this.name = retryAfterMs === undefined || snoozeScope !== undefined ? (name ?? 'Error') : 'RetryAfter'
+    this.code = code
+    this.permanent = permanent === true
+    this.delay = retryAfterMs
+    this.snoozeScope = snoozeScope
+    if (stack !== undefined) this.stack = stack
+  }
+}
