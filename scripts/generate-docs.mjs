@@ -7,7 +7,7 @@ import { ERROR_CODES } from '../dist/src/core/errors.js'
 import { FAILURE_CLASSES, JOB_STATES } from '../dist/src/core/job.js'
 import { TRANSITIONS } from '../dist/src/core/job-machine.js'
 import { loadCatalog } from '../dist/src/lua/catalog.js'
-import { BUCKETS_S, METRICS } from '../dist/src/observe/metric-list.js'
+import { BUCKETS_S, JOB_DURATION_BUCKETS_S, JOB_DURATION_QUEUES_MAX, METRICS } from '../dist/src/observe/metric-list.js'
 import { apiPages } from './api-reference/pages.mjs'
 import { clockChangesTable } from './clock-changes.mjs'
 import { aclRules, CONDITIONAL, redisCommands } from './redis-commands.mjs'
@@ -191,6 +191,12 @@ function series() {
 ${rows.join('\n')}
 
 The histogram buckets are ${BUCKETS_S.join(', ')} and +Inf, in seconds.
+
+\`holdfast_job_duration_seconds\` has the buckets ${JOB_DURATION_BUCKETS_S.join(', ')} and +Inf. It
+counts from the time in the job's id, which comes from the producer's clock. A scheduled job counts from its tick, and
+a hook job from the end of the failed job. An idempotent replay (\`once\`, child jobs, the dashboard) counts from the end
+of the original job. Jobs that finish without an attempt, such as those cancelled while queued, are not counted.
+This metric has series for at most ${JOB_DURATION_QUEUES_MAX} queues, and groups the rest under \`other\`.
 `
 }
 

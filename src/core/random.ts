@@ -64,6 +64,15 @@ export function ulidOf(timeMs: number, hash: Uint8Array): string {
   return text.toString('latin1')
 }
 
+/** Returns the time of the ULID that ends `id`, in epoch milliseconds. */
+export function readUlidTime(id: string): number {
+  const start = id.length - TIME_CHARS - RANDOM_CHARS
+  let timeMs = 0
+  for (let index = start; index < start + TIME_CHARS; index += 1)
+    timeMs = timeMs * 32 + CROCKFORD.indexOf(id.charCodeAt(index))
+  return timeMs
+}
+
 function writeTime(text: Uint8Array, timeMs: number): void {
   for (
     let index = TIME_CHARS - 1, remainingMs = Math.max(0, timeMs);

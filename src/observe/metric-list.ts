@@ -40,6 +40,10 @@ export const METRICS = {
     ['queue'],
     'Queue latency: time from when a job became ready until a worker claimed it',
   ),
+  holdfast_job_duration_seconds: histogram(
+    ['queue'],
+    'Total time from enqueue until an attempt completes, dead-letters or cancels the job, including delays, retries and waits',
+  ),
   holdfast_steps_total: counter(
     ['queue', 'type', 'outcome'],
     'Step calls by job type and outcome: done or failed. Excludes stored results, sleeps and waits',
@@ -114,6 +118,12 @@ export type MetricName = keyof typeof METRICS
 
 /** The upper bounds of the histogram buckets, in seconds. */
 export const BUCKETS_S: readonly number[] = [0.01, 0.1, 0.5, 1, 5, 30, 60, 300, 1_800]
+
+/** Delays, retries and waits can make a job last for days. */
+export const JOB_DURATION_BUCKETS_S: readonly number[] = [0.1, 1, 5, 30, 60, 300, 1_800, 7_200, 86_400, 604_800]
+
+/** Further queues are grouped under `other`. The usual limit of 200 would add up to 350 kB to a scrape. */
+export const JOB_DURATION_QUEUES_MAX = 32
 
 export type Labels = Readonly<Record<string, string>>
 

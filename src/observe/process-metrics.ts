@@ -19,10 +19,17 @@ import type {
 } from '../backends/protocol/index.ts'
 import { queueOf } from '../backends/shared/retention.ts'
 import { type ErrorCode, isHoldfastError } from '../core/errors.ts'
-import { FAILURE_CLASSES, type JobId, type JobState } from '../core/job.ts'
+import { FAILURE_CLASSES, isTerminal, type JobId, type JobState } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
+import { readUlidTime } from '../core/random.ts'
 import { bucketsIn, outcomeIn, SERIES_OUTCOMES } from '../core/series.ts'
-import { METRICS, type MetricName, type Samples } from './metric-list.ts'
+import {
+  JOB_DURATION_BUCKETS_S,
+  JOB_DURATION_QUEUES_MAX,
+  METRICS,
+  type MetricName,
+  type Samples,
+} from './metric-list.ts'
 import { Counts, Histogram, OTHER } from './series.ts'
 
 type ProcessMetric = { [N in MetricName]: (typeof METRICS)[N]['type'] extends 'gauge' ? never : N }[MetricName]
@@ -173,6 +180,8 @@ export class Tally implements Meter {
   readonly #metrics = Object.fromEntries(
     Object.entries(METRICS).flatMap(([name, { type, labels }]) => {
       if (type === 'gauge') return []
+      if (name === 'holdfast_job_duration_seconds')
+        return [[name, new Histogram(labels, JOB_DURATION_BUCKETS_S, JOB_DURATION_QUEUES_MAX)]]
       return [[name, type === 'histogram' ? new Histogram(labels) : new Counts(labels)]]
     }),
   ) as unknown as ProcessSeries
@@ -203,6 +212,7 @@ export class Tally implements Meter {
       for (const limit of Object.values(LIMIT_LABELS)) metrics.holdfast_claims_throttled_total.declare(queue, limit)
       for (const scope of ['key', 'queue']) metrics.holdfast_rate_limit_pauses_total.declare(queue, scope)
       metrics.holdfast_job_wait_duration_seconds.declare(queue)
+      metrics.holdfast_job_duration_seconds.declare(queue)
       metrics.holdfast_leases_expired_total.declare(queue)
       for (const hook of ['onDead', 'onCancelled']) metrics.holdfast_hook_jobs_enqueued_total.declare(queue, hook)
       metrics.holdfast_live_output_values_total.declare(queue)
@@ -231,13 +241,16 @@ export class Tally implements Meter {
     }
   }
 
-  ended({ queue, type, waitedMs }: ClaimedJob, ack: Ack, state: JobState): void {
+  ended({ id, queue, type, waitedMs }: ClaimedJob, ack: Ack, state: JobState, nowMs?: number): void {
     if (ack.kind === 'release' && !ack.started) return
     const metrics = this.#metrics
     metrics.holdfast_attempts_total.at(queue, type, OUTCOMES[state] ?? 'released').value += 1
     metrics.holdfast_attempt_duration_seconds.at(queue, type).add(ack.durationMs)
     if (ack.kind === 'release' && ack.delayMs !== undefined) metrics.holdfast_snoozes_total.at(queue, type).value += 1
     if (waitedMs !== undefined) metrics.holdfast_job_wait_duration_seconds.at(queue).add(waitedMs)
+    // The id has the time of the enqueue, so claims need not read another column. The producer's clock may be ahead.
+    if (nowMs !== undefined && isTerminal(state))
+      metrics.holdfast_job_duration_seconds.at(queue).add(Math.max(0, nowMs - readUlidTime(id)))
   }
 
   lost({ queue, type }: ClaimedJob): void {

@@ -8,8 +8,8 @@ import { BUCKETS_S, type Labels, type Sample } from './metric-list.ts'
 const NAMES_MAX = 200
 /** The number of additional queues that get a series with the type `other`. */
 const MORE_QUEUES = 25
-/** Series that are only declared may use this many names, so that idle job types leave room for active ones. */
-const DECLARED_NAMES_MAX = 50
+/** Series that are only declared may use this share of the names, so that idle job types leave room for active ones. */
+const DECLARED_SHARE = 0.25
 export const OTHER = 'other'
 /** The labels whose values the application defines, in the order in which they are replaced by `other`. */
 const APPLICATION_LABELS = ['type', 'topic', 'queue', 'group', 'stream']
@@ -19,10 +19,12 @@ export class Series<Value> {
   readonly #create: () => Value
   /** The positions of the labels whose values the application defines. */
   readonly #applicationIndexes: readonly number[]
+  readonly #namesMax: number
   readonly #names = new Set<string>()
   readonly #values = new Map<string, { readonly labels: Labels; readonly value: Value }>()
 
-  constructor(labels: readonly string[], create: () => Value) {
+  constructor(labels: readonly string[], create: () => Value, namesMax = NAMES_MAX) {
+    this.#namesMax = namesMax
     this.#labels = labels
     this.#create = create
     this.#applicationIndexes = APPLICATION_LABELS.map((label) => labels.indexOf(label)).filter((index) => index !== -1)
@@ -46,13 +48,13 @@ export class Series<Value> {
   /** Creates the series at zero, so that Prometheus sees its first increase. */
   declare(...names: readonly string[]): void {
     const applicationNames = this.#applicationIndexes.map((index) => names[index]).join('\n')
-    if (this.#names.has(applicationNames) || this.#names.size < DECLARED_NAMES_MAX) this.at(...names)
+    if (this.#names.has(applicationNames) || this.#names.size < this.#namesMax * DECLARED_SHARE) this.at(...names)
   }
 
   /** Returns the names with one replaced by `other`, or null if they can have their own series. */
   #groupExcess(names: readonly string[]): readonly string[] | null {
     for (const [level, index] of this.#applicationIndexes.entries()) {
-      if (this.#names.size < NAMES_MAX + MORE_QUEUES * level) return null
+      if (this.#names.size < this.#namesMax + MORE_QUEUES * level) return null
       if (names[index] !== OTHER) return names.with(index, OTHER)
     }
     return null
@@ -84,13 +86,19 @@ export class Counts extends Series<Count> {
 
 /** The buckets and sum of one histogram series. */
 class Buckets {
-  readonly #counts = new Array<number>(BUCKETS_S.length + 1).fill(0)
+  readonly #bounds: readonly number[]
+  readonly #counts: number[]
   #sum = 0
+
+  constructor(bounds: readonly number[]) {
+    this.#bounds = bounds
+    this.#counts = new Array<number>(bounds.length + 1).fill(0)
+  }
 
   add(ms: number, times = 1): void {
     const seconds = ms / 1_000
-    const matchIndex = BUCKETS_S.findIndex((end) => seconds <= end)
-    const bucketIndex = matchIndex === -1 ? BUCKETS_S.length : matchIndex
+    const matchIndex = this.#bounds.findIndex((end) => seconds <= end)
+    const bucketIndex = matchIndex === -1 ? this.#bounds.length : matchIndex
     this.#counts[bucketIndex] = (this.#counts[bucketIndex] ?? 0) + times
     this.#sum += seconds * times
   }
@@ -99,7 +107,7 @@ class Buckets {
     let count = 0
     const buckets = this.#counts.map((bucketCount, index): Sample => {
       count += bucketCount
-      return { labels: { ...labels, le: String(BUCKETS_S[index] ?? '+Inf') }, value: count, part: '_bucket' }
+      return { labels: { ...labels, le: String(this.#bounds[index] ?? '+Inf') }, value: count, part: '_bucket' }
     })
     // Rounded to microseconds, because floating-point noise would add up to 15 digits to the line.
     const sum = Math.round(this.#sum * 1e6) / 1e6
@@ -108,8 +116,8 @@ class Buckets {
 }
 
 export class Histogram extends Series<Buckets> {
-  constructor(labels: readonly string[]) {
-    super(labels, () => new Buckets())
+  constructor(labels: readonly string[], bounds = BUCKETS_S, namesMax = NAMES_MAX) {
+    super(labels, () => new Buckets(bounds), namesMax)
   }
 
   all(): readonly Sample[] {

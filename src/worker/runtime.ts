@@ -304,7 +304,7 @@ export class Runtime {
       return
     }
     const state = actor.lifecycle.send(ackResult === 'cancelled' ? 'cancel' : eventOf(ack))
-    this.engine.meter.on?.ended(actor.job, ack, state)
+    this.engine.meter.on?.ended(actor.job, ack, state, this.engine.clock.now())
     this.engine.attemptCounts.ended(actor.job, ack.durationMs, state)
     if (this.isObserved(ack.kind, state)) {
       const fields = attemptFields(actor, ack, state)

@@ -1,5 +1,5 @@
 /** Checks that deduplication, snoozes, blocked keys and timed pauses appear in the metrics on every backend. */
-import { defineJob, handle, RateLimited, Snooze } from 'holdfast'
+import { defineJob, handle, RateLimited, retry, Snooze } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { SuiteContext } from '../conformance/harness.ts'
 import { eventually } from '../support/event.ts'
@@ -18,6 +18,19 @@ export function metricsSuite({ harness }: SuiteContext): void {
   }
 
   describe('metrics', () => {
+    it('measure the total duration of a job once, across its attempts', async () => {
+      const hf = await harness().connect()
+      await hf.metrics()
+      await hf.enqueue(sync, 'a', { retry: retry.fixed(2, '1h') })
+      const handlers = [handle(sync, (_, ctx) => (ctx.attempt === 1 ? Promise.reject(new Error('again')) : null))]
+      await hf.runUntilEmpty({ handlers })
+      await harness().advance(3_600_000)
+      await hf.runUntilEmpty({ handlers })
+      const text = await hf.metrics()
+      const upTo = (le: string) => valueIn(text, 'holdfast_job_duration_seconds_bucket', { queue: 'api', le })
+      expect(['1800', '7200', '+Inf'].map(upTo)).toEqual([0, 1, 1])
+    })
+
     it('count unique and debounced duplicates as deduplicated', async () => {
       const hf = await harness().connect()
       await hf.metrics()

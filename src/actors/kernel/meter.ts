@@ -9,8 +9,8 @@ import type { JobState } from '../../core/job.ts'
  * Do not rename these methods. Clients of different releases that share a prom-client registry also share one meter.
  */
 export interface Meter {
-  /** The store accepted the ack of an attempt. `state` is the job's new state. */
-  ended(job: ClaimedJob, ack: Ack, state: JobState): void
+  /** The store accepted the ack of an attempt. `state` is the job's new state. Older releases do not pass `nowMs`. */
+  ended(job: ClaimedJob, ack: Ack, state: JobState, nowMs?: number): void
   /** The result of an attempt was discarded because the lease was lost. */
   lost(job: ClaimedJob): void
   /** A step function returned or threw. */
@@ -32,9 +32,9 @@ export function addMeter(meters: MeterSwitch, meter: Meter): void {
 }
 
 const combineMeters = (first: Meter, second: Meter): Meter => ({
-  ended(job, ack, state) {
-    first.ended(job, ack, state)
-    second.ended(job, ack, state)
+  ended(job, ack, state, nowMs) {
+    first.ended(job, ack, state, nowMs)
+    second.ended(job, ack, state, nowMs)
   },
   lost(job) {
     first.lost(job)
