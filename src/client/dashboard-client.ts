@@ -35,6 +35,10 @@ export const dataSourceOf = (
   },
   store: backend.backend.name,
   version: VERSION,
+  storeBytes: async () => {
+    const { bytes } = (await backend.ask('store.health', { size: true })).details
+    return typeof bytes === 'number' ? bytes : null
+  },
   now: () => clock.now(),
   stats: polledCounts(backend, clock),
   usage: async (queue) => {

@@ -108,6 +108,8 @@ export interface Overview extends ApiResponse {
   readonly slots: { readonly used: number; readonly all: number }
   readonly perSecond: { readonly completed: number; readonly failed: number }
   readonly waitP95Ms: number | null
+  /** The size of the database. Null if it is not known, or if the user can see only some queues. */
+  readonly storeBytes: number | null
   readonly charts: {
     /** Throughput per second: `completed`, `failed` (attempts) and `dead letters`. */
     readonly ended: Chart

@@ -8,8 +8,21 @@ import { eventually } from '../support/event.ts'
 
 const send = defineJob<{ isBad: boolean }>('send', { queue: 'mail' })
 
-export function dashboardSuite({ harness }: SuiteContext): void {
+export function dashboardSuite({ harness, capabilities }: SuiteContext): void {
   describe('dashboard', () => {
+    if (capabilities.durableJobs)
+      it('reports the database size, except to a user who can see only some queues', async () => {
+        const hf = await harness().connect()
+        const sizeFor = async (user: { queues?: string[] }) => {
+          const response = await hf.dashboard({ authorize: () => user })(new Request('http://localhost/api/overview'))
+          return ((await response.json()) as Overview).storeBytes
+        }
+        const { details } = await (await harness().raw()).call('store.health', { size: true })
+        if (details.cluster === true) expect(details).not.toHaveProperty('bytes')
+        else expect(await eventually(() => sizeFor({}), 'the size is measured')).toBeGreaterThan(10_000)
+        expect(await sizeFor({ queues: ['mail'] })).toBeNull()
+      })
+
     it('lists the busiest concurrency keys', async () => {
       const hf = await harness().connect()
       for (const concurrencyKey of ['a', 'b', 'b']) await hf.enqueue(send, { isBad: false }, { concurrencyKey })

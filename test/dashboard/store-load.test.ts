@@ -125,6 +125,7 @@ test('caps the first queries of a large store, and does not immediately retry a 
     capabilities: {},
     workers: none,
     policies: none,
+    storeBytes: async () => null,
     series: async () => ({ buckets: [], nowMs: now }),
     list: async (options: object) => {
       lists.push(options)

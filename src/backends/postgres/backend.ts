@@ -203,13 +203,16 @@ export class PostgresBackend implements Backend {
     }
   }
 
-  private async health({ rights = false }: Request<'store.health'>): Promise<Reply<'store.health'>> {
+  private async health({ rights = false, size = false }: Request<'store.health'>): Promise<Reply<'store.health'>> {
     const { db, schemaVersion } = this.parts
     const { rows } = await db.query(HEALTH, [])
     const [row] = rows as readonly { readonly now: number }[]
     const { version, isPooled, repeats } = db.facts
     const missing = rights ? { missingRights: await missingRights(db, this.parts.schema) } : {}
-    return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...missing } }
+    const [measured] = size
+      ? ((await db.query(SIZE, [this.parts.schema])).rows as readonly { readonly bytes: number }[])
+      : []
+    return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...missing, ...measured } }
   }
 
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
@@ -263,6 +266,16 @@ const queuesForOthers = (reply: object): readonly string[] =>
 const HEALTH = {
   name: 'health',
   text: 'SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now',
+}
+
+/** Measures the tables of the schema with their indexes, because the database may also hold the application's data. */
+const SIZE = {
+  name: 'size',
+  text: `SELECT coalesce(sum(pg_total_relation_size(class.oid)), 0)::bigint AS bytes
+FROM pg_catalog.pg_class AS class
+JOIN pg_catalog.pg_namespace AS schema ON schema.oid = class.relnamespace
+WHERE schema.nspname = $1 AND class.relkind = 'r'`,
+  isOnce: true,
 }
 
 const NO_NAMESPACE = -1

@@ -265,9 +265,10 @@ export interface StoreProtocol {
   }
   /**
    * With `rights`, `details.missingRights` lists the privileges that the user lacks, and is empty if there are none.
+   * With `size`, `details.bytes` is the size of the store, if the backend can measure it.
    */
   'store.health': {
-    request: { readonly rights?: boolean }
+    request: { readonly rights?: boolean; readonly size?: boolean }
     reply: { readonly nowMs: number; readonly details: Readonly<Record<string, string | number | boolean>> }
   }
 }

@@ -52,18 +52,7 @@ export function shorten(text: string, limit: number): string {
   return text.length > limit ? `${text.slice(0, limit - 1)}…` : text
 }
 
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
-
-/** Bytes in decimal units: `1.5 MB`. */
-export function showBytes(bytes: number): string {
-  let value = bytes
-  let unit = 0
-  while (value >= 999.5 && unit < UNITS.length - 1) {
-    value /= 1000
-    unit += 1
-  }
-  return `${unit === 0 ? String(value) : value.toFixed(value < 9.95 ? 1 : 0)} ${UNITS[unit] ?? ''}`
-}
+export { showBytes } from '../../dashboard/format-bytes.ts'
 
 /** Formats a duration in the most readable unit: `12 ms`, `1.5 s`, `3 min`, `2 h`, `4 d`. */
 export function showSpan(ms: number): string {

@@ -54,6 +54,7 @@ export class DashboardCache {
   readonly running: SharedQuery<readonly JobRecord[]>
   readonly topics: SharedQuery<Topics>
   readonly schedules: SharedQuery<Schedules>
+  readonly storeBytes: SharedQuery<number | null>
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
   readonly #fullCount: SharedQuery<readonly QueueStats[]>
@@ -84,6 +85,8 @@ export class DashboardCache {
     )
     this.topics = query(async () => (hasTopics ? source.topics() : []), slowInterval)
     this.schedules = query(async () => (hasSchedules ? source.schedules({ next: 5 }) : []), slowInterval)
+    // The size is optional, so a failure waits for the normal interval instead of being retried soon.
+    this.storeBytes = query(() => source.storeBytes().catch(() => null), SLOW_REFRESH_MS.unused)
     this.#minuteBuckets = query((previous) => this.#loadSeries(previous, 60_000, 2 * HOUR_MS), REFRESH_MS.series)
     this.#dayBuckets = query((previous) => this.#loadSeries(previous, 600_000, 24 * HOUR_MS), SLOW_REFRESH_MS.inUse)
     this.#weekBuckets = query((previous) => this.#loadSeries(previous, 600_000, 168 * HOUR_MS), SLOW_REFRESH_MS.inUse)

@@ -110,6 +110,8 @@ export interface DataSource extends ClientMethods {
   /** `memory`, `sqlite`, `postgres` or `redis`. */
   readonly store: string
   readonly version: string
+  /** Returns the size of the store in bytes, or null if the backend cannot measure it. */
+  storeBytes(): Promise<number | null>
   now(): number
   /** If the store has to scan jobs to count them, it may stop early and report `atMost + 1`. */
   stats(options: { readonly atMost: number }): Promise<readonly QueueStats[]>

@@ -15,6 +15,7 @@ import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/curso
 import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { missingRights } from '../connection/rights.ts'
 import type { RedisArgument } from '../connection/servers.ts'
+import { registryKey } from '../key.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
 import { maintainKeys } from '../limits/maintain-keys.ts'
 import { maintainTypes } from '../maintenance/unknown-types.ts'
@@ -174,7 +175,7 @@ const PROMOTED_MAX = 500
 
 export async function health(
   session: RedisSession,
-  { rights = false }: Request<'store.health'>,
+  { rights = false, size = false }: Request<'store.health'>,
 ): Promise<Reply<'store.health'>> {
   const nowMs = await serverTimeMs(session)
   const { version, isCluster, maxmemoryPolicy, isAofEnabled, appendFsync, waitReplicas } = session.servers.facts()
@@ -190,8 +191,16 @@ export async function health(
       hints: session.servers.isWaiting,
       keyspace: KEYSPACE_VERSION,
       ...(rights ? await missingRights(session) : {}),
+      // One node of a cluster holds only a part of the data.
+      ...(size && !isCluster ? await usedMemory(session) : {}),
     },
   }
+}
+
+async function usedMemory({ servers, namespace }: RedisSession): Promise<{ readonly bytes?: number }> {
+  const info = textOf(await servers.command('INFO', registryKey(namespace), ['memory']))
+  const bytes = /^used_memory:(\d+)/m.exec(info)?.[1]
+  return bytes === undefined ? {} : { bytes: Number(bytes) }
 }
 
 // Removes jobs that are not running: by id, or by purging the old jobs of a queue in batches.

@@ -83,6 +83,8 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
       ...charts,
       ready: cache.ready.chart(steps, (queue) => isShown({ queue })),
     },
+    // The size covers all queues. The page does not wait for it, because a table lock can delay the query.
+    storeBytes: access.queues === null ? (cache.storeBytes.peek()?.value ?? null) : null,
     releases: cache.releases,
     causes: counts.dlq.count > 0 ? await topErrors(ctx) : [],
     slowest: slowestTypes(minutes),

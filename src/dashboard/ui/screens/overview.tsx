@@ -1,5 +1,6 @@
 /** The overview screen: findings first, then metrics and charts for the selected time range. */
 import type { Overview } from '../../api.ts'
+import { showBytes } from '../../format-bytes.ts'
 import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/charts.tsx'
 import { Findings } from '../parts/findings.tsx'
@@ -37,6 +38,7 @@ export function OverviewScreen({ query }: ScreenProps) {
               <SlowestTypes types={overview.slowest} />
               <LongestRunningJobs jobs={overview.longest} />
             </div>
+            {overview.storeBytes !== null && <p class="muted">Database size: {showBytes(overview.storeBytes)}</p>}
           </>
         )
       }
