@@ -58,6 +58,7 @@ const QUARTERS = [
     'cli/demo',
     'dashboard/incident-page',
     'dashboard/operation',
+    'encryption/dump',
     'lua/damage',
     'postgres/connection/database-faults',
     'postgres/fault-full',

@@ -65,6 +65,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['dashboard', /^src\/dashboard\//],
   ['client', /^src\/client\//],
   ['index', /^src\/(index|deprecated)\.ts$/],
+  ['encryption', /^src\/encryption\//],
   ['testing', /^src\/testing\//],
   ['adapters', /^src\/adapters\//],
   ['cli', /^src\/cli\//],

@@ -186,6 +186,7 @@ export class ModuleRunner {
       enqueueMiddleware: withHook(middleware, 'enqueue'),
       context,
       transaction: transactionOpenerOf(namespace, context),
+      codec: Reflect.get(namespace, 'codec') ?? readExport(namespace, 'codec'),
     }
     this.#loaded[moduleIndex] = module
     return module

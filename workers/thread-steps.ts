@@ -25,6 +25,12 @@ import { type CopyEnqueue, prepareSubJobs } from './thread-sub-jobs.ts'
 
 type StepFunction = (step: StepInfo) => unknown
 
+/** The exports of the handler module that `ctx.transaction` uses. */
+interface TransactionExports {
+  readonly transaction: OpenTransaction | null
+  readonly codec: unknown
+}
+
 interface StepRequest {
   readonly type: 'step' | 'transaction'
   readonly name: string
@@ -49,19 +55,14 @@ const IGNORE_INSTRUCTIONS = (): void => undefined
 export class ThreadSteps implements StepTransport {
   readonly #scope: TaskScope
   readonly #channel: MainChannel
-  readonly #openTransaction: OpenTransaction | null
+  readonly #exports: TransactionExports
   readonly #copyEnqueue: CopyEnqueue
   readonly #unawaited = new Unawaited()
   #lastWaitId = 0
 
-  constructor(
-    scope: TaskScope,
-    channel: MainChannel,
-    openTransaction: OpenTransaction | null,
-    copyEnqueue: CopyEnqueue,
-  ) {
+  constructor(scope: TaskScope, channel: MainChannel, moduleExports: TransactionExports, copyEnqueue: CopyEnqueue) {
     this.#copyEnqueue = copyEnqueue
-    this.#openTransaction = openTransaction
+    this.#exports = moduleExports
     this.#scope = scope
     this.#channel = channel
     scope.onStepsEnd = () => {
@@ -94,7 +95,8 @@ export class ThreadSteps implements StepTransport {
       const { commitStep } = await import('../src/transactions/step-commit.ts')
       await commitStep({
         order,
-        open: this.#openTransaction,
+        open: this.#exports.transaction,
+        codec: this.#exports.codec,
         run,
         clock: systemClock,
         askNumber: () =>

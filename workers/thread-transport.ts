@@ -33,6 +33,8 @@ export interface ModuleSetup {
   readonly transaction: OpenTransaction | null
   /** The module's middleware that has an `enqueue` hook. */
   readonly enqueueMiddleware: readonly Middleware[]
+  /** The module's `codec` export. Only `ctx.transaction` needs it, because it writes to the store from this thread. */
+  readonly codec: unknown
 }
 
 class ThreadTransport implements ContextTransport {
@@ -41,8 +43,8 @@ class ThreadTransport implements ContextTransport {
   readonly log: JobLogger
   readonly #scope: TaskScope
   readonly #channel: MainChannel
-  readonly #openTransaction: OpenTransaction | null
   readonly #middleware: readonly Middleware[]
+  readonly #setup: ModuleSetup
   #progress: ThreadProgress | null = null
   #output: ThreadOutput | null = null
   #steps: ThreadSteps | null = null
@@ -53,8 +55,8 @@ class ThreadTransport implements ContextTransport {
     this.log = createLogger(scope, channel, request.logFrom)
     this.#scope = scope
     this.#channel = channel
-    this.#openTransaction = setup.transaction
     this.#middleware = setup.enqueueMiddleware
+    this.#setup = setup
   }
 
   get signal(): AbortSignal {
@@ -62,7 +64,7 @@ class ThreadTransport implements ContextTransport {
   }
 
   get steps(): ThreadSteps {
-    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#openTransaction, (job, input, options) =>
+    this.#steps ??= new ThreadSteps(this.#scope, this.#channel, this.#setup, (job, input, options) =>
       enqueueRequest(job, input, options, this.#middleware),
     )
     return this.#steps

@@ -46,6 +46,12 @@ const PAGES = [
     /^((client|actors)\/streams\/|definitions\/(stream|consumer|feed)|worker\/consumer)/,
   ],
   ['dashboard', 'Dashboard', 'Dashboard options and the adapters for web frameworks', /^(dashboard|adapters)\//],
+  [
+    'encryption',
+    'Encryption',
+    'Codecs and the `holdfast/encryption` entry point',
+    /^(encryption\/|core\/values\/codec)/,
+  ],
   ['testing', 'Testing', 'The `holdfast/testing` entry point', /^testing\//],
   ['common', 'Errors and time values', 'Error classes, durations, instants and the version', /^core\//],
 ].map(([file, title, summary, sources]) => ({ file: `${file}.md`, title, summary, sources }))

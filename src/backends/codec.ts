@@ -11,6 +11,8 @@ import { HoldfastError } from '../core/errors.ts'
 import { errorData, toFailure } from '../core/failure.ts'
 import type { Payload } from '../core/job.ts'
 import { LIMITS } from '../core/options/config.ts'
+import { EncryptedValue } from '../core/values/codec.ts'
+import { isWrapped, requireReadable, unreadableReason } from './value/envelope.ts'
 import { Inspection, limitOption, VALUE_DEPTH_MAX } from './value/inspection.ts'
 import { FORMAT_MARKER, FORMAT_VERSION } from './value/kind.ts'
 import { packValue } from './value/pack.ts'
@@ -58,6 +60,7 @@ export function encodeValue(value: unknown, root: string, limitBytes: number = L
 }
 
 function decode(bytes: Uint8Array): unknown {
+  requireReadable(bytes)
   const isMarked = bytes[0] === FORMAT_MARKER
   if (isMarked && bytes[1] !== FORMAT_VERSION) {
     throw new HoldfastError(
@@ -69,7 +72,7 @@ function decode(bytes: Uint8Array): unknown {
   return new Reader(bytes, { depthMax: VALUE_DEPTH_MAX, start: isMarked ? 2 : 0, isMarked }).readAll()
 }
 
-/** Decodes a stored value. Throws STORE_CORRUPT if the value is damaged. */
+/** Decodes a stored value. Throws STORE_CORRUPT if the value is damaged, or VALUE_UNREADABLE if it needs a codec. */
 export function decodeValue(payload: Payload): unknown {
   if (payload === '') return undefined
   try {
@@ -79,3 +82,7 @@ export function decodeValue(payload: Payload): unknown {
     throw new HoldfastError('STORE_CORRUPT', 'a stored value cannot be decoded', { cause })
   }
 }
+
+/** Like `decodeValue`, for records that must stay visible in a process that lacks the codec or key. */
+export const decodeForDisplay = (payload: Payload): unknown =>
+  isWrapped(payload) ? new EncryptedValue(unreadableReason(payload)) : decodeValue(payload)

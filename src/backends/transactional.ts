@@ -3,8 +3,10 @@
  * library, the store's side of the operation, and the runner that connects them. The runner stays synchronous if the
  * library is, because a synchronous transaction needs the job to be written before the call returns.
  */
+
 import type { HoldfastError } from '../core/errors.ts'
 import type { JobDefinition } from '../core/job.ts'
+import type { Codec } from '../core/values/codec.ts'
 import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
 
 /** The SQL databases whose transactions Holdfast can join. */
@@ -75,11 +77,15 @@ export interface RecordWrite {
   readonly statements: readonly { readonly text: string; readonly names: readonly string[] }[]
   /** All parameter values except those of the checkpoint itself: `number`, `head`, `value` and `duration_ms`. */
   readonly values: Readonly<Record<string, TransactionValue>>
+  /** Set if the checkpoint's value must be encoded with the client's codec. */
+  readonly needsCodec?: true
 }
 
 /** The part of a backend that writes through a caller's transaction. It does not use the backend's own connections. */
 export interface TransactionalEnqueue {
   readonly dialect: Dialect
+  /** The client's codec, for the value of a `recordWrite`. Absent if the client has none. */
+  readonly codec?: Codec
   /**
    * Yields statements and receives their rows. Throws a HoldfastError if the transaction belongs to another database.
    */

@@ -240,9 +240,14 @@ export async function connect(
   return openClient({ ...platform, backend, warn, options, tracing })
 }
 
-/** Builds a client, registers its topics and applies its `feed` option. */
+/** Builds a client, registers its topics and applies its `codec` and `feed` options. */
 export async function openClient(platform: Platform): Promise<Holdfast> {
-  const services = createServices(platform)
+  const codec = platform.options?.codec
+  const backend =
+    codec === undefined
+      ? platform.backend
+      : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec)
+  const services = createServices({ ...platform, backend })
   const client = createClient(services)
   try {
     await services.topics.register()

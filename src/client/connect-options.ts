@@ -1,4 +1,5 @@
 /** The options of `connect()` and their validation. */
+
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { PoolOptions } from '../backends/postgres/connection/pool-options.ts'
 import type { ClientOptions } from '../backends/redis/connection/client-options.ts'
@@ -7,6 +8,7 @@ import { toFailure } from '../core/failure.ts'
 import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import { createLogger, guardLogger, type Logger } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
+import { type Codec, parseCodec } from '../core/values/codec.ts'
 import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/feed.ts'
 import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
@@ -50,6 +52,12 @@ export interface ConnectOptions {
   readonly metrics?: MetricsRegistry
   /** Hooks for every job that this client enqueues, and around every attempt of its workers. The first is outermost. */
   readonly middleware?: readonly Middleware[]
+  /**
+   * Transforms inputs, outputs, progress, live output, step results, signals, stream events and schedule inputs before
+   * they are stored. Pass `encryption()` from `holdfast/encryption` to encrypt them. Metadata, keys, logs and errors
+   * are not covered.
+   */
+  readonly codec?: Codec
   /** Maximum size of an encoded input or output, in bytes. Default 1 MiB. */
   readonly payloadBytesMax?: number
   /** How long completed jobs are retained. 0 deletes them immediately. Default 7 days. */
@@ -99,6 +107,7 @@ const OPTIONS = new Set([
   'inspect',
   'metrics',
   'middleware',
+  'codec',
   'payloadBytesMax',
   'keepCompleted',
   'keepCancelled',
@@ -135,6 +144,8 @@ const PAYLOAD_BYTES_LIMIT = 256 * 1024 * 1024
 /** Throws INVALID_ARGUMENT, INVALID_NAME or INVALID_DURATION naming the option. */
 export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   refuseUnknown(options, OPTIONS, 'options')
+  // `openClient` installs the codec. It is checked here so that a mistake is reported before the store is opened.
+  if (options.codec !== undefined) parseCodec(options.codec)
   const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options
   const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
   return {

@@ -91,6 +91,11 @@ export const ERROR_CODES = {
   STORE_FULL: rule('unavailable', true, 'The store is out of space. The call wrote nothing.'),
   STORE_READONLY: rule('unavailable', false, 'The store is read-only.'),
   STORE_CORRUPT: rule('internal', false, 'The store contains damaged data, or data that Holdfast did not write.'),
+  VALUE_UNREADABLE: rule(
+    'caller',
+    false,
+    'A stored value is encrypted, and this process lacks the codec or key, or the value was modified. See `details.reason`.',
+  ),
   STORE_SCHEMA_TOO_NEW: rule('caller', false, 'A newer release migrated the store. Upgrade Holdfast to write to it.'),
   STORE_DENIED: rule('caller', false, 'The store rejected the credentials, or denied access to a command or key.'),
   OVERLOADED: rule('unavailable', true, 'An internal buffer of this process is full. Retry later.'),

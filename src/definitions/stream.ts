@@ -142,8 +142,9 @@ export const checkEventInput = (event: unknown): void => refuseUnknown(event, EV
 export function toStreamEvent(
   { partition, offset, type, key, at, payload }: StoredEvent,
   stream: string | null,
+  decode = decodeValue,
 ): StreamEvent {
-  const value = decodeValue(payload)
+  const value = decode(payload)
   if (stream !== FEED) return { partition, offset, type, key, at, value }
   const change = value as LaneAlias
   return { partition, offset, type, key, at, value: { ...change, queue: change.lane } }

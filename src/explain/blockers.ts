@@ -113,6 +113,8 @@ export type Blocker = Described &
     | { readonly kind: 'sub_job_limit'; readonly jobId: JobId; readonly concurrency: number }
     /** Every slot of these workers runs a handler that waits for another job, and no other worker has a free slot. */
     | { readonly kind: 'slots_waiting'; readonly workerIds: readonly string[] }
+    /** These workers recently postponed jobs of this type, because they lack the codec or key for their values. */
+    | { readonly kind: 'missing_key'; readonly workerIds: readonly string[] }
     /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
     | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
     | { readonly kind: 'deadline_passed'; readonly at: number }
@@ -149,6 +151,7 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
     case 'scheduled':
     case 'retry_wait':
       return [
+        ...missingKeyBlockers(job, context),
         ...waitBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
@@ -156,6 +159,7 @@ export function blockersOf(job: JobRecord, context: ExplainContext): readonly Bl
       ]
     case 'queued':
       return [
+        ...missingKeyBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
         ...headBlockers(context),
@@ -223,6 +227,16 @@ const isClaiming = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && 
 /** The live workers that claim jobs from the queue. */
 const workersServing = (queue: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
   workers.filter(isClaiming).filter(serves(queue))
+
+/** Only a job that has been claimed can have been postponed. */
+function missingKeyBlockers({ queue, type, leaseEpoch }: JobRecord, { workers }: ExplainContext): readonly Blocker[] {
+  const workerIds = workersServing(queue, workers ?? [])
+    .filter(({ unreadableTypes }) => unreadableTypes?.includes(type))
+    .map(({ id }) => id)
+  if (leaseEpoch === null || workerIds.length === 0) return []
+  const text = `${listNames(workerIds)} cannot decode the encrypted values of some ${type} jobs, which are postponed`
+  return [{ kind: 'missing_key', workerIds, text }]
+}
 
 function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
   if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }

@@ -232,6 +232,8 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   key_paused: 'Resume the key when the pause is no longer needed: hf.resume(queue, { key }).',
   no_worker: 'Start a worker for the queue, or find out why its workers stopped (holdfast workers).',
   no_handler: 'Start a worker with a handler for this job type. Until then, the job keeps its position in the queue.',
+  missing_key:
+    'Give every worker the codec and all its keys. The VALUE_UNREADABLE warning in the log of the worker has the reason.',
   owner_silent: "Check the worker's process and host. The lease expires automatically.",
   deadline_passed:
     'The job missed its deadline. Add workers or extend the deadline, then replay the job once it is dead-lettered.',

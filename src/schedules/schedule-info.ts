@@ -1,6 +1,6 @@
 /** Converts a stored schedule to an entry of `hf.schedules()`. */
 
-import { decodeValue } from '../backends/codec.ts'
+import { decodeForDisplay } from '../backends/codec.ts'
 import type { JobId } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import type { CatchUp, Overlap, Schedule } from './schedule.ts'
@@ -61,7 +61,7 @@ export function toScheduleInfo(id: string, { plan, progress }: Schedule, count: 
   for (let at = nextAt; at !== null && next.length < count; at = next.length < count ? tickAfter(plan, at) : null)
     next.push(at)
   return {
-    ...{ id, type: job.type, queue: job.queue, lane: job.queue, input: decodeValue(job.payload) },
+    ...{ id, type: job.type, queue: job.queue, lane: job.queue, input: decodeForDisplay(job.payload) },
     ...('cron' in rule ? { ...rule, everyMs: null } : { cron: null, timeZone: null, everyMs: rule.everyMs }),
     ...{ startAt, endAt, overlap, catchUp, jitterMs, isPaused, nextAt, next, lastAt, lastJobId, skipped, missed },
     lastSkippedAt,

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import type { ScheduleRecord, StoredSchedule } from '../backends/protocol/index.ts'
 import { HoldfastError } from '../core/errors.ts'
-import type { JobDefinition, JobId } from '../core/job.ts'
+import type { JobDefinition, JobId, Payload } from '../core/job.ts'
 import { fromStored, type StoredWithLane, toStored } from '../core/lane-aliases.ts'
 import type { Timing } from './tick.ts'
 
@@ -96,6 +96,22 @@ export function readRecord({ id, body }: Pick<StoredSchedule, 'id' | 'body'>): S
   const { form, plan, progress } = decodeValue(body) as StoredBody
   if (form === FORMAT_VERSION) return { plan: { ...plan, job: fromStored(plan.job) }, progress }
   throw new HoldfastError('UNSUPPORTED', `schedule ${id} was created by a later release; upgrade Holdfast to run it`)
+}
+
+/** Replaces the input in a stored schedule. A body that this release cannot read is left for `readRecord` to report. */
+export function mapScheduleInput(body: Payload, transform: (input: Payload) => Payload): Payload {
+  const stored = tryDecode(body)
+  if (stored?.form !== FORMAT_VERSION) return body
+  const { plan } = stored
+  return encode({ ...stored, plan: { ...plan, job: { ...plan.job, payload: transform(plan.job.payload) } } })
+}
+
+function tryDecode(body: Payload): StoredBody | null {
+  try {
+    return decodeValue(body) as StoredBody
+  } catch {
+    return null
+  }
 }
 
 /** Compares two values as they would be stored, by encoding and decoding both. */

@@ -2,7 +2,7 @@
  * Defines the head of a checkpoint, which is JSON that stores treat as opaque, and converts checkpoints to the step
  * records that users see. A wait has two checkpoints with the same name: its start and its end.
  */
-import { decodeValue } from '../backends/codec.ts'
+import { decodeForDisplay } from '../backends/codec.ts'
 import type { StoredCheckpoint } from '../backends/protocol/index.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Failure, JobId } from '../core/job.ts'
@@ -101,7 +101,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
       ...{ number, name, kind, outcome, at, leaseEpoch, failure },
       durationMs: outcome === 'open' ? null : elapsedMs,
       // The start of an `invoke` may hold results that a replay has inherited.
-      value: storedOutcome === 'open' ? undefined : decodeValue(step.value),
+      value: storedOutcome === 'open' ? undefined : decodeForDisplay(step.value),
       ...(subJobs !== undefined && { subJobs: { type: subJobs.type, queue: subJobs.queue, count: subJobs.count } }),
     })
   }

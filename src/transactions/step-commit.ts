@@ -15,10 +15,12 @@ import {
   type TransactionSteps,
   type TransactionValue,
 } from '../backends/transactional.ts'
+import { wrapPayload } from '../backends/value/envelope.ts'
 import type { Clock } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { misuse, reportAsMisuse } from '../core/steps/misuse.ts'
+import { type Codec, parseCodec } from '../core/values/codec.ts'
 import { headText } from '../steps/checkpoint.ts'
 import { requireCapacity } from '../steps/checkpoint-cache.ts'
 import { encodeResult } from '../steps/result.ts'
@@ -49,6 +51,8 @@ export interface CommitParts {
   readonly askNumber: () => Promise<number>
   /** Null if the application did not set the `transaction` option. */
   readonly open: OpenTransaction | null
+  /** The client's codec or, in a thread, the `codec` export of the handler module. */
+  readonly codec: unknown
   readonly run: (transaction: never) => unknown
   /** Runs `call` in the context of the step. */
   readonly inside: (call: () => unknown) => unknown
@@ -72,8 +76,9 @@ export async function commitStep(parts: CommitParts): Promise<void> {
       'pass `transaction: (work) => db.transaction(work)` to the worker, or export a `transaction` function from the handler module of a thread'
     throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${advice}`))
   }
+  const codec = order.write.needsCodec ? requireCodec(parts) : null
   for (let tries = 1; ; tries += 1) {
-    const commit = new StepCommit(parts)
+    const commit = new StepCommit(parts, codec)
     try {
       await open((transaction) => commit.work(transaction) as never)
       return
@@ -85,13 +90,22 @@ export async function commitStep(parts: CommitParts): Promise<void> {
   }
 }
 
+/** A function cannot be sent to a thread, and a synchronous transaction cannot wait for the main thread. */
+function requireCodec({ codec, order }: CommitParts): Codec {
+  if (codec !== undefined) return reportAsMisuse('transaction', order.name, () => parseCodec(codec))
+  const problem = 'the client has a codec, so the handler module must export the same codec as `codec`'
+  throw misuse('transaction', order.name, refuse(problem))
+}
+
 class StepCommit {
   /** Once this is true, any further write would be outside the transaction. */
   hasEnded = false
   readonly #parts: CommitParts
+  readonly #codec: Codec | null
   readonly #startedAt: number
 
-  constructor(parts: CommitParts) {
+  constructor(parts: CommitParts, codec: Codec | null) {
+    this.#codec = codec
     this.#parts = parts
     this.#startedAt = parts.clock.monotonic()
   }
@@ -145,7 +159,7 @@ class StepCommit {
     const { name, bytes, payloadBytesMax } = this.#parts.order
     const value = encodeResult(name, result, payloadBytesMax)
     requireCapacity(name, bytes + sizeOf(value), payloadBytesMax)
-    return value
+    return this.#codec === null ? value : wrapPayload(value, this.#codec)
   }
 
   *#write(number: number, value: Payload): TransactionSteps<void> {

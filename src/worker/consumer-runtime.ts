@@ -141,7 +141,8 @@ export class ConsumerRuntime {
       onLost: (partition: number): void => this.events.emit('lost', { partition }),
       onError: (error: HoldfastError): void => {
         if (error.code === 'CLOSED') return
-        warn({ ...logFields, code: error.code, err: error.message }, 'a consumer could not reach its stream')
+        const problem = error.code === 'VALUE_UNREADABLE' ? 'decode its next event' : 'reach its stream'
+        warn({ ...logFields, code: error.code, err: error.message }, `a consumer could not ${problem}`)
         this.events.emit('error', error)
       },
     }

@@ -2,12 +2,14 @@
  * The runtime of one worker. It builds the tree of actors that claim, run and acknowledge jobs, and stops them in
  * order. `start` resolves only when every actor is ready.
  */
+
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
 import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
 import { resultWaits } from '../actors/attempt/result-waits.ts'
+import { UnreadableJobs } from '../actors/attempt/unreadable-jobs.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
 import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
@@ -137,6 +139,7 @@ export class Runtime {
       ...this.currentStatus,
       ...this.partitionAssignment.heartbeatFields(this.isClaiming),
       ...env.steps.observer.heartbeatFields(),
+      ...env.unreadableJobs.heartbeatFields(),
       ...(this.waitingSlots.areAllWaiting && { isWaitingForJobs: true }),
     })
     const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (reply) => {
@@ -160,6 +163,7 @@ export class Runtime {
       ...{ pool, lostSlots, updates, publish, parents, spans, transaction: settings.transaction },
       ...bindMiddleware(this.engine, settings),
       steps: new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => this.stopping !== null }),
+      unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onProgress: ({ id: jobId, type, attempt }, progress) => {
         if (this.events.has('progress'))

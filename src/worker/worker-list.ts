@@ -44,6 +44,8 @@ export interface WorkerInfo {
   readonly version: string
   /** True if every slot runs a handler that waits for another job, for example in `result()`. Absent otherwise. */
   readonly isWaitingForJobs?: boolean
+  /** The types of the jobs that the worker recently postponed because it lacks their codec or key. Absent if none. */
+  readonly unreadableTypes?: readonly string[]
   /** The stream and group of a consumer, such as `orders/billing`. Absent for job workers. */
   readonly groups?: readonly string[]
   /**

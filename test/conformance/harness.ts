@@ -36,6 +36,7 @@ import { snapshotSuite } from '../results/snapshot.suite.ts'
 import { Child } from '../support/child.ts'
 import { withoutHints } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
+import { codecSuite } from './codec/codec.suite.ts'
 import { debounceSuite } from './deduplication/debounce.suite.ts'
 import { deduplicationClientSuite } from './deduplication/deduplication-client.suite.ts'
 import { uniqueSuite } from './deduplication/unique.suite.ts'
@@ -186,6 +187,7 @@ const SUITES = [
   hookEnqueueSuite,
   hookDeliverySuite,
   middlewareSuite,
+  codecSuite,
 ] as const
 
 /** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */

@@ -266,7 +266,7 @@ describe(`arbitrary bytes (seed ${seed})`, () => {
     ['the timestamp of MessagePack', 'd6ff00000001'],
     ['bytes without a kind', 'c40101'],
     ['a later kind without its mark', 'd7270000003f0000003f'],
-    ['a form of the future', 'c10201'],
+    ['a form of the future', 'c10301'],
     ['a mark alone', 'c1'],
     ['a second mark', 'c101c101'],
     ['more than one value', 'c0c0'],

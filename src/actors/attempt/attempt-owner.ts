@@ -1,5 +1,7 @@
 /** The view of an attempt that a handler's `ctx` and its steps need. `JobActor` implements it. */
+
 import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import { isUnreadableError } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment, Suspension } from './attempt.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
@@ -25,4 +27,10 @@ export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
   return new HoldfastError('LEASE_LOST', `the lease on job ${job.id} was lost: ${reason}`, {
     details: { jobId: job.id, attempt: job.attempt },
   })
+}
+
+/** Ends the attempt at once, so that a handler that catches the error cannot continue without the value. */
+export function postponeIfUnreadable(owner: AttemptOwner, error: unknown): void {
+  if (!isUnreadableError(error) || owner.isOver || owner.abortedBy?.code === 'LEASE_LOST') return
+  owner.abort(error, { kind: 'release', delayMs: owner.env.unreadableJobs.report(owner.job, error) })
 }

@@ -2,6 +2,7 @@
  * Defines the environment that all attempts of one worker share, and builds the ack for each way an attempt can end.
  * The runtime creates the environment once, and every `JobActor` reads it.
  */
+
 import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
 import { type AttemptCounts, decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
@@ -34,6 +35,7 @@ import type { SubJobService } from '../steps/sub-job-service.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
+import type { UnreadableJobs } from './unreadable-jobs.ts'
 import type { UpdateWriter } from './update-writer.ts'
 
 export interface AttemptEnvironment {
@@ -67,6 +69,7 @@ export interface AttemptEnvironment {
   /** Reads the checkpoints that earlier runs have stored. */
   readonly steps: CheckpointReader
   readonly pauses: RateLimitPauses
+  readonly unreadableJobs: UnreadableJobs
   readonly transaction: OpenTransaction | null
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
@@ -172,11 +175,12 @@ export function ackRelease(
 }
 
 /**
- * Ends an attempt without waiting for its handler. `release` returns the job to the queue. `wait` suspends the job for
- * `delayMs`, or until a signal named in `awaits` arrives. `signalsSeen` counts the signals known to this run.
+ * Ends an attempt without waiting for its handler. `release` returns the job to the queue, optionally after `delayMs`.
+ * `wait` suspends the job for `delayMs`, or until a signal named in `awaits` arrives. `signalsSeen` counts the signals
+ * known to this run.
  */
 export type Suspension =
-  | { readonly kind: 'release' }
+  | { readonly kind: 'release'; readonly delayMs?: number }
   | {
       readonly kind: 'wait'
       readonly delayMs: number
@@ -192,7 +196,9 @@ export function ackSuspension(
 ): Ack {
   const releaseAck = ackRelease(env, job, durationMs)
   const { id, token, retentionMs } = releaseAck
-  return suspension.kind === 'release' ? releaseAck : { ...suspension, id, token, durationMs, retentionMs }
+  return suspension.kind === 'release'
+    ? { ...releaseAck, ...suspension }
+    : { ...suspension, id, token, durationMs, retentionMs }
 }
 
 /** Attaches the attempt's remaining updates to its ack, unless the job is finished and will not be retained. */

@@ -15,7 +15,7 @@ import { enqueueFrom, isInsideStep, runInStep } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { prepareNow } from '../steps/sub-job-call.ts'
 import { expectedAttempts, storedLogLevel } from './attempt.ts'
-import { type AttemptOwner, leaseEpochOf, leaseLost } from './attempt-owner.ts'
+import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { ContextTransport, StepTransport } from './handler-context.ts'
 import { createJobLog } from './job-log.ts'
@@ -93,7 +93,10 @@ export class InlineTransport implements ContextTransport {
 
   parents(): ReturnType<JobContext['parents']> {
     const { env, job } = this.#requireLease()
-    return env.parents({ id: job.id, metadata: job.metadata, attempt: this.#owner })
+    return env.parents({ id: job.id, metadata: job.metadata, attempt: this.#owner }).catch((error: unknown) => {
+      postponeIfUnreadable(this.#owner, error)
+      throw error
+    })
   }
 
   #requireLease(): AttemptOwner {
@@ -135,14 +138,14 @@ function createLog(owner: AttemptOwner): JobLogger {
 
 function createSteps(owner: AttemptOwner): StepTransport {
   const steps = new StepRun(owner)
-  const { transaction: open, clock } = owner.env
+  const { transaction: open, clock, backend } = owner.env
   return {
     step: (name, run, options) => steps.unawaited.step(name, steps.step(name, run, options)),
     transaction(name, run) {
       requireFunction('transaction', name, run)
       const inside = (call: () => unknown): unknown => runInStep(owner, name, call)
       const result = steps.transaction(name, (order, askNumber) =>
-        commitStep({ order, askNumber, open, run, inside, clock }),
+        commitStep({ order, askNumber, open, codec: backend.transactional().codec, run, inside, clock }),
       )
       return steps.unawaited.step(name, result)
     },

@@ -8,7 +8,9 @@
  * deadline. Once `isOver` is set, nothing that the handler does changes the outcome. The actor never throws, and calls
  * `onOver` exactly once.
  */
+
 import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
+import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
@@ -143,10 +145,20 @@ export class JobActor implements CallOwner, Member {
       this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
       return
     }
+    if (isWrapped(this.job.payload)) {
+      // Deferred like a failure, because a batch does not expect a job to end while it is being started.
+      queueMicrotask(() => this.isOver || this.end(this.postponeAck(unreadableError(this.job.payload), null)))
+      return
+    }
     if (handler.contract.hooks !== undefined) warnIfHooksMissing(this.env, this.job)
     const delay = this.hooks.startDelay(this.job)
     if (delay === null) this.prepare(handler, createCall)
     else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
+  }
+
+  /** Releases a job whose values this worker cannot decode. `durationMs` is null if the handler was not called. */
+  private postponeAck(error: HoldfastError, durationMs: number | null): Ack {
+    return { ...ackRelease(this.env, this.job, durationMs), delayMs: this.env.unreadableJobs.report(this.job, error) }
   }
 
   private async prepareOrSuspend(handler: Handler<unknown>, createCall: CreateCall, delayMs: number): Promise<void> {
@@ -336,6 +348,7 @@ export class JobActor implements CallOwner, Member {
     if (outputError === null || !hasSucceeded)
       this.hooks.onOver(this, withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
     else if (outputError.code === 'LEASE_LOST') this.sendAck(null)
+    else if (outputError.code === 'VALUE_UNREADABLE') this.sendAck(this.postponeAck(outputError, this.durationMs))
     // The handler did not await `ctx.emit`, or ignored its error. Viewers must not take partial output for all of it.
     else this.acknowledgeFailure({ code: outputError.code, message: outputError.message })
   }

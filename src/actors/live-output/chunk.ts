@@ -2,8 +2,10 @@
  * The stored format of live output. A chunk is text: a JSON header, followed by one line per value. Chunks are stored,
  * so the format must stay readable.
  */
+
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { OutputChunk } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 
 /** Starts a line with a binary value in Base64. No JSON text starts with this character. */
@@ -41,8 +43,9 @@ export function formatChunk(header: ChunkHeader, lines: readonly string[]): stri
   return [JSON.stringify(header), ...lines].join('\n')
 }
 
-/** Throws STORE_CORRUPT. */
+/** Throws STORE_CORRUPT or VALUE_UNREADABLE. */
 export function parseChunk({ end, data }: OutputChunk): ParsedChunk {
+  requireReadable(data)
   try {
     const [header = '', ...lines] = (data as string).split('\n')
     return { ...(JSON.parse(header) as ChunkHeader), start: end - Math.max(1, lines.length), end, lines }

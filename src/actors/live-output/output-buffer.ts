@@ -11,7 +11,7 @@ import { delay } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { LIVE_OUTPUT_BYTES_MAX, liveOutputFull, unstorableValue } from '../../core/live-output.ts'
 import { retentionOf } from '../../definitions/retention.ts'
-import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import { type AttemptOwner, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type Deferred, type EmittedOutput, newDeferred } from '../attempt/attempt-updates.ts'
 import { type ChunkHeader, encodeLine, formatChunk, type ParsedChunk, parseChunk } from './chunk.ts'
 import { needsPin, OUTPUT_TRIGGER } from './output-pin.ts'
@@ -226,6 +226,7 @@ export class OutputBuffer implements EmittedOutput {
         const error = thrown as HoldfastError
         if (error.retryable) await delay(RETRY_DELAY_MS, this.#owner.env.timers)
         else this.#stop(error)
+        postponeIfUnreadable(this.#owner, error)
       }
     }
   }

@@ -3,8 +3,10 @@
  * and the store's clock. They are loaded by the first call that needs them. New checkpoints are written through the
  * attempt's update buffer.
  */
+
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredSignal } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
@@ -12,7 +14,7 @@ import { extended } from '../../core/values/extended.ts'
 import { headOf, type StepHead, stepFailedPrefix } from '../../steps/checkpoint.ts'
 import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-cache.ts'
 import { StoreTime } from '../../steps/store-time.ts'
-import { type AttemptOwner, leaseEpochOf, leaseLost } from '../attempt/attempt-owner.ts'
+import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { OrderedResults } from './ordered-results.ts'
 
 /** The pause between two reads while the store is unavailable, in addition to the time that each call waits. */
@@ -92,6 +94,7 @@ export class Checkpoints {
       try {
         return await storeCall()
       } catch (error) {
+        postponeIfUnreadable(this.owner, error)
         this.requireActive()
         if (!isHoldfastError(error) || !error.retryable) throw error
         await delay(RETRY_DELAY_MS, this.owner.env.timers)
@@ -104,6 +107,7 @@ export class Checkpoints {
     const sentAt = env.clock.monotonic()
     const { jobSteps, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
     if (jobSteps === null) throw leaseLost(job, 'the job no longer exists')
+    for (const { value } of [...jobSteps.steps, ...jobSteps.signals]) requireReadable(value)
     this.time.seen(nowMs, sentAt, env.clock.monotonic())
     this.cache.read(jobSteps.steps)
     this.#signals = jobSteps.signals
@@ -212,6 +216,7 @@ export class Checkpoints {
         return await this.#readOwnCheckpoint(number)
       throw leaseLost(job, 'it ended before the transaction committed')
     } catch (error) {
+      postponeIfUnreadable(this.owner, error)
       // It is unknown whether the transaction committed, so this run must not retry it. The next run reads the result.
       if (isHoldfastError(error)) this.owner.abort(error)
       throw error
@@ -228,6 +233,7 @@ export class Checkpoints {
     if (step?.number !== number) return undefined
     const head = headOf(step)
     if (head.leaseEpoch !== this.#leaseEpoch) return undefined
+    requireReadable(step.value)
     this.cache.count(step.value)
     return { step, head }
   }

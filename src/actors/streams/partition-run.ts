@@ -8,7 +8,9 @@
  * - stopped: an event has failed for the last time. The run keeps the lease until the group's position is moved.
  * - releasing: sends the last acks and releases the partition.
  */
+
 import type { EventPage, StoredEvent } from '../../backends/protocol/index.ts'
+import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { type BatchEnvironment, type BatchFailure, type BatchResult, BatchRun } from './batch-run.ts'
 import {
@@ -125,6 +127,7 @@ export class PartitionRun {
       if (!this.shouldStop(lease)) await this.pause.wait(pollMs, true)
       return
     }
+    if (isWrapped(nextEvent.payload)) return this.waitAtUnreadable(lease, nextEvent)
     const batchSize = isQuarantined(this.crashRecord, nextEvent.offset) ? 1 : batch
     if (maxWaitMs > 0 && this.buffer.length < batchSize) {
       // The store has more events, so the batch can grow without waiting.
@@ -132,7 +135,18 @@ export class PartitionRun {
       const waitMs = this.remainingWait(nextEvent)
       if (waitMs > 0) return this.pause.wait(Math.min(waitMs, pollMs), true)
     }
-    await this.deliver(lease, this.buffer.slice(0, batchSize))
+    const events = this.buffer.slice(0, batchSize)
+    const unreadableIndex = events.findIndex(({ payload }) => isWrapped(payload))
+    await this.deliver(lease, unreadableIndex === -1 ? events : events.slice(0, unreadableIndex))
+  }
+
+  /** The event is not at fault, so it is neither skipped nor dead-lettered. It is read again after the next poll. */
+  private async waitAtUnreadable(lease: Lease, { offset, payload }: StoredEvent): Promise<never> {
+    this.buffer.length = 0
+    this.nextRead = null
+    this.lastReadOffset = offset - 1
+    await lease.flush()
+    throw unreadableError(payload)
   }
 
   /**

@@ -45,6 +45,8 @@ export interface Heartbeat {
   readonly groups?: readonly string[]
   /** True if every slot runs a handler that waits for another job. Absent otherwise. */
   readonly isWaitingForJobs?: boolean
+  /** The types of the jobs that the worker recently postponed because it lacks their codec or key. Absent if none. */
+  readonly unreadableTypes?: readonly string[]
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }

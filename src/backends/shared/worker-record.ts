@@ -42,6 +42,7 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       ...(Array.isArray(info.groups) ? { groups: stringsOrEmpty(info.groups) } : {}),
       ...(Array.isArray(info.steps) ? { steps: info.steps.flatMap(parseStep) } : {}),
       ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
+      ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
     },
   ]

@@ -8,6 +8,7 @@ import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 
 export const FORMAT_MARKER = 0xc1
+/** Version 2 is taken by `envelope.ts`. */
 export const FORMAT_VERSION = 1
 
 /** The types that every release can read. */

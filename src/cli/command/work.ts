@@ -4,25 +4,13 @@
  * handlers cannot be stopped, the command exits with a non-zero code so that a supervisor restarts it.
  */
 
-import { existsSync, statSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { importModule, sourceOf } from '../../core/import-module.ts'
-import {
-  type Duration,
-  type Handler,
-  type Holdfast,
-  HoldfastError,
-  type Worker,
-  type WorkerOptions,
-} from '../../index.ts'
+import type { Duration, Handler, Holdfast, Worker, WorkerOptions } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import { defined, durationFlag, listFlag, numberFlag } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
+import { invalidModule, loadModule } from '../input/user-module.ts'
 import { metricsAddress, withMetrics } from '../metrics-server.ts'
 import { catchSignals, ensureExit } from '../signals.ts'
-
-const EXTENSIONS = ['', '.js', '.mjs', '.cjs', '.ts', '.mts', '.cts']
 
 export const workCommand: Command = {
   name: 'work',
@@ -168,26 +156,9 @@ async function workUntilStopped({ context, store, options, deadline }: WorkInput
 /** The context belongs to the user. The CLI passes it through unchanged. */
 type ModuleOptions = WorkerOptions<unknown>
 
-const invalidModule = (path: string, problem: string, cause?: unknown): HoldfastError =>
-  new HoldfastError('HANDLER_MODULE_INVALID', `${path}: ${problem}`, { details: { path }, cause })
-
 /** Loads the handlers from a module's default export, in any of the forms that compilers produce. */
 async function loadHandlers(path: string): Promise<ModuleOptions> {
-  const files = EXTENSIONS.map((extension) => sourceOf(resolve(`${path}${extension}`))).filter(existsSync)
-  const file = files.find((candidate) => statSync(candidate).isFile())
-  if (file === undefined)
-    throw invalidModule(path, files.length === 0 ? 'the module does not exist' : 'expected a file')
-  let loaded: object
-  try {
-    loaded = await importModule(pathToFileURL(file).href)
-  } catch (cause) {
-    throw invalidModule(
-      path,
-      `the module failed to load: ${cause instanceof Error ? cause.message : String(cause)}`,
-      cause,
-    )
-  }
-  const options = toWorkerOptions(defaultExport(loaded))
+  const options = toWorkerOptions(defaultExport(await loadModule(path)))
   if (options !== null) return options
   throw invalidModule(path, 'expected `export default` of an array of handlers, or of { handlers, ...worker options }')
 }

@@ -26,6 +26,7 @@ export type FlagValues = Readonly<Record<string, string | boolean | undefined>>
 const GLOBAL_OPTIONS = {
   url: { type: 'string' },
   namespace: { type: 'string' },
+  codec: { type: 'string' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const satisfies OptionTable

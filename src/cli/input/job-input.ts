@@ -2,8 +2,10 @@
  * Reads the input of a new job from an argument, standard input or a file. If the JSON is a whole job record of the
  * same type, as printed by `job ID --json`, the record's input is used.
  */
+
 import { existsSync } from 'node:fs'
 import type { Holdfast, JobDetail } from '../../index.ts'
+import { EncryptedValue } from '../../index.ts'
 import type { CommandContext } from '../command.ts'
 import { UsageError } from './arguments.ts'
 import { parseJson, restoreDates, revive, reviveWithSource } from './json.ts'
@@ -63,6 +65,8 @@ export async function replacementInput(store: Holdfast, id: string, rawValue: un
 const tryGetJob = (store: Holdfast, id: string): Promise<JobDetail | null> => store.get(id).catch(() => null)
 
 function inputFromSource(source: JobDetail | null, printed: Omit<PrintedJob, 'id'>): unknown {
+  if (source?.input instanceof EncryptedValue)
+    throw new UsageError(`the input of ${source.id} is encrypted; pass --codec MODULE to copy or replace it`)
   if (source !== null) return reviveWithSource(printed.input, source.input)
   restoreDates(printed, printed.dates)
   return revive(printed.input)

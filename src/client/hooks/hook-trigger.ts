@@ -6,9 +6,11 @@
  * 2. Register `HOOK_ENQUEUED_MARKER` on the finished job.
  * 3. Unpin the finished job, so that retention applies to it.
  */
+
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
+import { isWrapped, requireReadable, unreadableError } from '../../backends/value/envelope.ts'
 import {
   BEFORE_HOOK_TRIGGERS,
   type DueHook,
@@ -43,12 +45,18 @@ export class HookTrigger implements TriggerHandler {
     this.#context.unpin([...completed], 1)
     const postponed = new Set<JobId>()
     for (const ids of chunksOf([...failed], () => 1, { size: BATCH_SIZE }))
-      for (const id of await this.enqueuePending(ids)) postponed.add(id)
+      for (const { id } of await this.#enqueuePending(ids)) postponed.add(id)
     return triggers.filter(({ parent }) => postponed.has(parent))
   }
 
-  /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was rejected by its queue. */
-  async enqueuePending(ids: readonly JobId[]): Promise<readonly JobId[]> {
+  /** Enqueues a pending hook job. Throws VALUE_UNREADABLE if only a process with the key can build the hook job. */
+  async enqueueBeforeRemoval(id: JobId): Promise<void> {
+    const [postponed] = await this.#enqueuePending([id])
+    if (postponed !== undefined) requireReadable(postponed.payload)
+  }
+
+  /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
+  async #enqueuePending(ids: readonly JobId[]): Promise<readonly StoredJob[]> {
     const { backend, unpin } = this.#context
     const pending: { readonly source: StoredJob; readonly hook: DueHook }[] = []
     const { jobs } = await backend.ask('job.get', { ids, childrenAfter: BEFORE_HOOK_TRIGGERS })
@@ -64,19 +72,27 @@ export class HookTrigger implements TriggerHandler {
       else pending.push({ source, hook })
     }
     const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook)))
-    const sourceIds = pending.map(({ source }) => source.id)
-    const enqueued = sourceIds.filter((_, index) => isStored[index])
+    const sources = pending.map(({ source }) => source)
+    const enqueued = sources.filter((_, index) => isStored[index]).map(({ id }) => id)
     if (enqueued.length > 0) {
       const dependencies = enqueued.map((parent) => ({ parent, child: HOOK_ENQUEUED_MARKER }))
       await backend.ask('dependency.create', { dependencies })
       unpin(enqueued, 2)
     }
-    return sourceIds.filter((_, index) => !isStored[index])
+    return sources.filter((_, index) => !isStored[index])
   }
 
-  /** Returns false if the queue rejected the hook job. */
+  /** Returns false if the queue rejected the hook job, or if this process cannot decode the input to copy. */
   async #enqueue(source: StoredJob, hook: DueHook): Promise<boolean> {
     const { backend, warn } = this.#context
+    if (isWrapped(source.payload)) {
+      const { code, message } = unreadableError(source.payload)
+      warn(
+        { code, err: message, job_id: source.id },
+        `left the ${hook.name} hook to a worker that can decode the input`,
+      )
+      return false
+    }
     const job = buildHookJob(source, hook, this.#context)
     const send = async (placement: { readonly keyHash?: number }): Promise<EnqueueResult['outcome'] | undefined> =>
       (await backend.ask('job.enqueue', { jobs: [{ ...job, ...placement }], resend: true })).results[0]?.outcome

@@ -1,5 +1,5 @@
 /** Converts a stored job to its public form: decodes the values and drops the internal fields. */
-import { decodeValue } from '../../backends/codec.ts'
+import { decodeForDisplay } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobRecord } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
@@ -18,11 +18,11 @@ export function toRecord(job: StoredJob): JobRecord {
     ...(hookOf && { hookOf }),
     ...(invokedBy && { invokedBy }),
   }
-  return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeValue(progress) }
+  return { ...record, ...origin, lane: record.queue, progress: progress === null ? null : decodeForDisplay(progress) }
 }
 
 export function toDetail(job: StoredJob): JobDetail {
   const hasOutput = job.output !== null
-  const output = job.output === null ? undefined : decodeValue(job.output)
-  return { ...toRecord(job), input: decodeValue(job.payload), output, hasOutput }
+  const output = job.output === null ? undefined : decodeForDisplay(job.output)
+  return { ...toRecord(job), input: decodeForDisplay(job.payload), output, hasOutput }
 }

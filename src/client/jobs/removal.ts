@@ -42,7 +42,7 @@ export async function removeJob(id: JobId, { namespace, backend, results, hooks 
   // removed.
   const { states } = await backend.ask('job.states', { ids: [id] })
   // A hook job is built from the job's record, so a job that has just failed must get it before the record is deleted.
-  if (isFailed(states[0])) await hooks.enqueuePending([id])
+  if (isFailed(states[0])) await hooks.enqueueBeforeRemoval(id)
   const { outcomes } = await backend.ask('job.remove', { ids: [id] })
   if (outcomes[0] === 'running') {
     const problem = 'the job is running; cancel it first, with force if its handler does not stop, then remove it'

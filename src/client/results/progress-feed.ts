@@ -3,9 +3,11 @@
  * the store is polled at a similar rate while values change, and with backoff while they do not. Store notifications
  * signal that a job has finished, as they do for results. There is no cost while no iterator is waiting.
  */
+
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import { decodeValue } from '../../backends/codec.ts'
+import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobState, type Payload } from '../../core/job.ts'
@@ -88,6 +90,10 @@ class Feed implements ProgressFeed {
   /** Applies the state and progress that a poll returned. */
   update(state: JobState, progress: Payload | null): void {
     this.wasSeen = true
+    if (progress !== null && isWrapped(progress)) {
+      this.fail(unreadableError(progress))
+      return
+    }
     const isNew = progress !== null && !isSamePayload(progress, this.lastProgress)
     if (isNew) {
       this.lastProgress = progress

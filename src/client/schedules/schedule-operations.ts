@@ -2,11 +2,13 @@
  * Creates, updates, lists, pauses, runs and removes schedules. A stored schedule has a `plan` (its timing and job) and
  * `progress` (its next tick and unfinished jobs). Workers fire the ticks.
  */
+
 import { fireDue } from '../../actors/schedules/firing.ts'
 import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
@@ -91,6 +93,8 @@ export class ScheduleOperations {
     const behaviour = parseBehaviour(options, parseTiming(options, 0, cron))
     const template = await this.#buildJobTemplate(job, input, options)
     const { result: scheduled } = await this.#compareAndSet<Scheduled>(name, async (current, now) => {
+      // An input that cannot be compared would count as changed, and be replaced with a plain or older encoding.
+      if (current !== null) requireReadable(current.schedule.plan.job.payload)
       const timing = preserveStart(current, parseTiming(options, now, cron), [now, this.#context.definition.now()])
       const plan = { ...timing, ...behaviour, job: template }
       const { outcome, schedule } = applyPlan(current, plan, now)

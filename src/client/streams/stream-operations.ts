@@ -1,7 +1,7 @@
 /** Client operations on streams: opening, listing and publishing. */
 
 import { requireFeature } from '../../backends/capabilities.ts'
-import { decodeValue } from '../../backends/codec.ts'
+import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
 import { FEED } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
@@ -202,7 +202,7 @@ async function read(log: StreamLog, groups: StreamGroups, options: ReadOptions =
     )
   const partitionNumber = partition === undefined ? 0 : parseInteger(partition, 'partition', 0, partitionCount - 1)
   const [part] = await groups.read([{ partition: partitionNumber, ...bounds }])
-  return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name))
+  return (part?.read.events ?? []).map((event) => toStreamEvent(event, log.name, decodeForDisplay))
 }
 
 async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneResult> {

@@ -2,7 +2,9 @@
  * Converts job values to and from the JSON that the CLI prints and the dashboard sends. A type that JSON lacks is
  * written as an object with a single tag key.
  */
+
 import { isDeepStrictEqual } from 'node:util'
+import { EncryptedValue } from './codec.ts'
 
 /** Characters that JSON does not escape but that a terminal may interpret. Escaping them does not change the value. */
 const UNSAFE_JSON = /[\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/g
@@ -23,6 +25,7 @@ export function jsonable(value: unknown): unknown {
   if (typeof value === 'bigint') return { $bigint: String(value) }
   if (typeof value === 'number') return Number.isFinite(value) ? value : { $number: String(value) }
   if (typeof value !== 'object' || value === null || value instanceof Date) return value
+  if (value instanceof EncryptedValue) return value.toJSON()
   if (value instanceof Uint8Array) return { $bytes: base64(value) }
   if (Array.isArray(value)) return value.map(jsonable)
   return tagBuiltIn(value) ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, jsonable(item)]))

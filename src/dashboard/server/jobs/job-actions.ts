@@ -3,6 +3,7 @@
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../../core/options/config.ts'
+import { EncryptedValue } from '../../../core/values/codec.ts'
 import { reviveEdited, toJson } from '../../../core/values/json-value.ts'
 import type { Ability } from '../../api.ts'
 import type { JobActionRequest, JobActionResult } from '../../job-api.ts'
@@ -96,6 +97,8 @@ async function editedInput({ source, access, redact }: RouteContext, id: JobId, 
   if (!access.inputs) throw new HoldfastError('FORBIDDEN', 'you do not have permission to view or edit inputs')
   const job = await source.get(id)
   if (job === null) throw jobNotFound(id)
+  if (job.input instanceof EncryptedValue)
+    throw new HoldfastError('VALUE_UNREADABLE', `the input is encrypted and cannot be edited: ${job.input.reason}`)
   const redactedInput: unknown = JSON.parse(toJson(redact(job.input, { type: job.type, part: 'input' })))
   return reviveEdited(input, redactedInput, job.input)
 }

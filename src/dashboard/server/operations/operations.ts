@@ -6,6 +6,7 @@
 import type { QueueStats } from '../../../backends/protocol/index.ts'
 import { isTerminal, type JobDetail } from '../../../core/job.ts'
 import { withLaneKeys } from '../../../core/lane-aliases.ts'
+import { EncryptedValue } from '../../../core/values/codec.ts'
 import { defineJob, handle } from '../../../definitions/job-definition.ts'
 import type { Operation } from '../../job-api.ts'
 import { cacheOf } from '../cache.ts'
@@ -97,7 +98,9 @@ type OperationJob = JobDetail & { readonly input: OperationInput }
 
 async function requireOperation({ source, access, params: { id = '' } }: RouteContext): Promise<OperationJob> {
   const job = id.startsWith(`${OPERATIONS_QUEUE}/`) ? await source.get(id) : null
-  if (job === null || !canViewOperation(access, readInput(job.input))) throw jobNotFound(id)
+  // Without the input, there is no way to check that the user may see the operation.
+  if (job === null || job.input instanceof EncryptedValue || !canViewOperation(access, readInput(job.input)))
+    throw jobNotFound(id)
   return job as OperationJob
 }
 

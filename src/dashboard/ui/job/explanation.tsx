@@ -93,6 +93,7 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'no_worker':
     case 'no_handler':
     case 'mixed_handlers':
+    case 'missing_key':
     case 'owner_silent':
     case 'lease_expired':
     case 'deadline_passed':

@@ -1,0 +1,49 @@
+/**
+ * Postpones the jobs that need a value which this worker cannot decode. The job is not at fault, so it uses no attempt
+ * and waits for a worker that has the key.
+ */
+import type { ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
+import type { Clock } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import type { Warn } from '../../core/telemetry.ts'
+
+const DELAY_MIN_MS = 5_000
+const DELAY_MAX_MS = 300_000
+/** Postponed jobs become due this far apart, so that a large unreadable backlog does not keep the worker busy. */
+const SPACING_MS = 10
+/** A job type is reported until its postponed jobs have had time to come back. */
+const REPORT_MS = DELAY_MAX_MS + 60_000
+
+export class UnreadableJobs {
+  readonly #clock: Clock
+  readonly #warn: Warn
+  readonly #onNewType: () => void
+  readonly #lastSeenByType = new Map<string, number>()
+  #lastDueAt = Number.NEGATIVE_INFINITY
+
+  constructor(clock: Clock, warn: Warn, onNewType: () => void) {
+    this.#clock = clock
+    this.#warn = warn
+    this.#onNewType = onNewType
+  }
+
+  /** Reports the job, and returns how long to postpone it in milliseconds. */
+  report({ id, type, queue }: ClaimedJob, { code, message }: HoldfastError): number {
+    const now = this.#clock.monotonic()
+    const isNewType = !this.#lastSeenByType.has(type)
+    this.#lastSeenByType.set(type, now)
+    if (isNewType) this.#onNewType()
+    this.#warn(
+      { code, err: message, job_id: id, type, queue },
+      'postponed a job without using an attempt, because this worker cannot decode its values',
+    )
+    this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + SPACING_MS))
+    return Math.round(this.#lastDueAt - now)
+  }
+
+  heartbeatFields(): Pick<Heartbeat, 'unreadableTypes'> {
+    const now = this.#clock.monotonic()
+    for (const [type, seenAt] of this.#lastSeenByType) if (now - seenAt > REPORT_MS) this.#lastSeenByType.delete(type)
+    return this.#lastSeenByType.size === 0 ? {} : { unreadableTypes: [...this.#lastSeenByType.keys()] }
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The stored form of a value that has passed through the application's codec: `FORMAT_MARKER`, `ENVELOPE_VERSION`, and
+ * then the codec's output. The codec's input is one byte that tells text from binary, followed by the payload. A
+ * payload that cannot be unwrapped stays in its envelope, so any process can copy it without the key.
+ */
+import { types } from 'node:util'
+import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { toFailure } from '../../core/failure.ts'
+import type { Payload } from '../../core/job.ts'
+import type { Codec } from '../../core/values/codec.ts'
+import { FORMAT_MARKER } from './kind.ts'
+
+/** A format version that releases without codecs do not know, so they ask for an upgrade. */
+const ENVELOPE_VERSION = 2
+const TEXT = 0
+const BINARY = 1
+
+/** The codec's error message for each payload that it has failed to decode. */
+const decodeErrors = new WeakMap<Uint8Array, string>()
+
+/** Above the backend, a payload is still wrapped only if this process cannot decode it. */
+export const isWrapped = (payload: Payload | null): boolean =>
+  typeof payload !== 'string' && payload?.[0] === FORMAT_MARKER && payload[1] === ENVELOPE_VERSION
+
+/** Throws INVALID_PAYLOAD if the codec fails. */
+export function wrapPayload(payload: Payload, codec: Codec): Payload {
+  if (isWrapped(payload)) return payload
+  const plain = typeof payload === 'string' ? withPrefix([TEXT], Buffer.from(payload)) : withPrefix([BINARY], payload)
+  try {
+    return withPrefix([FORMAT_MARKER, ENVELOPE_VERSION], requireBytes(codec.encode(plain), 'encode'))
+  } catch (cause) {
+    const message = `codec: could not encode a value: ${toFailure(cause).message}`
+    throw new HoldfastError('INVALID_PAYLOAD', message, { details: { field: 'codec', outcome: 'refused' }, cause })
+  }
+}
+
+/** Returns the payload unchanged if it is plain or cannot be decoded. Never throws. */
+export function unwrapPayload(payload: Payload, codec: Codec): Payload {
+  if (typeof payload === 'string' || !isWrapped(payload)) return payload
+  try {
+    // The codec gets a copy, because the memory store returns the bytes that it holds.
+    const plain = requireBytes(codec.decode(new Uint8Array(payload.subarray(2))), 'decode')
+    if (plain[0] === TEXT) return Buffer.from(plain.buffer, plain.byteOffset + 1, plain.length - 1).toString()
+    if (plain[0] === BINARY) return new Uint8Array(plain.subarray(1))
+    throw new Error('decode() did not return the bytes that encode() received')
+  } catch (error) {
+    // A copy keeps the message apart from those of other clients that share a memory store.
+    const unreadable = new Uint8Array(payload)
+    decodeErrors.set(unreadable, toFailure(error).message)
+    return unreadable
+  }
+}
+
+/** Says why a wrapped payload could not be decoded. */
+export const unreadableReason = (payload: Payload): string =>
+  decodeErrors.get(payload as Uint8Array) ?? 'this process has no codec; pass the codec option to connect()'
+
+export function unreadableError(payload: Payload): HoldfastError {
+  const reason = unreadableReason(payload)
+  const message = `a stored value is encrypted or encoded, and cannot be decoded: ${reason}`
+  return new HoldfastError('VALUE_UNREADABLE', message, { details: { reason } })
+}
+
+/** Throws VALUE_UNREADABLE if the payload is still wrapped. */
+export function requireReadable(payload: Payload): void {
+  if (isWrapped(payload)) throw unreadableError(payload)
+}
+
+export const isUnreadableError = (error: unknown): error is HoldfastError =>
+  isHoldfastError(error) && error.code === 'VALUE_UNREADABLE'
+
+function withPrefix(prefix: readonly number[], bytes: Uint8Array): Uint8Array {
+  const joined = new Uint8Array(prefix.length + bytes.length)
+  joined.set(prefix)
+  joined.set(bytes, prefix.length)
+  return joined
+}
+
+function requireBytes(result: unknown, method: keyof Codec): Uint8Array {
+  if (types.isUint8Array(result)) return result
+  if (types.isPromise(result)) result.catch(() => undefined)
+  throw new TypeError(`${method}() must return a Uint8Array synchronously`)
+}

@@ -1,0 +1,51 @@
+/**
+ * Applies the `codec` option. It decorates a backend, encodes the values in each request and decodes those in each
+ * reply. The rest of the engine and the handler threads see plain values, and the store never does.
+ */
+import type { Backend } from '../../backends/backend.ts'
+import type { MessageType, Reply, Request } from '../../backends/protocol/index.ts'
+import type { TransactionalEnqueue } from '../../backends/transactional.ts'
+import { unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
+import type { Codec } from '../../core/values/codec.ts'
+import { MESSAGE_VALUES, type MessageValues, mapDefinition, mapField, type Transform } from './message-values.ts'
+
+export function withCodec(backend: Backend, codec: Codec): Backend {
+  const wrap: Transform = (payload) => wrapPayload(payload, codec)
+  const unwrap: Transform = (payload) => unwrapPayload(payload, codec)
+  return {
+    name: backend.name,
+    get capabilities() {
+      return backend.capabilities
+    },
+    get limits() {
+      return backend.limits
+    },
+    get overlapsAcks() {
+      return backend.overlapsAcks
+    },
+    transactional: backend.transactional && transactionalWithCodec(backend.transactional, codec, wrap),
+    async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
+      const values: MessageValues<T> = MESSAGE_VALUES[type]
+      const reply = await backend.call(type, values.request?.(request, wrap) ?? request)
+      return values.reply?.(reply, unwrap) ?? reply
+    },
+    subscribe: (queues, listener, onCancel) => backend.subscribe(queues, listener, onCancel),
+    onJobsFinished: (queue, listener) => backend.onJobsFinished(queue, listener),
+    onChange: (listener) => backend.onChange(listener),
+    keepLeases: (terms) => backend.keepLeases(terms),
+    close: () => backend.close(),
+  }
+}
+
+function transactionalWithCodec(writer: TransactionalEnqueue, codec: Codec, wrap: Transform): TransactionalEnqueue {
+  return {
+    dialect: writer.dialect,
+    codec,
+    enqueue: (job) => writer.enqueue(mapDefinition(job, wrap)),
+    written: (job, result, onEnd) => writer.written?.(job, result, onEnd),
+    publish: (events) => writer.publish(mapField(events, 'payload', wrap)),
+    published: (event, onEnd) => writer.published?.(event, onEnd),
+    recordWrite: (lease) => ({ ...writer.recordWrite(lease), needsCodec: true }),
+    toError: (cause) => writer.toError(cause),
+  }
+}
