@@ -149,7 +149,7 @@ for several jobs, because the error does not say which job caused it. The origin
 function keysOfScripts() {
   const scripts = Object.values(loadCatalog()).filter(
     ({ name }) =>
-      !/^(?:queue_register|queue_probe|queue_newest|queue_stats|wake_push|keyspace_step|rights_check|topic_register|schedule_\w+|series_\w+|stream_create|stream_join|worker_\w+)$/.test(
+      !/^(?:queue_register|queue_probe|queue_newest|queue_stats|wake_push|keyspace_step|rights_check|topic_register|schedule_\w+|series_\w+|stream_create|stream_forget|stream_join|worker_\w+)$/.test(
         name,
       ),
   )

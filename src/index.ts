@@ -34,7 +34,13 @@ export type { ScheduleClient } from './client/schedules/schedule-client.ts'
 export type { Scheduled, ScheduleListOptions } from './client/schedules/schedule-operations.ts'
 export type { SignalOptions, StepClient } from './client/steps/step-operations.ts'
 export type { Health, HealthOptions, Maintained, QueueStats, Stats } from './client/store-operations.ts'
-export type { EventStream, PruneOptions, ReadOptions, StreamClient } from './client/streams/stream-client.ts'
+export type {
+  DeleteStreamOptions,
+  EventStream,
+  PruneOptions,
+  ReadOptions,
+  StreamClient,
+} from './client/streams/stream-client.ts'
 export type { EventBatch } from './client/streams/stream-groups.ts'
 export type { PruneResult } from './client/streams/stream-log.ts'
 export type { EventLoop } from './client/streams/stream-loop.ts'

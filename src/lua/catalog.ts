@@ -67,6 +67,8 @@ export const SCRIPT_NAMES = [
   'stream_leave',
   'stream_describe',
   'stream_create',
+  'stream_drop',
+  'stream_forget',
   'stream_prune',
   'stream_publish',
   'topic_change',

@@ -42,11 +42,14 @@ it('streams and stream show events and groups, reset a group and prune old event
     [['stream', 'read', 'orders', '--partition', '1'], /orders has no partition 1/],
     [['stream', 'reset', 'orders', 'biling', '--to', 'end'], /orders has no group biling; did you mean billing\?/],
     [['stream', 'reset', 'orders', 'billing', '--to', 'now'], /expected start, end or an offset/],
+    [['stream', 'delete', 'orders', 'billing'], /stream delete takes one stream name/],
     [['tail', '$jobs'], /feed: true/],
     [['tail', 'order'], /did you mean orders\?/],
   ] as const)
     expect(await run(...args)).toMatchObject({ code: 2, stderr: expect.stringMatching(problem) })
   expect((await hf.streams()).map(({ stream }) => stream)).toEqual(['orders'])
+  expect(await json('stream', 'delete', 'orders')).toEqual({ stream: 'orders', deleted: true })
+  expect(await hf.streams()).toEqual([])
   await hf.close()
 })
 

@@ -88,6 +88,7 @@ import { feedSuite } from './streams/feed.suite.ts'
 import { feedMovesSuite } from './streams/feed-moves.suite.ts'
 import { streamSuite } from './streams/stream.suite.ts'
 import { streamClientSuite } from './streams/stream-client.suite.ts'
+import { streamDeleteSuite } from './streams/stream-delete.suite.ts'
 import { streamTraceSuite } from './streams/stream-trace.suite.ts'
 import { subJobExplainSuite } from './subjobs/explain.suite.ts'
 import { invokeSuite } from './subjobs/invoke.suite.ts'
@@ -147,6 +148,7 @@ const SUITES = [
   streamClientSuite,
   consumeSuite,
   consumerProtectionSuite,
+  streamDeleteSuite,
   streamTraceSuite,
   feedSuite,
   feedMovesSuite,

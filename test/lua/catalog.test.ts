@@ -74,6 +74,8 @@ const DRAINING: Readonly<Record<string, string>> = {
   stream_join: 'removing a group unblocks pruning; writes one line per group',
   stream_leave: 'removes the position of a group',
   stream_create: 'consumers declare a stream before they read or prune it; writes one line per stream',
+  stream_drop: 'deletes the keys of a partition',
+  stream_forget: 'removes the record of a stream',
   stream_prune: 'removes events',
   topic_repair: 'a partition without a head could never drain',
   wake_push: 'wakes a worker to drain the queue; writes one byte per queue',
@@ -119,7 +121,7 @@ describe('headers', () => {
   })
 
   test('exactly the scripts without write commands are flagged no-writes', () => {
-    const writes = /'(?:HSET|HSETNX|SET|HDEL|HINCRBY|ZADD|ZREM|ZREMRANGEBYRANK|RPUSH|LTRIM|LSET|DEL|XADD|XTRIM)'/
+    const writes = /'(?:HSET|HSETNX|SET|UNLINK|HDEL|HINCRBY|ZADD|ZREM|ZREMRANGEBYRANK|RPUSH|LTRIM|LSET|DEL|XADD|XTRIM)'/
     for (const { name, source, isWriting } of catalog) expect([name, isWriting]).toEqual([name, writes.test(source)])
   })
 

@@ -214,7 +214,7 @@ export class Queue {
   /** Publishes four events. The group `billing` has acknowledged one, and holds the partition. */
   private async fillStream(): Promise<void> {
     await this.redis.hset(this.key('streams'), 'orders', '1 - - 2\n1 s billing\n2 e mail\n')
-    await this.run('stream_publish', ['n0', 0, ...['a', 'b', 'c', 'd'].flatMap((type) => [type, 'j1'])])
+    await this.run('stream_publish', ['n0', 0, 1, ...['a', 'b', 'c', 'd'].flatMap((type) => [type, 'j1'])])
     // The tests advance the clock by hours, which would expire these keys.
     for (const role of ['sent_even', 'sent_odd']) await this.redis.persist(this.partition.key(role))
     await this.run('stream_group', ['billing', 1, '', 's', 'hold', '', 60_000, 'w', 'ack', '', 1, ''])
@@ -369,7 +369,9 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     stream_describe: ['billing', 'none'],
     stream_create: ['orders', 3, '1000 -'],
     stream_prune: [3, '', 0, 100, 2, 'billing', 1, 's'],
-    stream_publish: ['n1', 0, 'type\nkey', 'j1', 'type', 'u'],
+    stream_drop: [],
+    stream_forget: ['orders'],
+    stream_publish: ['n1', 0, 1, 'type\nkey', 'j1', 'type', 'u'],
     topic_change: [8],
     topic_enqueue: ['t4', '0  9000  key', 't\n\nu', 't5', '', 't\n\nu', 4, 't1', 7, 'none'],
     topic_describe: [1],

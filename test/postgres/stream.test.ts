@@ -243,3 +243,35 @@ it('notifies a waiting consumer when the publishing transaction reports its end'
     }, 'a hint')
   stop()
 })
+
+it('leaves no row of a deleted stream, and stores no publish that waited for the deletion', async () => {
+  const [raw] = backends
+  const [client, observer] = clients as [Client, Client]
+  const publish = (nonce: string) =>
+    raw.call('stream.publish', { stream: STREAM, nonce, resend: false, events: [eventOf(nonce)] })
+  const tables = ['stream', 'part', 'stream_group', 'sent'].map((table) => `${table} WHERE stream_id = $1`)
+  const eventTables = ['event', 'event_waiting'].map((table) => `${table} WHERE part = $2`)
+  const counts = [...tables, ...eventTables].map((rows) => `(SELECT count(*)::integer FROM holdfast.${rows})`)
+  const [ids] = (await client.query('SELECT stream_id, part FROM holdfast.part ORDER BY part DESC LIMIT 1')).rows
+  const countRows = async () =>
+    (await client.query(`SELECT ARRAY[${counts.join()}] AS counts`, [ids.stream_id, ids.part])).rows[0].counts
+  const blocked = (sessions: number) =>
+    eventually(async () => {
+      const { rows } = await observer.query("SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
+      return rows.length >= sessions
+    }, `${sessions} blocked sessions`)
+  await publish('a')
+  await raw.call('stream.group', { stream: STREAM, group: 'billing', changes: [{ kind: 'join', from: 'start' }] })
+  // This lock stops the deletion after it has locked the partition.
+  await client.query('BEGIN')
+  await client.query('SELECT FROM holdfast.stream_group WHERE stream_id = $1 FOR UPDATE', [ids.stream_id])
+  await publishIn(observer, 'waiting')
+  expect(await countRows()).toEqual([1, 1, 1, 1, 1, 1])
+  const deleting = backends[1].call('stream.delete', { stream: STREAM, limit: 100 })
+  await blocked(1)
+  const late = publish('late')
+  await blocked(2)
+  await client.query('COMMIT')
+  expect([await deleting, await late]).toEqual([{ more: false }, { offsets: null }])
+  expect(await countRows()).toEqual([0, 0, 0, 0, 0, 0])
+})

@@ -60,6 +60,18 @@ const pruneAll = (raw: RedisBackend) =>
     ...{ stream: STREAM, through: null, olderThanMs: null, events: 0, force: false, limit: 100 },
   })
 
+it('leaves no key of a deleted stream, even if a client with a cached record publishes to it', async () => {
+  const server = await stage.server()
+  const [raw, other] = [await open(server.url), await open(server.url)]
+  await make(other, 2)
+  await publish(other, 3, 1)
+  await group(other, hold)
+  await raw.call('stream.delete', { stream: STREAM, limit: 100 })
+  expect(await publish(other, 1, 1)).toBeNull()
+  expect(await server.command('KEYS', '*orders*')).toEqual([])
+  expect(await server.command('EXISTS', streamsKey(stage.namespace))).toBe(0)
+})
+
 it('treats events deleted by hand as a gap and does not reuse their offsets', async () => {
   const server = await stage.server()
   const raw = await open(server.url)

@@ -142,6 +142,7 @@ export class MemoryStore {
     'stream.publish': (request) => this.streams.publish(request, this.clock.now()),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request, this.clock.now()),
+    'stream.delete': (request) => this.streams.delete(request),
     'stream.prune': (request) => this.streams.prune(request, this.clock.now()),
     'store.health': ({ rights = false }) => ({
       nowMs: this.clock.now(),

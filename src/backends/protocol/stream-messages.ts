@@ -204,6 +204,15 @@ export interface StreamProtocol {
       readonly missed: readonly { readonly group: string; readonly events: number }[]
     }
   }
+  /**
+   * Deletes a stream with its groups and its remaining events, or does nothing if it does not exist. The caller prunes
+   * the events first, to keep the call short. If the stream has `limit` or more publish receipts, a store may delete
+   * only `limit` of them and return `more`.
+   */
+  'stream.delete': {
+    request: { readonly stream: string; readonly limit: number }
+    reply: { readonly more: boolean }
+  }
 }
 
 /**

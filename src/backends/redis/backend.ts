@@ -110,7 +110,8 @@ export class RedisBackend implements Backend {
     }
     const session = new RedisSession(servers, namespace)
     const wake = new Wake({ session, clock, timers, random })
-    const partitionQueuesOf = (stream: string) => store.streams.partitionQueuesOf(stream)
+    const partitionQueuesOf = (stream: string, mustReread: boolean) =>
+      store.streams.partitionQueuesOf(stream, mustReread)
     const finishNotifications = new FinishNotifications({ session, clock, timers, random, partitionQueuesOf })
     const store = new RedisStore(session, {
       clock,

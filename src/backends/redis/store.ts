@@ -149,6 +149,7 @@ export class RedisStore {
     'stream.publish': (request) => this.streams.publish(request),
     'stream.read': (request) => this.streams.read(request),
     'stream.group': (request) => this.streams.group(request),
+    'stream.delete': (request) => this.streams.delete(request),
     'stream.prune': (request) => this.streams.prune(request),
   } satisfies BackendHandlers
 

@@ -30,6 +30,7 @@ import { changeSchedules, listSchedules } from './schedules/schedule.ts'
 import { signal, steps } from './steps/checkpoints.ts'
 import { changeGroups, prune } from './streams/group.ts'
 import { describeStreams, readEvents } from './streams/stream.ts'
+import { deleteStream } from './streams/stream-delete.ts'
 import { describeTopics } from './topics/topic.ts'
 
 export type PlannedType = Exclude<MessageType, 'store.health'>
@@ -92,6 +93,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'stream.publish': publish,
     'stream.read': readEvents,
     'stream.group': changeGroups,
+    'stream.delete': deleteStream,
     'stream.prune': prune,
   }
 }

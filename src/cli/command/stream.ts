@@ -1,6 +1,6 @@
 /**
  * Commands for streams. `streams` lists them with their consumer groups. `stream` reads events, shows lag, resets a
- * group's offset or prunes old events.
+ * group's offset, prunes old events or deletes the stream.
  */
 
 import { toJson } from '../../core/values/json-value.ts'
@@ -83,6 +83,7 @@ export function showEvent(output: Output, { partition, offset, at, type, key, va
 
 interface ActionInput {
   readonly context: CommandContext
+  readonly store: Holdfast
   readonly info: StreamInfo
   readonly stream: EventStream
   /** The arguments after the stream name. */
@@ -99,13 +100,14 @@ const ACTIONS: ReadonlyMap<string, Action> = new Map<string, Action>([
   ['lag', { flags: [], run: lag }],
   ['reset', { flags: ['to', 'partition'], run: reset }],
   ['prune', { flags: ['through', 'older-than', 'partition', 'force'], run: prune }],
+  ['delete', { flags: ['force'], run: deleteStream }],
 ])
 
 export const streamCommand: Command = {
   name: 'stream',
   usage:
-    'stream read STREAM [--partition P] [--after N] [--limit N] | stream lag STREAM [GROUP] | stream reset STREAM GROUP --to start|end|N [--partition P] | stream prune STREAM [--through N] [--older-than 30d] [--partition P] [--force]',
-  summary: 'read a stream, show or reset the offsets of a consumer group, or prune old events',
+    'stream read STREAM [--partition P] [--after N] [--limit N] | stream lag STREAM [GROUP] | stream reset STREAM GROUP --to start|end|N [--partition P] | stream prune STREAM [--through N] [--older-than 30d] [--partition P] [--force] | stream delete STREAM [--force]',
+  summary: 'read a stream, show or reset the offsets of a consumer group, prune old events, or delete it',
   options: {
     partition: { type: 'string', meaning: 'partition number; optional if the stream has only one' },
     after: { type: 'string', meaning: 'read: only events after this offset' },
@@ -113,7 +115,10 @@ export const streamCommand: Command = {
     to: { type: 'string', meaning: 'reset: start, end, or the offset of the last event to treat as acknowledged' },
     through: { type: 'string', meaning: 'prune: remove events up to and including this offset' },
     'older-than': { type: 'string', meaning: 'prune: remove events that are at least this old' },
-    force: { type: 'boolean', meaning: 'prune: also remove events that a group has not acknowledged' },
+    force: {
+      type: 'boolean',
+      meaning: 'prune: also remove events that a group has not acknowledged; delete: stop active consumers',
+    },
   },
   words: [1, 3],
   async run(context) {
@@ -127,7 +132,7 @@ export const streamCommand: Command = {
     if (unexpectedOption !== undefined) throw new UsageError(`stream ${name} does not accept --${unexpectedOption}`)
     await withStore(context, async (store) => {
       const info = await findStream(store, streamName)
-      await action.run({ context, info, stream: store.stream(info.stream), words })
+      await action.run({ context, store, info, stream: store.stream(info.stream), words })
     })
     return 0
   },
@@ -212,4 +217,10 @@ async function prune({ context: { flags, output }, info, stream }: ActionInput):
     for (const { group, events } of result.missed)
       output.line({ text: `${group} had not acknowledged ${showNumber(events)} of them`, style: 'yellow' })
   })
+}
+
+async function deleteStream({ context: { flags, output }, store, info, words }: ActionInput): Promise<void> {
+  if (words.length > 0) throw new UsageError('stream delete takes one stream name, and deletes all of its groups')
+  const deleted = await store.deleteStream(info.stream, { force: flags.force === true })
+  output.result({ stream: info.stream, deleted }, () => output.line(`deleted the stream ${info.stream}`))
 }

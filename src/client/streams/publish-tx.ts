@@ -73,7 +73,7 @@ async function publishAsync(
     if (positions === null && store.dialect === 'postgres') {
       // On PostgreSQL, creating the stream does not wait for the caller's transaction. That transaction sees the new
       // stream unless it uses a stricter isolation level.
-      await prepared.log.open()
+      await prepared.log.reopen()
       positions = await awaitSteps(store.publish(events), caller.execute)
     }
     if (positions === null) throw noStream(event.stream)

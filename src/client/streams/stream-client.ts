@@ -44,6 +44,12 @@ export interface PruneOptions {
   readonly force?: boolean
 }
 
+/** Options of `deleteStream()`. */
+export interface DeleteStreamOptions {
+  /** Deletes the stream even if consumers are active. The consumers stop with an error. Default false. */
+  readonly force?: boolean
+}
+
 /**
  * An event stream. The first operation creates the stream if it does not exist. That operation rejects with
  * INVALID_ARGUMENT if the stream exists and its partition count differs from the `partitions` option.
@@ -146,4 +152,11 @@ export interface StreamClient {
   ): Promise<readonly { readonly partition: number; readonly offset: number | null }[]>
   /** Lists all streams with their groups. Rejects with UNSUPPORTED if `capabilities.streams` is false. */
   streams(): Promise<readonly StreamInfo[]>
+  /**
+   * Deletes a stream with its events, consumer groups and settings. Returns false if the stream does not exist. If the
+   * call is interrupted, call it again. The next use of the name creates a new stream, whose offsets start at 1.
+   * Rejects with INVALID_STATE if a consumer holds a partition, unless you pass `force`, and with INVALID_ARGUMENT for
+   * the job event feed.
+   */
+  deleteStream(name: string, options?: DeleteStreamOptions): Promise<boolean>
 }

@@ -80,7 +80,7 @@ export class StreamConsumers {
     const { engine, startWorker } = this.#context
     const id = settings.id ?? defaultId(engine.random)
     const contract = settings.skipsPoison ? deadEventDefinition(log.name, group, settings) : null
-    const partitions = await log.open()
+    const partitions = (await log.describe()).partitions.length
     if (this.#isClosed) throw closedError()
     if ([...this.#runtimes].some((each) => each.id === id && each.group === `${log.name}/${group}`))
       throw invalidArgument('id', `another consumer of the group ${group} has the id ${id}; ids must be unique`)

@@ -76,7 +76,12 @@ export class StreamGroups {
 
   async #change(group: string, changes: readonly GroupChange[]): Promise<Reply<'stream.group'>> {
     await this.#log.open()
-    return this.#backend.ask('stream.group', { stream: this.#log.name, group, changes })
+    const request = { stream: this.#log.name, group, changes }
+    const reply = await this.#backend.ask('stream.group', request)
+    if (changes[0]?.kind !== 'join' || reply.positions.length > 0) return reply
+    // A join creates no positions only if the stream was deleted.
+    await this.#log.reopen()
+    return this.#backend.ask('stream.group', request)
   }
 
   /** Returns the group's positions, and creates the group if it does not exist. */

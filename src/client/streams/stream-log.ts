@@ -24,7 +24,7 @@ export interface PruneResult {
 
 const RETENTION_INTERVAL_MS = 60_000
 /** Maximum number of events that one store call deletes. */
-const PRUNE_BATCH_SIZE = 10_000
+export const PRUNE_BATCH_SIZE = 10_000
 
 export class StreamLog {
   readonly #options: ParsedStream
@@ -56,6 +56,17 @@ export class StreamLog {
     return this.#opening
   }
 
+  /** Makes the next operation register the stream again. */
+  forget(): void {
+    this.#opening = null
+  }
+
+  /** Registers the stream again, after it was found to be deleted. Returns its partition count. */
+  reopen(): Promise<number> {
+    this.forget()
+    return this.open()
+  }
+
   async #register(): Promise<number> {
     const { partitions, keep } = this.#options
     if (this.name === FEED) await this.#requireFeed()
@@ -70,15 +81,22 @@ export class StreamLog {
   }
 
   async #requireFeed(): Promise<void> {
-    const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: [FEED] })
-    if (streams.length > 0) return
+    if ((await this.find()) !== undefined) return
     const problem = 'the job event feed is disabled. Pass { feed: true } to connect()'
     throw new HoldfastError('INVALID_STATE', problem, { details: { stream: FEED } })
   }
 
-  /** Reads the current state of the stream from the store. */
+  /** Reads the current state of the stream from the store, without creating the stream. */
+  async find(): Promise<Stream | undefined> {
+    return (await this.#context.backend.ask('stream.describe', { changes: [], names: [this.name] })).streams[0]
+  }
+
+  /** Like `find`, but creates the stream, also if it was deleted since it was opened. */
   async describe(): Promise<Stream> {
-    await this.open()
+    const partitionCount = await this.open()
+    const described = await this.find()
+    if (described?.partitions.length === partitionCount) return described
+    await this.reopen()
     return this.#describe([])
   }
 
@@ -106,29 +124,37 @@ export class StreamLog {
   }
 
   /** A batch above the store's limit is split into several calls. */
-  async #publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
+  async #publish(events: readonly UnplacedEvent[], isRetry = false): Promise<readonly EventPlace[]> {
     const keylessHash = this.nextKeylessHash()
-    const partitionCount = await this.open()
+    const opening = this.open()
+    const partitionCount = await opening
     const partitionedEvents = events.map((event) => ({
       ...event,
       partition: partitionOf(event.key === null ? keylessHash : hashOfKey(event.key), partitionCount),
     }))
     const positions: EventPlace[] = []
     const size = this.#context.backend.backend.limits.enqueueJobs
-    for (const batch of chunksOf(partitionedEvents, weightOf, { size })) positions.push(...(await this.#store(batch)))
+    for (const batch of chunksOf(partitionedEvents, weightOf, { size })) {
+      const stored = await this.#store(batch)
+      if (stored === null) {
+        // The stream was deleted. Concurrent publishes share one new registration.
+        if (this.#opening === opening) this.forget()
+        if (positions.length === 0 && !isRetry) return this.#publish(events, true)
+        const problem = `the stream ${this.name} was deleted during the publish; publish the events again`
+        throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
+      }
+      positions.push(...stored)
+    }
     this.applyRetention()
     return positions
   }
 
-  async #store(events: readonly NewEvent[]): Promise<readonly EventPlace[]> {
+  /** Returns null if the stream or a partition no longer exists. */
+  async #store(events: readonly NewEvent[]): Promise<readonly EventPlace[] | null> {
     const { backend, random } = this.#context
     const request = { stream: this.name, nonce: nonce(random), resend: false, events }
     const { offsets } = await backend.ask('stream.publish', request)
-    if (offsets !== null) return events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
-    // The store was wiped. The next call creates the stream again.
-    this.#opening = null
-    const problem = `the stream ${this.name} no longer exists; nothing was published`
-    throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
+    return offsets === null ? null : events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
   }
 
   async prune(
@@ -157,8 +183,9 @@ export class StreamLog {
 
   /** Applies the stored retention settings, which another process may have changed. */
   async pruneOld(force = false): Promise<PruneResult> {
-    const described = await this.describe()
-    if (isRetainedForever(described)) return { removed: 0, missed: [] }
+    // This runs in the background, so it must not create a deleted stream again.
+    const described = await this.find()
+    if (described === undefined || isRetainedForever(described)) return { removed: 0, missed: [] }
     const { ageMs: olderThanMs, events } = described.keep
     return this.prune({ through: null, olderThanMs, events, force })
   }

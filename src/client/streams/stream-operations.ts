@@ -26,14 +26,16 @@ import {
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { publishTx } from './publish-tx.ts'
-import type { EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
+import type { DeleteStreamOptions, EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
+import { deleteStream } from './stream-delete.ts'
 import { parseLimit, parsePositions, READ_DEFAULT, StreamGroups, toGroupInfos } from './stream-groups.ts'
 import { type PruneResult, type StreamContext, StreamLog } from './stream-log.ts'
 
 const PUBLISH_MANY_MAX = LIMITS.enqueueBatch * 100
 const READ_OPTIONS = new Set(['partition', 'after', 'limit'])
 const PRUNE_OPTIONS = new Set(['through', 'olderThan', 'force'])
+const DELETE_OPTIONS = new Set(['force'])
 
 interface OpenedStream {
   readonly log: StreamLog
@@ -147,6 +149,19 @@ export class StreamOperations {
     return prepared.length === 0 ? [] : log.publish(prepared)
   }
 
+  async delete(name: string, options: DeleteStreamOptions = {}): Promise<boolean> {
+    const { log } = this.#open(name, {})
+    if (log.name === FEED)
+      throw invalidArgument(
+        'stream',
+        `cannot delete ${FEED}. To turn the job event feed off, pass { feed: false } to connect()`,
+      )
+    refuseUnknown(options, DELETE_OPTIONS, 'options')
+    const existed = await deleteStream(log, this.#context.backend, parseFlag(options.force, 'force'))
+    for (const opened of this.#opened.values()) if (opened.log.name === log.name) opened.log.forget()
+    return existed
+  }
+
   async list(): Promise<readonly StreamInfo[]> {
     this.#requireStreams()
     const { streams } = await this.#context.backend.ask('stream.describe', { changes: [], names: null })
@@ -210,7 +225,10 @@ async function prune(log: StreamLog, options: PruneOptions = {}): Promise<PruneR
   const { through, olderThan } = options
   const force = parseFlag(options.force, 'force')
   const olderThanMs = olderThan === undefined ? null : parseDuration(olderThan, 'olderThan')
-  if (through === undefined && olderThan === undefined) return log.pruneOld(force)
+  if (through === undefined && olderThan === undefined) {
+    await log.open()
+    return log.pruneOld(force)
+  }
   const lastOffsets = through === undefined ? null : lastOffsetsToPrune(through, await log.open())
   return log.prune({ through: lastOffsets, olderThanMs, events: null, force })
 }
@@ -234,6 +252,7 @@ export const streamCalls = (streams: StreamOperations, consumers: StreamConsumer
     streams.publishTx(transaction, stream, { type, value }, options),
   publishManyTx: (transaction, stream, events) => streams.publishManyTx(transaction, stream, events),
   streams: () => streams.list(),
+  deleteStream: (name, options) => streams.delete(name, options),
 })
 
 /** Validates an event against its schema. Throws VALIDATION_FAILED. Returns a promise only for an async schema. */

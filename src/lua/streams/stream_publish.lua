@@ -1,16 +1,20 @@
 --! keys: meta events sent_even sent_odd
---! args: nonce resend ...2
---! returns: the offset of the first event, and 1 if a consumer is waiting for events
+--! args: nonce resend is_record_fresh ...2
+--! returns: the offset of the first event, and 1 if a consumer is waiting for events; or an empty list
 -- Appends events to a partition. Each event is a header and a payload. A pair with an empty header is not an event: it
 -- sets the trace context of the events that follow.
 --
 -- A resend with the same nonce returns the original offset and stores nothing. Nonces are grouped by minute, in two
 -- alternating hashes.
+--
+-- A partition without offsets may belong to a deleted stream. The script then stores nothing and returns an empty list,
+-- unless the caller has just read the stream's record.
 --@include lib/now
 --@include lib/permissions
 local minute = math.floor(now / 60000)
 local hash = minute % 2 == 0 and sent_even or sent_odd
 local end_offset, stored_minute, waited_until = unpack(redis.call('HMGET', meta, 'end', 'minute', 'waited'))
+if not end_offset and is_record_fresh ~= '1' then return {} end
 if resend == '1' then
   local original_offset = redis.call('HGET', sent_even, nonce) or redis.call('HGET', sent_odd, nonce)
   -- @guard redis-publish-deduplicates-resend

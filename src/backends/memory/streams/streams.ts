@@ -138,6 +138,11 @@ export class Streams {
     return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
   }
 
+  delete({ stream }: Request<'stream.delete'>): Reply<'stream.delete'> {
+    this.logs.delete(stream)
+    return { more: false }
+  }
+
   prune(request: Request<'stream.prune'>, now: number): Reply<'stream.prune'> {
     const log = this.logs.get(request.stream)
     const pruning = new PruneCounter(request)

@@ -56,7 +56,8 @@ function* publishNow({ stream, nonce, events }: Publish): Plan<Published> {
     // Force the write. Any events that became pending since are concurrent with this call, so they can follow it.
     reservations = yield* read<ReservationRow>('event_publish', rows, { stream, nonce, force: 1 })
   }
-  if (reservations.length === 0) return { offsets: null }
+  // Nothing is reserved if the stream was deleted while the statement waited for its partitions.
+  if (reservations.every(({ before }) => before === null)) return { offsets: null }
   const firstOffsets = new Map(reservations.map(({ partition, before }) => [partition, (before ?? 0) + 1]))
   return { offsets: offsetsFrom(firstOffsets, events) }
 }

@@ -26,7 +26,7 @@ export interface FinishNotificationOptions {
   readonly timers: Timers
   readonly random: Random
   /** Returns the pseudo-queue names of a stream's partitions. */
-  readonly partitionQueuesOf: (stream: string) => Promise<readonly string[]>
+  readonly partitionQueuesOf: (stream: string, mustReread: boolean) => Promise<readonly string[]>
 }
 
 const STREAM_PREFIX = streamHint('')
@@ -95,14 +95,17 @@ export class FinishNotifications {
     timers.set(() => this.publish(), PUBLISH_INTERVAL_MS, true)
   }
 
-  private setMarker(queue: string): void {
+  private setMarker(queue: string, isRefresh = false): void {
     if (queue.startsWith(OUTPUT_PREFIX)) return
-    if (queue.startsWith(STREAM_PREFIX)) this.setStreamMarkers(queue.slice(STREAM_PREFIX.length)).catch(() => {})
+    if (queue.startsWith(STREAM_PREFIX))
+      this.setStreamMarkers(queue.slice(STREAM_PREFIX.length), isRefresh).catch(() => {})
     else this.setQueueMarker(queue)
   }
 
-  private async setStreamMarkers(stream: string): Promise<void> {
-    for (const partitionQueue of await this.options.partitionQueuesOf(stream)) this.setQueueMarker(partitionQueue)
+  /** A refresh rereads the stream's record, so that it does not recreate the keys of a deleted stream. */
+  private async setStreamMarkers(stream: string, isRefresh: boolean): Promise<void> {
+    for (const partitionQueue of await this.options.partitionQueuesOf(stream, isRefresh))
+      this.setQueueMarker(partitionQueue)
   }
 
   private setQueueMarker(queue: string): void {
@@ -119,7 +122,7 @@ export class FinishNotifications {
       () => {
         this.isRefreshScheduled = false
         if (!this.listeners.isAwaited) return
-        for (const queue of this.listeners.awaited) this.setMarker(queue)
+        for (const queue of this.listeners.awaited) this.setMarker(queue, true)
         this.scheduleRefresh()
       },
       MARKER_REFRESH_MS,

@@ -1,7 +1,7 @@
 /**
  * Reads and caches the metadata of streams, which is stored in the namespace's slot: partition count, retention and
- * consumer groups. Caching is safe because the partition count never changes, and the groups are reread whenever a
- * partition does not recognize one.
+ * consumer groups. Caching is safe because the record is reread whenever a partition does not recognize a group, and
+ * before the first publish to a partition, which detects a deleted stream.
  */
 import type { GroupStart, StreamChange, StreamRetention } from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -91,6 +91,11 @@ export class StreamRecords {
 
   async drop(stream: string, group: string): Promise<StreamRecord | null> {
     return this.parseAndCache(stream, await this.session.runShared('stream_join', [stream, group, '']))
+  }
+
+  async delete(stream: string): Promise<void> {
+    await this.session.runShared('stream_forget', [stream])
+    this.cache.delete(stream)
   }
 
   /** Clears the cache after a server change. */

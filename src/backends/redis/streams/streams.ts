@@ -2,6 +2,7 @@
  * Handles the stream messages on Redis. Each partition may be on a different node, so each gets its own script call.
  */
 import type { Clock, Timers } from '../../../core/clock.ts'
+import { HoldfastError } from '../../../core/errors.ts'
 import {
   FEED,
   type GroupPosition,
@@ -106,7 +107,13 @@ export class Streams {
       if (batch === undefined) eventsByPartition.set(event.partition, [event])
       else batch.push(event)
     }
-    const nextOffsets = new Map(await awaitAll([...eventsByPartition].map((batch) => this.append(request, batch))))
+    const appended = await awaitAll([...eventsByPartition].map((batch) => this.append(request, batch)))
+    const nextOffsets = new Map(appended.filter((result) => result !== null))
+    if (nextOffsets.size === 0 && events.length > 0) return { offsets: null }
+    if (nextOffsets.size < appended.length) {
+      const problem = `the stream ${stream} was deleted during the publish; only some of the events were stored`
+      throw new HoldfastError('INVALID_STATE', problem, { details: { stream } })
+    }
     const offsets = events.map(({ partition }) => {
       const offset = nextOffsets.get(partition) ?? 0
       nextOffsets.set(partition, offset + 1)
@@ -115,15 +122,22 @@ export class Streams {
     return { offsets }
   }
 
-  /** Appends events to one partition atomically, and returns the offset of the first. */
+  /** Appends events to one partition atomically, and returns the offset of the first. Null if it no longer exists. */
   private async append(
     { stream, nonce, resend }: Request<'stream.publish'>,
     [partition, events]: readonly [number, readonly NewEvent[]],
-  ): Promise<readonly [partition: number, first: number]> {
-    const args = [nonce, resend ? 1 : 0, ...packEvents(events)]
-    const [first, hasWaitingConsumer] = listOf(
-      await this.session.run('stream_publish', partitionQueueName(stream, partition), args),
-    )
+  ): Promise<readonly [partition: number, first: number] | null> {
+    const send = async (isRecordFresh: boolean) => {
+      const args = [nonce, resend ? 1 : 0, isRecordFresh ? 1 : 0, ...packEvents(events)]
+      return listOf(await this.session.run('stream_publish', partitionQueueName(stream, partition), args))
+    }
+    let reply = await send(false)
+    if (reply.length === 0) {
+      const record = await this.records.read(stream)
+      if (record === null || partition >= record.partitions) return null
+      reply = await send(true)
+    }
+    const [first, hasWaitingConsumer] = reply
     if (numberOf(hasWaitingConsumer) === 1) this.onPublished(streamHint(stream))
     return [partition, numberOf(first)]
   }
@@ -156,9 +170,16 @@ export class Streams {
     return prune({ session: this.session, records: this.records }, request)
   }
 
+  async delete({ stream }: Request<'stream.delete'>): Promise<Reply<'stream.delete'>> {
+    const partitionQueues = await this.partitionQueuesOf(stream, true)
+    await awaitAll(partitionQueues.map((partitionQueue) => this.session.run('stream_drop', partitionQueue, [])))
+    if (partitionQueues.length > 0) await this.records.delete(stream)
+    return { more: false }
+  }
+
   /** Returns the pseudo-queue names in which a consumer of this stream must set its wait marker. */
-  async partitionQueuesOf(stream: string): Promise<readonly string[]> {
-    const record = await this.records.find(stream)
+  async partitionQueuesOf(stream: string, mustReread: boolean): Promise<readonly string[]> {
+    const record = await (mustReread ? this.records.read(stream) : this.records.find(stream))
     return record === null ? [] : partitionsOf(record).map((partition) => partitionQueueName(stream, partition))
   }
 
