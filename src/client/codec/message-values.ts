@@ -175,6 +175,7 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'store.health': NO_VALUES,
   'store.maintain': NO_VALUES,
   'store.series': NO_VALUES,
+  'stream.delete': NO_VALUES,
   'stream.describe': NO_VALUES,
   'stream.group': NO_VALUES,
   'stream.prune': NO_VALUES,
