@@ -12,7 +12,7 @@ import type { ScheduleInfo } from '../schedules/schedule-info.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
 
-/** The permissions that `authorize` can grant. Every authorized user can read. */
+/** The permissions that `'act'` and `can: 'all'` grant. Every authorized user can read. */
 export const ABILITIES = [
   'replay',
   'cancel',
@@ -24,7 +24,8 @@ export const ABILITIES = [
   'run',
   'fail-head',
 ] as const
-export type Ability = (typeof ABILITIES)[number]
+/** A permission that `authorize` can grant. A user has `enqueue` only if `can` lists it. */
+export type Ability = (typeof ABILITIES)[number] | 'enqueue'
 
 /** The body of every error response. `code` is a Holdfast error code. */
 export interface Problem {

@@ -9,6 +9,12 @@ export interface ApiResponse {
   readonly nowMs: number
 }
 
+/** The response of `POST jobs`. If `deduplicated` is true, `id` is the ID of an existing job. */
+export interface EnqueuedJob extends ApiResponse {
+  readonly id: string
+  readonly deduplicated: boolean
+}
+
 /** A job count. `isMore` means that counting stopped at `count`. */
 export interface Count {
   readonly count: number

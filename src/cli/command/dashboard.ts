@@ -17,17 +17,22 @@ import { userName } from '../user-name.ts'
 const DEFAULT_PORT = 3_003
 /** How many consecutive ports are tried when `--port` is not set. */
 const PORTS_TRIED = 20
+const TOKEN_CHARS_MIN = 16
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|::1)$/
 const MISSING_KEY_MESSAGE =
   'Open the link printed by holdfast dashboard, including its ?key=. The key changes at every start.\n'
 
 export const dashboardCommand: Command = {
   name: 'dashboard',
-  usage: 'dashboard [--port 3003] [--host 127.0.0.1]',
+  usage: 'dashboard [--port 3003] [--host 127.0.0.1] [--allow-enqueue]',
   summary: 'serve the web dashboard',
   options: {
     port: { type: 'string', meaning: `default: ${DEFAULT_PORT} or the next free port; 0 picks any free port` },
     host: { type: 'string', meaning: 'address to listen on; default 127.0.0.1' },
+    'allow-enqueue': {
+      type: 'boolean',
+      meaning: 'accept jobs over HTTP, with HOLDFAST_ENQUEUE_TOKEN or a printed token',
+    },
   },
   async run(context) {
     const port = portFlag(context.flags, 'port')
@@ -36,6 +41,7 @@ export const dashboardCommand: Command = {
 }
 
 async function serveDashboard(context: CommandContext, store: Holdfast, port: number | undefined): Promise<ExitCode> {
+  const token = enqueueToken(context)
   const signals = catchSignals()
   const host = textFlag(context.flags, 'host') ?? '127.0.0.1'
   const key = randomBytes(24).toString('base64url')
@@ -46,7 +52,10 @@ async function serveDashboard(context: CommandContext, store: Holdfast, port: nu
     const cookie = `holdfast-${boundPort}`
     const name = userName() ?? 'somebody'
     const dashboard = store.dashboard({
-      authorize: ({ headers }) => (matchesKey(readCookie(headers, cookie), key) ? { name, can: 'all' } : null),
+      authorize: (request) => {
+        if (token !== null && isProducer(request, token.value)) return { name: 'enqueue token', can: ['enqueue'] }
+        return matchesKey(readCookie(request.headers, cookie), key) ? { name, can: 'all' } : null
+      },
     })
     server.on('request', toNodeHandler(withKey(dashboard, { key, cookie })))
     // The first request loads the dashboard code. Make it now so that the user does not wait for it.
@@ -54,8 +63,10 @@ async function serveDashboard(context: CommandContext, store: Holdfast, port: nu
     const url = `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}/?key=${key}`
     if (!LOOPBACK.test(host))
       context.warn(`--host ${host}: traffic is not encrypted; put a TLS proxy in front of the dashboard`)
-    context.output.result({ url }, () => {
+    const printedToken = token?.isGenerated === true ? token.value : null
+    context.output.result({ url, ...(printedToken !== null && { enqueueToken: printedToken }) }, () => {
       context.output.line(url)
+      if (printedToken !== null) context.output.line(`Bearer token for POST /api/jobs: ${printedToken}`)
       context.output.line({ text: 'Anyone with this link has full access. Press Ctrl-C to stop.', style: 'dim' })
     })
     await signals.first
@@ -66,6 +77,26 @@ async function serveDashboard(context: CommandContext, store: Holdfast, port: nu
     signals.release()
   }
 }
+
+/** Returns the bearer token of producers, or null without `--allow-enqueue`. */
+function enqueueToken({
+  flags,
+  env,
+}: CommandContext): { readonly value: string; readonly isGenerated: boolean } | null {
+  if (flags['allow-enqueue'] !== true) return null
+  const value = env.HOLDFAST_ENQUEUE_TOKEN ?? ''
+  if (value === '') return { value: randomBytes(24).toString('base64url'), isGenerated: true }
+  if (value.length >= TOKEN_CHARS_MIN && /^[!-~]+$/.test(value)) return { value, isGenerated: false }
+  throw new UsageError(
+    `HOLDFAST_ENQUEUE_TOKEN: expected at least ${TOKEN_CHARS_MIN} ASCII characters without spaces; create a token with openssl rand -hex 24`,
+  )
+}
+
+/** The token is valid only for the enqueue route, because every authorized user could otherwise read all jobs. */
+const isProducer = ({ method, url, headers }: Request, token: string): boolean =>
+  method === 'POST' &&
+  new URL(url).pathname === '/api/jobs' &&
+  matchesKey(/^bearer (.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? null, token)
 
 /** Listens on the first free port of the list and returns it. */
 async function listen(server: Server, host: string, [port = 0, ...fallbackPorts]: readonly number[]): Promise<number> {
@@ -118,5 +149,5 @@ const readCookie = (headers: Headers, name: string): string | null =>
 
 const matchesKey = (rawValue: string | null, key: string): boolean =>
   rawValue !== null &&
-  rawValue.length === key.length &&
-  timingSafeEqual(Buffer.from(rawValue.padEnd(key.length)), Buffer.from(key))
+  Buffer.byteLength(rawValue) === key.length &&
+  timingSafeEqual(Buffer.from(rawValue), Buffer.from(key))

@@ -34,6 +34,7 @@ function toAccess(result: unknown, showInputs: boolean | null): Access {
   }
 }
 
+const GRANTABLE: readonly Ability[] = [...ABILITIES, 'enqueue']
 const EXPECTED_RESULT = "expected 'read', 'act', null or { name, can, queues, inputs }"
 
 function parseAuthorizeResult(result: unknown): DashboardPerson {
@@ -54,13 +55,13 @@ function parseAuthorizeResult(result: unknown): DashboardPerson {
     isOptional(queues, (value) => Array.isArray(value) && value.every((queue) => typeof queue === 'string')) &&
     isOptional(inputs, (value) => typeof value === 'boolean')
   if (!isValid)
-    throw invalidArgument('authorize', `${EXPECTED_RESULT}; can must be 'all' or an array of ${ABILITIES.join(', ')}`)
+    throw invalidArgument('authorize', `${EXPECTED_RESULT}; can must be 'all' or an array of ${GRANTABLE.join(', ')}`)
   return { name, can, queues, inputs } as DashboardPerson
 }
 
 const isOptional = (value: unknown, isValid: (value: unknown) => boolean): boolean =>
   value === undefined || isValid(value)
-const isAbility = (value: unknown): value is Ability => ABILITIES.some((ability) => ability === value)
+const isAbility = (value: unknown): value is Ability => GRANTABLE.some((ability) => ability === value)
 
 const LOOPBACK_NAME = /^(?:localhost|[\w-]+\.localhost|127(?:\.\d{1,3}){3}|\[::1\])$/i
 const LOOPBACK_ADDRESS = /^(?:::ffff:)?127(?:\.\d{1,3}){3}$|^::1$/i

@@ -1,4 +1,5 @@
 /** The context that every route of the data API receives. */
+import type { JobContract } from '../../definitions/job-definition.ts'
 import type { Ability } from '../api.ts'
 import type { DataSource } from './data-source.ts'
 
@@ -21,6 +22,10 @@ export interface RouteContext {
   /** The decoded path parameters: `{ queue: 'mail', id: '01J…' }`. */
   readonly params: Readonly<Record<string, string>>
   readonly query: URLSearchParams
+  /** The headers of the request. */
+  readonly headers?: Headers
+  /** The `jobs` option by job type. If it is not set, any type can be enqueued. */
+  readonly enqueueableJobs?: ReadonlyMap<string, JobContract | string> | undefined
   /** The parsed JSON body of a write, or null for a read. */
   readonly body: Readonly<Record<string, unknown>> | null
   /** Applies the application's `redact` function. All user data must pass through it before it leaves the process. */

@@ -25,7 +25,7 @@ export interface ClientMethods {
   readonly capabilities: Capabilities
   list(options: ListOptions): Promise<JobPage>
   enqueue(
-    job: JobContract,
+    job: JobContract | string,
     input: unknown,
     options?: EnqueueOptions,
   ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>

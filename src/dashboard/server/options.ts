@@ -1,14 +1,16 @@
 /** The options of `hf.dashboard()` and their validation. */
 
 import { invalidArgument } from '../../core/errors.ts'
-import { parseFlag, parseText, refuseUnknown } from '../../core/options/config.ts'
+import { parseFlag, parseJobType, parseText, refuseUnknown } from '../../core/options/config.ts'
+import { requireJobDefinition } from '../../definitions/input-validation.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
 import type { Ability } from '../api.ts'
 import type { ShownPart } from './context.ts'
 import { isPlainPath } from './public-path.ts'
 
 /**
- * The result of `authorize`. `'read'` allows viewing everything except inputs and outputs. `'act'` allows everything.
- * `null` denies access.
+ * The result of `authorize`. `'read'` allows viewing everything except inputs and outputs. `'act'` allows everything
+ * except enqueueing. `null` denies access.
  */
 export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
 
@@ -16,7 +18,7 @@ export type DashboardAccess = 'read' | 'act' | null | DashboardPerson
 export interface DashboardPerson {
   /** The name that is recorded with the user's actions, such as pausing a queue. */
   readonly name?: string
-  /** The actions that the user may perform. Default: none (read-only). */
+  /** The actions that the user may perform. `'all'` does not include `enqueue`. Default: none (read-only). */
   readonly can?: readonly Ability[] | 'all'
   /** The queues that the user may see. Default: all queues. */
   readonly queues?: readonly string[]
@@ -47,7 +49,7 @@ export interface DashboardOptions {
    * `X-Forwarded-Prefix` header, if any, followed by `basePath`.
    */
   readonly publicPath?: string
-  /** Returns the permissions for each request. If omitted, only local requests are allowed, with all permissions. */
+  /** Returns the permissions for each request. If omitted, only local requests are allowed, as with `'act'`. */
   readonly authorize?: (request: Request) => DashboardAccess | Promise<DashboardAccess>
   /**
    * `false` hides inputs and outputs from all users, regardless of `authorize`. `true` shows them even to read-only
@@ -62,6 +64,11 @@ export interface DashboardOptions {
    * The public origin of the server, such as `https://ops.example.com`. Set it if a proxy rewrites the `Host` header.
    */
   readonly origin?: string
+  /**
+   * The job definitions, or names of job types, that users with the `enqueue` permission may enqueue over HTTP. A
+   * definition's schema, defaults and hooks apply. Default: any job type, without a definition.
+   */
+  readonly jobs?: readonly (JobContract | string)[]
   /** Called after each action that a user performs, for example to write an audit log. Actions are also logged. */
   readonly onAction?: (action: DashboardAction) => void
 }
@@ -74,6 +81,7 @@ const OPTIONS = new Set([
   'redact',
   'traceUrl',
   'origin',
+  'jobs',
   'onAction',
 ])
 const URL_CHARS = 2_000
@@ -87,6 +95,7 @@ export interface DashboardSettings {
   readonly redact: NonNullable<DashboardOptions['redact']> | null
   readonly traceUrl: string | null
   readonly origin: string | null
+  readonly jobs: ReadonlyMap<string, JobContract | string> | undefined
   readonly onAction: NonNullable<DashboardOptions['onAction']> | null
 }
 
@@ -102,8 +111,20 @@ export function parseDashboardOptions(options: DashboardOptions): DashboardSetti
     redact: parseFunction(options.redact, 'redact'),
     traceUrl: traceUrl === undefined ? null : parseTraceUrl(traceUrl),
     origin: origin === undefined ? null : parseOrigin(origin),
+    jobs: options.jobs === undefined ? undefined : parseJobs(options.jobs),
     onAction: parseFunction(options.onAction, 'onAction'),
   }
+}
+
+function parseJobs(jobs: readonly (JobContract | string)[]): ReadonlyMap<string, JobContract | string> {
+  if (!Array.isArray(jobs)) throw invalidArgument('jobs', 'expected an array of job definitions or job type names')
+  const byType = new Map<string, JobContract | string>()
+  for (const job of jobs) {
+    const type = typeof job === 'string' ? parseJobType(job, 'jobs') : requireJobDefinition(job).type
+    if (byType.has(type)) throw invalidArgument('jobs', `the job type '${type}' occurs twice; list each type once`)
+    byType.set(type, job)
+  }
+  return byType
 }
 
 function parsePath(value: string, field: string): string {

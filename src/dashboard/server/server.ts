@@ -12,6 +12,7 @@ import { cacheOf } from './cache.ts'
 import type { Access, RouteContext, Routes } from './context.ts'
 import type { DataSource } from './data-source.ts'
 import { RequestDeduplicator } from './idempotent-requests.ts'
+import { enqueueJob } from './jobs/job-enqueue.ts'
 import { JOB_ROUTES } from './jobs/job-routes.ts'
 import type { DashboardSettings } from './options.ts'
 import { overviewRoutes } from './overview/overview.ts'
@@ -110,13 +111,16 @@ export class DashboardServer {
       access,
       params: match.params,
       query: withCurrentParams(new URL(request.url).searchParams),
+      headers: request.headers,
+      enqueueableJobs: settings.jobs,
       body: method === 'GET' ? null : await readJsonBody(request),
       redact: this.#createRedactor(settings),
       audit: this.#createAuditor(settings, access),
       traceUrl: settings.traceUrl,
     }
     const value = await match.route(ctx)
-    if (method !== 'GET') clearSharedPages(this.#source)
+    // A busy producer would otherwise clear the pages that viewers share with every job.
+    if (method !== 'GET' && match.route !== enqueueJob) clearSharedPages(this.#source)
     return value instanceof Response ? value : jsonResponse(value)
   }
 
@@ -240,7 +244,11 @@ async function readBodyText({ body }: Request): Promise<string> {
   for await (const chunk of body) {
     bytes += chunk.byteLength
     if (bytes > BODY_BYTES_MAX)
-      throw new HoldfastError('PAYLOAD_TOO_LARGE', `the request body exceeds the limit of ${BODY_BYTES_MAX} bytes`)
+      throw new HoldfastError(
+        'PAYLOAD_TOO_LARGE',
+        `the request body exceeds the limit of ${BODY_BYTES_MAX} bytes; store the data elsewhere and send a reference`,
+        { details: { field: 'body', limit: BODY_BYTES_MAX } },
+      )
     text += decoder.decode(chunk, { stream: true })
   }
   return text + decoder.decode()

@@ -6,11 +6,13 @@ import { GRAPH_ROUTES } from '../graph/graph-routes.ts'
 import { OPERATION_ROUTES } from '../operations/operations.ts'
 import { ACTION_ROUTES } from './job-actions.ts'
 import { showJob, showLogs, showSteps, showStepValue, showValues } from './job-detail.ts'
+import { enqueueJob } from './job-enqueue.ts'
 import { listJobs } from './job-list.ts'
 import { showOutput } from './job-output.ts'
 
 export const JOB_ROUTES: Routes = {
   'GET jobs': listJobs,
+  'POST jobs': enqueueJob,
   'GET causes': showCauses,
   'GET jobs/:queue/:id': showJob,
   'GET jobs/:queue/:id/values': showValues,
