@@ -92,7 +92,10 @@ test('leaves no dependency rows after jobs are removed and purged', () => {
     output: '1',
     outputRetentionMs: null,
   } as const
-  expect(store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false }).finishedParents).toBeUndefined()
+  // The store cannot tell a removed child from one that is about to be stored, so it leaves the child to the resolver.
+  const { finishedParents = [] } = store.call('job.ackAndClaim', { acks: [end], claims: [], resend: false })
+  expect(finishedParents).toMatchObject([{ parent: 'mail/parent', children: ['mail/a'] }])
+  expect(due({ notified: finishedParents }).pendingParents).toEqual([])
   expect(rowsLeft()).toEqual([0, 1, 1])
   expect(
     store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),
