@@ -1,5 +1,5 @@
 /** Tests the warning, the explanation and the health of a worker whose handlers all wait for other jobs. */
-import { defineJob, handle, type JobContext, type JobHandle } from 'holdfast'
+import { defineJob, handle, type JobContext, type JobHandle, type Middleware } from 'holdfast'
 import { expect, it } from 'vitest'
 import { delay } from '#dist/src/core/clock.js'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
@@ -9,7 +9,7 @@ const [outer, inner] = [defineJob<number>('outer'), defineJob('inner')]
 type Wait = (job: JobHandle, ctx: JobContext<unknown>, pause: (ms: number) => Promise<void>, slot: number) => unknown
 
 /** Fills two slots with handlers that each enqueue a job and call `wait`, then lets 10 s pass. */
-async function fillSlots(wait: Wait, queue = 'default') {
+async function fillSlots(wait: Wait, queue = 'default', middleware: Middleware[] = []) {
   const { client, world, process, warnings } = virtualClient(() => ({}))
   const settled = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
   const pause = (ms: number) => delay(ms, process)
@@ -20,7 +20,9 @@ async function fillSlots(wait: Wait, queue = 'default') {
     await wait(job, ctx, pause, slot)
   }
   await settled(client.enqueueMany([0, 1].map((input) => ({ job: outer, input }))))
-  await settled(client.worker({ handlers: [handle(outer, run), handle(inner, () => 1)], concurrency: 2, prefetch: 0 }))
+  await settled(
+    client.worker({ handlers: [handle(outer, run), handle(inner, () => 1)], concurrency: 2, prefetch: 0, middleware }),
+  )
   await settled(pause(10_000))
   const status = async () => ({
     warnings: warnings.filter(({ code, msg }) => code === 'SLOTS_WAITING' && msg.includes('ctx.invoke')).length,
@@ -53,6 +55,12 @@ it.each(Object.entries(WAITS))('reports a deadlock in %s until it ends', async (
   for (const { id } of jobs) await settled(client.cancel(id))
   await settled(pause(1_100))
   expect(await status()).toEqual({ warnings: 1, isWaiting: false, problems: [] })
+  await settled(client.close({ deadline: 0 }))
+})
+
+it('reports a deadlock of handlers that run inside middleware', async () => {
+  const { client, settled, status } = await fillSlots((job) => job.result(), 'default', [{ run: (_, next) => next() }])
+  expect(await status()).toEqual({ warnings: 1, isWaiting: true, problems: [expect.stringContaining('ctx.invoke')] })
   await settled(client.close({ deadline: 0 }))
 })
 

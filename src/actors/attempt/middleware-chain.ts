@@ -120,7 +120,9 @@ export class MiddlewareChain {
     return new Promise((resolve, reject) => {
       this.#resolveNext = resolve
       this.#rejectNext = reject
-      this.handlerResult = call().then(resolve, reject)
+      // Deadlock detection follows the async stack trace to `handlerResult`. With `then(resolve)`, V8 would follow the
+      // promise of `next()` instead.
+      this.handlerResult = call().then((output) => resolve(output), reject)
     })
   }
 }
