@@ -68,6 +68,7 @@ const ROOMS: readonly (readonly [string, RegExp])[] = [
   ['encryption', /^src\/encryption\//],
   ['testing', /^src\/testing\//],
   ['adapters', /^src\/adapters\//],
+  ['importer', /^src\/importer\//],
   ['cli', /^src\/cli\//],
   // The thread entry point imports workers, and nothing imports it.
   ['entry', /^src\/holdfast-worker\.ts$/],
@@ -79,7 +80,7 @@ const roomOf = (file: string): number => ROOMS.findIndex(([, pattern]) => patter
 
 /** The only files that may import each package. */
 const OWNERS: Readonly<Record<string, RegExp>> = {
-  ioredis: /^src\/backends\/redis\//,
+  ioredis: /^src\/(backends\/redis|importer)\//,
   'cluster-key-slot': /^src\/backends\/redis\//,
   pg: /^src\/backends\/postgres\//,
   'better-sqlite3': /^src\/backends\/sqlite\//,
@@ -142,7 +143,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|adapters\/node|core\/(import-module|lane-aliases|values\/json-value|options\/(nearest|shell-word))|steps\/waterfall|dashboard\/(format-bytes|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|importer\/import-bullmq|adapters\/node|core\/(import-module|lane-aliases|values\/json-value|options\/(nearest|shell-word))|steps\/waterfall|dashboard\/(format-bytes|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

@@ -19,6 +19,7 @@ import { demoCommand } from './command/demo.ts'
 import { doctorCommand } from './command/doctor.ts'
 import { enqueueCommand } from './command/enqueue.ts'
 import { showCommandHelp, showHelp } from './command/help.ts'
+import { importCommand } from './command/import.ts'
 import { dlqCommand, jobsCommand } from './command/jobs.ts'
 import { keysCommand } from './command/keys.ts'
 import { limitCommand } from './command/limit.ts'
@@ -76,6 +77,7 @@ const COMMANDS: readonly Command[] = [
   purgeCommand,
   maintainCommand,
   migrateCommand,
+  importCommand,
   doctorCommand,
   benchCommand,
 ]

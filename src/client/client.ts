@@ -39,6 +39,7 @@ import {
   type WorkerOptions,
 } from '../worker/worker.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
+import { registerInternals } from './client-internals.ts'
 import { closeStore } from './close-store.ts'
 import { type ConnectOptions, parseConnectOptions, type StoreClient, type StorePool } from './connect-options.ts'
 import { finalizeClient } from './dashboard-client.ts'
@@ -249,6 +250,7 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
       : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec)
   const services = createServices({ ...platform, backend })
   const client = createClient(services)
+  registerInternals(client, services)
   try {
     await services.topics.register()
     if (services.feed !== null) await switchFeed(services.backend, services.feed)

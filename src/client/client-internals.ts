@@ -1,0 +1,21 @@
+/** Gives the importer access to the parts of a client that the public API does not expose. */
+import { HoldfastError } from '../core/errors.ts'
+import type { Engine } from '../worker/engine.ts'
+import type { DefinitionContext } from './jobs/enqueue.ts'
+
+export interface ClientInternals {
+  readonly engine: Engine
+  readonly definition: DefinitionContext
+}
+
+const internalsByClient = new WeakMap<object, ClientInternals>()
+
+export function registerInternals(client: object, internals: ClientInternals): void {
+  internalsByClient.set(client, internals)
+}
+
+export function clientInternals(client: object): ClientInternals {
+  const internals = internalsByClient.get(client)
+  if (internals === undefined) throw new HoldfastError('INTERNAL', 'the client was not created by connect()')
+  return internals
+}

@@ -1,0 +1,89 @@
+/** Collects what an import did. Problems are grouped, so that the report stays small however many jobs there are. */
+
+/** Why a job or a repeatable job stays in BullMQ. */
+export const SKIP_REASONS = {
+  active: 'a BullMQ worker is running it; import again after it has finished',
+  flow: 'it is part of a flow; let BullMQ finish it',
+  tooLarge: 'its data is larger than the payload limit',
+  unreadable: 'its stored data is not valid JSON',
+  invalid: 'Holdfast rejected it',
+  idTaken: 'another Holdfast job has its id as idempotency key',
+  schedule: 'this repeatable job cannot be translated; register it with hf.schedule()',
+} as const
+
+/** How something that was imported differs from the original. */
+export const WARNING_REASONS = {
+  customBackoff: "its custom backoff strategy is replaced by the worker's retry policy",
+  deduplication: 'its deduplication id is not carried over',
+  renamed: 'the name is not valid in Holdfast',
+  paused: 'the queue is paused in BullMQ, and therefore in Holdfast; start it with holdfast resume',
+  queueLimits: 'the global concurrency and rate limit are not carried over; set them with holdfast limit',
+  timeZone: 'the repeatable job has no time zone, so --time-zone applies',
+  liveWorkers: 'BullMQ workers are connected, so jobs may run in both systems',
+  takenByWorker: 'a BullMQ worker took the job while it was being moved, so it runs in both systems',
+} as const
+
+export type WarningReason = keyof typeof WARNING_REASONS
+export type Reason = keyof typeof SKIP_REASONS | WarningReason
+
+export interface Finding {
+  /** The name of the BullMQ queue. */
+  readonly queue: string
+  readonly reason: Reason
+  readonly message: string
+  /** The name of the jobs. Null if the finding is about the queue, or combines the names beyond NAMES_MAX. */
+  readonly name: string | null
+  count: number
+  /** The first few BullMQ ids. */
+  readonly ids: string[]
+}
+
+export interface QueueReport {
+  readonly source: string
+  readonly queue: string
+  imported: number
+  deadLetters: number
+  alreadyImported: number
+  skipped: number
+  removed: number
+  readonly schedules: { readonly key: string; readonly id: string; readonly outcome: 'created' | 'exists' }[]
+}
+
+export interface FindingSubject {
+  readonly id?: string
+  readonly name?: string | null | undefined
+  readonly detail?: string
+}
+
+const IDS_MAX = 10
+/** The number of job names that are listed for each queue and reason. */
+const NAMES_MAX = 50
+
+export class QueueFindings {
+  readonly #report: QueueReport
+  readonly #byReason = new Map<Reason, Map<string | null, Finding>>()
+
+  constructor(report: QueueReport) {
+    this.#report = report
+  }
+
+  add(reason: Reason, { id, name: jobName = null, detail }: FindingSubject = {}): void {
+    if (reason in SKIP_REASONS) this.#report.skipped += 1
+    const byName = this.#byReason.get(reason) ?? new Map<string | null, Finding>()
+    this.#byReason.set(reason, byName)
+    const name = byName.has(jobName) || byName.size < NAMES_MAX ? jobName : null
+    let finding = byName.get(name)
+    if (finding === undefined) {
+      const text = { ...SKIP_REASONS, ...WARNING_REASONS }[reason]
+      const message = detail === undefined ? text : `${text} (${detail})`
+      finding = { queue: this.#report.source, reason, message, name, count: 0, ids: [] }
+      byName.set(name, finding)
+    }
+    finding.count += 1
+    if (id !== undefined && finding.ids.length < IDS_MAX) finding.ids.push(id)
+  }
+
+  list(): readonly Finding[] {
+    return [...this.#byReason.values()].flatMap((byName) => [...byName.values()])
+  }
+}

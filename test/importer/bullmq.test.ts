@@ -1,0 +1,392 @@
+/**
+ * `holdfast import bullmq` on jobs that real BullMQ wrote. HOLDFAST_IMPORT_FULL=1 adds BullMQ 5, and 100,000 jobs from
+ * each version with the importer killed twice.
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { JobsOptions } from 'bullmq'
+import { connect, defineJob, type Holdfast, handle, type JobDetail } from 'holdfast'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
+import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
+import { MAIN, runInProcess, startCli, startNode, temporaryFolder } from '../support/cli.ts'
+import { lookFor } from '../support/poll.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
+import { BullmqApp, isFullRun, VERSIONS } from './bullmq-app.ts'
+
+const PASSWORD = 's3cret-of-redis'
+const HOUR = 3_600_000
+const PRINT_PEAK_RSS = "data:text/javascript,process.on('exit', () => console.error(process.resourceUsage().maxRSS))"
+
+let server: RedisServer
+beforeAll(async () => {
+  server = await RedisServer.start({ password: PASSWORD, appendOnly: false, args: ['--enable-debug-command', 'yes'] })
+})
+afterAll(() => server.stop())
+
+const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
+const summarize = (findings: ImportResult['skipped']): string[] =>
+  findings.map(({ reason, name, count }) => `${reason} ${name} ${count}`).sort()
+
+describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
+  const [folder, appFolder] = [temporaryFolder(), temporaryFolder()]
+  let app: BullmqApp
+  let hf: Holdfast
+  let prefix: string
+  let url: string
+  let testNumber = 0
+
+  beforeAll(async () => {
+    app = await BullmqApp.create(version, server, appFolder)
+  }, 120_000)
+  beforeEach(async () => {
+    testNumber += 1
+    prefix = `app:v${version}-${testNumber}`
+    url = `sqlite:${join(folder, `${testNumber}.db`)}`
+    hf = await connect(url, { retention: { completed: 0 } })
+    vi.spyOn(process, 'cwd').mockReturnValue(app.folder)
+  })
+  afterEach(async () => {
+    vi.restoreAllMocks()
+    await Promise.all([app.close(), hf.close()])
+  })
+
+  const command = (...flags: string[]): string[] => {
+    return ['import', 'bullmq', '--from', server.url, '--url', url, '--prefix', prefix, ...flags]
+  }
+
+  async function runImport(...flags: string[]): Promise<ImportResult> {
+    const { code, stdout, stderr } = await runInProcess(command('--json', ...flags))
+    expect(code, stderr).toBe(0)
+    expect(stdout + stderr).not.toContain(PASSWORD)
+    return JSON.parse(stdout) as ImportResult
+  }
+
+  async function jobsByType(): Promise<Record<string, JobDetail>> {
+    const details = await Promise.all((await hf.list({ limit: 100 })).jobs.map(({ id }) => hf.get(id)))
+    return Object.fromEntries(details.map((job) => [job?.type, job]))
+  }
+
+  /** Runs the due jobs of the type `step` one at a time, and returns their inputs. */
+  async function runJobs(): Promise<unknown[]> {
+    const inputs: unknown[] = []
+    const handlers = [handle(defineJob('step', { queue: 'work' }), (input) => void inputs.push(input))]
+    await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1 })
+    return inputs
+  }
+
+  it('runs jobs in the order of BullMQ, and not again after retention has deleted them', async () => {
+    const queue = app.queue(prefix, 'work')
+    const options: JobsOptions[] = [
+      { priority: 9 },
+      {},
+      { priority: 1 },
+      { lifo: true },
+      { priority: 9 },
+      {},
+      { priority: 5 },
+    ]
+    const added = await queue.addBulk(options.map((opts, data) => ({ name: 'step', data, opts })))
+    await added[6]?.changePriority({ priority: 20 })
+    await runImport()
+    const worker = app.worker(prefix, 'work')
+    const inputs = await runJobs()
+    expect((await runImport()).queues).toMatchObject([{ imported: 0, alreadyImported: 7 }])
+    expect(await runJobs()).toEqual([])
+    const expected: unknown[] = []
+    for (const _ of options) expected.push((await worker.getNextJob('token', { block: false }))?.data)
+    expect(inputs).toEqual(expected)
+  })
+
+  it('translates options, names and failed jobs, reports the rest, and does not change the source', async () => {
+    const queue = app.queue(prefix, '{mail} out')
+    const worker = app.worker(prefix, '{mail} out')
+    await queue.add('retried', {}, { attempts: 5, backoff: { type: 'exponential', delay: HOUR } })
+    await queue.add('failed', { to: 'ada' })
+    await queue.add('running', {})
+    for (const _ of range(2)) await (await worker.getNextJob('t'))?.moveToFailed(new Error('no route'), 't', false)
+    await worker.getNextJob('t')
+    const delayed = await queue.add('delayed', [1], { delay: HOUR, jobId: 'order-17', priority: 3 })
+    await queue.add('jittered', {}, { attempts: 2, backoff: { type: 'fixed', delay: 1_000, jitter: 1 } })
+    await queue.add('custom', {}, { attempts: 4, backoff: { type: 'mine' }, deduplication: { id: 'd' } })
+    await queue.add('two\nlines', {})
+    await queue.add('large', 'x'.repeat(1_100_000))
+    await server.command('HSET', `${queue.qualifiedName}:${(await queue.add('broken', {})).id}`, 'data', '{')
+    await app
+      .flows(prefix)
+      .add({ name: 'parent', queueName: queue.name, children: [{ name: 'child', queueName: queue.name }] })
+    await queue.setGlobalConcurrency(3)
+    await queue.pause()
+    await app.close()
+
+    const digest = await server.command('DEBUG', 'DIGEST')
+    const dryRun = await runImport('--failed', '--dry-run', '--move')
+    expect(await hf.queues()).toEqual([])
+    const result = await runImport('--failed')
+    expect(await server.command('DEBUG', 'DIGEST')).toEqual(digest)
+    expect(dryRun).toEqual({ ...result, isDryRun: true })
+    expect(result.queues).toMatchObject([{ queue: 'mail-out', imported: 5, deadLetters: 1, skipped: 5, removed: 0 }])
+    expect(summarize(result.skipped)).toEqual([
+      'active running 1',
+      'flow child 1',
+      'flow parent 1',
+      'tooLarge large 1',
+      'unreadable broken 1',
+    ])
+    expect(summarize(result.warnings)).toEqual([
+      ...['customBackoff custom 1', 'deduplication custom 1', 'paused null 1', 'queueLimits null 1'],
+      ...['renamed null 1', 'renamed two\nlines 1'],
+    ])
+    expect(await hf.queues()).toMatchObject([{ queue: 'mail-out', paused: true }])
+    expect(await jobsByType()).toMatchObject({
+      retried: { state: 'scheduled', retry: { kind: 'exponential', attempts: 4, baseMs: 2 * HOUR, jitter: 0 } },
+      failed: { state: 'dlq', input: { to: 'ada' }, lastFailure: { message: 'no route' } },
+      delayed: {
+        runAt: delayed.timestamp + HOUR,
+        idempotencyKey: 'order-17',
+        priority: -3,
+        maxAttempts: 1,
+        input: [1],
+      },
+      jittered: { retry: { kind: 'fixed', baseMs: 500, capMs: 1_000, jitter: 1 } },
+      custom: { retry: null, maxAttempts: 4 },
+    })
+    expect((await hf.replay((await jobsByType()).failed?.id ?? '')).state).toBe('queued')
+
+    await hf.resume('mail-out')
+    const { stdout } = await runInProcess(command('--failed', '--move', '--ignore-pause'))
+    expect(stdout).toMatch(/mail-out +0 +0 +6 +0 +5 +6\n/)
+    expect(stdout).toContain('{mail} out, running (id 3): a BullMQ worker is running it')
+    expect(await hf.queues()).toMatchObject([{ paused: false }])
+    const counts = await app.queue(prefix, queue.name).getJobCounts('waiting', 'delayed', 'failed', 'active')
+    expect({ ...counts, waiting: (counts.waiting ?? 0) + (counts.paused ?? 0) }).toMatchObject({
+      waiting: 3,
+      delayed: 0,
+      failed: 0,
+      active: 1,
+    })
+  })
+
+  it('imports job schedulers once, without their pending jobs', async () => {
+    const queue = app.queue(prefix, 'work')
+    const template = { name: 'report', data: { to: 'sales' }, opts: { attempts: 3, priority: 2 } }
+    const startDate = Date.UTC(2090, 0, 1)
+    await queue.upsertJobScheduler('nightly', { pattern: '0 3 * * *', tz: 'Asia/Tokyo', limit: 3, startDate }, template)
+    await queue.upsertJobScheduler('dialect', { pattern: '0 9 * * 1/2', tz: 'UTC', startDate }, template)
+    await queue.upsertJobScheduler('local', { pattern: '7 3 * * *', startDate }, template)
+    await queue.upsertJobScheduler('due', { every: HOUR }, { name: 'poll' })
+    await queue.upsertJobScheduler('fast', { every: 100 }, { name: 'fast' })
+    const original = Object.fromEntries((await queue.getJobSchedulers()).map(({ key, next }) => [key, next ?? 0]))
+
+    const wrongZone = await runImport('--time-zone', 'Australia/Eucla')
+    expect(wrongZone.skipped.flatMap(({ ids }) => ids).sort()).toEqual(['fast', 'local'])
+    const moved = await runImport('--move')
+    expect(summarize(moved.skipped)).toEqual(['schedule fast 1'])
+    expect(summarize(moved.warnings)).toEqual(['timeZone report 1'])
+    const { nightly = 0, due = 0, dialect, local } = original
+    expect(await hf.schedules()).toMatchObject([
+      { id: 'work:dialect', nextAt: dialect },
+      { id: 'work:due', type: 'poll', everyMs: HOUR, nextAt: due + HOUR },
+      { id: 'work:local', nextAt: local },
+      {
+        id: 'work:nightly',
+        queue: 'work',
+        input: template.data,
+        cron: '0 3 * * *',
+        timeZone: 'Asia/Tokyo',
+        nextAt: nightly,
+        endAt: nightly + 48 * HOUR,
+      },
+    ])
+    expect((await hf.list()).jobs.map(({ type }) => type)).toEqual(['poll'])
+    expect((await queue.getJobSchedulers()).map(({ key }) => key)).toEqual(['fast'])
+    expect((await queue.getJobs()).map(({ name }) => name)).toEqual(['fast'])
+  })
+
+  if (version === 5)
+    it('imports jobs that were added with the repeat option', async () => {
+      const queue = app.queue(prefix, 'work')
+      const add = (name: string, repeat: object) => queue.add(name, { name }, { repeat } as JobsOptions)
+      await add('cron', { pattern: '0 3 1 1 *', tz: 'Europe/Berlin', key: 'a' })
+      await add('every', { every: 1_000 * HOUR, limit: 2, key: 'b' })
+      // Early releases of BullMQ 5 use this key. The current release keeps it if it exists.
+      await server.command('ZADD', `${queue.qualifiedName}:repeat`, 1, 'old:::UTC:0 4 1 1 *')
+      const old = await add('old', { pattern: '0 4 1 1 *', tz: 'UTC' })
+      expect(await runImport('--move')).toMatchObject({ skipped: [], queues: [{ imported: 0 }] })
+      const schedules = await hf.schedules()
+      expect(schedules).toMatchObject([
+        { id: 'work:a', input: { name: 'cron' }, cron: '0 3 1 1 *', timeZone: 'Europe/Berlin' },
+        { id: 'work:b', input: { name: 'every' }, endAt: (schedules[1]?.nextAt ?? 0) + 1_000 * HOUR },
+        { type: 'old', input: { name: 'old' }, nextAt: old.opts.prevMillis },
+      ])
+      expect([await queue.getJobSchedulersCount(), await queue.getJobs()]).toEqual([0, []])
+    })
+
+  it('leaves a new job in BullMQ if an earlier job had the same custom id', async () => {
+    const queue = app.queue(prefix, 'work')
+    await queue.add('step', 1, { jobId: 'sync', timestamp: 1 })
+    await runImport('--move')
+    await queue.add('step', 2, { jobId: 'sync', timestamp: 2 })
+    expect(summarize((await runImport('--move')).skipped)).toEqual(['idTaken step 1'])
+    expect(await queue.count()).toBe(1)
+  })
+
+  it('dead-letters a failed job that an interrupted import had only stored', async () => {
+    const { timestamp } = await app.queue(prefix, 'work').add('step', {}, { jobId: 'a' })
+    await (await app.worker(prefix, 'work').getNextJob('t'))?.moveToFailed(new Error('no route'), 't', false)
+    const metadata = { bullmq: { queue: 'work', timestamp, failed: true } }
+    const { id } = await hf.enqueue('step', {}, { queue: 'work', idempotencyKey: 'a', delay: '1d', metadata })
+    await runImport('--failed')
+    expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'IMPORTED_FAILURE' })
+  })
+
+  it('shows a progress bar on a terminal, and warns of connected workers', async () => {
+    await app.queue(prefix, 'work').add('step', {})
+    await app.worker(prefix, 'work').waitUntilReady()
+    let screen = ''
+    const terminal = { isTTY: true, write: (text: string) => (screen += text) }
+    expect(await dispatch(command(), { env: {}, stdout: terminal, stderr: terminal })).toBe(0)
+    expect(screen).toMatch(/█+.* 1 of 1 +work/)
+    expect(screen).toContain('work: BullMQ workers are connected')
+  })
+
+  it('continues a killed move in order, past the jobs that stay in BullMQ', async () => {
+    const queue = app.queue(prefix, 'work')
+    const jobs = range(600).map((data) => ({ name: 'step', data, opts: data < 300 ? {} : { priority: 1 } }))
+    const added = await queue.addBulk(jobs)
+    for (const { id } of added.filter(({ data }) => data % 100 === 0))
+      await server.command('HSET', `${queue.qualifiedName}:${id}`, 'data', '{')
+    // The rate limit stops the importer in the middle of its second page.
+    await hf.setPolicy('work', { enqueueRate: { limit: 270, per: '30d' } })
+    const { child, ended } = startCli(command('--move'), { cwd: app.folder })
+    await lookFor('270 jobs', async () => ((await hf.stats('work')).counts.queued === 270 ? true : undefined))
+    child.kill('SIGKILL')
+    await ended
+    await hf.setPolicy('work', { enqueueRate: null })
+    const inputs = await runJobs()
+    expect((await runImport('--move')).queues).toMatchObject([{ imported: 324, alreadyImported: 23, skipped: 6 }])
+    expect([...inputs, ...(await runJobs())]).toEqual(range(600).filter((data) => data % 100 !== 0))
+    expect(await queue.count()).toBe(6)
+  })
+
+  it('misses no job when a BullMQ worker takes jobs between two pages', async () => {
+    await app.queue(prefix, 'work').addBulk(range(300).map((data) => ({ name: 'step', data })))
+    const worker = app.worker(prefix, 'work')
+    const { getJob } = app.bullmq.QueueGetters.prototype
+    vi.spyOn(app.bullmq.QueueGetters.prototype, 'getJob').mockImplementation(async function (this: never, id) {
+      if (id === '200') for (const _ of range(3)) await worker.getNextJob('token')
+      return getJob.call(this, id)
+    })
+    expect((await runImport()).queues).toMatchObject([{ imported: 300, alreadyImported: 0, skipped: 3 }])
+    const { warnings, queues } = await runImport('--move')
+    expect(warnings).toContainEqual(expect.objectContaining({ reason: 'takenByWorker', ids: ['4', '5', '6'] }))
+    expect(queues).toMatchObject([{ removed: 294 }])
+  })
+
+  it('explains bad input without the password, and creates no store', async () => {
+    await app.queue(prefix, 'work').add('step', {})
+    const file = join(folder, 'never.db')
+    const fails = async (flags: string[], code: number, text: string): Promise<void> => {
+      const run = await runInProcess(command('--url', `sqlite:${file}`, ...flags))
+      expect(run).toMatchObject({ code, stdout: '', stderr: expect.stringContaining(text) })
+      expect(run.stderr).not.toContain('s3cret')
+    }
+    await fails(['--queue', 'wrok'], 2, "no queue 'wrok'. Its queues are: work")
+    await fails(['--prefix', 'bull'], 2, 'Other prefixes on this server: app:')
+    await fails(['--from', server.url.replace(PASSWORD, 's3cret-typo')], 1, 'WRONGPASS')
+    await fails(['--from', server.url.replace(PASSWORD, 's3cret/#')], 2, 'Percent-encode the password')
+    await fails(['--from', `${server.url}/99`], 1, 'DB index is out of range')
+    await fails(['--time-zone', 'Mars'], 2, 'expected a time zone')
+    vi.spyOn(process, 'cwd').mockReturnValue(folder)
+    const { stderr } = await startCli(command(), { cwd: folder, env: { NODE_PATH: '' } }).ended
+    expect(stderr).toContain('cannot find the package bullmq')
+    expect(existsSync(file)).toBe(false)
+  })
+
+  /** Every tenth job is delayed, and three in ten have a priority. One in seven has a custom id. */
+  const mixedOptions = (index: number, timestamp: number): JobsOptions => ({
+    ...(index % 10 === 0 && { timestamp, delay: 1 + ((index * 7_919) % 20_000) }),
+    ...(index % 10 > 6 && { priority: 1 + (index % 13) }),
+    ...(index % 7 === 0 && { jobId: `custom-${index}` }),
+    ...(index % 3 === 0 && { attempts: 3, backoff: { type: 'exponential', delay: 1_000 } }),
+  })
+
+  async function addMixedJobs(count: number, timestamp: number): Promise<void> {
+    const queue = app.queue(prefix, 'work')
+    for (let start = 0; start < count; start += 1_000) {
+      const indexes = range(1_000).map((offset) => start + offset)
+      const padding = 'x'.repeat(200)
+      await queue.addBulk(
+        indexes.map((index) => ({ name: 'step', data: { index, padding }, opts: mixedOptions(index, timestamp) })),
+      )
+    }
+  }
+
+  /** Returns the importer's peak resident set size in MiB. */
+  async function measureImport(...flags: string[]): Promise<number> {
+    const started = performance.now()
+    const run = await startNode(['--import', PRINT_PEAK_RSS, MAIN, ...command(...flags)], { cwd: app.folder }).ended
+    expect(run.code, run.stderr).toBe(0)
+    const peakMiB = Math.round(Number(run.stderr.trim().split('\n').at(-1)) / 1_024)
+    console.log(
+      `BullMQ ${version}: ${Math.round(performance.now() - started)} ms, peak RSS ${peakMiB} MiB\n${run.stdout}`,
+    )
+    return peakMiB
+  }
+
+  if (isFullRun)
+    it('imports 100,000 mixed jobs across two kills with flat memory, and runs each once, in order and on time', {
+      timeout: 600_000,
+    }, async () => {
+      const count = 100_000
+      await hf.close()
+      url = server.url
+      prefix += '-small'
+      await addMixedJobs(count / 10, Date.now())
+      const smallPeakMiB = await measureImport('--namespace', `small${version}`)
+
+      prefix += '-large'
+      const flags = ['--namespace', `large${version}`]
+      hf = await connect(url, { namespace: `large${version}` })
+      const timestamp = Date.now() + 60_000
+      await addMixedJobs(count, timestamp)
+      for (const killAt of [25_000, 70_000]) {
+        const { child, ended } = startCli(command(...flags), { cwd: app.folder })
+        await vi.waitUntil(async () => (await hf.stats('work')).counts.queued >= killAt, {
+          timeout: 200_000,
+          interval: 50,
+        })
+        child.kill('SIGKILL')
+        expect((await ended).signal).toBe('SIGKILL')
+      }
+      // The last run reads all jobs again, and removes them.
+      expect(await measureImport(...flags, '--move')).toBeLessThan(smallPeakMiB * 1.5)
+      expect(await app.queue(prefix, 'work').count()).toBe(0)
+
+      const runs: { index: number; at: number }[] = []
+      const step = defineJob<{ index: number }>('step', { queue: 'work' })
+      const worker = await hf.worker({
+        handlers: [handle(step, ({ index }) => void runs.push({ index, at: Date.now() }))],
+        queues: ['work'],
+        concurrency: 1,
+        prefetch: 200,
+      })
+      await vi.waitUntil(() => runs.length >= count, { timeout: 300_000 })
+      await worker.stop()
+      expect(await hf.stats('work')).toMatchObject({ counts: { queued: 0, scheduled: 0, running: 0 } })
+      const options = range(count).map((index) => mixedOptions(index, timestamp))
+      const rank = (index: number): number => options[index]?.priority ?? options[index]?.delay ?? 0
+      for (const isDelayed of [false, true]) {
+        const matches = (index: number): boolean => (options[index]?.delay !== undefined) === isDelayed
+        const expected = range(count)
+          .filter(matches)
+          .sort((one, other) => rank(one) - rank(other))
+        expect(runs.map(({ index }) => index).filter(matches)).toEqual(expected)
+      }
+      const lateMs = runs.filter(({ index }) => index % 10 === 0).map(({ index, at }) => at - timestamp - rank(index))
+      expect(Math.min(...lateMs)).toBeGreaterThanOrEqual(0)
+      console.log(
+        `BullMQ ${version}: delayed jobs started ${Math.min(...lateMs)} to ${Math.max(...lateMs)} ms after their due time`,
+      )
+    })
+})
