@@ -21,9 +21,19 @@ function grouping(from, entries) {
     }
     return known.get(id)
   }
+  // A module that is only imported on demand loads after its importers. If those already need a group, it makes no
+  // difference whether that module needs the group too, and ignoring it gives fewer, larger groups.
+  const loadsAfter = (id, roots, graph, path = []) => {
+    const { importers, dynamicImporters } = graph.getModuleInfo(id)
+    if (entries.has(id) || importers.length > 0 || dynamicImporters.length === 0 || path.includes(id)) return false
+    return dynamicImporters
+      .flatMap((importer) => needers(importer, graph))
+      .every((root) => roots.includes(root) || loadsAfter(root, roots, graph, [...path, id]))
+  }
   return (id, graph) => {
     if (!id.startsWith(from) || stays(graph.getModuleInfo(id))) return null
-    const key = needers(id, graph).join()
+    const roots = needers(id, graph)
+    const key = roots.filter((root) => !loadsAfter(root, roots, graph)).join()
     if (!names.has(key)) names.set(key, `part-${names.size + 1}`)
     return names.get(key)
   }
@@ -58,6 +68,8 @@ export async function link(from, to, entries) {
       chunkFileNames: ({ moduleIds }) =>
         `${nameOf(moduleIds.findLast(isAbsolute) ?? join(from, 'src/helpers.js'))}.linked.js`,
       codeSplitting: { includeDependenciesRecursively: false, groups: [{ name, debugName: 'loaded together' }] },
+      // The source maps and the type declarations keep the comments.
+      comments: { jsdoc: false },
       keepNames: true,
       minify: false,
       minifyInternalExports: false,

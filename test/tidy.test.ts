@@ -109,13 +109,13 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|live-output|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields))\.ts$/
+      /^src\/core\/(steps\/.*|errors|failure|clock|import-module|live-output|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|plain-data|log-fields|type-checks))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
       /^src\/(actors\/(attempt\/(handler-context|middleware-chain)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|input-validation|middleware))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
-      'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random))/,
+      'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random|runtime))/,
       'workers/thread-steps.ts': /^src\/transactions\/step-commit/,
       'workers/thread-transport.ts': /^src\/client\/jobs\/enqueue\.ts$/,
       'workers/lease-keeper.ts':

@@ -108,8 +108,8 @@ function restoreListeners(): void {
 if (send === undefined) throw new Error('this file runs as a child process only')
 capOutput()
 restoreListeners()
-// An explicit `ref()` keeps the process alive even if a handler removes the listeners.
-process.channel?.ref()
+// An explicit `ref()` keeps the process alive even if a handler removes the listeners. Bun has no such method.
+process.channel?.ref?.()
 process.on('uncaughtException', (error) => {
   post({ type: 'dying', failure: toFailure(error) }, () => exit(1))
   // A fallback in case the channel is closed or full.

@@ -3,6 +3,7 @@
  * slow disk nor a locked file blocks the main event loop. This is the only file in `workers/` that may import
  * `src/backends/sqlite`.
  */
+
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
 import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
@@ -15,6 +16,7 @@ import type {
 } from '../src/backends/sqlite/connection/thread-messages.ts'
 import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
 import { systemRandom } from '../src/core/random.ts'
+import { RUNTIME } from '../src/core/runtime.ts'
 
 /**
  * The maximum number of messages in one transaction. Measured on 2026-11-29 with 256 single enqueues in flight on a
@@ -32,6 +34,12 @@ const environment = {
   pause: (durationMs: number): void => {
     Atomics.wait(sleeper, 0, 0, durationMs)
   },
+}
+
+function endThread(port: MessagePort): void {
+  // Deno's `parentPort` cannot be closed.
+  if (RUNTIME === 'Deno') process.exit()
+  port.close()
 }
 
 class StoreWorker {
@@ -54,7 +62,19 @@ class StoreWorker {
 
   listen(): void {
     this.port.postMessage({ kind: 'opened' } satisfies FromThread)
-    this.port.on('message', (first: ToThread) => this.runAll(this.takePendingMessages(first)))
+    if (RUNTIME === 'Deno') this.collectMessages()
+    else this.port.on('message', (first: ToThread) => this.runAll(this.takePendingMessages(first)))
+  }
+
+  /** Deno cannot read `parentPort` synchronously, so a group is the messages that arrive in one event loop tick. */
+  private collectMessages(): void {
+    const pending: ToThread[] = []
+    const runPending = (): void => {
+      while (pending.length > 0) this.runAll(pending.splice(0, GROUP_MAX))
+    }
+    this.port.on('message', (message: ToThread) => {
+      if (pending.push(message) === 1) systemTimers.defer(runPending)
+    })
   }
 
   private takePendingMessages(first: ToThread): readonly ToThread[] {
@@ -121,7 +141,7 @@ class StoreWorker {
     for (const timer of this.watchTimers.values()) clearInterval(timer)
     this.backgroundRenewer.stop()
     this.host.close()
-    this.port.close()
+    endThread(this.port)
   }
 }
 
@@ -132,5 +152,5 @@ try {
 } catch (error) {
   const { path } = (workerData as ThreadData).store
   port.postMessage({ kind: 'openFailed', error: toWire(storeError(error, path, 'open')) } satisfies FromThread)
-  port.close()
+  endThread(port)
 }

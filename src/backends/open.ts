@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { Backend, BackendOptions } from './backend.ts'
-import { MemoryBackend } from './memory/backend.ts'
 import type { PostgresLocation } from './postgres/connection/location.ts'
 import type { PoolOptions } from './postgres/connection/pool-options.ts'
 import { isPostgresUrl, parsePostgresUrl } from './postgres/connection/url.ts'
@@ -79,7 +78,7 @@ export async function openBackend(url: unknown, options: BackendOptions, caller:
   const location = parseStoreUrl(url)
   switch (location.kind) {
     case 'memory':
-      return new MemoryBackend(location.name, options)
+      return openMemory(location.name, options)
     case 'sqlite':
       return openSqlite(location, options)
     case 'redis':
@@ -93,6 +92,11 @@ export async function openBackend(url: unknown, options: BackendOptions, caller:
 
 function rejectOption(caller: CallerOptions, name: keyof CallerOptions, problem: string): void {
   if (caller[name] !== undefined) throw invalidArgument(name, problem)
+}
+
+async function openMemory(name: string, options: BackendOptions): Promise<Backend> {
+  const { MemoryBackend } = await import('./memory/backend.ts')
+  return new MemoryBackend(name, options)
 }
 
 async function openSqlite(

@@ -5,6 +5,7 @@
  */
 import { AsyncResource } from 'node:async_hooks'
 import type { Timers } from './clock.ts'
+import { RUNTIME } from './runtime.ts'
 
 /** Calls `run` in the captured async context. */
 export type InContext = <Args extends unknown[], Result>(run: (...args: Args) => Result, ...args: Args) => Result
@@ -16,6 +17,11 @@ export type InContext = <Args extends unknown[], Result>(run: (...args: Args) =>
  * 2026).
  */
 export function captureContext(): InContext {
+  if (RUNTIME !== 'Node') {
+    // These runtimes keep the context in private fields, which are not inherited, and restore it after each call.
+    const resource = new AsyncResource('holdfast.worker')
+    return (run, ...args) => resource.runInAsyncScope(run, undefined, ...args)
+  }
   function Call(): void {}
   Call.prototype = new AsyncResource('holdfast.worker')
   const Resource = Call as unknown as new () => AsyncResource

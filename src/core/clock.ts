@@ -6,6 +6,7 @@
  * The timer functions are captured at load time, but `Date` is looked up on every call. A test that installs fake
  * timers later can therefore make jobs in the memory store due without stalling the engine.
  */
+import { RUNTIME } from './runtime.ts'
 
 const { setTimeout, clearTimeout, setImmediate } = globalThis
 const sinceStart = performance.now.bind(performance)
@@ -16,6 +17,8 @@ export const { queueMicrotask } = globalThis
 
 /** Returns false if fake timers were installed before this file was loaded. No wait would ever finish in that case. */
 export function areTimersReal(): boolean {
+  // Bun and Deno do not list their timers. The common fake timer libraries attach their clock to the function.
+  if (RUNTIME !== 'Node') return !('clock' in setTimeout)
   const countTimers = (): number => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length
   const before = countTimers()
   const handle = setTimeout(() => undefined, 1_000)

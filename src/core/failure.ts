@@ -3,10 +3,11 @@
  * and handler threads use it. It reads only data properties and never calls a user-defined getter, `toJSON` or
  * `toString`. (V8 itself reads an error's name and message when it formats the stack.)
  */
-import { types } from 'node:util'
+
 import type { Failure, SnoozeScope } from './job.ts'
 import { FAILURE_CLASSES } from './job.ts'
 import { boundedBytes, toPlain } from './values/plain-data.ts'
+import { isError } from './values/type-checks.ts'
 
 const MESSAGE_BYTES_MAX = 2_000
 const STACK_BYTES_MAX = 8_000
@@ -72,10 +73,6 @@ function codeOf(thrown: object | null, message: string): string {
   return Object.hasOwn(FAILURE_CLASSES, upperCasePrefix) || upperCasePrefix === prefix
     ? upperCasePrefix
     : 'HANDLER_ERROR'
-}
-
-function isError(value: unknown): value is Error {
-  return types.isNativeError(value) || value instanceof Error
 }
 
 /** Returns the nested errors of an AggregateError, or of any other error with an `errors` array. */

@@ -2,10 +2,12 @@
  * Validates the arguments of `inThread()`: the handler module, where it runs, and its resource limits. Handlers with
  * identical settings have the same `key` and share their threads or processes.
  */
+
 import { isAbsolute } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { parseInteger, refuseUnknown } from '../core/options/config.ts'
+import { RUNTIME } from '../core/runtime.ts'
 import { type Duration, parseSpan } from '../core/time/duration.ts'
 
 /** Where a handler module runs, and its resource limits. Sizes are in MiB (2^20 bytes). */
@@ -79,7 +81,17 @@ function parseIdleTimeout(value: Duration | undefined): number | null {
   throw invalidArgument('idleTimeout', `expected 1 ms to ${IDLE_MS_MAX} ms`, { min: 1, max: IDLE_MS_MAX })
 }
 
-/** Throws INVALID_ARGUMENT or INVALID_DURATION naming the option. `field` names the options object in errors. */
+/** Bun ignores these limits. In Deno, the job of a thread that exceeds its heap limit never finishes. */
+function requireEnforced(limits: Omit<Isolation, 'key'>): void {
+  if (RUNTIME === 'Node') return
+  for (const field of ['maxHeapMb', 'maxYoungHeapMb', 'stackMb'] as const) {
+    if (limits[field] === null) continue
+    const message = `${field}: this limit is not supported on ${RUNTIME}. Remove the option, or run the worker on Node`
+    throw new HoldfastError('UNSUPPORTED', message, { details: { field, runtime: RUNTIME } })
+  }
+}
+
+/** Throws INVALID_ARGUMENT, INVALID_DURATION or UNSUPPORTED naming the option. `field` names the options object in errors. */
 export function parseIsolation(options: IsolationOptions, field: string): Isolation {
   refuseUnknown(options, OPTIONS, field)
   const kind: unknown = options.isolation ?? 'thread'
@@ -92,6 +104,7 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
     idleTimeoutMs: parseIdleTimeout(options.idleTimeout),
     maxJobs: parseLimit(options.maxJobsPerThread, 'maxJobsPerThread', [1, JOBS_MAX]),
   } as const
+  requireEnforced(limits)
   return Object.freeze({ ...limits, key: Object.values(limits).join() })
 }
 

@@ -2,7 +2,9 @@
  * The event listeners of a worker or consumer. Listeners are user code that runs inside Holdfast's own control flow. If
  * a listener throws or rejects, the error goes to `onThrow` and the remaining listeners are still called.
  */
+
 import { EventEmitter } from 'node:events'
+import { types } from 'node:util'
 import { captureContext } from '../core/async-context.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { show } from '../core/options/config.ts'
@@ -43,7 +45,7 @@ export class Listeners<Events extends Record<keyof Events, unknown[]>> {
     for (const listener of this.emitter.rawListeners(event)) {
       try {
         const result: unknown = this.inContext(() => Reflect.apply(listener, this.emitter, args))
-        if (result instanceof Promise) result.catch((error: unknown) => this.onThrow(event, error))
+        if (types.isPromise(result)) result.catch((error: unknown) => this.onThrow(event, error))
       } catch (error) {
         this.onThrow(event, error)
       }

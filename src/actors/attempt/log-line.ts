@@ -2,10 +2,12 @@
  * Formats one log line of a job for storage, as at most 2 kB of JSON. It never runs getters or other code of the logged
  * values. A line that is too long is shortened and marked as `truncated`.
  */
+
 import { toFailure } from '../../core/failure.ts'
 import type { LogLevel } from '../../core/telemetry.ts'
-import { asRecord, isError } from '../../core/values/log-fields.ts'
+import { asRecord } from '../../core/values/log-fields.ts'
 import { boundedBytes, toPlain } from '../../core/values/plain-data.ts'
+import { isError } from '../../core/values/type-checks.ts'
 
 const LINE_BYTES_MAX = 2_048
 const MESSAGE_BYTES_MAX = 1_024

@@ -6,12 +6,14 @@
  * A process is starting, idle, busy with one run, or gone. It counts as gone once it has exited, the rest of its group
  * has been killed, and all of its messages have been read.
  */
+
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import type { LoadReply, ProcessMessage, RunReply } from '../../../workers/handler-protocol.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
+import { RUNTIME } from '../../core/runtime.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
@@ -110,7 +112,12 @@ export class HandlerProcess {
     this.#post({ type: 'modules', modules: moduleUrls })
     child.unref()
     for (const stream of [child.stdout, child.stderr]) unref(stream)
-    child.channel?.unref()
+    this.#keepAliveHandle?.unref()
+  }
+
+  /** The handle that keeps this process alive during a run. Bun's channel cannot be referenced separately. */
+  get #keepAliveHandle(): Pick<ChildProcess, 'ref' | 'unref'> | null | undefined {
+    return RUNTIME === 'Bun' ? this.#child : this.#child.channel
   }
 
   get isEnding(): boolean {
@@ -135,7 +142,7 @@ export class HandlerProcess {
     this.#hasConfirmedRun = false
     if (this.#isResponsive) this.#expectConfirmation(run)
     this.#output.begin()
-    this.#child.channel?.ref()
+    this.#keepAliveHandle?.ref()
   }
 
   abort(run: PoolRun): void {
@@ -221,7 +228,7 @@ export class HandlerProcess {
     } else if (fields.type === 'dying') this.#exitFailure ??= asFailure(fields.failure)
     else if (fields.type === 'reply' && isCurrentRun && isReply(fields.reply)) {
       this.#run = null
-      this.#child.channel?.unref()
+      this.#keepAliveHandle?.unref()
       this.#listener.onReply(this, run, fields.reply)
     }
   }

@@ -4,9 +4,12 @@
  * different port than the run's first message. Log lines are acknowledged after a delay, which throttles the thread and
  * leaves the event loop time for other work. `thread-host.ts` owns the channels.
  */
+
+import { types } from 'node:util'
 import { MessagePort, receiveMessageOnPort } from 'node:worker_threads'
 import type { MainMessage } from '../../../workers/handler-protocol.ts'
 import type { TimerHandle, Timers } from '../../core/clock.ts'
+import { RUNTIME } from '../../core/runtime.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { PoolRun } from './thread-run.ts'
 
@@ -52,8 +55,11 @@ export class ThreadChannels {
     const acknowledged =
       'consumedLines' in message && isSharedCounter(message.consumedLines) ? message.consumedLines : null
     this.#ports.set(port, { acknowledged, unacknowledged: 0 })
-    port.on('message', (incoming: unknown) => this.#receive(port, incoming))
-    port.on('close', () => this.#ports.delete(port))
+    listen(
+      port,
+      (incoming) => this.#receive(port, incoming),
+      () => this.#ports.delete(port),
+    )
     // Only a task in flight should keep the process alive, and piscina's own port takes care of that.
     port.unref()
     for (const run of this.#runs.values()) {
@@ -138,10 +144,21 @@ export class ThreadChannels {
   }
 }
 
+/** In Deno, a transferred port has only the web API. Node's `on` is faster, because it creates no event objects. */
+function listen(port: MessagePort, onMessage: (message: unknown) => void, onClose: () => void): void {
+  if (RUNTIME !== 'Deno') {
+    port.on('message', onMessage).on('close', onClose)
+    return
+  }
+  port.addEventListener('message', (event) => onMessage(Reflect.get(event, 'data')))
+  port.addEventListener('close', onClose)
+  port.start()
+}
+
 function acknowledgeLines(counters: LogCounters): void {
   if (counters.acknowledged !== null) Atomics.add(counters.acknowledged, 0, counters.unacknowledged)
   counters.unacknowledged = 0
 }
 
 const isSharedCounter = (value: unknown): value is Int32Array =>
-  value instanceof Int32Array && value.buffer instanceof SharedArrayBuffer && value.length > 0
+  types.isInt32Array(value) && types.isSharedArrayBuffer(value.buffer) && value.length > 0

@@ -9,10 +9,12 @@
  * - given up: the store refused the thread, or it exited too often.
  * - closed: the backend was closed.
  */
+
 import { Worker } from 'node:worker_threads'
 import { type Clock, sharedMonotonic, type TimerHandle, type Timers } from '../../core/clock.ts'
 import type { Random } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import { isError } from '../../core/values/type-checks.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../worker-file.ts'
 import type { LeaseTracking } from '../backend.ts'
 import type { ReadLogin } from '../shared/login.ts'
@@ -133,7 +135,7 @@ export class LeaseThread {
     if (this.isClosed || this.isAbandoned) return
     const { timers, random, warn } = this.options
     this.failures += 1
-    const problem = cause instanceof Error ? cause.message : 'the thread exited without an error'
+    const problem = isError(cause) ? cause.message : 'the thread exited without an error'
     if (this.failures > FAILED_STARTS_MAX) {
       this.giveUp(problem)
       return

@@ -2,10 +2,12 @@
  * Validates a value before it is encoded. It rejects anything that cannot be serialized, with the path in the error,
  * and determines which encoding the value needs.
  */
+
 import { types } from 'node:util'
 import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
 import { classNameOf } from '../../core/values/plain-data.ts'
+import { isPlainObject } from '../../core/values/type-checks.ts'
 import { markedExtensionOf } from './kind.ts'
 
 export const VALUE_DEPTH_MAX = 64
@@ -18,11 +20,6 @@ function rejectValue(path: string, problem: string): never {
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/
 const propertyPath = (path: string, key: string): string =>
   IDENTIFIER.test(key) ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`
-
-const isPlain = (value: object): boolean => {
-  const prototype: unknown = Object.getPrototypeOf(value)
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null
-}
 
 /**
  * Traverses one value. Every part takes at least one byte when encoded, so the traversal stops once it has visited more
@@ -95,7 +92,7 @@ export class Inspection {
   private visitObject(value: object, path: string, depth: number): void {
     if (depth >= VALUE_DEPTH_MAX) rejectValue(path, `nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
     if (Array.isArray(value)) this.visitArray(value, path, depth)
-    else if (isPlain(value)) this.visitPlain(value, path, depth)
+    else if (isPlainObject(value)) this.visitPlain(value, path, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     else if (types.isDate(value)) {
       if (Number.isNaN(value.getTime())) rejectValue(path, 'an invalid Date cannot be serialized')

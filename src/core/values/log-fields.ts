@@ -3,8 +3,10 @@
  * or process. It never calls a getter, `toJSON` or `toString` of a logged value, so logging cannot fail the handler.
  * Stricter limits apply when the line is stored.
  */
+
 import { toFailure } from '../failure.ts'
 import { measuredPlain, type PlainLimits } from './plain-data.ts'
+import { isError } from './type-checks.ts'
 
 /** These limits are generous for one line, but low enough that a few hundred lines do not stall the worker. */
 const LOG_LIMITS: PlainLimits = { depth: 8, parts: 1_000, chars: 16_384, allChars: 32_768 }
@@ -14,15 +16,6 @@ export interface LoggedLine {
   readonly message: string | undefined
   /** The approximate size in bytes. */
   readonly size: number
-}
-
-/** A bare `instanceof` would throw for a revoked proxy. */
-export function isError(value: unknown): value is Error {
-  try {
-    return value instanceof Error
-  } catch {
-    return false
-  }
 }
 
 /** Parses the two arguments of a `ctx.log` method. If the first is text or an error, it also provides the message. */

@@ -3,7 +3,9 @@
  * that are unreadable, too deep or too large are replaced by a placeholder. The copy is lossy and is meant for display,
  * such as thrown objects and log fields. `backends/codec.ts` stores values without loss.
  */
+
 import { types } from 'node:util'
+import { isError } from './type-checks.ts'
 
 export interface PlainLimits {
   /** The maximum nesting depth. */
@@ -134,7 +136,7 @@ class PlainCopier {
   private copyObject(value: object, depth: number): unknown {
     if (types.isDate(value)) return dateText(value)
     if (ArrayBuffer.isView(value)) return `[${value.byteLength} bytes]`
-    if (this.formatError !== null && value instanceof Error) return this.copy(this.formatError(value), depth)
+    if (this.formatError !== null && isError(value)) return this.copy(this.formatError(value), depth)
     if (depth >= this.limits.depth) return Array.isArray(value) ? '[array]' : '[object]'
     if (Array.isArray(value)) return this.copyArray(value, depth)
     const copy: Record<string, unknown> = Object.create(null)

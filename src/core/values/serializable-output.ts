@@ -4,9 +4,11 @@
  * result, other class instances by their own properties, and the rest is omitted and reported by path. Inline handlers,
  * threads and processes all use this module.
  */
+
 import { types } from 'node:util'
 import { toFailure } from '../failure.ts'
 import { classNameOf } from './plain-data.ts'
+import { isPlainObject } from './type-checks.ts'
 
 /** Describes the omitted parts of an output. `isEntireOutput` is true if the whole output was omitted. */
 export interface OmittedOutput {
@@ -30,11 +32,6 @@ const REPORTED_PATHS_MAX = 5
 const OMITTED = Symbol('omitted')
 /** Marks an object that is being copied. Reaching it again means that the value has a cycle. */
 const IN_PROGRESS = Symbol('in progress')
-
-const isPlain = (value: object): boolean => {
-  const prototype: unknown = Object.getPrototypeOf(value)
-  return prototype === Object.prototype || prototype === null
-}
 
 class SerializableCopier {
   readonly problems: string[] = []
@@ -110,11 +107,11 @@ class SerializableCopier {
     this.countParts(keys.length)
     for (const key of keys) {
       const item = this.readProperty(value, key, path)
-      if (item === OMITTED || (typeof item === 'function' && !isPlain(value))) continue
+      if (item === OMITTED || (typeof item === 'function' && !isPlainObject(value))) continue
       const itemCopy = this.copy(item, `${path}.${key}`, key, depth)
       if (itemCopy !== OMITTED) copy[key] = itemCopy
     }
-    if (isPlain(value)) {
+    if (isPlainObject(value)) {
       if (Object.getOwnPropertySymbols(value).length > 0) this.omit(path, 'properties with symbol keys')
     } else if (keys.length === 0) this.omit(path, `an instance of ${classNameOf(value)} has no enumerable properties`)
     return copy

@@ -4,7 +4,9 @@
  * valid payload can contain. A value that contains placeholders is wrapped in the same way, so that the receiver does not
  * have to copy or traverse any other value.
  */
+
 import { types } from 'node:util'
+import { isPlainObject } from './type-checks.ts'
 
 type Tag = 'value' | 'buffer' | 'url'
 export type Placeholder = readonly [tag: object, content: unknown]
@@ -85,8 +87,7 @@ class Replacer {
       for (const item of value) copy.add(this.copy(item))
       return copy
     }
-    const prototype: unknown = Object.getPrototypeOf(value)
-    if (prototype !== Object.prototype && prototype !== null) return value
+    if (!isPlainObject(value)) return value
     const copy: Record<string, unknown> = {}
     this.copies.set(value, copy)
     for (const [key, item] of Object.entries(value)) copy[key] = this.copy(item)

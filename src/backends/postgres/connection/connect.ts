@@ -3,6 +3,7 @@
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import type { BackendOptions } from '../../backend.ts'
 import { connectTimeout } from '../../shared/connection-errors.ts'
 import { CallerPool } from './caller-pool.ts'
@@ -106,7 +107,7 @@ async function untilConnected(
       return await withDeadline(db.connect(), remainingMs, timers, () => timeoutError)
     } catch (error) {
       if (isFinal(error)) throw error
-      if (error !== timeoutError && error instanceof Error) lastError = error
+      if (error !== timeoutError && isError(error)) lastError = error
       const waitMs = backOffMs(failures, random, OPEN_BACK_OFF)
       if (error === timeoutError || clock.monotonic() + waitMs >= deadlineMs)
         throw connectTimeout(totalTimeoutMs, lastError)

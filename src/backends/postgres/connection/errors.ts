@@ -3,7 +3,9 @@
  * whether the operation may have been applied, `details.sqlState` is the server's code, and `details.server` is its
  * address. The result never includes values, the server's detail line or passwords.
  */
+
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
@@ -156,11 +158,11 @@ interface ServerError extends Error {
 
 /** Node codes such as EPIPE look like a SQLSTATE, but only server errors have a `severity`. */
 function isServerError(error: unknown): error is ServerError {
-  if (!(error instanceof Error) || !('code' in error) || !('severity' in error)) return false
+  if (!isError(error) || !('code' in error) || !('severity' in error)) return false
   return typeof error.code === 'string' && /^[0-9A-Z]{5}$/.test(error.code)
 }
 
-const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)))
+const toError = (error: unknown): Error => (isError(error) ? error : new Error(String(error)))
 
 /** Returns the SQLSTATE of a server error, even if it was converted to a HoldfastError. */
 export function sqlStateOf(error: unknown): string | undefined {

@@ -6,6 +6,7 @@
 import { readFile } from 'node:fs/promises'
 import { systemTimers, type Timers, withDeadline } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import type { BackendOptions } from '../../backend.ts'
 import { connectTimeout } from '../../shared/connection-errors.ts'
 import { Cluster } from './cluster.ts'
@@ -70,7 +71,7 @@ async function untilConnected(
       return await withDeadline(servers.connect(), remainingMs, timers, () => timeoutError)
     } catch (error) {
       if (isFinal(error)) throw error
-      if (error !== timeoutError && error instanceof Error) lastError = error
+      if (error !== timeoutError && isError(error)) lastError = error
       if (error === timeoutError || clock.monotonic() >= deadline) throw connectTimeout(timeoutMs, lastError)
     }
   }

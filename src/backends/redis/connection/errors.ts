@@ -3,7 +3,9 @@
  * `details.reply` is the server's error prefix, and `details.server` is the address. Errors never include command
  * arguments or passwords.
  */
+
 import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
@@ -97,7 +99,7 @@ export function replyError(error: Error, server: string): HoldfastError {
 
 /** Converts a command's rejection, which is either an error reply or a lost connection. */
 export function commandError(error: unknown, server: string): HoldfastError {
-  const driverError = error instanceof Error ? error : new Error(String(error))
+  const driverError = isError(error) ? error : new Error(String(error))
   if (driverError.name === 'ReplyError' || driverError.message.includes('max number of clients'))
     return replyError(driverError, server)
   if (driverError.message.includes("isn't writeable")) return notConnected(server, driverError)
@@ -109,7 +111,7 @@ export function commandError(error: unknown, server: string): HoldfastError {
 }
 
 export function notConnected(server: string, cause?: unknown): HoldfastError {
-  const reason = cause instanceof Error ? ` (${cause.message})` : ''
+  const reason = isError(cause) ? ` (${cause.message})` : ''
   return new HoldfastError('STORE_UNAVAILABLE', `Redis at ${server} is not connected${reason}`, {
     details: { outcome: 'notDone', server },
     cause,
@@ -140,7 +142,7 @@ const CONNECT_HINTS: Readonly<Record<string, string>> = {
 
 /** Converts a failed connection attempt. No command was sent, so the call is safe to retry. */
 export function cannotConnect(server: string, cause: unknown): HoldfastError {
-  const driverError = cause instanceof Error ? cause : new Error(String(cause))
+  const driverError = isError(cause) ? cause : new Error(String(cause))
   const error = driverError.message.includes('max number of clients') ? replyError(driverError, server) : driverError
   if (isFinal(error)) return error
   const problem = certificateProblem(error)

@@ -3,11 +3,13 @@
  * Node version, the error is DEPENDENCY_MISSING with the fix for this Node version. Version 13 ships prebuilt binaries
  * and needs Node 22. On Node 20, version 12 is compiled during installation.
  */
+
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { delimiter, join } from 'node:path'
 import type Database from 'better-sqlite3'
 import type { HoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import { MODULE_URL } from '../../../worker-file.ts'
 import {
   commandsToBuild,
@@ -106,7 +108,7 @@ export function checkSqliteVersion(version: string): void {
 
 /** Explains an error of the native module loader in plain words. */
 function loadProblem(cause: unknown): string {
-  const text = cause instanceof Error ? cause.message : String(cause)
+  const text = isError(cause) ? cause.message : String(cause)
   if (/NODE_MODULE_VERSION/.test(text)) return 'it is installed, but was built for another version of Node'
   if (/bindings file|Cannot find module/.test(text))
     return 'it is installed, but was not built: its install script did not run, or failed'

@@ -2,7 +2,9 @@
  * Converts SQLite and file system errors to HoldfastError. `details.outcome` says whether anything may have been
  * written, and the driver's error is exposed only as the `cause`. Also serializes errors for transfer between threads.
  */
+
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
 
 /** The stage at which an error occurred. Only a failed COMMIT has an unknown outcome. */
@@ -11,7 +13,7 @@ export type Stage = 'open' | 'begin' | 'run' | 'commit'
 const codeOf = (error: unknown): string =>
   typeof error === 'object' && error !== null && 'code' in error && typeof error.code === 'string' ? error.code : ''
 
-const textOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+const textOf = (error: unknown): string => (isError(error) ? error.message : String(error))
 
 /** Returns true if another connection holds the requested lock. */
 export function isBusy(error: unknown): boolean {

@@ -2,9 +2,11 @@
  * Checks the folder, the file type, the permissions and the file header before the database is opened. A bad path or
  * file then produces one clear error and leaves no files behind.
  */
+
 import { accessSync, closeSync, constants, openSync, readSync, type Stats, statfsSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import { storeError } from './errors.ts'
 
 const HEADER = 'SQLite format 3\0'
@@ -18,7 +20,7 @@ function statOrNull(path: string): Stats | null {
   try {
     return statSync(path)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null
+    if (isError(error) && 'code' in error && error.code === 'ENOENT') return null
     throw storeError(error, path, 'open')
   }
 }
@@ -94,7 +96,7 @@ function createFile(path: string): void {
   try {
     closeSync(openSync(path, 'wx', 0o600))
   } catch (error) {
-    const exists = error instanceof Error && 'code' in error && error.code === 'EEXIST'
+    const exists = isError(error) && 'code' in error && error.code === 'EEXIST'
     if (!exists) throw storeError(error, path, 'open')
   }
 }

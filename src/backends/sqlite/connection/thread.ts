@@ -2,8 +2,10 @@
  * The main thread's handle on one store thread. It numbers the calls, tracks the pending ones, and rejects them all if
  * the thread dies. The thread keeps the process alive only while calls are pending.
  */
+
 import { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../../core/errors.ts'
+import { isError } from '../../../core/values/type-checks.ts'
 import { threadOptions, type WorkerRole, workerFile } from '../../../worker-file.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import { fromWire } from './errors.ts'
@@ -77,7 +79,7 @@ export class StoreThread {
     try {
       this.post(message)
     } catch (cause) {
-      const problem = cause instanceof Error ? cause.message : String(cause)
+      const problem = isError(cause) ? cause.message : String(cause)
       const details = { path: this.path, outcome: 'refused' }
       throw new HoldfastError('INVALID_ARGUMENT', `a value cannot be sent to the store: ${problem}`, { details, cause })
     }
