@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { defaultExclude, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
-import { hasOuterTurn, hasTurn } from './scripts/slice.mjs'
+import { hasOuterTurn, hasTurn, slice } from './scripts/slice.mjs'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url))
@@ -82,8 +82,11 @@ const QUARTERS = [
     'transactional/postgres',
   ],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
+/** Tests that install large tools from the registry. No slice includes them. */
+const FULL_RUN_ONLY = ['test/package/nest-example.test.ts']
 const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
 const waiting = [
+  ...(slice === null ? [] : FULL_RUN_ONLY),
   ...IN_TURN.flatMap(notInTurn),
   ...notInTurn(ROUNDS).flat(),
   ...QUARTERS.filter((_, index) => !hasOuterTurn(index, QUARTERS.length)).flat(),

@@ -52,6 +52,7 @@ const PAGES = [
     'Codecs and the `holdfast/encryption` entry point',
     /^(encryption\/|core\/values\/codec)/,
   ],
+  ['nestjs', 'NestJS', 'The module and decorators of `holdfast/nest`', /^adapters\/nest\/(?!dashboard)/],
   ['testing', 'Testing', 'The `holdfast/testing` entry point', /^testing\//],
   ['common', 'Errors and time values', 'Error classes, durations, instants and the version', /^core\//],
 ].map(([file, title, summary, sources]) => ({ file: `${file}.md`, title, summary, sources }))

@@ -3,9 +3,8 @@
  *
  * `app.register(dashboard(hf, { authorize }), { prefix: '/jobs' })`
  */
-import type { IncomingMessage, OutgoingHttpHeader, ServerResponse } from 'node:http'
-import { Readable } from 'node:stream'
-import { callHandler, disconnectSignal, headersOf } from './http-exchange.ts'
+import type { IncomingMessage } from 'node:http'
+import { type FastifyOutgoing, sendReply } from './fastify-reply.ts'
 import { type HasDashboard, type MountOptions, mount, originOf } from './mount.ts'
 
 export type { MountOptions } from './mount.ts'
@@ -25,15 +24,6 @@ export interface FastifyIncoming {
   readonly user?: unknown
   /** Session middleware commonly stores the session here. Only your `authorize` function reads it. */
   readonly session?: unknown
-}
-
-interface FastifyOutgoing {
-  /** The underlying `node:http` response. */
-  readonly raw: ServerResponse
-  code(status: number): unknown
-  getHeader(name: string): OutgoingHttpHeader | undefined
-  headers(headers: Record<string, string | string[]>): unknown
-  send(payload?: unknown): unknown
 }
 
 /** The parts of a `FastifyInstance` that the adapter uses. */
@@ -61,13 +51,7 @@ export function dashboard<Incoming extends FastifyIncoming = FastifyIncoming>(
       scope.all(path, async (incoming, reply) => {
         const origin = originOf(`${incoming.protocol}://${incoming.host}`)
         const handler = handlerFor({ incoming, basePath: scope.prefix, origin })
-        const response = await callHandler(handler, incoming.raw, { signal: disconnectSignal(reply.raw) })
-        // Unread body bytes would block the next request on this connection.
-        incoming.raw.resume()
-        // Sending through `reply` keeps the headers that hooks have set, and runs `onSend` hooks.
-        reply.code(response.status)
-        reply.headers(headersOf(response, reply.getHeader('vary')))
-        return reply.send(response.body === null ? undefined : Readable.fromWeb(response.body))
+        return sendReply(handler, incoming.raw, reply)
       })
   }
 }

@@ -57,7 +57,7 @@ function toRequest(
 }
 
 /** Fields that frameworks add to a request: the URL before the mount path was stripped, and the parsed body. */
-interface FrameworkFields {
+export interface FrameworkFields {
   readonly originalUrl?: string
   readonly body?: unknown
 }

@@ -110,7 +110,7 @@ export function beforeWildcard(path: string, route: string): string {
 /** Returns undefined if `url` is invalid. */
 export const originOf = (url: string): string | undefined => (URL.canParse(url) ? new URL(url).origin : undefined)
 
-const pathOf = (url: string): string => url.replace(/[?#].*$/s, '')
+export const pathOf = (url: string): string => url.replace(/[?#].*$/s, '')
 
 /** The path of the Express route that matched, such as that of a Nest controller. */
 function routePathOf(incoming: MountedRequest): string | undefined {

@@ -1,13 +1,20 @@
 /**
- * `holdfast/nest`: mounts the dashboard in NestJS. Call `app.use('/jobs', dashboard(hf, { authorize }))` in `main.ts`,
- * or call the handler from a controller to put it behind guards.
+ * `holdfast/nest`: the NestJS module, its decorators and the dashboard adapter. This entry point loads Nest only when
+ * the module is registered, and its types do not refer to Nest, so the dashboard adapter works without the package.
  */
-import type { ServerResponse } from 'node:http'
-import { connectStyle, type HasDashboard, type MountedRequest, type MountOptions } from './mount.ts'
-
 export type { MountOptions } from './mount.ts'
-
-export const dashboard = <Incoming extends MountedRequest = MountedRequest>(
-  hf: HasDashboard,
-  options: MountOptions<Incoming> = {},
-): ((incoming: Incoming, outgoing: ServerResponse) => void) => connectStyle(hf, options)
+export { dashboard } from './nest/dashboard.ts'
+export type { BatchHandlerOptions, HandlerDecorator, JobHandlerOptions } from './nest/decorators.ts'
+export { BatchHandler, InjectHoldfast, JobHandler } from './nest/decorators.ts'
+export type { HealthIndicatorResult } from './nest/health-indicator.ts'
+export { HoldfastHealthIndicator } from './nest/health-indicator.ts'
+export { HoldfastModule } from './nest/module.ts'
+export type {
+  HoldfastModuleAsyncOptions,
+  HoldfastModuleOptions,
+  HoldfastOptionsFactory,
+  ModuleWorkerOptions,
+} from './nest/options.ts'
+export { HOLDFAST, HOLDFAST_OPTIONS } from './nest/options.ts'
+export { threadModule } from './nest/thread-module.ts'
+export { HoldfastWorkers } from './nest/workers.ts'

@@ -21,11 +21,14 @@ const LOGGER_LEVELS: readonly string[] = [...LOG_LEVELS, 'silent']
  * Creates a logger that writes to standard error, which leaves standard output to the application. The level comes from
  * `HOLDFAST_LOG` and is `warn` if that is unset or empty. Throws INVALID_ARGUMENT for an unknown level.
  */
-export function createLogger(requestedLevel: string = process.env.HOLDFAST_LOG || 'warn'): Logger {
+export function createLogger(
+  requestedLevel: string = process.env.HOLDFAST_LOG || 'warn',
+  destination?: { write(line: string): void },
+): Logger {
   const level = requestedLevel.trim().toLowerCase()
   if (!LOGGER_LEVELS.includes(level))
     throw invalidArgument('HOLDFAST_LOG', `expected one of ${LOGGER_LEVELS.join(', ')}`)
-  return pino({ name: 'holdfast', level }, pino.destination({ dest: 2, sync: true }))
+  return pino({ name: 'holdfast', level }, destination ?? pino.destination({ dest: 2, sync: true }))
 }
 
 /**

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { All, type CanActivate, Controller, type ExecutionContext, Module, Req, Res, UseGuards } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import express from 'express'
-import fastify from 'fastify'
+import fastify, { type FastifyRequest } from 'fastify'
 import { connect, type Holdfast } from 'holdfast'
 import { dashboard as expressDashboard } from 'holdfast/express'
 import { dashboard as fastifyDashboard } from 'holdfast/fastify'
@@ -108,6 +108,17 @@ const FRAMEWORKS: Readonly<Record<string, (hf: HasDashboard) => Promise<Running>
   },
   nest: (hf) => nestController(hf, '', '/admin/jobs'),
   'nest with a global prefix': (hf) => nestController(hf, 'admin', '/jobs'),
+  // Nest's Fastify platform registers a controller method as a route, and passes it Fastify's request and reply.
+  'nest in a Fastify route': async (hf) => {
+    const app = fastify()
+    const handler = nestDashboard<FastifyRequest>(hf, {
+      basePath: '/jobs',
+      authorize: (_, request) => mayDo(userOf(request.headers.cookie)),
+    })
+    for (const path of ['/admin/jobs', '/admin/jobs/*']) app.all(path, handler)
+    await app.listen({ port: 0, host: '127.0.0.1' })
+    return { server: app.server, stop: () => app.close() }
+  },
   node: (hf) =>
     listening(
       nodeDashboard(hf, {

@@ -1,0 +1,111 @@
+/** The decorators. They only record declarations, which the module reads when the application starts. */
+import { invalidArgument } from '../../core/errors.ts'
+import { refuseUnknown } from '../../core/options/config.ts'
+import { parseBatch } from '../../definitions/batch-options.ts'
+import { requireDefinition } from '../../definitions/job-definition.ts'
+import type { BatchContext, BatchJob, BatchOptions, IsolationOptions, JobContext, JobContract } from '../../index.ts'
+import { HOLDFAST } from './options.ts'
+
+/** Options of `@JobHandler()`. */
+export interface JobHandlerOptions {
+  /**
+   * Runs the method in a worker thread or a child process. `module` is the absolute path or `file:` URL of a file that
+   * exports the result of `threadModule()`. The other options are those of `inThread()`.
+   */
+  readonly thread?: IsolationOptions & { readonly module: URL | string }
+}
+
+/** Options of `@BatchHandler()`. */
+export interface BatchHandlerOptions extends BatchOptions, JobHandlerOptions {}
+
+/** A method decorator that compiles only if the method accepts `Input` and `Context`, and returns `Output`. */
+export type HandlerDecorator<Input, Context, Output> = <
+  Method extends (input: Input, context: Context) => Output | Promise<Output>,
+>(
+  prototype: object,
+  key: string | symbol,
+  // The condition also rejects a parameter type that is too narrow in projects without `strictFunctionTypes`.
+  descriptor: TypedPropertyDescriptor<Method> &
+    (Method extends (input: infer Accepted, context: never) => unknown
+      ? [Input] extends [Accepted]
+        ? unknown
+        : { readonly methodMustAccept: Input }
+      : unknown),
+) => void
+
+export interface Declaration {
+  readonly contract: JobContract
+  readonly key: string | symbol
+  readonly batch: BatchOptions | undefined
+  readonly thread: JobHandlerOptions['thread']
+}
+
+/** Keyed by prototype and not by function, so that other decorators can wrap the method in any order. */
+const declarations = new WeakMap<object, readonly Declaration[]>()
+
+/** Returns the declarations of a prototype and its ancestors. A subclass that decorates a method again replaces them. */
+export function findDeclarations(prototype: object | null): readonly Declaration[] {
+  if (prototype === null) return []
+  const own = declarations.get(prototype) ?? []
+  const inherited = findDeclarations(Object.getPrototypeOf(prototype))
+  return [...own, ...inherited.filter(({ key }) => !own.some((each) => each.key === key))]
+}
+
+function createDecorator(caller: string, declaration: Omit<Declaration, 'key'>) {
+  const { thread } = declaration
+  if (thread !== undefined && thread?.module === undefined)
+    throw invalidArgument(`${caller}.thread`, "expected { module }, such as { module: require.resolve('./thread') }")
+  return (prototype: object, key: string | symbol, descriptor?: { readonly value?: unknown }): void => {
+    if (typeof prototype === 'function' || typeof descriptor?.value !== 'function')
+      throw invalidArgument(caller, 'expected an instance method of a provider, not a class, property or static method')
+    declarations.set(prototype, [...(declarations.get(prototype) ?? []), { ...declaration, key }])
+  }
+}
+
+const HANDLER_OPTIONS = new Set(['thread'])
+
+/**
+ * Makes a provider method the handler of a job type. The method receives `(input, ctx)`, like a function that is passed
+ * to `handle()`. A request-scoped provider is created for each run of the handler, and `REQUEST` is the job's `ctx`.
+ */
+export function JobHandler<Input, Parsed, Output, Returned = Output>(
+  job: JobContract<Input, Parsed, Output, Returned>,
+  options: JobHandlerOptions = {},
+): HandlerDecorator<Parsed, JobContext, Returned> {
+  requireDefinition(job, '@JobHandler')
+  const caller = `@JobHandler('${job.type}')`
+  refuseUnknown(options, HANDLER_OPTIONS, caller)
+  return createDecorator(caller, { contract: job as JobContract, batch: undefined, thread: options.thread })
+}
+
+/** Makes a provider method the batch handler of a job type. The method receives `(jobs, ctx)`, as in `handleBatch()`. */
+export function BatchHandler<Input, Parsed, Output, Returned = Output>(
+  job: JobContract<Input, Parsed, Output, Returned>,
+  options: BatchHandlerOptions,
+): HandlerDecorator<BatchJob<Parsed, Returned>[], BatchContext, unknown> {
+  requireDefinition(job, '@BatchHandler')
+  const caller = `@BatchHandler('${job.type}')`
+  if (typeof options !== 'object' || options === null)
+    throw invalidArgument(caller, 'expected options with a batch size, such as { size: 100 }')
+  const { thread, ...batch } = options
+  parseBatch(batch, caller)
+  return createDecorator(caller, { contract: job as JobContract, batch, thread })
+}
+
+/** The functions that `reflect-metadata` adds. Nest loads that package. */
+interface MetadataReflect {
+  getMetadata(key: string, target: object): readonly object[] | undefined
+  defineMetadata(key: string, value: readonly object[], target: object): void
+}
+
+/** Injects the `Holdfast` client into a constructor parameter or a property. It is equivalent to `@Inject(HOLDFAST)`. */
+export function InjectHoldfast(): (target: object, key: string | symbol | undefined, index?: number) => void {
+  // A decorator cannot wait for `import()`, so this function writes the same metadata as Nest's `Inject`.
+  const reflect = Reflect as unknown as MetadataReflect
+  const append = (key: string, target: object, entry: object): void =>
+    reflect.defineMetadata(key, [...(reflect.getMetadata(key, target) ?? []), entry], target)
+  return (target, key, index) => {
+    if (index === undefined) append('self:properties_metadata', target.constructor, { key, type: HOLDFAST })
+    else append('self:paramtypes', target, { index, param: HOLDFAST })
+  }
+}

@@ -1,0 +1,81 @@
+/** Finds the decorated methods of an application, and turns them into handlers. */
+import type { ModuleRef, ModulesContainer } from '@nestjs/core'
+import { HoldfastError } from '../../core/errors.ts'
+import { handleBatch } from '../../definitions/batch-handler.ts'
+import { type Handler, handle, inThread } from '../../definitions/job-definition.ts'
+import { type Declaration, findDeclarations } from './decorators.ts'
+import type { Nest } from './load-nest.ts'
+
+type NestModule = NonNullable<ReturnType<ModulesContainer['get']>>
+type Wrapper = ReturnType<NestModule['getProviderByKey']>
+type Methods = Record<string | symbol, (input: unknown, context: object) => unknown>
+
+export interface HandlerMethod extends Declaration {
+  /** Identifies the method in error messages, such as `MailJobs.send in MailModule`. */
+  readonly label: string
+  readonly run: (input: unknown, context: object) => unknown
+}
+
+/** Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same job type. */
+export function discoverMethods(nest: Nest, modules: ModulesContainer, others: readonly Handler[]): HandlerMethod[] {
+  const methods: HandlerMethod[] = []
+  // Factories and `useExisting` can expose one instance under several tokens.
+  const seen = new Set<unknown>()
+  for (const module of modules.values()) {
+    for (const wrapper of [...module.providers.values(), ...module.controllers.values()]) {
+      const prototype = findPrototype(wrapper)
+      if (prototype === null || wrapper.isAlias || seen.has(wrapper.instance ?? wrapper)) continue
+      seen.add(wrapper.instance ?? wrapper)
+      for (const declaration of findDeclarations(prototype)) {
+        const label = `${prototype.constructor.name}.${String(declaration.key)} in ${module.name}`
+        methods.push({ ...declaration, label, run: bindMethod(nest, module, wrapper, declaration.key) })
+      }
+    }
+  }
+  rejectDuplicates([...methods, ...others.map(({ contract }) => ({ contract, label: 'the handlers option' }))])
+  return methods
+}
+
+/** The `metatype` of a factory provider is the factory, and a value provider has none. */
+function findPrototype({ metatype, inject, instance }: Wrapper): object | null {
+  if (metatype && !inject) return metatype.prototype ?? null
+  return typeof instance === 'object' && instance !== null ? Object.getPrototypeOf(instance) : null
+}
+
+/** The method is looked up for each job, so that a test can replace it with a spy. */
+function bindMethod(nest: Nest, module: NestModule, wrapper: Wrapper, key: string | symbol): HandlerMethod['run'] {
+  const call = (instance: unknown, input: unknown, context: object): unknown =>
+    Reflect.apply((instance as Methods)[key] as Methods[string], instance, [input, context])
+  if (wrapper.isDependencyTreeStatic() && !wrapper.isTransient)
+    return (input, context) => call(wrapper.instance, input, context)
+  const moduleRef = module.getProviderByKey<ModuleRef>(nest.core.ModuleRef).instance
+  return async (input, context) => {
+    const contextId = nest.core.ContextIdFactory.create()
+    moduleRef.registerRequestByContextId(context, contextId)
+    return call(await moduleRef.resolve(wrapper.token, contextId, { strict: true }), input, context)
+  }
+}
+
+function rejectDuplicates(handlers: readonly Pick<HandlerMethod, 'contract' | 'label'>[]): void {
+  const labels = new Map<string, string>()
+  for (const { contract, label } of handlers) {
+    const { type } = contract
+    const first = labels.get(type)
+    if (first !== undefined) {
+      const fix = 'Keep one handler, and list its class in the providers of only one module'
+      const message = `two handlers for the job type '${type}': ${first} and ${label}. ${fix}`
+      throw new HoldfastError('DUPLICATE_HANDLER', message, { details: { field: 'handlers', type } })
+    }
+    labels.set(type, label)
+  }
+}
+
+/** Returns a handler that calls the method on this thread, even if the method has the `thread` option. */
+export const toInlineHandler = ({ contract, batch, run }: HandlerMethod): Handler =>
+  batch === undefined ? handle(contract, run) : handleBatch(contract, run, batch)
+
+export function toHandler(method: HandlerMethod): Handler {
+  if (method.thread === undefined) return toInlineHandler(method)
+  const { module, ...isolation } = method.thread
+  return inThread(method.contract, module, { ...isolation, ...(method.batch !== undefined && { batch: method.batch }) })
+}

@@ -1,0 +1,119 @@
+/**
+ * Starts and stops the workers with the application.
+ *
+ * Workers must start after every other bootstrap hook, and drain before any other provider is destroyed. Nest orders
+ * hooks by the `distance` of their module, and Nest 10 shuts down in the opposite direction from later versions. This
+ * file therefore places one module at each end of that order. The module that Nest calls first drains the workers.
+ * The module that Nest calls last starts the workers, and closes the client.
+ */
+import type { DynamicModule, ModuleMetadata } from '@nestjs/common'
+import type { ModulesContainer } from '@nestjs/core'
+import type { Handler, Holdfast, Worker } from '../../index.ts'
+import { discoverMethods, type HandlerMethod, toHandler, toInlineHandler } from './discovery.ts'
+import type { Nest } from './load-nest.ts'
+import type { ModuleSettings, ModuleWorkerOptions } from './options.ts'
+import { isHandlerThread } from './thread-module.ts'
+
+interface LifecycleContext {
+  readonly nest: Nest
+  readonly modules: ModulesContainer
+  readonly hf: Holdfast
+  readonly settings: ModuleSettings
+  /** False if a test has replaced the client. The test then closes it. */
+  readonly ownsClient: boolean
+}
+
+export class Lifecycle {
+  readonly hf: Holdfast
+  readonly running: Worker[] = []
+  readonly #context: LifecycleContext
+  #shutdownHooks = 0
+
+  constructor(context: LifecycleContext) {
+    this.hf = context.hf
+    this.#context = context
+  }
+
+  inlineHandlers(): readonly Handler[] {
+    return [...this.#methods().map(toInlineHandler), ...this.#context.settings.handlers]
+  }
+
+  async start(): Promise<void> {
+    try {
+      await this.#startWorkers()
+    } catch (error) {
+      // Nest 10 and 11 call no shutdown hooks after a failed start, and an open client keeps the process alive.
+      await this.drain()
+      await this.#close()
+      throw error
+    }
+  }
+
+  async drain(): Promise<void> {
+    await Promise.all(this.running.map((worker) => worker.stop(this.#context.settings.stopOptions)))
+  }
+
+  /** Closes the client on the second call, so that all other shutdown hooks can still enqueue jobs. */
+  async shutDown(): Promise<void> {
+    this.#shutdownHooks += 1
+    if (this.#shutdownHooks === 2) await this.#close()
+  }
+
+  #methods(): readonly HandlerMethod[] {
+    const { nest, modules, settings } = this.#context
+    return discoverMethods(nest, modules, settings.handlers)
+  }
+
+  async #startWorkers(): Promise<void> {
+    const { nest, settings } = this.#context
+    // Producers run the discovery too, so that duplicate handlers fail in every process and in tests.
+    const methods = this.#methods()
+    if (settings.workers.length === 0 || isHandlerThread()) return
+    const handlers = [...methods.map(toHandler), ...settings.handlers]
+    const logger = new nest.common.Logger('Holdfast')
+    if (handlers.length === 0) {
+      logger.warn('No provider has a @JobHandler() method, so no worker was started. Set workers: false in a producer')
+      return
+    }
+    for (const options of assignQueues(settings.workers, handlers)) {
+      const worker = await this.hf.worker({ ...options, handlers })
+      this.running.push(worker)
+      logger.log(`Started worker ${worker.id} for the queues: ${worker.queues.join(', ')}`)
+    }
+  }
+
+  async #close(): Promise<void> {
+    if (this.#context.ownsClient) await this.hf.close(this.#context.settings.stopOptions)
+  }
+}
+
+/** A worker without `queues` takes the queues that no other worker lists. It is not started if there are none. */
+function assignQueues(workers: readonly ModuleWorkerOptions[], handlers: readonly Handler[]): ModuleWorkerOptions[] {
+  const listed = workers.flatMap(({ queues = [] }) =>
+    queues.map((each) => (typeof each === 'string' ? each : each?.name)),
+  )
+  const remaining = handlers.map(({ contract }) => contract.queue).filter((queue) => !listed.includes(queue))
+  return workers
+    .map((each) => ({ ...each, queues: each.queues ?? remaining }))
+    .filter(({ queues }) => queues.length > 0)
+}
+
+class HoldfastFirstModule {}
+class HoldfastLastModule {}
+
+/** Returns the two modules whose hooks drive the `Lifecycle` provider. */
+export function createHookModules({ core }: Nest): NonNullable<ModuleMetadata['imports']> {
+  const create = (module: DynamicModule['module'], distance: number): DynamicModule => {
+    const useFactory = (lifecycle: Lifecycle, modules: ModulesContainer): object => {
+      // Nest has computed the distances by now, and sorts the modules only when it calls the first hook.
+      for (const each of modules.values()) if (each.metatype === module) each.distance = distance
+      return {
+        onApplicationBootstrap: () => (module === HoldfastLastModule ? lifecycle.start() : undefined),
+        onModuleDestroy: () => lifecycle.drain(),
+        onApplicationShutdown: () => lifecycle.shutDown(),
+      }
+    }
+    return { module, providers: [{ provide: 'hooks', useFactory, inject: [Lifecycle, core.ModulesContainer] }] }
+  }
+  return [create(HoldfastFirstModule, Infinity), create(HoldfastLastModule, -Infinity)]
+}

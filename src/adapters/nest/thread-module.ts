@@ -1,0 +1,42 @@
+/** Runs decorated methods in a handler thread or process, inside a Nest application context of its own. */
+import { HoldfastError } from '../../core/errors.ts'
+import { discoverMethods, type HandlerMethod } from './discovery.ts'
+import { loadNest } from './load-nest.ts'
+
+let hasThreadContext = false
+
+/** True in a handler thread or process. If its module imports `HoldfastModule`, that module must not start workers. */
+export const isHandlerThread = (): boolean => hasThreadContext
+
+/**
+ * Creates the exports of the file that the `thread` option of a decorator names. Each thread or process creates its own
+ * instances of the providers of `module`, which is a Nest module. Export `setup` by name, and `handler` as the default.
+ */
+export function threadModule(module: object): {
+  readonly setup: () => Promise<object>
+  readonly handler: (input: unknown, ctx: { readonly type: string }) => unknown
+} {
+  let methods: ReadonlyMap<string, HandlerMethod> | null = null
+  return {
+    setup: async () => {
+      hasThreadContext = true
+      const nest = await loadNest()
+      const { NestFactory, ModulesContainer } = nest.core
+      const app = await NestFactory.createApplicationContext(module as never, {
+        abortOnError: false,
+        logger: ['warn', 'error', 'fatal'],
+      })
+      methods = new Map(discoverMethods(nest, app.get(ModulesContainer), []).map((each) => [each.contract.type, each]))
+      return app
+    },
+    handler: (input, ctx) => {
+      const method = methods?.get(ctx.type)
+      if (method !== undefined) return method.run(input, ctx)
+      const message =
+        methods === null
+          ? 'the thread file does not export setup. Export both results of threadModule()'
+          : `the module passed to threadModule() has no handler for the job type '${ctx.type}'. Add its provider`
+      throw new HoldfastError('HANDLER_MODULE_INVALID', message)
+    },
+  }
+}

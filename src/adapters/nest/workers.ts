@@ -1,0 +1,47 @@
+/** The provider that gives access to the workers and handlers of an application. */
+import { invalidArgument } from '../../core/errors.ts'
+import type { Handler, Holdfast, InlineHandler, JobContract, Worker } from '../../index.ts'
+import type { ModuleWorkerOptions } from './options.ts'
+
+/** The state that the module passes to `HoldfastWorkers`. */
+interface WorkerSource {
+  /** The client. */
+  readonly hf: Holdfast
+  /** The workers that have been started. */
+  readonly running: readonly Worker[]
+  inlineHandlers(): readonly Handler[]
+}
+
+/** An injectable provider for listening to the module's workers, and for running handlers in tests. */
+export class HoldfastWorkers {
+  readonly #source: WorkerSource
+
+  constructor(source: WorkerSource) {
+    this.#source = source
+  }
+
+  /** The workers that the module has started. The array is empty until the application has been initialized. */
+  get running(): readonly Worker[] {
+    return [...this.#source.running]
+  }
+
+  /**
+   * Runs jobs with the application's handlers until no job is ready, and returns the number of jobs started. Methods
+   * with the `thread` option run on the main thread, so that they use the providers that a test has overridden.
+   */
+  async runUntilEmpty(options: ModuleWorkerOptions = {}): Promise<number> {
+    return this.#source.hf.runUntilEmpty({ ...options, handlers: this.#source.inlineHandlers() })
+  }
+
+  /** Returns the inline handler of a job type, such as for `rehearse()`. Throws INVALID_ARGUMENT if there is none. */
+  handler({ type }: Pick<JobContract, 'type'>): InlineHandler {
+    const handler = this.#source.inlineHandlers().find(({ contract }) => contract.type === type)
+    if (handler?.kind === 'inline') return handler
+    if (handler !== undefined)
+      throw invalidArgument(
+        'job',
+        `'${type}' has an inThread() handler. Pass its module's function to handle() instead`,
+      )
+    throw invalidArgument('job', `no handler for the job type '${type}'. Add its class to the providers of a module`)
+  }
+}

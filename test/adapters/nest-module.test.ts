@@ -1,0 +1,297 @@
+/** Tests `HoldfastModule` in real Nest applications on the memory store. Decorators are applied as functions. */
+import {
+  Global,
+  Inject,
+  Injectable,
+  Logger,
+  type LoggerService,
+  Module,
+  type ModuleMetadata,
+  Scope,
+} from '@nestjs/common'
+import { NestFactory, REQUEST } from '@nestjs/core'
+import { type BatchJob, defineJob, type Holdfast, handle, type JobContext, retry } from 'holdfast'
+import {
+  BatchHandler,
+  HOLDFAST,
+  HoldfastHealthIndicator,
+  HoldfastModule,
+  type HoldfastModuleOptions,
+  HoldfastWorkers,
+  InjectHoldfast,
+  JobHandler,
+} from 'holdfast/nest'
+import { rehearse } from 'holdfast/testing'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { codeOf, eventually, gate, rejection } from '../support/event.ts'
+
+const double = defineJob<number, number>('double', { retry: retry.none() })
+const mail = defineJob<number, number>('mail', { queue: 'mail' })
+
+function decorate(type: { prototype: object }, key: string, decorator: (...args: never[]) => void): void {
+  Reflect.apply(decorator, null, [type.prototype, key, Object.getOwnPropertyDescriptor(type.prototype, key)])
+}
+
+function createModule(metadata: ModuleMetadata) {
+  class Feature {}
+  Module(metadata)(Feature)
+  return Feature
+}
+
+const forRoot = (options: Partial<HoldfastModuleOptions> = {}) => HoldfastModule.forRoot({ url: 'memory:', ...options })
+
+async function start(metadata: ModuleMetadata, logger: LoggerService | false = false) {
+  const app = await NestFactory.createApplicationContext(createModule(metadata), { logger, abortOnError: false })
+  onTestFinished(() => app.close())
+  return { app, hf: app.get<Holdfast>(HOLDFAST), workers: app.get(HoldfastWorkers) }
+}
+
+const run = async (hf: Holdfast, input: number, job = double) => (await hf.enqueue(job, input)).result()
+
+class Doubler {
+  factor = 2
+  run(input: number): number {
+    return input * this.factor
+  }
+}
+decorate(Doubler, 'run', JobHandler(double))
+
+describe('registration', () => {
+  class Config {
+    createHoldfastOptions = async () => ({ url: 'memory:', namespace: 'shop' })
+  }
+  const imports = [createModule({ providers: [Config], exports: [Config] })]
+
+  it.each([
+    ['useFactory', { imports, inject: [Config], useFactory: (config: Config) => config.createHoldfastOptions() }],
+    ['useClass', { useClass: Config }],
+    ['useExisting', { imports, useExisting: Config }],
+  ])('takes the options from %s', async (_name, options) => {
+    const { hf } = await start({ imports: [HoldfastModule.forRootAsync(options)], providers: [Doubler] })
+    expect([hf.namespace, await run(hf, 2)]).toEqual(['shop', 4])
+  })
+
+  it('injects the client into constructors and properties of other modules', async () => {
+    class Producer {
+      readonly given: unknown[]
+      property: unknown
+      constructor(...given: unknown[]) {
+        this.given = given
+      }
+    }
+    InjectHoldfast()(Producer, undefined, 1)
+    Inject('name')(Producer, undefined, 0)
+    InjectHoldfast()(Producer.prototype, 'property')
+    const feature = createModule({ providers: [Producer, { provide: 'name', useValue: 'shop' }] })
+    const { app, hf } = await start({ imports: [forRoot(), feature] })
+    expect(app.get(Producer)).toEqual({ given: ['shop', hf], property: hf })
+  })
+
+  it.each([
+    [{ url: undefined }, 'url: '],
+    [{ workers: 'false' }, 'workers: '],
+    [{ workers: [{ queues: [] }] }, 'workers[0].queues: '],
+    [{ workers: [{ handlers: [] }] }, 'workers[0].handlers: '],
+    [{ workers: [{}, { concurrency: 0 }] }, 'concurrency: '],
+    [{ handlers: [() => {}] }, 'handlers: '],
+    [{ shutdownDeadline: 'soon' }, 'shutdownDeadline: '],
+    [{ connection: {} }, 'options.connection: '],
+  ])('rejects the options %j', async (options, field) => {
+    const error = await rejection(start({ imports: [forRoot(options as never)], providers: [Doubler] }))
+    expect([error.code, error.message]).toEqual([expect.stringMatching(/^INVALID_/), expect.stringContaining(field)])
+  })
+
+  it('rejects a second registration', async () => {
+    const error = await rejection(start({ imports: [forRoot(), createModule({ imports: [forRoot()] })] }))
+    expect(error.message).toContain('imported twice')
+  })
+
+  it('rejects invalid arguments of the decorators and of forRootAsync', async () => {
+    const mistakes = [
+      () => HoldfastModule.forRootAsync({}),
+      () => HoldfastModule.forRootAsync({ useClass: Config, useExisting: Config }),
+      () => JobHandler('double' as never),
+      () => JobHandler(double, { concurrency: 2 } as never),
+      () => JobHandler(double, { thread: './file.js' as never }),
+      () => BatchHandler(double, { size: 0 }),
+      () => Reflect.apply(JobHandler(double), null, [Doubler]),
+      () => decorate(Doubler, 'factor', JobHandler(double)),
+    ]
+    for (const mistake of mistakes) expect(await codeOf(mistake), String(mistake)).toBe('INVALID_ARGUMENT')
+  })
+})
+
+describe('handlers', () => {
+  class Tripler extends Doubler {
+    override factor = 3
+  }
+
+  it.each([
+    ['a subclass', [Tripler]],
+    ['a value', [{ provide: 'jobs', useValue: new Tripler() }]],
+    ['a factory', [{ provide: 'jobs', useFactory: () => new Tripler() }]],
+    ['a provider with an alias', [{ provide: 'jobs', useExisting: Tripler }, Tripler]],
+  ])('finds the method of %s', async (_name, providers) => {
+    const { hf } = await start({ imports: [forRoot(), createModule({ providers })] })
+    expect(await run(hf, 2)).toBe(6)
+  })
+
+  it('names both methods that handle one job type, even in a producer', async () => {
+    const error = await rejection(start({ imports: [forRoot({ workers: false })], providers: [Doubler, Tripler] }))
+    expect(error.code).toBe('DUPLICATE_HANDLER')
+    expect(error.message).toContain('Doubler.run in Feature and Tripler.run in Feature')
+  })
+
+  it('creates request-scoped providers for each job, with the job context as REQUEST', async () => {
+    class Scoped {
+      readonly ctx: JobContext
+      constructor(ctx: JobContext) {
+        this.ctx = ctx
+      }
+      run(): string {
+        return this.ctx.jobId
+      }
+    }
+    const identify = defineJob<null, string>('identify')
+    Inject(REQUEST)(Scoped, undefined, 0)
+    decorate(Scoped, 'run', JobHandler(identify))
+    class Transient extends Doubler {}
+    Injectable({ scope: Scope.TRANSIENT })(Transient)
+    const { hf } = await start({ imports: [forRoot(), createModule({ providers: [Scoped, Transient] })] })
+    const jobs = await hf.enqueueMany([1, 2, 3].map(() => ({ job: identify, input: null })))
+    expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(jobs.map(({ id }) => id))
+    expect(await run(hf, 2)).toBe(4)
+  })
+
+  it('passes batches to a batch handler', async () => {
+    class Batches {
+      run(jobs: BatchJob<number, number>[]): void {
+        for (const job of jobs) job.complete(jobs.length)
+      }
+    }
+    decorate(Batches, 'run', BatchHandler(double, { size: 3, maxWait: '20s' }))
+    const { hf } = await start({ imports: [forRoot()], providers: [Batches] })
+    expect(await Promise.all([run(hf, 1), run(hf, 2), run(hf, 3)])).toEqual([3, 3, 3])
+  })
+
+  it('runs a method in a thread with injected providers, and starts no worker there', async () => {
+    const { inspect, ThreadFeature } = await import(new URL('./nest-thread.mjs', import.meta.url).href)
+    const { hf, workers } = await start({ imports: [ThreadFeature] })
+    const job = await hf.enqueue(inspect, null)
+    expect(await job.result()).toEqual({ isMainThread: false, workers: 0 })
+    expect(workers.running).toHaveLength(1)
+  })
+
+  it('gives the remaining queues to the worker that lists none', async () => {
+    const options = {
+      workers: [{ concurrency: 2 }, { queues: ['mail'], concurrency: 9 }],
+      handlers: [handle(mail, (input) => -input)],
+    }
+    const { hf, workers } = await start({ imports: [forRoot(options)], providers: [Doubler] })
+    expect(workers.running.map(({ queues, concurrency }) => [queues, concurrency])).toEqual([
+      [['default'], 2],
+      [['mail'], 9],
+    ])
+    expect([await run(hf, 2), await run(hf, 2, mail)]).toEqual([4, -2])
+  })
+
+  it('starts no worker in a producer, where a test can run the handlers', async () => {
+    const { hf, workers } = await start({ imports: [forRoot({ workers: false })], providers: [Doubler] })
+    const job = await hf.enqueue(double, 2)
+    expect(workers.running).toEqual([])
+    expect([await workers.runUntilEmpty(), await job.result()]).toEqual([1, 4])
+    expect((await rehearse(workers.handler(double), 5)).output).toBe(10)
+    expect(await codeOf(() => workers.handler(mail))).toBe('INVALID_ARGUMENT')
+  })
+})
+
+describe('lifecycle', () => {
+  /** Starts an application with one running job, and with hooks in the root, a nested and a global module. */
+  async function startWithJob(options: Partial<HoldfastModuleOptions>) {
+    const events: string[] = []
+    const [started, finish] = [gate(), gate()]
+    const probe = {
+      provide: 'probe',
+      inject: [HOLDFAST, HoldfastWorkers],
+      useFactory: (hf: Holdfast, workers: HoldfastWorkers) => ({
+        onApplicationBootstrap: () => events.push(`bootstrap with ${workers.running.length} workers`),
+        onModuleDestroy: () => events.push('destroy'),
+        onApplicationShutdown: () => hf.enqueue(mail, 1).then(() => events.push('enqueue')),
+      }),
+    }
+    const handler = handle(double, async (input, { signal }) => {
+      signal.addEventListener('abort', () => finish.open())
+      started.open()
+      await finish.passed
+      events.push(signal.aborted ? 'aborted' : 'finished')
+      return input
+    })
+    const globalModule = createModule({ providers: [probe] })
+    Global()(globalModule)
+    const nested = createModule({ imports: [createModule({ providers: [probe] })] })
+    const imports = [globalModule, forRoot({ ...options, handlers: [handler] }), nested]
+    const app = await NestFactory.createApplicationContext(createModule({ imports, providers: [probe] }), {
+      logger: false,
+    })
+    const hf = app.get<Holdfast>(HOLDFAST)
+    await hf.enqueue(double, 1)
+    await started.passed
+    return { app, hf, events, finish }
+  }
+  const expected = (outcome: string) =>
+    ['bootstrap with 0 workers', outcome, 'destroy', 'enqueue'].flatMap((event) =>
+      Array(event === outcome ? 1 : 3).fill(event),
+    )
+
+  it('starts workers last, drains them before any provider is destroyed, and closes the client last', async () => {
+    const { app, hf, events, finish } = await startWithJob({})
+    const [worker] = app.get(HoldfastWorkers).running
+    const closed = app.close()
+    await eventually(
+      async () => (await codeOf(async () => worker?.addSlot()).catch(() => null)) === 'CLOSED',
+      'the drain',
+    )
+    finish.open()
+    await closed
+    expect(events).toEqual(expected('finished'))
+    expect(await codeOf(hf.enqueue(double, 1))).toBe('CLOSED')
+  })
+
+  it('aborts running handlers at the shutdown deadline', async () => {
+    const { app, events } = await startWithJob({ shutdownDeadline: 0 })
+    await app.close()
+    expect(events).toEqual(expected('aborted'))
+  })
+
+  it('closes the client if a worker cannot start', async () => {
+    const clients: Holdfast[] = []
+    const spy = { provide: 'spy', inject: [HOLDFAST], useFactory: (hf: Holdfast) => clients.push(hf) }
+    await rejection(start({ imports: [forRoot({ workers: [{ concurrency: 0 }] })], providers: [Doubler, spy] }))
+    expect(await codeOf(async () => clients[0]?.enqueue(double, 1))).toBe('CLOSED')
+  })
+})
+
+it('reports health in the format of Terminus', async () => {
+  const { app, hf } = await start({ imports: [forRoot()], providers: [Doubler] })
+  const indicator = app.get(HoldfastHealthIndicator)
+  // A worker is healthy only after its first claim.
+  await run(hf, 1)
+  expect(await indicator.assertHealthy('jobs')).toEqual({ jobs: { status: 'up', workers: 1, problems: [] } })
+  await hf.close()
+  const down = { jobs: { status: 'down', problems: [expect.any(String)] } }
+  expect(await indicator.isHealthy('jobs')).toMatchObject(down)
+  expect(await rejection(indicator.assertHealthy('jobs'))).toMatchObject({ isHealthCheckError: true, causes: down })
+})
+
+it("writes warnings to Nest's logger, each on one line", async () => {
+  const warnings: unknown[][] = []
+  onTestFinished(() => Logger.overrideLogger(false))
+  const handler = handle(double, (input, ctx) => {
+    ctx.log.warn({ input }, 'two\nlines')
+    return input
+  })
+  const logger = { log: () => {}, error: () => {}, warn: (...args: unknown[]) => warnings.push(args) }
+  const { hf } = await start({ imports: [forRoot({ handlers: [handler] })] }, logger)
+  await run(hf, 7)
+  expect(warnings).toContainEqual([expect.stringMatching(/^two\\nlines \{.*"input":7/), 'Holdfast'])
+})
