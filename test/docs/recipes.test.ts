@@ -1,4 +1,4 @@
-/** Runs the hot reload and Node cluster recipes exactly as printed in docs/operations. */
+/** Runs the hot reload, Node cluster and autoscaling recipes exactly as printed in docs/operations. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
@@ -105,4 +105,40 @@ test('Node cluster: one scrape adds up process metrics and counts store metrics 
 
   child.kill('SIGTERM')
   expect(await exit).toEqual([0, null])
+})
+
+/** Returns the values of the series that match a PromQL selector, such as `name{a="b", c=~"d|e"}`. */
+function selectValues(metrics: string, selector: string): number[] {
+  const name = selector.slice(0, selector.indexOf('{') + 1)
+  const labels = [...selector.matchAll(/(\w+)=~?"([^"]*)"/g)].map(
+    ([, label, pattern]) => new RegExp(`[{,]${label}="(${pattern})"`),
+  )
+  return metrics
+    .split('\n')
+    .filter((line) => line.startsWith(name) && labels.every((label) => label.test(line)))
+    .map((line) => Number(line.split(' ')[1]))
+}
+
+test('autoscaling: a client without a worker exports the series of the KEDA query', async () => {
+  const page = await readFile(join(root, 'docs/operations/kubernetes.md'), 'utf8')
+  const selectors = page.match(/holdfast_\w+\{[^}]*\}/g) ?? []
+  const url = `sqlite:${join(project, 'autoscaling.db')}`
+  // Each scrape uses a new client, because a client caches its counts.
+  async function scrape(): Promise<number[][]> {
+    const exporter = await connect(url)
+    onTestFinished(() => exporter.close())
+    await expect.poll(() => exporter.metrics(), { timeout: 15_000 }).toContain('\nholdfast_workers{')
+    const metrics = await exporter.metrics()
+    return selectors.map((selector) => selectValues(metrics, selector))
+  }
+  // The query falls back to its second selector while the queue has no series.
+  expect(await scrape()).toEqual([[], [0, 0, 0]])
+
+  const hf = await connect(url)
+  onTestFinished(() => hf.close())
+  await hf.enqueue('greet', {})
+  await hf.enqueue('greet', {}, { delay: 1 })
+  await hf.enqueue('greet', {}, { delay: '1h' })
+  await hf.enqueue('greet', {}, { queue: 'other' })
+  await expect.poll(async () => (await scrape())[0], { timeout: 15_000 }).toEqual([2, 0])
 })
