@@ -40,6 +40,8 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     app = await BullmqApp.create(version, server, appFolder)
   }, 120_000)
   beforeEach(async () => {
+    // The digest of the source would time out on the jobs that a full run leaves behind.
+    await server.command('FLUSHALL', 'ASYNC')
     testNumber += 1
     prefix = `app:v${version}-${testNumber}`
     url = `sqlite:${join(folder, `${testNumber}.db`)}`
