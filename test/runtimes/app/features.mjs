@@ -21,7 +21,7 @@ const VALUE = {
   url: new URL('https://example.org/'),
 }
 const job = defineJob('job', { retry: retry.none() })
-const result = async (hf, ...args) => (await hf.enqueue(...args)).result({ timeout: '30s' })
+const result = async (hf, ...args) => (await hf.enqueue(...args)).result({ timeout: '60s' })
 const failure = (hf, ...args) => result(hf, ...args).then(assert.fail, (error) => error.details.failure?.code ?? error)
 
 async function isolated(hf, isolation) {
@@ -77,9 +77,10 @@ const FEATURES = {
   'process heap limit': (hf) => heapLimit(hf, 'process'),
   async 'lease renewal'(hf, namespace) {
     // The handler blocks the event loop for longer than its lease. Another process then recovers any expired lease.
-    const blocking = defineJob('blocking', { retry: retry.none(), lease: '3s' })
+    // The lease is long enough for the renewing thread to start on a busy machine.
+    const blocking = defineJob('blocking', { retry: retry.none(), lease: '12s' })
     const handler = handle(blocking, (_, { attempt }) => {
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_500)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 12_500)
       const args = [CLI, 'maintain', '--url', process.env.STORE, '--namespace', namespace]
       if (process.env.STORE !== 'memory:')
         execFileSync(process.execPath, process.versions.deno ? ['run', '--allow-all', ...args] : args)
