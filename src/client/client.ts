@@ -319,6 +319,7 @@ function createServices(platform: Platform) {
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({
     ...{ backend, random, warn, definition, checkTopics, logger: options.logger, waiters: { results, feeds, outputs } },
+    codec: platform.options?.codec ?? null,
     onChanged: (inMs) => {
       for (const scheduler of schedulers) scheduler.next(inMs)
     },

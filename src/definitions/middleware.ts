@@ -8,8 +8,9 @@ import type { JobId } from '../core/job.ts'
 /** Code that runs for every job, when it is enqueued and around each attempt. Both hooks are optional. */
 export interface Middleware {
   /**
-   * Called synchronously before a job is stored, in the async context of the caller. It can change `job.metadata`. If
-   * it throws, the enqueue fails with that error and nothing is stored.
+   * Called synchronously before a job is stored, in the async context of the caller. It can change `job.metadata`.
+   * Assigning another field throws INVALID_ARGUMENT. If the hook throws, the enqueue fails with that error and nothing
+   * is stored.
    */
   enqueue?(job: EnqueuingJob): void
   /**
@@ -26,7 +27,7 @@ export interface EnqueuingJob {
   readonly type: string
   /** The queue or topic of the job. */
   readonly queue: string
-  /** The input as the caller passed it, before validation. Do not change it. */
+  /** The caller's own input, not a copy, before validation. Do not change its properties. */
   readonly input: unknown
   /** A copy of the caller's metadata, or an empty object. You can change or replace it. */
   metadata: Record<string, unknown>
@@ -59,6 +60,7 @@ export interface RunningJob {
 export const NO_MIDDLEWARE: readonly Middleware[] = []
 
 const HOOKS = ['enqueue', 'run'] as const
+const READ_ONLY_FIELDS = ['type', 'queue', 'input'] as const
 
 /** Other properties are allowed, because a middleware can be an instance of a class. Throws INVALID_ARGUMENT. */
 export function parseMiddleware(value: unknown): readonly Middleware[] {
@@ -77,8 +79,21 @@ export function parseMiddleware(value: unknown): readonly Middleware[] {
 export const withHook = (middleware: readonly Middleware[], hook: keyof Middleware): readonly Middleware[] =>
   middleware.filter((each) => each[hook] !== undefined)
 
+/** Setters throw in every script. An assignment to a frozen property is silently ignored outside strict mode. */
+function withReadOnlyFields(fields: EnqueuingJob): EnqueuingJob {
+  const job = {}
+  for (const name of READ_ONLY_FIELDS) {
+    const set = (): never => {
+      throw invalidArgument('middleware', `an enqueue hook cannot assign job.${name}; it can change only job.metadata`)
+    }
+    Object.defineProperty(job, name, { enumerable: true, get: () => fields[name], set })
+  }
+  return Object.assign(job, { metadata: fields.metadata }) as EnqueuingJob
+}
+
 /** Calls the `enqueue` hooks in order. Returns the metadata, which the caller must validate. */
-export function runEnqueueHooks(middleware: readonly Middleware[], job: EnqueuingJob): unknown {
+export function runEnqueueHooks(middleware: readonly Middleware[], fields: EnqueuingJob): unknown {
+  const job = withReadOnlyFields(fields)
   for (const each of middleware) {
     const returned: unknown = each.enqueue?.(job)
     if (typeof Object(returned).then !== 'function') continue

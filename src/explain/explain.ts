@@ -382,7 +382,7 @@ function summarize(
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')
     case 'scheduled':
       if (blockers[0]?.kind === 'sub_jobs') return blockers[0].text.replace('it is waiting', 'waiting')
-      return `${waitText(job, steps, nowMs) ?? `${notDueText(job, attempts)}; becomes ready in ${timeUntilDue}`}${reason}`
+      return `${waitText(job, steps, nowMs) ?? `${notDueText(job, attempts, blockers)}; becomes ready in ${timeUntilDue}`}${reason}`
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {
@@ -410,8 +410,14 @@ function summarize(
   }
 }
 
-function notDueText({ deduplication, leaseEpoch }: JobRecord, attempts: readonly AttemptRecord[]): string {
-  if (wasReleased(attempts)) return 'snoozed by its handler, without using an attempt'
+function notDueText(
+  { deduplication, leaseEpoch }: JobRecord,
+  attempts: readonly AttemptRecord[],
+  blockers: readonly Blocker[],
+): string {
+  // The history records a snooze and an unreadable value in the same way.
+  const mayLackKey = blockers.some(({ kind }) => kind === 'missing_key')
+  if (wasReleased(attempts)) return `${mayLackKey ? 'postponed' : 'snoozed by its handler'}, without using an attempt`
   // A debounced job that has not been claimed can still be postponed.
   const isDebounced = deduplication?.kind === 'debounce' && leaseEpoch === null
   return isDebounced ? `debounced with the key ${deduplication.key}` : 'not due yet'

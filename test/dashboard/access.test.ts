@@ -77,6 +77,13 @@ describe('authorize', () => {
     expect(await api?.json()).toMatchObject({ error: { code: 'FORBIDDEN' } })
   })
 
+  test('tells a denied API client to check its token', async () => {
+    const request = new Request('http://ops.example.com/api/jobs', { method: 'POST' })
+    const response = await hf.dashboard({ authorize: () => null })(request)
+    expect(response.status).toBe(403)
+    expect(await response.json()).toMatchObject({ error: { message: expect.stringContaining('Check the token') } })
+  })
+
   test('is called for every path, and denies access if it throws', async () => {
     const seen: string[] = []
     const authorize = (request: Request): null => {

@@ -59,6 +59,13 @@ function recipe(name: string, scope: object, result = name) {
 }
 
 describe('options and the enqueue hook', () => {
+  it.each(['type', 'queue', 'input'])('rejects an assignment to job.%s, even outside strict mode', async (field) => {
+    const hf = await open([{ enqueue: new Function('job', `job.${field} = 'other'`) as () => void }])
+    const error = { code: 'INVALID_ARGUMENT', message: expect.stringContaining(`cannot assign job.${field}`) }
+    await expect(hf.enqueue(task, 'input')).rejects.toMatchObject(error)
+    expect((await hf.list()).jobs).toEqual([])
+  })
+
   it.each([
     [{}, 'middleware'],
     [[null], 'middleware[0]'],

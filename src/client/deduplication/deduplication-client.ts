@@ -2,6 +2,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import type { JobEdit } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
 import { parseName, refuseUnknown } from '../../core/options/config.ts'
@@ -83,6 +84,8 @@ async function update(id: JobId, changes: UpdateOptions, { namespace, backend, d
   if (job === null) throw notFound(id, namespace)
   if (target !== null && target.type !== job.type)
     throw invalidArgument('job', `expected the definition of '${job.type}'; got the definition of '${target.type}'`)
+  // A process without the codec would replace an encrypted input with plain text.
+  if (edit.payload !== undefined) requireReadable(job.payload)
   // Only the jobs of a topic have a `keyHash`. Their priority is always 0.
   if (job.keyHash !== undefined && edit.priority !== undefined) {
     const { priority, ...withoutPriority } = edit

@@ -2,6 +2,7 @@
 import { childrenOf } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
+import { requireReadable } from '../../backends/value/envelope.ts'
 import type { Clock } from '../../core/clock.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
@@ -33,6 +34,8 @@ export function replayed(
   options: ReplayOptions,
   { definition, clock }: ReplayContext,
 ): JobDefinition {
+  // A process without the codec would store the edited input of an encrypted job as plain text.
+  if ('input' in options) requireReadable(source.payload)
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
   // In another queue the replay is an ordinary job, so a different topic rejects it.
   const { keyHash } = queue === source.queue ? source : {}

@@ -8,12 +8,13 @@ import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/
 import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
 import { requireFeature } from '../../backends/capabilities.ts'
 import type { Reply, Request } from '../../backends/protocol/index.ts'
-import { requireReadable } from '../../backends/value/envelope.ts'
+import { requireReadable, unwrapPayload } from '../../backends/value/envelope.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { nonce } from '../../core/random.ts'
+import type { Codec } from '../../core/values/codec.ts'
 import { usesOption } from '../../definitions/deduplication.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import { parseCron } from '../../schedules/cron.ts'
@@ -55,6 +56,7 @@ export interface ScheduleListOptions {
 export interface ScheduleOperationsContext extends Pick<Engine, 'backend' | 'random' | 'logger' | 'warn'> {
   readonly definition: DefinitionContext
   readonly waiters: Waiters
+  readonly codec: Codec | null
   /** Rejects if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
   /** Called with the milliseconds until a tick that the workers may not know about yet. */
@@ -73,6 +75,8 @@ const LIST_PAGE_SIZE = 500
 const UPCOMING_TICKS_MAX = 100
 /** Limits the retries after conflicts with other processes. Every tick also updates the schedule. */
 const TRIES_MAX = 20
+/** Processes that start together all encode the same schedule again. One write is enough, so the others stop early. */
+const REENCODE_TRIES_MAX = 3
 /** A `startAt` that is at most this old means "now". It equals the default deadline of a store call. */
 const JUST_NOW_MS = 10_000
 /** An application may read the clock when it starts and register its schedules this much later. */
@@ -92,14 +96,19 @@ export class ScheduleOperations {
     const cron = options.cron === undefined ? undefined : await this.#parseCron(name, options.cron)
     const behaviour = parseBehaviour(options, parseTiming(options, 0, cron))
     const template = await this.#buildJobTemplate(job, input, options)
+    const hasCodec = this.#context.codec !== null
+    let tries = 0
     const { result: scheduled } = await this.#compareAndSet<Scheduled>(name, async (current, now) => {
-      // An input that cannot be compared would count as changed, and be replaced with a plain or older encoding.
-      if (current !== null) requireReadable(current.schedule.plan.job.payload)
+      // An unreadable input counts as changed. Without a codec, it would be replaced with plain text.
+      if (current !== null && !hasCodec) requireReadable(current.schedule.plan.job.payload)
       const timing = preserveStart(current, parseTiming(options, now, cron), [now, this.#context.definition.now()])
       const plan = { ...timing, ...behaviour, job: template }
       const { outcome, schedule } = applyPlan(current, plan, now)
+      // Writing an unchanged schedule moves its input to the current key, so that the old key can be removed.
+      tries += 1
+      const shouldWrite = outcome !== 'unchanged' || (hasCodec && tries <= REENCODE_TRIES_MAX)
       return {
-        ...(outcome !== 'unchanged' && { to: await this.#withUntrackedJobs(name, current, schedule) }),
+        ...(shouldWrite && { to: await this.#withUntrackedJobs(name, current, schedule) }),
         result: { id: name, outcome, nextAt: nextTickOf(schedule) },
       }
     })
@@ -162,10 +171,19 @@ export class ScheduleOperations {
     for (let after: string | null = null; ; ) {
       const query: Request<'schedule.list'> = { due: false, after, limit: LIST_PAGE_SIZE }
       const { schedules }: Reply<'schedule.list'> = await this.#context.backend.ask('schedule.list', query)
-      infos.push(...schedules.map((stored) => toScheduleInfo(stored.id, readRecord(stored), count)))
+      infos.push(
+        ...schedules.map((stored) => toScheduleInfo(stored.id, this.#withDecodeError(readRecord(stored)), count)),
+      )
       if (schedules.length < LIST_PAGE_SIZE) return infos
       after = schedules.at(-1)?.id ?? null
     }
+  }
+
+  /** The codec's error for an unreadable input does not survive in the body of a schedule, so decode the input again. */
+  #withDecodeError({ plan, progress }: Schedule): Schedule {
+    const { codec } = this.#context
+    const payload = codec === null ? plan.job.payload : unwrapPayload(plan.job.payload, codec)
+    return { plan: { ...plan, job: { ...plan.job, payload } }, progress }
   }
 
   async remove(id: string): Promise<boolean> {

@@ -76,7 +76,8 @@ export class DashboardServer {
       return undefined
     })
     if (access === undefined) return errorResponseFor(request, AUTHORIZE_FAILED)
-    if (access === null) return errorResponseFor(request, settings.authorize === null ? NOT_LOCAL : DENIED)
+    if (access === null && settings.authorize === null) return errorResponseFor(request, NOT_LOCAL)
+    if (access === null) return errorResponseFor(request, section === 'api' ? API_DENIED : DENIED)
     if (section === 'api') return this.#handleApiRequest(request, { settings, access, parts: subpath })
     if (!isRead) return errorResponse(invalidArgument('method', `expected GET; got ${request.method}`), 405)
     if (section === 'assets') {
@@ -177,6 +178,11 @@ const NOT_LOCAL = new HoldfastError(
 const DENIED = new HoldfastError(
   'FORBIDDEN',
   'access denied: sign in to the application with an account that can view this dashboard, then reload the page',
+)
+/** The caller can be a program with a token, or an open page whose login has expired. */
+const API_DENIED = new HoldfastError(
+  'FORBIDDEN',
+  'access denied: the credentials of this request are missing or were not accepted. Check the token, or sign in again',
 )
 
 const AUTHORIZE_FAILED = new HoldfastError('INTERNAL', 'the authorize function failed; see the server log for details')

@@ -64,6 +64,24 @@ export function codecSuite({ capabilities, harness }: SuiteContext): void {
       expect(await register(await harness().connect(keyed(1, 2)))).toBe('unchanged')
     })
 
+    it('moves a schedule to the current key when it is registered again, and keeps its next tick', async () => {
+      const register = (hf: Holdfast) => hf.schedule('daily', task, 'secret', { every: '1d' })
+      const { nextAt } = await register(await harness().connect(keyed(1)))
+      const [rotating, rotated] = [await harness().connect(keyed(1, 2)), await harness().connect(keyed(2))]
+      for (const result of await Promise.all([1, 2, 3, 4, 5].map(() => register(rotating))))
+        expect(result).toMatchObject({ outcome: 'unchanged', nextAt })
+      expect(await rotated.schedules()).toMatchObject([{ input: 'secret' }])
+    })
+
+    it('names the missing key of a schedule, and replaces the input when it is registered again', async () => {
+      const [old, rotated] = [await harness().connect(keyed(1)), await harness().connect(keyed(2))]
+      const { nextAt } = await old.schedule('daily', task, 'secret', { every: '1d' })
+      expect(await rotated.schedules()).toMatchObject([{ input: { reason: expect.stringContaining('k1') } }])
+      const result = await rotated.schedule('daily', task, 'secret', { every: '1d' })
+      expect(result).toMatchObject({ outcome: 'changed', nextAt })
+      expect(await rotated.schedules()).toMatchObject([{ input: 'secret' }])
+    })
+
     if (capabilities.transactionalEnqueue)
       it('rejects ctx.transaction in a thread whose module does not export the codec', async () => {
         const hf = await harness().connect(keyed(1))
@@ -158,6 +176,30 @@ export function codecSuite({ capabilities, harness }: SuiteContext): void {
       const replay = await keyless.replay(id, { resume: true })
       await hf.runUntilEmpty({ handlers: [workflow] })
       expect(await hf.result(replay.id)).toEqual(['secret', 1])
+    })
+
+    it('rejects a new input in update and replay', async () => {
+      const [hf, keyless] = [await harness().connect(keyed(1)), await harness().connect()]
+      const { id } = await hf.enqueue(task, 'secret')
+      expect(await codeOf(keyless.update(id, { input: 'edited' }))).toBe('VALUE_UNREADABLE')
+      await keyless.update(id, { priority: 1 })
+      await hf.cancel(id)
+      expect(await codeOf(keyless.replay(id, { input: 'edited' }))).toBe('VALUE_UNREADABLE')
+      expect((await hf.list()).jobs).toMatchObject([{ id, priority: 1 }])
+      expect((await hf.get(id))?.input).toBe('secret')
+      expect((await keyless.get((await hf.replay(id, { input: 'edited' })).id))?.input).toEqual(ENCRYPTED)
+    })
+
+    it('does not report an unreadable signal as a snooze in explain', async () => {
+      const [old, current] = [await harness().connect(keyed(1)), await harness().connect(keyed(1, 2))]
+      const { id } = await old.enqueue(task, null)
+      await current.signal(id, 'signal', 'secret')
+      await harness().worker(old, { handlers: [handle(task, (_, ctx) => ctx.waitFor('signal', { timeout: '1d' }))] })
+      const summary = await eventually(async () => {
+        const summary = (await old.explain(id))?.summary ?? ''
+        return /without using an attempt.*cannot decode/.test(summary) && summary
+      }, 'the postponed job')
+      expect(summary).toMatch(/^postponed, without using an attempt/)
     })
 
     it('leaves a failure hook to a process with the key', async () => {
