@@ -101,7 +101,7 @@ export interface ConnectOptions {
   readonly client?: ClientOptions
 }
 
-const OPTIONS = new Set([
+export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([
   'namespace',
   'logger',
   'inspect',
@@ -143,7 +143,7 @@ const PAYLOAD_BYTES_LIMIT = 256 * 1024 * 1024
 
 /** Throws INVALID_ARGUMENT, INVALID_NAME or INVALID_DURATION naming the option. */
 export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
-  refuseUnknown(options, OPTIONS, 'options')
+  refuseUnknown(options, CONNECT_OPTIONS, 'options')
   // `openClient` installs the codec. It is checked here so that a mistake is reported before the store is opened.
   if (options.codec !== undefined) parseCodec(options.codec)
   const { payloadBytesMax = LIMITS.payloadBytes, callDeadline = DEFAULTS.callDeadlineMs } = options

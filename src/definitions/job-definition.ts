@@ -474,7 +474,7 @@ export function requireDefinition(contract: unknown, caller: string): void {
   const isDefinition =
     typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
   if (!isDefinition)
-    throw invalidArgument(`${caller}(contract)`, 'expected a job definition from defineJob(), not a job type name')
+    throw invalidArgument(`${caller}(job)`, 'expected a job definition from defineJob(), not a job type name')
 }
 
 /**

@@ -96,6 +96,8 @@ describe('registration', () => {
     [{ handlers: [() => {}] }, 'handlers: '],
     [{ shutdownDeadline: 'soon' }, 'shutdownDeadline: '],
     [{ connection: {} }, 'options.connection: '],
+    [{ concurrency: 5 }, '{ workers: [{ concurrency: 10 }] }'],
+    [{ worker: [] }, 'did you mean workers? valid options: '],
   ])('rejects the options %j', async (options, field) => {
     const error = await rejection(start({ imports: [forRoot(options as never)], providers: [Doubler] }))
     expect([error.code, error.message]).toEqual([expect.stringMatching(/^INVALID_/), expect.stringContaining(field)])
@@ -118,6 +120,7 @@ describe('registration', () => {
       () => decorate(Doubler, 'factor', JobHandler(double)),
     ]
     for (const mistake of mistakes) expect(await codeOf(mistake), String(mistake)).toBe('INVALID_ARGUMENT')
+    expect(() => JobHandler('double' as never)).toThrow('@JobHandler(job): ')
   })
 })
 

@@ -1,6 +1,7 @@
 /** The options of `HoldfastModule`, their validation, and the injection tokens. */
+import { CONNECT_OPTIONS } from '../../client/connect-options.ts'
 import { invalidArgument } from '../../core/errors.ts'
-import { show } from '../../core/options/config.ts'
+import { refuseUnknown, show } from '../../core/options/config.ts'
 import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import type { ConnectOptions, Handler, StoreClient, StorePool, WorkerOptions } from '../../index.ts'
 
@@ -60,10 +61,19 @@ export interface ModuleSettings {
   readonly stopOptions: { readonly deadline?: number }
 }
 
+const MODULE_OPTIONS = new Set(['url', 'workers', 'handlers', 'shutdownDeadline', ...CONNECT_OPTIONS])
+
 /** Validates the module's own options. `connect()` and `hf.worker()` validate the rest. */
 export function parseModuleOptions(options: HoldfastModuleOptions): ModuleSettings {
   if (options?.url === undefined)
     throw invalidArgument('url', "HoldfastModule needs the URL of a store, such as { url: 'redis://localhost:6379' }")
+  // The general hint for this option recommends hf.worker(), which a Nest application does not call.
+  if ('concurrency' in options)
+    throw invalidArgument(
+      'options.concurrency',
+      'unknown option; set it per worker: { workers: [{ concurrency: 10 }] }',
+    )
+  refuseUnknown(options, MODULE_OPTIONS, 'options')
   const { url, workers = true, handlers = [], shutdownDeadline, ...connectOptions } = options
   if (!Array.isArray(handlers) || handlers.some((handler) => typeof handler?.contract?.type !== 'string'))
     throw invalidArgument('handlers', 'expected an array of handlers from handle(), handleBatch() or inThread()')
