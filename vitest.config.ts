@@ -30,6 +30,7 @@ const QUARTERS = [
   [
     'cli/examples',
     'dashboard/live-page',
+    'importer/bullmq',
     'package/install',
     'postgres/cases',
     'postgres/connection/process-exit',

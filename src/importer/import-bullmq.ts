@@ -6,6 +6,7 @@ import { HoldfastError, isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { parseTimeZone } from '../schedules/cron.ts'
 import { type BullmqPackage, loadBullmq } from './bullmq-package.ts'
+import { requireDistinctQueues, requireDurableStore, requireOrdinaryQueues } from './check-target.ts'
 import { importJobs } from './import-jobs.ts'
 import { type Finding, QueueFindings, type QueueReport, SKIP_REASONS } from './import-report.ts'
 import { importSchedules } from './import-schedules.ts'
@@ -49,11 +50,12 @@ interface Source {
 const STATES: readonly SourceState[] = ['paused', 'wait', 'prioritized', 'delayed', 'active', 'waiting-children']
 
 export async function importBullmq(options: ImportOptions): Promise<ImportResult> {
-  parseTimeZone(options.timeZone)
+  parseTimeZone(options.timeZone, '--time-zone')
   const bullmq = await loadBullmq(options.folder)
   const redis = await connectSource(options.from, bullmq)
   try {
     const names = await findQueues(redis, options.prefix, options.queues)
+    requireDistinctQueues(names)
     return await options.withStore((store) =>
       importQueues({ bullmq, redis, names }, store, options).catch((cause: unknown) => {
         if (isHoldfastError(cause)) throw cause
@@ -72,6 +74,8 @@ async function importQueues(
   options: ImportOptions,
 ): Promise<ImportResult> {
   const { prefix, timeZone, isDryRun } = options
+  if (!isDryRun) requireDurableStore(store)
+  await requireOrdinaryQueues(store, names)
   const states: readonly SourceState[] = options.includesFailed ? [...STATES, 'failed'] : STATES
   let total = 0
   let done = 0

@@ -6,6 +6,8 @@ import type { BullmqPackage } from './bullmq-package.ts'
 
 const COMMAND_TIMEOUT_MS = 60_000
 const META_SUFFIX = ':meta'
+/** Holdfast's own queues also have a `meta` key, and they can be on the same server. */
+const HOLDFAST_PREFIX = /^hf:\{/
 
 export async function connectSource(from: string, { Redis }: BullmqPackage): Promise<Redis> {
   const url = URL.canParse(from) ? new URL(from) : null
@@ -49,7 +51,8 @@ export async function findQueues(
   const namesByPrefix = await scanQueues(redis)
   const names = [...(namesByPrefix.get(prefix) ?? [])].sort()
   if (names.length === 0) {
-    const others = [...namesByPrefix.keys()].slice(0, 10).join(', ')
+    const prefixes = [...namesByPrefix.keys()].filter((each) => !HOLDFAST_PREFIX.test(each))
+    const others = prefixes.slice(0, 10).join(', ')
     const fix = others === '' ? 'Check the database number in --from' : `Other prefixes on this server: ${others}`
     throw invalidArgument('--prefix', `found no BullMQ queue with the prefix '${prefix}'. ${fix}`)
   }

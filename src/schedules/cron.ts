@@ -34,11 +34,11 @@ function matchesAnyDate(text: string): boolean {
 }
 
 /** Validates an IANA time zone name, such as `Europe/Berlin`. Throws INVALID_ARGUMENT. */
-export function parseTimeZone(value: unknown): string {
+export function parseTimeZone(value: unknown, field = 'timeZone'): string {
   // Reject offsets. Only some Node versions accept them, and other workers on the store may run a version that does
   // not.
   if (typeof value === 'string' && /^[A-Za-z]/.test(value) && isZone(value)) return value
-  throw invalidArgument('timeZone', `expected a time zone such as 'Europe/Berlin' or 'UTC'; got ${show(value)}`)
+  throw invalidArgument(field, `expected a time zone such as 'Europe/Berlin' or 'UTC'; got ${show(value)}`)
 }
 
 function isZone(timeZone: string): boolean {

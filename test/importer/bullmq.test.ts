@@ -2,15 +2,15 @@
  * `holdfast import bullmq` on jobs that real BullMQ wrote. HOLDFAST_IMPORT_FULL=1 adds BullMQ 5, and 100,000 jobs from
  * each version with the importer killed twice.
  */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { JobsOptions } from 'bullmq'
-import { connect, defineJob, type Holdfast, handle, type JobDetail } from 'holdfast'
+import { connect, defineJob, EncryptedValue, type Holdfast, handle, type JobDetail } from 'holdfast'
+import { encryption } from 'holdfast/encryption'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
 import { MAIN, runInProcess, startCli, startNode, temporaryFolder } from '../support/cli.ts'
-import { lookFor } from '../support/poll.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { BullmqApp, isFullRun, VERSIONS } from './bullmq-app.ts'
 
@@ -18,9 +18,18 @@ const PASSWORD = 's3cret-of-redis'
 const HOUR = 3_600_000
 const PRINT_PEAK_RSS = "data:text/javascript,process.on('exit', () => console.error(process.resourceUsage().maxRSS))"
 
+// Some tests start processes that load BullMQ, which takes many seconds on a loaded machine.
+const TIMEOUT_MS = 180_000
+vi.setConfig({ testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS })
+
 let server: RedisServer
 beforeAll(async () => {
-  server = await RedisServer.start({ password: PASSWORD, appendOnly: false, args: ['--enable-debug-command', 'yes'] })
+  // The full run also imports into this server, so it must be durable.
+  server = await RedisServer.start({
+    password: PASSWORD,
+    appendOnly: isFullRun,
+    args: ['--enable-debug-command', 'yes'],
+  })
 })
 afterAll(() => server.stop())
 
@@ -38,7 +47,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
 
   beforeAll(async () => {
     app = await BullmqApp.create(version, server, appFolder)
-  }, 120_000)
+  })
   beforeEach(async () => {
     // The digest of the source would time out on the jobs that a full run leaves behind.
     await server.command('FLUSHALL', 'ASYNC')
@@ -180,6 +189,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await queue.upsertJobScheduler('fast', { every: 100 }, { name: 'fast' })
     const original = Object.fromEntries((await queue.getJobSchedulers()).map(({ key, next }) => [key, next ?? 0]))
 
+    expect((await runInProcess(command('--dry-run'))).stdout).toContain('work:nightly (would be created)')
     const wrongZone = await runImport('--time-zone', 'Australia/Eucla')
     expect(wrongZone.skipped.flatMap(({ ids }) => ids).sort()).toEqual(['fast', 'local'])
     const moved = await runImport('--move')
@@ -261,7 +271,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     // The rate limit stops the importer in the middle of its second page.
     await hf.setPolicy('work', { enqueueRate: { limit: 270, per: '30d' } })
     const { child, ended } = startCli(command('--move'), { cwd: app.folder })
-    await lookFor('270 jobs', async () => ((await hf.stats('work')).counts.queued === 270 ? true : undefined))
+    await vi.waitUntil(async () => (await hf.stats('work')).counts.queued === 270, { timeout: TIMEOUT_MS })
     child.kill('SIGKILL')
     await ended
     await hf.setPolicy('work', { enqueueRate: null })
@@ -285,6 +295,58 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     expect(queues).toMatchObject([{ removed: 294 }])
   })
 
+  /** Expects a move to fail with `text`, and to change neither system. */
+  async function expectRejectedMove(flags: string[], text: string): Promise<void> {
+    await app.close()
+    const digest = await server.command('DEBUG', 'DIGEST')
+    const run = await runInProcess(command('--move', ...flags))
+    expect(run).toMatchObject({ code: 2, stderr: expect.stringContaining(text) })
+    expect([await server.command('DEBUG', 'DIGEST'), (await hf.list()).jobs]).toEqual([digest, []])
+  }
+
+  it.each(['memory:', 'sqlite::memory:'])('rejects the non-durable store %s, except in a dry run', async (target) => {
+    await app.queue(prefix, 'work').add('step', {})
+    await expectRejectedMove(['--url', target], '--url: the store is not durable')
+    expect((await runImport('--url', target, '--dry-run')).queues).toMatchObject([{ imported: 1 }])
+  })
+
+  it('rejects a topic before it moves any queue', async () => {
+    await (await connect(url, { topics: { orders: { partitions: 2 } } })).close()
+    for (const name of ['mail', '{orders}']) await app.queue(prefix, name).add('step', {})
+    await expectRejectedMove([], "queue '{orders}', because 'orders' is a topic")
+  })
+
+  it('rejects queues that would get the same name, and loses no job if they are merged on purpose', async () => {
+    for (const name of ['a', 'a b', 'a-b']) await app.queue(prefix, name).add('step', {}, { jobId: 'same' })
+    await expectRejectedMove([], "'a b' and 'a-b' would both become the queue 'a-b'")
+    await runImport('--move', '--queue', 'a b')
+    expect(summarize((await runImport('--move', '--queue', 'a-b')).skipped)).toEqual(['idTaken step 1'])
+    expect(await app.queue(prefix, 'a-b').count()).toBe(1)
+  })
+
+  it("does not suggest Holdfast's own keys as a prefix", async () => {
+    const neighbor = await connect(server.url)
+    await neighbor.enqueue('step', {}).finally(() => neighbor.close())
+    expect((await runInProcess(command())).stderr).toContain('Check the database number in --from')
+  })
+
+  it('stops the rollback script of the guide at a job that it cannot decode', async () => {
+    const guide = readFileSync(new URL('../../docs/guides/from-bullmq.md', import.meta.url), 'utf8')
+    const script = /## Rolling back.*?```js\nimport [^\n]*(.*?)```/s.exec(guide)?.[1]
+    const rollBack = new Function('hf', 'mail', 'EncryptedValue', `return (async () => {${script}})()`)
+    const mail = app.queue(prefix, 'mail')
+    const keyed = await connect(url, { codec: encryption({ current: 'a', keys: { a: Buffer.alloc(32, 1) } }) })
+    try {
+      const { id } = await keyed.enqueue('step', { to: 'ada' }, { queue: 'mail' })
+      await expect(rollBack(hf, mail, EncryptedValue)).rejects.toThrow(`cannot decode job ${id}`)
+      expect([await mail.count(), (await hf.get(id))?.state]).toEqual([0, 'queued'])
+      await rollBack(keyed, mail, EncryptedValue)
+      expect([(await mail.getJob(id))?.data, (await hf.get(id))?.state]).toEqual([{ to: 'ada' }, 'cancelled'])
+    } finally {
+      await keyed.close()
+    }
+  })
+
   it('explains bad input without the password, and creates no store', async () => {
     await app.queue(prefix, 'work').add('step', {})
     const file = join(folder, 'never.db')
@@ -298,7 +360,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await fails(['--from', server.url.replace(PASSWORD, 's3cret-typo')], 1, 'WRONGPASS')
     await fails(['--from', server.url.replace(PASSWORD, 's3cret/#')], 2, 'Percent-encode the password')
     await fails(['--from', `${server.url}/99`], 1, 'DB index is out of range')
-    await fails(['--time-zone', 'Mars'], 2, 'expected a time zone')
+    await fails(['--time-zone', 'Mars'], 2, '--time-zone: expected a time zone')
     vi.spyOn(process, 'cwd').mockReturnValue(folder)
     const { stderr } = await startCli(command(), { cwd: folder, env: { NODE_PATH: '' } }).ended
     expect(stderr).toContain('cannot find the package bullmq')

@@ -65,7 +65,9 @@ function showResult(output: Output, { queues, skipped, warnings }: ImportResult,
       ),
     ]),
   )
-  const schedules = queues.flatMap((queue) => queue.schedules.map(({ id, outcome }) => `${id} (${outcome})`))
+  const schedules = queues.flatMap((queue) =>
+    queue.schedules.map(({ id, outcome }) => `${id} (${isDryRun ? 'would be created' : outcome})`),
+  )
   showSection(output, 'Schedules', schedules)
   showSection(output, 'Not imported', skipped.map(describeFinding))
   showSection(output, 'Warnings', warnings.map(describeFinding))
