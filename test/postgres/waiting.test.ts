@@ -42,8 +42,11 @@ it('a child committed late does not block its parent, and polls for the outcome'
   await note(raw, parent.id, child.id)
   await admin.query('BEGIN')
   await awaitSteps(raw.transactional.enqueue(child), async (text, values) => (await admin.query(text, values)).rows)
-  expect((await turn(raw, [await claimOne(raw)])).finishedParents).toBeUndefined()
-  expect((await due(raw)).pendingParents).toEqual([])
+  const { finishedParents = [] } = await turn(raw, [await claimOne(raw)])
+  expect(finishedParents).toMatchObject([{ parent: parent.id, children: [child.id] }])
+  // The notification cannot see the uncommitted child, and does not wait for it.
+  expect(await tell(raw, parent.id, child.id, 'completed')).toBe('gone')
+  expect((await due(raw, { notified: finishedParents })).pendingParents).toEqual([])
   await admin.query('COMMIT')
   await admin.query('UPDATE holdfast.child SET ask_at = 1 WHERE id = $1', [child.id])
   expect((await due(raw)).polls).toEqual([{ child: child.id, parents: [parent.id] }])
