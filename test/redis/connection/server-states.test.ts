@@ -232,7 +232,7 @@ test('waits for a server that is loading its data', async () => {
     config: ['loading-process-events-interval-bytes 1024'],
     args: ['--enable-debug-command', 'local'],
   })
-  await server.command('DEBUG', 'POPULATE', '20000', 'key', '10')
+  await server.command('DEBUG', 'POPULATE', '8000', 'key', '10')
   await server.command('BGREWRITEAOF')
   await eventually(
     async () =>
