@@ -42,7 +42,7 @@ class OuterRace extends Race {
 interface Subscription {
   /** The subscription is abandoned as soon as one of these races is decided. */
   readonly races: Race[]
-  /** The promise that `then` returned. Its subscribers decide the interest, once it has any. */
+  /** The promise that `then` returned. If the handler awaits or races it, that counts as interest in this promise. */
   readonly derived?: Awaited<unknown>
   /** A `catch` alone does not wait for the value. */
   readonly wantsValue: boolean
