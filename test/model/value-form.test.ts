@@ -223,7 +223,9 @@ function survives(payload: Uint8Array): void {
   try {
     expect(isData(decodeValue(payload))).toBe(true)
   } catch (error) {
-    expect(isHoldfastError(error) ? error.code : error).toBe('STORE_CORRUPT')
+    // These two bytes mark a value that a codec has encoded.
+    const expected = payload[0] === 0xc1 && payload[1] === 2 ? 'VALUE_UNREADABLE' : 'STORE_CORRUPT'
+    expect(isHoldfastError(error) ? error.code : error).toBe(expected)
   }
 }
 
