@@ -244,7 +244,15 @@ export class Runtime {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     await this.partitionAssignment.refresh()
     await this.scheduler.fireAll()
-    const makeJobsReady = async () => (await this.engine.dependencyResolver.flush()) || this.scheduler.fireAll()
+    const { dependencyResolver } = this.engine
+    let seenRounds = 0
+    const makeJobsReady = async (): Promise<boolean> => {
+      await dependencyResolver.flush()
+      // A round that has already ended counts too. It may have released a job after the store answered the last claim.
+      if (dependencyResolver.finishedRounds === seenRounds) return this.scheduler.fireAll()
+      seenRounds = dependencyResolver.finishedRounds
+      return true
+    }
     await untilEmpty({ dispatcher: this.dispatcher, makeJobsReady, isOver })
     return !isOver()
   }

@@ -84,6 +84,7 @@ export class DependencyResolver {
   readonly #dueWaiters = new Set<{ stepsLeft: number; readonly resolve: () => void }>()
   #isDue = false
   #round: Promise<void> | null = null
+  #finishedRounds = 0
 
   constructor(options: DependencyResolverOptions) {
     this.#options = options
@@ -134,6 +135,10 @@ export class DependencyResolver {
     return new Promise((resolve) => this.#dueWaiters.add({ stepsLeft: STEPS_AFTER_DUE_MAX, resolve }))
   }
 
+  get finishedRounds(): number {
+    return this.#finishedRounds
+  }
+
   get isBusy(): boolean {
     return this.#round !== null
   }
@@ -165,6 +170,7 @@ export class DependencyResolver {
       if (!this.#isDue) this.#advanceDueWaiters(1)
     }
     this.#round = null
+    this.#finishedRounds += 1
     this.#failedTriggers.clear()
     this.#advanceDueWaiters(STEPS_AFTER_DUE_MAX)
   }

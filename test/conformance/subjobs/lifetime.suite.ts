@@ -4,9 +4,9 @@ import { defineJob, type Holdfast, handle, type JobContext } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { eventually, gate } from '../../support/event.ts'
-import { over } from '../../support/faulty-backend.ts'
+import { over, withoutHints } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
-import { caller, calling, double, range, states, subJobIds, UNLUCKY, UNSERVED, untilAll } from './jobs.ts'
+import { caller, calling, double, echo, range, states, subJobIds, UNLUCKY, UNSERVED, untilAll } from './jobs.ts'
 
 const BOTH_QUEUES = ['default', UNSERVED.queue]
 
@@ -111,6 +111,35 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       }, 'all jobs are deleted')
       const due = await (await harness().raw()).call('dependency.due', { notified: [], forget: [], limit: 10 })
       expect(due).toEqual({ pendingParents: [], polls: [], expiring: [] })
+    })
+
+    it('runs a caller in runUntilEmpty if it resumes while an empty claim is in flight', async () => {
+      const [isSignalling, isClaimApplied, isConfirmed] = [gate(), gate(), gate()]
+      let slowId = ''
+      const holdLastClaim = (backend: Backend): Backend =>
+        over(withoutHints(backend), {
+          call: async (type, request) => {
+            if (type === 'job.signal') isSignalling.open()
+            if (type === 'job.signal') await isClaimApplied.passed
+            const reply = await backend.call(type, request)
+            if ('notified' in request && request.notified.length > 0) setImmediate(isConfirmed.open)
+            if ('acks' in request && request.acks.some(({ id }) => id === slowId)) {
+              isClaimApplied.open()
+              await isConfirmed.passed
+            }
+            return reply
+          },
+        })
+      const hf = await harness().connect({ wrap: holdLastClaim })
+      slowId = (await hf.enqueue(echo, null)).id
+      const { id } = await hf.enqueue(caller, null)
+      const handlers = [
+        handle(echo, () => isSignalling.passed),
+        handle(caller, (_, ctx) => ctx.invoke('one', double, 1)),
+        handle(double, (input) => 2 * input),
+      ]
+      await hf.runUntilEmpty({ handlers, concurrency: 2 })
+      expect(await hf.get(id)).toMatchObject({ state: 'completed', output: 2 })
     })
 
     /** Suspends a caller of five inputs after the enqueue rate limit has accepted two of them. */
