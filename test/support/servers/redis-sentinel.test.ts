@@ -18,6 +18,9 @@ describe('private Sentinels', () => {
   })
 
   it('replace a master that was killed', async () => {
+    const master = await set.master()
+    await master.command('SET', 'k', 'v')
+    expect(await master.command('WAIT', 1, 2000)).toBe(1)
     const { old, promoted } = await set.failover()
     expect(old.pid).toBeNull()
     expect(await promoted.command('GET', 'k')).toBe('v')
