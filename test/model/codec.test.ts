@@ -223,7 +223,10 @@ describe('corrupt data', () => {
     try {
       decodeValue(payload)
     } catch (error) {
-      expect(isHoldfastError(error) && error.code).toBe('STORE_CORRUPT')
+      // The bytes c1 02 mark a value that a codec has encoded.
+      expect(isHoldfastError(error) && error.code).toBe(
+        payload[0] === 0xc1 && payload[1] === 2 ? 'VALUE_UNREADABLE' : 'STORE_CORRUPT',
+      )
     }
   }
 
@@ -255,6 +258,7 @@ describe('corrupt data', () => {
     survives(Uint8Array.of(0xc6, 0xff, 0xff, 0xff, 0xff))
     survives(new Uint8Array(200_000).fill(0x91))
     survives(Uint8Array.of(0xd4, 0x63, 0x00))
+    survives(Uint8Array.of(0xc1, 0x02))
     survives(`${'['.repeat(200_000)}`)
     survives(Uint8Array.of(0x81, 0xa9, ...Buffer.from('__proto__'), 0x80))
   })
