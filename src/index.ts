@@ -83,6 +83,7 @@ export type {
   DashboardOptions,
   DashboardPerson,
 } from './dashboard/server/options.ts'
+export type { AppContext } from './definitions/app-context.ts'
 export type { BatchContext, BatchFunction, BatchJob } from './definitions/batch-handler.ts'
 export { handleBatch } from './definitions/batch-handler.ts'
 export type { BatchOptions, BatchSettings } from './definitions/batch-options.ts'
@@ -97,24 +98,12 @@ export type {
 export type { AfterChoice, JobRef, ParentJob } from './definitions/dependencies.ts'
 export type { HookInput, HookJob } from './definitions/failure-hooks.ts'
 export type { FeedOptions } from './definitions/feed.ts'
+export type { Handler, InlineHandler, ThreadHandler, ThreadOptions } from './definitions/handler.ts'
+export { handle, inThread } from './definitions/handler.ts'
 export type { Isolation, IsolationOptions } from './definitions/isolation.ts'
-export type {
-  AppContext,
-  ContractOptions,
-  EnqueueOptions,
-  Handler,
-  InlineHandler,
-  InvokeManyOptions,
-  InvokeOptions,
-  JobContext,
-  JobContract,
-  JobLogger,
-  RetryOption,
-  RetryPolicyContext,
-  ThreadHandler,
-  ThreadOptions,
-} from './definitions/job-definition.ts'
-export { defineJob, handle, inThread, retry } from './definitions/job-definition.ts'
+export type { InvokeManyOptions, InvokeOptions, JobContext, JobLogger } from './definitions/job-context.ts'
+export type { ContractOptions, EnqueueOptions, JobContract } from './definitions/job-definition.ts'
+export { defineJob } from './definitions/job-definition.ts'
 export type {
   EnqueueRequest,
   EnqueueRequests,
@@ -142,6 +131,8 @@ export type {
   Retention,
   RetentionOptions,
 } from './definitions/retention.ts'
+export type { RetryOption, RetryPolicyContext } from './definitions/retry-policy.ts'
+export { retry } from './definitions/retry-policy.ts'
 export type {
   StepContext,
   StepInfo,

@@ -2,7 +2,7 @@
 import { type BatchItem, type BatchOutcome, callBatch, type Mark } from '../src/actors/batches/batch-arguments.ts'
 import type { ItemMessage } from '../src/actors/batches/batch-message.ts'
 import type { Failure } from '../src/core/job.ts'
-import type { JobContext } from '../src/definitions/job-definition.ts'
+import type { JobContext } from '../src/definitions/job-context.ts'
 import { decodeInput, prepareOutput, requireBeforeDeadline, toHandlerFailure } from './run-values.ts'
 
 /** A job whose input is corrupt, or whose deadline has passed, fails without reaching the handler. */

@@ -1,7 +1,7 @@
 /** Runs the `run` hooks that a handler module exports, in its thread or process. */
 import { MiddlewareChain } from '../src/actors/attempt/middleware-chain.ts'
 import type { RunRequest } from '../src/actors/pool/run-message.ts'
-import type { JobContext } from '../src/definitions/job-definition.ts'
+import type { JobContext } from '../src/definitions/job-context.ts'
 import type { Middleware, RunningJob } from '../src/definitions/middleware.ts'
 import type { TaskScope } from './main-channel.ts'
 import { toHandlerFailure } from './run-values.ts'

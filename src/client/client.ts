@@ -16,7 +16,8 @@ import { HoldfastError } from '../core/errors.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
 import { systemRandom } from '../core/random.ts'
 import type { DashboardClient } from '../dashboard/server/dashboard.ts'
-import type { AppContext, EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
+import type { AppContext } from '../definitions/app-context.ts'
+import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 import type {
   EnqueueRequest,
   EnqueueRequests,

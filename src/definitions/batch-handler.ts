@@ -1,15 +1,11 @@
 /** `handleBatch()`, and the arguments of a batch handler. */
 import { invalidArgument } from '../core/errors.ts'
 import type { JobId } from '../core/job.ts'
+import type { AppContext } from './app-context.ts'
 import { type BatchOptions, parseBatch } from './batch-options.ts'
-import {
-  type AppContext,
-  type InlineHandler,
-  type JobContext,
-  type JobContract,
-  type JobLogger,
-  requireDefinition,
-} from './job-definition.ts'
+import { type InlineHandler, requireDefinition } from './handler.ts'
+import type { JobContext, JobLogger } from './job-context.ts'
+import type { JobContract } from './job-definition.ts'
 
 /** One job of a batch. Its outcome is stored when the handler finishes. */
 export interface BatchJob<Input = unknown, Output = unknown> {

@@ -4,7 +4,8 @@ import { invalidArgument } from '../core/errors.ts'
 import type { RetryPolicy } from '../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
-import { DEFAULT_RETRY, type JobLogger, parseRetryPolicy } from './job-definition.ts'
+import type { JobLogger } from './job-context.ts'
+import { DEFAULT_RETRY, parseRetryPolicy } from './retry-policy.ts'
 import type { StreamEvent } from './stream.ts'
 
 /** Options of `consume()`. */

@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto'
 import type { RetryPolicy } from '../core/job.ts'
 import { isText, LIMITS } from '../core/options/config.ts'
-import { type EnqueueOptions, retry } from '../definitions/job-definition.ts'
+import type { EnqueueOptions } from '../definitions/job-definition.ts'
+import { retry } from '../definitions/retry-policy.ts'
 import type { BullJob, BullJobOptions } from './bullmq-package.ts'
 import type { QueueFindings } from './import-report.ts'
 

@@ -1,5 +1,5 @@
 /** The options and the result of `rehearse()`. */
-import type { AppContext } from '../definitions/job-definition.ts'
+import type { AppContext } from '../definitions/app-context.ts'
 import type { Middleware } from '../definitions/middleware.ts'
 import type { StepRecord } from '../definitions/step.ts'
 

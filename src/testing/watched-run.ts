@@ -5,7 +5,7 @@
 
 import { systemTimers } from '../core/clock.ts'
 import { Awaited, outcomeOf } from '../core/steps/awaited.ts'
-import type { JobContext } from '../definitions/job-definition.ts'
+import type { JobContext } from '../definitions/job-context.ts'
 import type { StepInfo, StepOptions } from '../definitions/step.ts'
 import type { SkippingTime } from './skipping-time.ts'
 

@@ -12,9 +12,10 @@ import { captureContext, type InContext, timersIn } from '../core/async-context.
 import type { JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
 import type { Logger, LogLevel } from '../core/telemetry.ts'
-import type { Handler, RetryOption } from '../definitions/job-definition.ts'
+import type { Handler } from '../definitions/handler.ts'
 import { type Middleware, withHook } from '../definitions/middleware.ts'
 import type { Retention } from '../definitions/retention.ts'
+import type { RetryOption } from '../definitions/retry-policy.ts'
 import type { PublishEvent } from '../definitions/stream.ts'
 import type { OpenTransaction } from '../transactions/caller-transaction.ts'
 

@@ -2,7 +2,8 @@
 
 import { invalidArgument } from '../core/errors.ts'
 import { parseName, refuseUnknown } from '../core/options/config.ts'
-import { type Handler, parseRetryPolicy, type RetryOption } from '../definitions/job-definition.ts'
+import type { Handler } from '../definitions/handler.ts'
+import { parseRetryPolicy, type RetryOption } from '../definitions/retry-policy.ts'
 
 interface QueueOptions {
   /** The retry policy for jobs in this queue. It applies if neither the job nor its definition sets a policy. */

@@ -1,7 +1,7 @@
 /** A user-supplied retry policy function always resolves to a policy, even if it throws or hangs. */
 import { describe, expect, it } from 'vitest'
 import { type AttemptEnvironment, resolvePolicy } from '#dist/src/actors/attempt/attempt.js'
-import { DEFAULT_RETRY } from '#dist/src/definitions/job-definition.js'
+import { DEFAULT_RETRY } from '#dist/src/definitions/retry-policy.js'
 
 /** Timers that fire immediately. */
 const timers = { set: (run: () => void) => setImmediate(run), clear: () => {}, defer: setImmediate }

@@ -10,7 +10,7 @@ import {
   retryDelayMs,
 } from '#dist/src/backends/rules.js'
 import { FAILURE_CLASSES, failureClass, JOB_STATES, parseJobState, type RetryPolicy } from '#dist/src/core/job.js'
-import { retry } from '#dist/src/definitions/job-definition.js'
+import { retry } from '#dist/src/definitions/retry-policy.js'
 import { SeededRandom } from '../simulation/random.ts'
 
 const BUDGET = { attempt: 1, maxAttempts: 7, crashes: 0, maxCrashes: 3 }

@@ -7,8 +7,9 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { PoolActor } from '#dist/src/actors/pool/pool-actor.js'
 import { systemTimers } from '#dist/src/core/clock.js'
+import { inThread } from '#dist/src/definitions/handler.js'
 import { parseIsolation } from '#dist/src/definitions/isolation.js'
-import { defineJob, inThread } from '#dist/src/definitions/job-definition.js'
+import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { handlerUrl, output, recorder, task } from '../support/thread-pool.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast # modules ü-'))

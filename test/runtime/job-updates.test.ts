@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-updates.js'
 import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { defineJob, handle, type JobContext } from '#dist/src/definitions/job-definition.js'
+import { handle } from '#dist/src/definitions/handler.js'
+import type { JobContext } from '#dist/src/definitions/job-context.js'
+import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<string, unknown>('task')

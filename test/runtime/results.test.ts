@@ -5,7 +5,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { defineJob, handle } from '#dist/src/definitions/job-definition.js'
+import { handle } from '#dist/src/definitions/handler.js'
+import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<number>('task')

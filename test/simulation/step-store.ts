@@ -1,7 +1,7 @@
 /** A simulated store that checks every message and handler report against the step invariants. */
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { JobSteps, LeaseRef, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import type { JobContext } from '#dist/src/definitions/job-definition.js'
+import type { JobContext } from '#dist/src/definitions/job-context.js'
 import { headOf, toRecords } from '#dist/src/steps/checkpoint.js'
 import { SimulatedStore } from './faulty-backend.ts'
 

@@ -17,7 +17,7 @@ import type {
 import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { createUlidFactory, systemRandom } from '#dist/src/core/random.js'
-import { DEFAULT_RETRY } from '#dist/src/definitions/job-definition.js'
+import { DEFAULT_RETRY } from '#dist/src/definitions/retry-policy.js'
 
 export const ulid = createUlidFactory(systemClock, systemRandom)
 

@@ -3,8 +3,9 @@
 import { PoolActor, type PoolOptions } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadOutcome, ThreadRun, ThreadServices, ThreadTask } from '#dist/src/actors/pool/thread-run.js'
 import { systemTimers } from '#dist/src/core/clock.js'
+import { inThread } from '#dist/src/definitions/handler.js'
 import type { Isolation, IsolationOptions } from '#dist/src/definitions/isolation.js'
-import { defineJob, inThread } from '#dist/src/definitions/job-definition.js'
+import { defineJob } from '#dist/src/definitions/job-definition.js'
 
 export const handlerUrl = (name: string): URL => new URL(`./handlers/${name}`, import.meta.url)
 export const behaviour = handlerUrl('thread-behaviour.mjs')

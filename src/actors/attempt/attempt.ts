@@ -14,16 +14,11 @@ import { originOf, ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
 import type { ParentJob } from '../../definitions/dependencies.ts'
-import {
-  DEFAULT_RETRY,
-  type EnqueueOptions,
-  type Handler,
-  type JobContract,
-  parseRetryPolicy,
-  type RetryOption,
-} from '../../definitions/job-definition.ts'
+import type { Handler } from '../../definitions/handler.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
 import { type Retention, retentionOf } from '../../definitions/retention.ts'
+import { DEFAULT_RETRY, parseRetryPolicy, type RetryOption } from '../../definitions/retry-policy.ts'
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'

@@ -6,7 +6,8 @@
 import type { JobId } from '../../core/job.ts'
 import { race } from '../../core/steps/awaited.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
-import type { EnqueueOptions, JobContext, JobContract, JobLogger } from '../../definitions/job-definition.ts'
+import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import type { Enqueued } from './attempt-updates.ts'
 

@@ -15,7 +15,7 @@ import type { TimerHandle } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, Payload } from '../../core/job.ts'
-import type { Handler } from '../../definitions/job-definition.ts'
+import type { Handler } from '../../definitions/handler.ts'
 import { earliestTimeLimit } from './abort-reason.ts'
 import {
   type AttemptEnvironment,

@@ -6,7 +6,7 @@
 
 import { LOG_LEVELS, type Logger, type LogLevel } from '../../core/telemetry.ts'
 import { loggedFields, loggedLine, loggedText, loggedValue } from '../../core/values/log-fields.ts'
-import type { JobLogger } from '../../definitions/job-definition.ts'
+import type { JobLogger } from '../../definitions/job-context.ts'
 
 /** Called for each line to be stored, with the arguments that the handler passed. */
 export type OnLine = (level: LogLevel, fields: unknown, message: unknown) => void

@@ -7,7 +7,7 @@ import type { Failure } from '../../core/job.ts'
 import { loggedLine } from '../../core/values/log-fields.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import type { BatchContext, BatchJob } from '../../definitions/batch-handler.ts'
-import type { JobContext, JobLogger } from '../../definitions/job-definition.ts'
+import type { JobContext, JobLogger } from '../../definitions/job-context.ts'
 
 export type BatchItem = Pick<BatchJob, 'id' | 'input' | 'attempt' | 'metadata' | 'concurrencyKey'>
 

@@ -3,7 +3,7 @@
  * to its `JobActor`. Instead of calling the handler, it hands the input to the batch and waits for its outcome.
  */
 import type { HoldfastError } from '../../core/errors.ts'
-import type { Handler } from '../../definitions/job-definition.ts'
+import type { Handler } from '../../definitions/handler.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
 import type { Mark } from './batch-arguments.ts'
 

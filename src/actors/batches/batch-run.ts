@@ -6,7 +6,7 @@
  * finishes, or after the grace period. The handler itself is aborted only when no job needs it any more.
  */
 import type { HoldfastError } from '../../core/errors.ts'
-import type { Handler } from '../../definitions/job-definition.ts'
+import type { Handler } from '../../definitions/handler.ts'
 import type { CallOwner } from '../attempt/handler-call.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { BatchCall } from './batch-call.ts'

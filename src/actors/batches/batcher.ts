@@ -8,7 +8,7 @@
  */
 import type { Ack, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { Handler } from '../../definitions/job-definition.ts'
+import type { Handler } from '../../definitions/handler.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import type { JobActor, JobHooks } from '../attempt/job-actor.ts'
 import { BatchBuffer } from './batch-buffer.ts'

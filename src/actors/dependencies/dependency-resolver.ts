@@ -143,11 +143,9 @@ export class DependencyResolver {
     return this.#round !== null
   }
 
-  /** Waits for the current round. Returns false if no round was running. */
-  async flush(): Promise<boolean> {
-    if (this.#round === null) return false
+  /** Waits for the current round, if one is running. */
+  async flush(): Promise<void> {
     await this.#round
-    return true
   }
 
   #startRound(): Promise<void> {

@@ -2,7 +2,7 @@
 import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import { parseBatch } from '../../definitions/batch-options.ts'
-import { requireDefinition } from '../../definitions/job-definition.ts'
+import { requireDefinition } from '../../definitions/handler.ts'
 import type { BatchContext, BatchJob, BatchOptions, IsolationOptions, JobContext, JobContract } from '../../index.ts'
 import { HOLDFAST } from './options.ts'
 

@@ -2,7 +2,7 @@
 import type { ModuleRef, ModulesContainer } from '@nestjs/core'
 import { HoldfastError } from '../../core/errors.ts'
 import { handleBatch } from '../../definitions/batch-handler.ts'
-import { type Handler, handle, inThread } from '../../definitions/job-definition.ts'
+import { type Handler, handle, inThread } from '../../definitions/handler.ts'
 import { type Declaration, findDeclarations } from './decorators.ts'
 import type { Nest } from './load-nest.ts'
 

@@ -20,7 +20,8 @@ import {
   type LoopOptions,
   parseConsume,
 } from '../../definitions/consumer.ts'
-import { defineJob, handle, type InlineHandler, type JobContract } from '../../definitions/job-definition.ts'
+import { handle, type InlineHandler } from '../../definitions/handler.ts'
+import { defineJob, type JobContract } from '../../definitions/job-definition.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
 import { Consumer } from '../../worker/consumer.ts'

@@ -9,7 +9,7 @@ import { HoldfastError, isHoldfastError, PermanentError } from '../../../core/er
 import { toFailure } from '../../../core/failure.ts'
 import type { JobId, JobRecord } from '../../../core/job.ts'
 import { chunksOf } from '../../../core/values/chunks.ts'
-import type { JobContext } from '../../../definitions/job-definition.ts'
+import type { JobContext } from '../../../definitions/job-context.ts'
 import type { ReplayOptions } from '../../../definitions/job-requests.ts'
 import type { Operation } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'

@@ -1,0 +1,94 @@
+/** Handlers, which bind a job definition to a function (`handle`) or to a module (`inThread`). */
+
+import { invalidArgument } from '../core/errors.ts'
+import type { AppContext } from './app-context.ts'
+import { type BatchOptions, type BatchSettings, parseBatch } from './batch-options.ts'
+import { type Isolation, type IsolationOptions, parseIsolation, parseModule } from './isolation.ts'
+import type { JobContext } from './job-context.ts'
+import type { JobContract } from './job-definition.ts'
+
+/** A handler that runs on the main thread, as returned by `handle()` and `handleBatch()`. */
+export interface InlineHandler<Context = AppContext> {
+  /** Distinguishes this handler from a `ThreadHandler`. */
+  readonly kind: 'inline'
+  /** The definition of the job type that it handles. */
+  readonly contract: JobContract
+  /** The handler function. */
+  readonly run: (input: unknown, context: JobContext<Context>) => unknown
+  /** Set by `handleBatch()`. `run` then takes the arguments of a batch handler. */
+  readonly batch?: BatchSettings
+}
+
+/** A handler that runs in a thread or child process, as returned by `inThread()`. */
+export interface ThreadHandler {
+  /**
+   * Distinguishes this handler from an `InlineHandler`. The value is `thread` even if the handler runs in a child
+   * process.
+   */
+  readonly kind: 'thread'
+  /** The definition of the job type that it handles. */
+  readonly contract: JobContract
+  /** The `file:` URL of the handler module. */
+  readonly module: URL
+  /** Where the module runs, and its resource limits. */
+  readonly isolation: Isolation
+  /** Set if the module handles jobs in batches. */
+  readonly batch?: BatchSettings
+}
+
+/** Options of `inThread()`. */
+export interface ThreadOptions extends IsolationOptions {
+  /** Runs the jobs in batches, like `handleBatch()`. The module's default export then takes `(jobs, ctx)`. */
+  readonly batch?: BatchOptions
+}
+
+export type Handler<Context = AppContext> = InlineHandler<Context> | ThreadHandler
+
+/**
+ * Creates an inline handler for a job definition. The function runs on the main thread, so use `inThread()` for
+ * CPU-bound work.
+ */
+export function handle<Input, Parsed, Output, Context = AppContext, Returned = Output>(
+  contract: JobContract<Input, Parsed, Output, Returned>,
+  handler: (input: Parsed, context: JobContext<Context>) => Returned | Promise<Returned>,
+): InlineHandler<Context>
+export function handle(contract: JobContract, handler: unknown, extra?: unknown): InlineHandler {
+  requireDefinition(contract, 'handle')
+  // Other extra arguments stay ignored, because released programs may pass them.
+  if (typeof extra === 'object' && extra !== null && Reflect.get(extra, 'batch') !== undefined) {
+    const fix = 'Use handleBatch(job, handler, { size, maxWait }) to receive many jobs in one call'
+    throw invalidArgument(`handle('${contract.type}').batch`, `handle() has no options. ${fix}`)
+  }
+  if (typeof handler !== 'function') throw invalidArgument(`handle('${contract.type}')`, 'expected a function')
+  return { kind: 'inline', contract, run: handler as InlineHandler['run'] }
+}
+
+/** A job type's name does not identify its queue, so a handler that is registered by name might never receive a job. */
+export function requireDefinition(contract: unknown, caller: string): void {
+  const isDefinition =
+    typeof contract === 'object' && contract !== null && typeof Reflect.get(contract, 'type') === 'string'
+  if (!isDefinition)
+    throw invalidArgument(`${caller}(job)`, 'expected a job definition from defineJob(), not a job type name')
+}
+
+/**
+ * Creates a handler that runs a module in a worker thread, or in a child process with `isolation: 'process'`. The
+ * handler can be CPU-bound, crash or loop forever without affecting other jobs.
+ *
+ * The module's default export is the handler, `(input, ctx) => output`. An optional `export async function setup()`
+ * runs once per thread or process, and its result becomes `ctx.context`. `module` is a `file:` URL or an absolute path,
+ * such as `require.resolve('./handler.js')`.
+ *
+ * Throws HANDLER_MODULE_INVALID, INVALID_ARGUMENT or INVALID_DURATION.
+ */
+export function inThread<Input, Parsed, Output, Returned>(
+  contract: JobContract<Input, Parsed, Output, Returned>,
+  module: URL | string,
+  options: ThreadOptions = {},
+): ThreadHandler {
+  requireDefinition(contract, 'inThread')
+  const caller = `inThread('${contract.type}')`
+  const isolation = parseIsolation(options, caller)
+  const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${caller}.batch`) }
+  return { kind: 'thread', contract: contract as JobContract, module: parseModule(module, caller), isolation, ...batch }
+}

@@ -1,0 +1,146 @@
+/** The types of `ctx`, the second argument of a handler. */
+
+import type { JobId } from '../core/job.ts'
+import type { LaneAlias } from '../core/lane-aliases.ts'
+import type { AppContext } from './app-context.ts'
+import type { DeduplicationChoice } from './deduplication.ts'
+import type { AfterChoice, ParentJob } from './dependencies.ts'
+import type { EnqueueOptions, JobContract } from './job-definition.ts'
+import type { StepContext } from './step.ts'
+import type { EventPlace, PublishOptions } from './stream.ts'
+import type { SubJobOptions, SubJobResult } from './sub-jobs.ts'
+
+/**
+ * The logger of a handler. On the main thread, it is a pino child logger. In a thread, it is an object with the same
+ * logging methods. Lines at level `info` and above are also stored with the job. See the worker option `keepLogs` and
+ * `hf.logs()`.
+ */
+export interface JobLogger {
+  trace(fields: object | string, message?: string): void
+  debug(fields: object | string, message?: string): void
+  info(fields: object | string, message?: string): void
+  warn(fields: object | string, message?: string): void
+  error(fields: object | string, message?: string): void
+  fatal(fields: object | string, message?: string): void
+}
+
+/** The second argument of a handler. It is the same for inline handlers and handlers in threads. */
+export interface JobContext<Context = AppContext> extends LaneAlias, StepContext {
+  /** The id of the job. */
+  readonly jobId: JobId
+  /** The job type. */
+  readonly type: string
+  /** The queue of the job. */
+  readonly queue: string
+  /** Attempt number, starting at 1. */
+  readonly attempt: number
+  /**
+   * Maximum number of attempts. The value can change after the first failure, because Holdfast chooses the job's retry
+   * policy at that point.
+   */
+  readonly maxAttempts: number
+  /** True if the job will not be retried when this attempt fails. */
+  readonly isLastAttempt: boolean
+  /**
+   * Increases each time the job is claimed. You can use it as a fencing token for external resources, as long as the
+   * store's clock does not go backwards.
+   */
+  readonly leaseEpoch: number
+  /** The id of the worker that runs the job. */
+  readonly workerId: string
+  /**
+   * Aborts on a timeout, the deadline, cancellation, a lost lease or shutdown. `signal.reason` is a HoldfastError that
+   * says why.
+   */
+  readonly signal: AbortSignal
+  /** The job's `deadline`, or null if it has none. */
+  readonly deadlineAt: Date | null
+  /** The id of the schedule that created the job, or null. */
+  readonly scheduleId: string | null
+  /**
+   * The time for which a schedule created the job, or null if no schedule created it. Retries and replays keep the same
+   * value.
+   */
+  readonly scheduledFor: Date | null
+  /** The `metadata` that the job was enqueued with, or null. */
+  readonly metadata: Readonly<Record<string, unknown>> | null
+  /** The trace id of the job, or null. */
+  readonly traceId: string | null
+  /**
+   * On the main thread, this is the worker's `context` option. In a thread, it is the value that the module's `setup()`
+   * returned.
+   */
+  readonly context: Context
+  /** Writes to the worker's log. Lines at level `info` and above are also stored with the job (see `keepLogs`). */
+  readonly log: JobLogger
+  /**
+   * Reports the job's progress as any serializable value, which replaces the previous value. Resolves when the value is
+   * stored. A call within 250 ms of the previous write resolves immediately instead. Its value is stored when the 250
+   * ms have passed, or when the attempt ends if that is sooner. Rejects with LEASE_LOST if the lease is lost, and with
+   * STORE_UNAVAILABLE or STORE_TIMEOUT if the store is unavailable for longer than `callDeadline`.
+   */
+  progress(value: unknown): Promise<void>
+  /**
+   * Appends any serializable value to the job's live output, which `hf.watch()` reads. Viewers receive every value, in
+   * order, and all values are stored before the job completes. Awaiting the promise is optional: it provides
+   * backpressure, and resolves immediately unless more than 256 KiB are waiting to be stored.
+   *
+   * Rejects with BAD_EMIT if the value cannot be serialized, is larger than `payloadBytesMax`, or takes the job's output
+   * beyond 16 MiB. The job is then dead-lettered, even if you catch the error. Rejects with LEASE_LOST if the lease is
+   * lost.
+   */
+  emit(value: unknown): Promise<void>
+  /**
+   * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
+   * `idempotencyKey`, so that repeating the step creates no duplicate. A unique or debounced job uses its own key instead.
+   */
+  enqueue<Input>(
+    job: JobContract<Input, never, unknown, never> | JobContract<Input, unknown, unknown, unknown> | string,
+    input: Input,
+    options?: EnqueueOptions,
+  ): Promise<{ readonly id: JobId; readonly deduplicated: boolean }>
+  /**
+   * Runs a sub-job and returns its output. The sub-job is enqueued exactly once. This job is suspended meanwhile, as in
+   * `sleep`, and holds no worker slot. `name` is a step name. Rejects with INVOKE_FAILED if the sub-job is
+   * dead-lettered, cancelled or removed.
+   */
+  invoke<Input, Output, Settle extends boolean = false>(
+    name: string,
+    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
+    input: Input,
+    options?: InvokeOptions<Settle>,
+  ): Promise<Settle extends true ? SubJobResult<Output> : Output>
+  /**
+   * Runs one sub-job for each of up to 10,000 inputs, like `invoke`, and returns their outputs in input order. Rejects
+   * with PAYLOAD_TOO_LARGE if the outputs total more than four times the maximum payload size (4 MiB by default).
+   */
+  invokeMany<Input, Output, Settle extends boolean = false>(
+    name: string,
+    job: JobContract<Input, never, Output, never> | JobContract<Input, unknown, Output, unknown> | string,
+    inputs: readonly Input[],
+    options?: InvokeManyOptions<Settle>,
+  ): Promise<(Settle extends true ? SubJobResult<Output> : Output)[]>
+  /**
+   * Publishes an event to a stream, in the same way as `stream.publish()`. The event is not rolled back if this attempt
+   * fails.
+   */
+  publish(stream: string, type: string, value: unknown, options?: PublishOptions): Promise<EventPlace>
+  /** Returns the jobs that this job depends on (its parents) with their outputs, in the order of the `after` option. */
+  parents(): Promise<readonly ParentJob[]>
+}
+
+/** Options of `ctx.invoke`. The options of `enqueue()` apply, except those for deduplication and dependencies. */
+export interface InvokeOptions<Settle extends boolean = boolean>
+  extends SubJobOptions<Settle>,
+    Omit<EnqueueOptions, 'idempotencyKey' | keyof DeduplicationChoice | keyof AfterChoice> {
+  /** Pass null to invoke a job whose definition sets `unique`. A sub-job is never deduplicated. */
+  readonly unique?: null
+  /** Pass null to invoke a job whose definition sets `debounce`. */
+  readonly debounce?: null
+}
+
+/** Options of `ctx.invokeMany`. They apply to every sub-job of the call. */
+export interface InvokeManyOptions<Settle extends boolean = boolean> extends InvokeOptions<Settle> {
+  /** The maximum number of sub-jobs that have started and not finished. They start in input order. Default: no limit. */
+  readonly concurrency?: number
+}
