@@ -59,7 +59,7 @@ const ROWS = {
     ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],
     ['fair', '', '--jobs 25000', HALF_OF_PLAIN],
     ['thread-batch', '', '--jobs 12000', { least: { speedup: 5 } }],
-    ['transactional', '--peer bare', '--jobs 700'],
+    ['transactional', '--peer bare', '--jobs 700', { ratio: 0.55 }],
     ['latency', `--peer ${GRAPHILE}`, '--jobs 300 --runs 1'],
     ['notify', '', '--seconds 1'],
     ['held-xmin', '', '--seconds 2 --dead 100000'],

@@ -11,9 +11,7 @@ const namesOf = (columns: readonly { readonly name: string }[]): string[] => col
 
 it.each(['job_enqueue', 'topic_enqueue', 'job_enqueue_one'] as const)('%s takes every field on PostgreSQL', (name) => {
   const { args, rows } = postgres.get(name)
-  // `job_enqueue_one` is used only for a job without an idempotency key.
-  const wanted = params.filter((param) => name !== 'job_enqueue_one' || param !== 'key')
-  expect(namesOf([...args, ...rows])).toEqual(expect.arrayContaining(wanted))
+  expect(namesOf([...args, ...rows])).toEqual(expect.arrayContaining(params))
 })
 
 it.each(['job_enqueue', 'topic_enqueue'] as const)('%s takes every field on SQLite', (name) => {

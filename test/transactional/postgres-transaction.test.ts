@@ -326,6 +326,22 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await pooler.close()
   })
 
+  it('uses no sequential scan with plans that the session cached while the tables were empty', async () => {
+    await client.query('ANALYZE holdfast.namespace, holdfast.gate, holdfast.job, holdfast.key')
+    await client.query('SET plan_cache_mode = force_generic_plan; BEGIN')
+    const scans = async (): Promise<{ sequential: number; inserted: number }> => {
+      const { rows } = await client.query(
+        `SELECT sum(seq_scan)::integer AS sequential, sum(n_tup_ins)::integer AS inserted
+         FROM pg_stat_xact_user_tables WHERE schemaname = 'holdfast'`,
+      )
+      return rows[0]
+    }
+    const before = await scans()
+    for (let index = 0; index < 20; index += 1) await hf.enqueueTx(client, task, index, { idempotencyKey: `k${index}` })
+    expect(await scans()).toEqual({ sequential: before.sequential, inserted: before.inserted + 40 })
+    await client.query('ROLLBACK')
+  })
+
   it('reports STORE_DENIED without privileges, and needs only those in docs/guides/transactions.md', async () => {
     const { client: admin } = fixture
     await admin.query("DROP ROLE IF EXISTS guest; CREATE ROLE guest LOGIN PASSWORD 'guest'")

@@ -9,6 +9,7 @@
  *   with AND, so a statement that has no other condition writes `WHERE true` or `ON true` before them.
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
+ * - `:mark` is the namespace's UUID. A statement for the application's transaction can use it in place of `:ns`.
  *
  * The statement of a `write` step returns the 1-based position of each written row, and the store's time.
  */
@@ -49,7 +50,7 @@ const SQL_TYPES: Readonly<Record<string, string>> = { json: 'text', value: 'text
 
 /** Replaces named parameters with positional ones, such as `:limit` with `$2::bigint`. */
 function withPositionalParameters(text: string, args: readonly Column[], rows: readonly Column[]): string {
-  const parameters: Record<string, string> = { ns: '$1' }
+  const parameters: Record<string, string> = { ns: '$1', mark: '$1::uuid' }
   for (const [index, { name, type }] of [...args, ...rows].entries())
     parameters[name] = `$${index + 2}::${SQL_TYPES[type] ?? type}${index < args.length ? '' : '[]'}`
   parameters.rows = rows.map(({ name }) => parameters[name]).join(', ')

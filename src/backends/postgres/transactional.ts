@@ -10,7 +10,7 @@ import { chunksOf } from '../../core/values/chunks.ts'
 import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
 import { enqueue } from '../sql/jobs/enqueue.ts'
 import { wakesWorkers } from '../sql/jobs/wake-hints.ts'
-import type { AtomicStep, Plan, Row, Step, StepResult, Written } from '../sql/plan.ts'
+import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
 import {
   driverErrorOf,
   firstValue,
@@ -114,13 +114,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   private *step(step: Step | AtomicStep): TransactionSteps<StepResult> {
     if (step.kind === 'atomic') return { value: yield* this.execute(step.plan()) }
-    if (isSinglePlainJob(step)) {
-      const result = yield* this.step({ ...step, name: 'job_enqueue_one' })
-      // `job_enqueue_one` leaves the jobs of a fair queue to `job_enqueue`.
-      if ((result as Written).written[0] === true) return result
-    }
     const { statements, mark } = this.options
-    const statement = statements.get(step.name)
+    const statement = statements.get(isSingleInsert(step) ? 'job_enqueue_one' : step.name)
     const [, ...values] = valuesFor(statement, 0, step)
     const isRead = step.kind === 'read'
     const rows = yield { text: this.textOf(statement, isRead), values: [mark, ...values.map(toText)] }
@@ -152,8 +147,7 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 }
 
-const isSinglePlainJob = ({ name, rows }: Step): boolean =>
-  name === 'job_enqueue' && rows.length === 1 && rows[0]?.key === null && rows[0].is_parent === 0
+const isSingleInsert = ({ name, rows }: Step): boolean => name === 'job_enqueue' && rows.length === 1
 
 const EVENT_CHUNK_LIMITS = { count: 1_000, size: 4 * 1024 * 1024 }
 const SQL_STATE = /^[0-9A-Z]{5}$/
@@ -183,11 +177,13 @@ export async function markOf(db: Database, schema: string, ns: number): Promise<
 }
 
 /**
- * Casts every parameter from text. `$1` becomes a lookup by the namespace's UUID, which finds nothing in the wrong
- * database.
+ * Casts every parameter from text. `$1` is the namespace's UUID, so `:ns` becomes a lookup, which finds nothing in the
+ * wrong database.
  */
 function castToText(text: string, namespace: string): string {
-  return text.replaceAll(/\$(\d+)/g, (parameter) => (parameter === '$1' ? namespace : `${parameter}::text`))
+  return text.replaceAll(/\$\d+(?=(::uuid)?)/g, (parameter, markCast) =>
+    parameter === '$1' && markCast === undefined ? namespace : `${parameter}::text`,
+  )
 }
 
 const asJson = (text: string): string => `SELECT row_to_json(answer)::text AS answer FROM (\n${text}\n) AS answer`

@@ -29,7 +29,12 @@ afterAll(async () => {
 const statements = new Statements('holdfast')
 async function execute(name: StatementName, rows: readonly Row[], args?: Row): Promise<void> {
   const statement = statements.get(name)
-  await client.query(statement.text, valuesFor(statement, 1, { rows, ...(args === undefined ? {} : { args }) }))
+  const values = valuesFor(statement, 1, { rows, ...(args === undefined ? {} : { args }) })
+  if (name === 'job_enqueue_one') {
+    const added = await client.query("INSERT INTO holdfast.namespace (name) VALUES ('clock') RETURNING mark")
+    values[0] = added.rows[0].mark
+  }
+  await client.query(statement.text, values)
 }
 
 async function column(text: string): Promise<unknown[]> {

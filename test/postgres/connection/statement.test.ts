@@ -28,14 +28,16 @@ let server: PostgresServer
 let client: Client
 let backend: PostgresBackend
 let ns: number
+let mark: string
 const namespace = `test-${randomBytes(6).toString('hex')}`
 
 beforeAll(async () => {
   server = await PostgresServer.start()
   backend = await openBackend(server.url, namespace)
   client = await server.connect({ options: '-c jit=off' })
-  const { rows } = await client.query<{ ns: number }>('SELECT ns FROM holdfast.namespace WHERE name = $1', [namespace])
-  ns = rows[0]?.ns ?? -1
+  const { rows } = await client.query('SELECT ns, mark FROM holdfast.namespace WHERE name = $1', [namespace])
+  ns = rows[0].ns
+  mark = rows[0].mark
 })
 afterAll(async () => {
   await client.end()
@@ -43,10 +45,15 @@ afterAll(async () => {
   await server.stop()
 })
 
+const LIMITS = { max_attempts: 3, max_attempts_fixed: 0, max_crashes: 3 }
+const ONE_JOB = { rows: [{ id: 'a/1', queue: 'a', type: 't', priority: 0, delay_ms: 0, payload: '{}', ...LIMITS }] }
+
 /** Runs a statement with no rows and with arguments that match nothing, and returns its column names. */
 function columnsIn(name: StatementName): Promise<readonly string[]> {
   const statement = statements.get(name)
   const values = valuesFor(statement, ns, { rows: [], args: { limit: 0, queues: [], force: 0, name: 'other' } })
+  // This statement takes the namespace's UUID and always inserts one job.
+  if (name === 'job_enqueue_one') values.splice(0, values.length, mark, ...valuesFor(statement, ns, ONE_JOB).slice(1))
   return client
     .query({ text: statement.text, values, rowMode: 'array' })
     .then(({ fields }) => fields.map((field) => field.name))
@@ -95,11 +102,12 @@ describe('PostgreSQL statements', () => {
     store.close()
   })
 
-  it('the enqueue fast paths write the same columns as job_enqueue, except for unsupported fields', () => {
-    const written = (name: StatementName): readonly string[] => {
-      const [, columns = ''] = /INSERT INTO "holdfast"\.job \(([^)]*)\)/.exec(statements.get(name).text) ?? []
+  it('the enqueue fast paths write the same columns as job_enqueue, except for unsupported fields', async () => {
+    const insertedBy = (text: string): readonly string[] => {
+      const [, columns = ''] = /INSERT INTO "?holdfast"?\.job \(([^)]*)\)/.exec(text) ?? []
       return columns.split(',').map((column) => column.trim())
     }
+    const written = (name: StatementName): readonly string[] => insertedBy(statements.get(name).text)
     const given = (name: StatementName) => [...statements.get(name).args, ...statements.get(name).rows]
     /** Fields that the bulk insert does not support. It also skips rate-limited queues, so it has no `admitted`. */
     const none = [
@@ -115,13 +123,12 @@ describe('PostgreSQL statements', () => {
       'linked',
       'is_parent',
     ]
-    // Only `job_enqueue` inserts into a fair queue, which parks new jobs.
+    // The bulk insert skips a fair queue, which parks new jobs.
     const isThere = (name: string): boolean => !none.includes(name) && name !== 'parked'
     expect(written('job_add').length).toBeGreaterThan(15)
     expect(written('job_add').toSorted()).toEqual(written('job_enqueue').filter(isThere).toSorted())
-    expect([...written('job_enqueue_one'), 'idempotency_key', 'parked'].toSorted()).toEqual(
-      written('job_enqueue').toSorted(),
-    )
+    const { rows } = await client.query("SELECT prosrc FROM pg_proc WHERE proname = 'job_insert'")
+    expect(insertedBy(rows[0].prosrc).toSorted()).toEqual(written('job_enqueue').toSorted())
     const names = (name: StatementName) => given(name).map((column) => `${column.name} ${column.type}`)
     expect(names('job_add').toSorted()).toEqual(
       names('job_enqueue')
