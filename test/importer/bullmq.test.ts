@@ -11,27 +11,37 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
 import { MAIN, runInProcess, startCli, startNode, temporaryFolder } from '../support/cli.ts'
+import { ServerClock } from '../support/clock/server-clock.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { BullmqApp, isFullRun, VERSIONS } from './bullmq-app.ts'
 
 const PASSWORD = 's3cret-of-redis'
 const HOUR = 3_600_000
-const PRINT_PEAK_RSS = "data:text/javascript,process.on('exit', () => console.error(process.resourceUsage().maxRSS))"
+/** The importer runs with this heap limit at every size. Its code and one page of jobs take about half of it. */
+const SMALL_HEAP = ['--max-old-space-size=48', '--max-semi-space-size=4']
+const PRINT_MEMORY = ['--expose-gc', '--import', new URL('./print-memory.mjs', import.meta.url).href]
 
 // Some tests start processes that load BullMQ, which takes many seconds on a loaded machine.
 const TIMEOUT_MS = 180_000
 vi.setConfig({ testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS })
 
 let server: RedisServer
+/** Only the full run controls the server's clock. */
+let clock: ServerClock | undefined
 beforeAll(async () => {
+  if (isFullRun) clock = await ServerClock.make()
   // The full run also imports into this server, so it must be durable.
   server = await RedisServer.start({
     password: PASSWORD,
     appendOnly: isFullRun,
+    env: clock?.env ?? {},
     args: ['--enable-debug-command', 'yes'],
   })
 })
-afterAll(() => server.stop())
+afterAll(async () => {
+  await server.stop()
+  await clock?.remove()
+})
 
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
 const summarize = (findings: ImportResult['skipped']): string[] =>
@@ -60,6 +70,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   afterEach(async () => {
     vi.restoreAllMocks()
     await Promise.all([app.close(), hf.close()])
+    clock?.set(0)
   })
 
   const command = (...flags: string[]): string[] => {
@@ -386,16 +397,24 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     }
   }
 
-  /** Returns the importer's peak resident set size in MiB. */
+  /** Returns the most memory, in MiB, that the importer still used after a garbage collection. */
   async function measureImport(...flags: string[]): Promise<number> {
-    const started = performance.now()
-    const run = await startNode(['--import', PRINT_PEAK_RSS, MAIN, ...command(...flags)], { cwd: app.folder }).ended
+    const run = await startNode([...SMALL_HEAP, ...PRINT_MEMORY, MAIN, ...command(...flags)], { cwd: app.folder }).ended
     expect(run.code, run.stderr).toBe(0)
-    const peakMiB = Math.round(Number(run.stderr.trim().split('\n').at(-1)) / 1_024)
-    console.log(
-      `BullMQ ${version}: ${Math.round(performance.now() - started)} ms, peak RSS ${peakMiB} MiB\n${run.stdout}`,
-    )
-    return peakMiB
+    const memory = run.stderr.trim().split('\n').at(-1) ?? ''
+    console.log(`BullMQ ${version}: ${memory}\n${run.stdout}`)
+    return (JSON.parse(memory) as { liveMiB: number }).liveMiB
+  }
+
+  /** Returns the due time of each scheduled job, by its BullMQ id. */
+  async function importedDueTimes(): Promise<Map<string, number>> {
+    const dueTimes = new Map<string, number>()
+    const filter = { queue: 'work', state: 'scheduled', limit: 500 } as const
+    for (let page = await hf.list(filter); ; page = await hf.list({ ...filter, cursor: page.cursor })) {
+      for (const { metadata, runAt } of page.jobs)
+        dueTimes.set((metadata as { bullmq: { id: string } }).bullmq.id, runAt)
+      if (page.cursor === null) return dueTimes
+    }
   }
 
   if (isFullRun)
@@ -403,17 +422,20 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
       timeout: 600_000,
     }, async () => {
       const count = 100_000
+      // No delayed job becomes due until the test moves the server's clock, however slow the machine is.
+      const timestamp = Date.now() + 24 * HOUR
       await hf.close()
       url = server.url
       prefix += '-small'
-      await addMixedJobs(count / 10, Date.now())
-      const smallPeakMiB = await measureImport('--namespace', `small${version}`)
+      await addMixedJobs(count / 10, timestamp)
+      const smallLiveMiB = await measureImport('--namespace', `small${version}`, '--move')
 
       prefix += '-large'
       const flags = ['--namespace', `large${version}`]
       hf = await connect(url, { namespace: `large${version}` })
-      const timestamp = Date.now() + 60_000
       await addMixedJobs(count, timestamp)
+      const delayed = await app.queue(prefix, 'work').getDelayed()
+      expect(delayed).toHaveLength(count / 10)
       for (const killAt of [25_000, 70_000]) {
         const { child, ended } = startCli(command(...flags), { cwd: app.folder })
         await vi.waitUntil(async () => (await hf.stats('work')).counts.queued >= killAt, {
@@ -423,34 +445,29 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
         child.kill('SIGKILL')
         expect((await ended).signal).toBe('SIGKILL')
       }
-      // The last run reads all jobs again, and removes them.
-      expect(await measureImport(...flags, '--move')).toBeLessThan(smallPeakMiB * 1.5)
+      // The last run reads all jobs again, and removes them. 3 MiB would be 35 bytes for each additional job.
+      expect(await measureImport(...flags, '--move')).toBeLessThan(smallLiveMiB + 3)
       expect(await app.queue(prefix, 'work').count()).toBe(0)
+      expect(await importedDueTimes()).toEqual(new Map(delayed.map((job) => [job.id, job.timestamp + job.delay])))
 
-      const runs: { index: number; at: number }[] = []
-      const step = defineJob<{ index: number }>('step', { queue: 'work' })
-      const worker = await hf.worker({
-        handlers: [handle(step, ({ index }) => void runs.push({ index, at: Date.now() }))],
-        queues: ['work'],
-        concurrency: 1,
-        prefetch: 200,
-      })
-      await vi.waitUntil(() => runs.length >= count, { timeout: 300_000 })
-      await worker.stop()
-      expect(await hf.stats('work')).toMatchObject({ counts: { queued: 0, scheduled: 0, running: 0 } })
       const options = range(count).map((index) => mixedOptions(index, timestamp))
-      const rank = (index: number): number => options[index]?.priority ?? options[index]?.delay ?? 0
-      for (const isDelayed of [false, true]) {
-        const matches = (index: number): boolean => (options[index]?.delay !== undefined) === isDelayed
-        const expected = range(count)
-          .filter(matches)
-          .sort((one, other) => rank(one) - rank(other))
-        expect(runs.map(({ index }) => index).filter(matches)).toEqual(expected)
+      const delayOf = (index: number): number => options[index]?.delay ?? 0
+      const rank = (index: number): number => options[index]?.priority ?? delayOf(index)
+      const step = defineJob<{ index: number }>('step', { queue: 'work' })
+      let previousMs = -1
+      // Some jobs are due at exactly 1, 10,001 and 19,991 ms. They must run then, and not a millisecond earlier.
+      for (const elapsedMs of [0, 1, 10_000, 10_001, 19_990, 19_991]) {
+        clock?.freeze(timestamp + elapsedMs)
+        const ran: number[] = []
+        const handlers = [handle(step, ({ index }) => void ran.push(index))]
+        await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1, prefetch: 200 })
+        const due = range(count).filter((index) => delayOf(index) > previousMs && delayOf(index) <= elapsedMs)
+        expect(due).not.toHaveLength(0)
+        expect(ran, `at ${elapsedMs} ms`).toEqual(due.sort((one, other) => rank(one) - rank(other)))
+        previousMs = elapsedMs
       }
-      const lateMs = runs.filter(({ index }) => index % 10 === 0).map(({ index, at }) => at - timestamp - rank(index))
-      expect(Math.min(...lateMs)).toBeGreaterThanOrEqual(0)
-      console.log(
-        `BullMQ ${version}: delayed jobs started ${Math.min(...lateMs)} to ${Math.max(...lateMs)} ms after their due time`,
-      )
+      expect(await hf.stats('work')).toMatchObject({
+        counts: { queued: 0, scheduled: 0, running: 0, completed: count },
+      })
     })
 })
