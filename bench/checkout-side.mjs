@@ -13,7 +13,7 @@ process.on('message', ({ options, server }) => {
 process.on('disconnect', () => process.exit())
 
 async function measure(options, server) {
-  if (server !== undefined) attached ??= await (await SERVERS[options.store]()).attach(server)
+  if (server !== undefined) attached ??= await (await SERVERS[options.store](options)).attach(server)
   const { run } = await loadScenario(options.scenario)
   process.send(await run({ ...options, server: attached }))
 }

@@ -56,7 +56,7 @@ async function openServer() {
   const load = SERVERS[values.store]
   if (load === undefined) return null
   const folder = newFolder()
-  return (await load()).open({ url: values.url, fsync: values.fsync, folder })
+  return (await load(options)).open({ url: values.url, fsync: values.fsync, folder, processes: options.processes })
 }
 
 const server = await openServer()

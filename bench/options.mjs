@@ -39,8 +39,8 @@ const LIVE_OUTPUT = ['emit', 'viewers']
 export const STORES = {
   memory: OURS,
   sqlite: [...OURS, ...LIVE_OUTPUT, 'transactional'],
-  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'processes'],
-  postgres: [...OURS, ...LIVE_OUTPUT, 'processes', 'transactional', 'steady', 'held-xmin', 'notify'],
+  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'processes', 'scale'],
+  postgres: [...OURS, ...LIVE_OUTPUT, 'processes', 'scale', 'transactional', 'steady', 'held-xmin', 'notify'],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']
@@ -67,7 +67,8 @@ export const PEERS = {
 }
 
 export const SERVERS = {
-  redis: async () => (await import('./server.mjs')).Server,
+  redis: async ({ cluster }) =>
+    cluster ? (await import('./cluster.mjs')).Cluster : (await import('./server.mjs')).Server,
   postgres: async () => (await import('./postgres.mjs')).PostgresServer,
 }
 
@@ -98,6 +99,7 @@ const OPTIONS = {
   folder: { type: 'string' },
   fsync: { type: 'string' },
   url: { type: 'string' },
+  cluster: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
 }
 
@@ -108,7 +110,10 @@ export function usage(problem) {
 
 const among = (names) => names.join(', ')
 
-function checkServer({ store, fsync, url }) {
+function checkServer({ store, scenario, fsync, url, cluster }) {
+  if (cluster && (store !== 'redis' || scenario !== 'scale' || url !== undefined)) {
+    usage('--cluster needs --store redis --scenario scale, without --url')
+  }
   const known = FSYNC[store]
   if (known === undefined) {
     if ((fsync ?? url) !== undefined) usage(`--fsync and --url are for ${among(Object.keys(FSYNC))}`)
@@ -177,6 +182,7 @@ export function runOptions(values, { defaults }, peer) {
   const options = {
     store: values.store,
     scenario: values.scenario,
+    ...(values.cluster ? { cluster: true } : {}),
     concurrency,
     payloadBytes: Number(values.payload),
     ...jobsOf(values, defaults, { concurrency, peer }),

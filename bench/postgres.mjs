@@ -11,6 +11,9 @@ import { cpuMicroseconds } from './process-cpu.mjs'
 const DEBIAN = '/usr/lib/postgresql'
 const START_MS = 15_000
 const LOOK_AGAIN_MS = 50
+/** The default `max_connections` is raised only if the worker processes of a run need more. */
+const DEFAULT_CONNECTIONS = 100
+const CONNECTIONS_PER_PROCESS = 6
 const SCHEMAS = ['holdfast', 'graphile_worker', 'pgboss', 'dbos', 'bench']
 
 /** Uses the server on the PATH, else Debian's newest version. */
@@ -54,12 +57,14 @@ async function connected(url, deadline, failed) {
   }
 }
 
-async function startServer({ fsync, folder }) {
+async function startServer({ fsync, folder, processes = 0 }) {
   const { data, user } = makeCluster(folder)
   const port = await freePort()
   const own = ['-c', 'listen_addresses=127.0.0.1', '-c', 'unix_socket_directories=']
   const durability = fsync === undefined ? [] : ['-c', `fsync=${fsync}`]
-  const child = spawn(program('postgres'), ['-D', data, '-p', String(port), ...own, ...durability], {
+  // The benchmark's own connections count as two more processes.
+  const limit = ['-c', `max_connections=${Math.max(DEFAULT_CONNECTIONS, (processes + 2) * CONNECTIONS_PER_PROCESS)}`]
+  const child = spawn(program('postgres'), ['-D', data, '-p', String(port), ...own, ...durability, ...limit], {
     cwd: folder,
     stdio: ['ignore', 'ignore', 'pipe'],
     ...user,
@@ -140,6 +145,26 @@ export class PostgresServer {
   /** Does what autovacuum would do within a minute. Without it, a peer would claim with a slower query plan. */
   async analyze() {
     await this.admin.query(`ANALYZE ${(await this.tables()).map(({ name }) => name).join(', ')}`)
+  }
+
+  async vacuum() {
+    await this.admin.query(`VACUUM ${(await this.tables()).map(({ name }) => name).join(', ')}`)
+  }
+
+  /** The number of connections that Holdfast clients have open. */
+  async connections() {
+    const [{ count }] = await this.query(
+      `SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE 'holdfast%'`,
+    )
+    return Number(count)
+  }
+
+  /** A session may report its deadlocks only when it ends. */
+  async deadlocks() {
+    const [{ deadlocks }] = await this.query(
+      'SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()',
+    )
+    return Number(deadlocks)
   }
 
   /** Position in the write-ahead log, in bytes. */

@@ -7,9 +7,10 @@ import { freePort } from './free-port.mjs'
 const SLOW_MICROSECONDS = 5_000
 
 /** Without `fsync` the server keeps nothing on disk; with it the server writes an append-only file into `folder`. */
-function serverArguments(port, { fsync, folder }) {
+function serverArguments(port, { fsync, folder, isClusterNode }) {
   const durability = fsync === undefined ? ['no'] : ['yes', '--appendfsync', fsync]
-  return ['--port', String(port), '--bind', '127.0.0.1', '--dir', folder, '--save', '', '--appendonly', ...durability]
+  const address = ['--port', String(port), '--bind', '127.0.0.1', '--cluster-enabled', isClusterNode ? 'yes' : 'no']
+  return [...address, '--dir', folder, '--save', '', '--appendonly', ...durability]
 }
 
 async function startServer(options) {
@@ -77,6 +78,11 @@ export class Server {
   async cpuMicroseconds() {
     const user = await this.figure('cpu', 'used_cpu_user')
     return (user + (await this.figure('cpu', 'used_cpu_sys'))) * 1e6
+  }
+
+  /** The number of connections that Holdfast clients have open. */
+  async connections() {
+    return (await this.admin.client('LIST')).split('\n').filter((line) => line.includes(' name=holdfast')).length
   }
 
   usedMemory() {

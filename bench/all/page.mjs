@@ -40,6 +40,7 @@ const UNITS = {
 const ALSO = {
   process: { nodeCpu: 'Node CPU # µs/job', serverCpu: 'server CPU # µs/job' },
   processes: { ofOne: '# × one process' },
+  scale: { leastShare: 'least busy process # × the mean', deadlocks: '# deadlocks' },
   backlog: { ofShort: '# × a short queue' },
   latency: { p99: 'p99 # ms' },
   signal: { p99: 'p99 # ms' },

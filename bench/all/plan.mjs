@@ -9,6 +9,7 @@ const ONCE = '--runs 1 --cold'
 const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
 const HALF_OF_PLAIN = { least: { percentOfPlain: 50 } }
+const FLAT_COST = { under: 1.5 }
 const LIVE_OUTPUT = [
   ['emit', '', '--jobs 150 --runs 1', { under: 25 }],
   ['viewers', '', '--jobs 60 --runs 1 --cold'],
@@ -21,6 +22,8 @@ const ROWS = {
     ['process/1', slots(1, 'bullmq'), '--jobs 12000', { ratio: 10 }],
     ['process/kept', `${slots(100)} --keep 7d`, '--jobs 50000'],
     ['processes', '', '--jobs 150000 --runs 1'],
+    ['scale', '', '--processes 16 --jobs 60000', FLAT_COST],
+    ['scale/cluster', '--cluster', '--processes 16 --jobs 60000', FLAT_COST],
     ['backlog', '', `--jobs 300000 ${ONCE}`],
     ['enqueue-one', '--peer bullmq', '--jobs 8000', { ratio: 1.5 }],
     ['enqueue-concurrent', '--peer bullmq', '--jobs 50000', { ratio: 4 }],
@@ -54,6 +57,7 @@ const ROWS = {
     ['process/1', slots(1, GRAPHILE), '--jobs 25000'],
     ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 20000 --runs 1'],
     ['processes', '', '--jobs 40000 --runs 1'],
+    ['scale', '', '--processes 16 --jobs 20000', FLAT_COST],
     ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
     ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],
     ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],

@@ -9,13 +9,17 @@ export class Child {
   constructor(process_) {
     this.process = process_
     this.stopping = false
+    /** The number of handlers that the process has run. */
+    this.done = 0
     this.onReport = () => {}
     this.failed = once(process_, 'exit').then(([code]) => {
       if (!this.stopping) throw new Error(`a process of the benchmark ended with ${code}`)
     })
     this.failed.catch(() => {})
     process_.on('message', (message) => {
-      if (message.done !== undefined) this.onReport({ done: message.done, lastAt: message.lastAt })
+      if (message.done === undefined) return
+      this.done = message.done
+      this.onReport({ done: message.done, lastAt: message.lastAt })
     })
   }
 
