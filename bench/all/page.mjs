@@ -1,10 +1,12 @@
-// Renders a stored result as the tables in docs/performance.md, its plots, and the figures in the README.
+// Renders a stored result as the tables in docs/performance.md, its plots, and the figures in the README and the
+// sizing guide.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BOUNDS } from './bounds.mjs'
 import { figure, isBelowTarget, nameOf } from './figure.mjs'
 import { PLAN } from './plan.mjs'
 import { latencyPlot, ratePlot } from './plot.mjs'
+import { sizingTables } from './sizing.mjs'
 
 export const RESULT = 'bench/result.json'
 const BEGIN = '<!-- written by npm run bench -- --all -->'
@@ -185,6 +187,7 @@ export function filesOf(stored, root) {
   return {
     'README.md': between(join(root, 'README.md'), headlines(stored)),
     'docs/performance.md': between(join(root, 'docs/performance.md'), results(stored)),
+    'docs/operations/sizing.md': between(join(root, 'docs/operations/sizing.md'), sizingTables(reportOf)),
     'docs/performance-rate.svg': ratePlot(reportOf),
     'docs/performance-latency.svg': latencyPlot(reportOf),
   }

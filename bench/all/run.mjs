@@ -1,4 +1,5 @@
-// Runs the rows of the plan and stores each result. Then writes docs/performance.md, its plots and the README's figures.
+// Runs the rows of the plan and stores each result. Then writes docs/performance.md, its plots, and the figures in the
+// README and the sizing guide.
 //   npm run bench -- --all [--quick] [--against DIR] [--json]
 //   npm run bench -- --all --rows 'redis/process'      reruns the matching rows and keeps the others
 //   npm run bench -- --all --missing                   runs the rows that have no result yet
