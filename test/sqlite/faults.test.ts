@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process'
 import { createReadStream, statSync } from 'node:fs'
+import { finished } from 'node:stream/promises'
 import { setImmediate as turn } from 'node:timers/promises'
 import Database from 'better-sqlite3'
 import { type ConnectOptions, connect, defineJob, type Holdfast, handle } from 'holdfast'
@@ -126,7 +127,7 @@ describe('when the disk is full', () => {
     const ledger = `${path}.ledger`
     execFileSync('mkfifo', [ledger])
     let noted = ''
-    createReadStream(ledger, 'utf8').on('data', (text) => {
+    const pipe = createReadStream(ledger, 'utf8').on('data', (text) => {
       noted += text
     })
     const url = `sqlite:${path}`
@@ -147,6 +148,8 @@ describe('when the disk is full', () => {
     producer.tell('stop')
     await producer.line('done')
     await allDone(hf)
+    // The last lines can still be in the pipe. It ends only after both writers have exited and every line has been read.
+    await Promise.all([crew.kill(), producer.kill(), finished(pipe)])
     const found = parseLedger(noted)
     expect([...found.refused.keys()]).toEqual(['STORE_FULL notDone'])
     expect(await violations(hf, found, QUICK.lease)).toEqual([])
