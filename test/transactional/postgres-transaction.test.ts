@@ -1,5 +1,5 @@
 /** Tests how commits, rollbacks, locks and failures of a PostgreSQL transaction affect the job enqueued in it. */
-import { defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
+import { connect, defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventually, rejection } from '../support/event.ts'
@@ -369,6 +369,13 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     await hf.cancel(withHook.id)
     await hf.maintain()
     expect((await hf.list({ type: 'hook' })).jobs).toHaveLength(1)
+    await admin.query('GRANT SELECT ON holdfast.topic TO guest')
+    const ordered = await connect(fixture.location, { namespace: 'ordered', topics: { orders: { partitions: 2 } } })
+    await guest.query('BEGIN')
+    const inTopic = await ordered.enqueueTx(guest, 'order', 1, { topic: 'orders', key: 'a' })
+    await guest.query('COMMIT')
+    expect(await ordered.get(inTopic.id)).toMatchObject({ queue: 'orders', state: 'queued' })
+    await ordered.close()
     await guest.end()
     await admin.query('DROP OWNED BY guest; DROP ROLE guest')
   })
