@@ -208,6 +208,11 @@ export interface JobDefinition {
   readonly replayOf: JobId | null
   /** A 32-bit hash of the job's key, from which the store derives the partition. Only set for jobs in a topic. */
   readonly keyHash?: number
+  /**
+   * Orders the jobs of a topic. The store assigns it, and a job without one goes to the end of its partition. A replay
+   * passes the position of its source, which the store may have deleted by the time it receives the replay.
+   */
+  readonly position?: number
   /** Set if the job was enqueued with `unique` or `debounce`. */
   readonly deduplication?: Deduplication
   /**

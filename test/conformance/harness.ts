@@ -93,6 +93,7 @@ import { streamTraceSuite } from './streams/stream-trace.suite.ts'
 import { subJobExplainSuite } from './subjobs/explain.suite.ts'
 import { invokeSuite } from './subjobs/invoke.suite.ts'
 import { subJobLifetimeSuite } from './subjobs/lifetime.suite.ts'
+import { topicReplaySuite } from './topics/replay.suite.ts'
 import { topicSuite } from './topics/topic.suite.ts'
 import { batchSuite } from './worker/batch.suite.ts'
 import { crashSuite } from './worker/crash.suite.ts'
@@ -144,6 +145,7 @@ const SUITES = [
   batchSuite,
   unknownTypeSuite,
   topicSuite,
+  topicReplaySuite,
   streamSuite,
   streamClientSuite,
   consumeSuite,

@@ -373,7 +373,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     stream_forget: ['orders'],
     stream_publish: ['n1', 0, 1, 'type\nkey', 'j1', 'type', 'u'],
     topic_change: [8],
-    topic_enqueue: ['t4', '0  9000  key', 't\n\nu', 't5', '', 't\n\nu', 4, 't1', 7, 'none'],
+    topic_enqueue: ['t4', '0  9000  key', 't\n\nu', 't5', '', 't\n\nu', 4, 1, 7, 0],
     topic_describe: [1],
     topic_repair: [10],
     topic_register: [4],

@@ -183,7 +183,7 @@ export class MemoryStore {
       const row =
         queue.topic === null
           ? new JobRow(definition, this.sequence, now)
-          : queue.topic.enter(definition, { sequence: this.sequence, now, jobs: this.jobs })
+          : queue.topic.enter(definition, this.sequence, now)
       this.jobs.set(definition.id, row)
       if (deduplication !== undefined) this.jobKeys.take(row, deduplication, now)
       queue.index.add(row)

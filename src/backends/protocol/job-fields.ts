@@ -51,6 +51,7 @@ export const JOB_FIELDS = {
   keepResultMs:     { sql: { param: 'keep_result_ms' },                 bulk: 'batch', redis: NULL_DEFAULT,                   isRead: true },
   replayOf:         { sql: { param: 'replay_of' },                      bulk: 'unset', redis: NULL_DEFAULT,                   isRead: true },
   keyHash:          { sql: SEPARATE,                                    bulk: 'unset', redis: { default: undefined }, isRead: true },
+  position:         { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: true },
   deduplication:    { sql: { param: 'deduplication', as: 'json' },      bulk: 'unset', redis: SEPARATE,               isRead: false },
   after:            { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },
   children:         { sql: SEPARATE,                                    bulk: 'unset', redis: SEPARATE,               isRead: false },

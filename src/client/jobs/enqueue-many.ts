@@ -10,6 +10,7 @@ import type { JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest } from '../../definitions/job-requests.ts'
 import { type Stages, toStages } from '../dependencies/job-graph.ts'
 import { dependenciesOf, type ParentsContext, registerWithParents, withParents } from '../dependencies/parents.ts'
+import { ReplayPositions } from '../dependencies/replay-positions.ts'
 import { BatchSizeGuard } from './bulk-limit.ts'
 import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { requireAccepted } from './enqueue-errors.ts'
@@ -117,11 +118,12 @@ async function storeGraph(
     context,
     (parent) => !batchIds.has(parent),
   )
+  const positions = new ReplayPositions()
   let stageStart = 0
   for (const { length } of stages) {
     const stage = registered.slice(stageStart, stageStart + length)
     stageStart += length
-    const jobs = await withExistingParents(stage, results, context)
+    const jobs = await withExistingParents(positions.apply(stage), results, context)
     for (const [id, result] of await storeStage(jobs, results, debounced, context)) results.set(id, result)
     // A parent that was not stored as `waiting` may have finished before its children were stored, so check it again.
     const mayHaveFinished = (parent: JobId): boolean => resultState(results.get(parent)) !== 'waiting'
@@ -131,6 +133,7 @@ async function storeGraph(
     )
     const required = context.requiredId === undefined ? undefined : results.get(context.requiredId)
     if (required !== undefined && required.id !== context.requiredId) return [required]
+    await positions.record(jobs, results, context.backend)
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }

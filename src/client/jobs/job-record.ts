@@ -7,7 +7,7 @@ import { originOf, ownMetadata } from '../../core/origin.ts'
 export function toRecord(job: StoredJob): JobRecord {
   const { payload: _payload, output: _output, progress, ...withoutValues } = job
   const { maxAttemptsFixed: _fixed, keepResultMs: _keep, keyHash: _hash, ...withoutSettings } = withoutValues
-  const { blockingParents: _open, children: _children, ...record } = withoutSettings
+  const { blockingParents: _open, children: _children, position: _position, ...record } = withoutSettings
   const { id: scheduleId = null, at: scheduledFor = null } = originOf(record.metadata)?.schedule ?? {}
   const invokedBy = originOf(record.metadata)?.invokedBy
   const hookOf = originOf(record.metadata)?.hookOf

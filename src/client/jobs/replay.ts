@@ -38,7 +38,7 @@ export function replayed(
   if ('input' in options) requireReadable(source.payload)
   const queue = options.queue === undefined ? source.queue : parseName(options.queue, 'queue')
   // In another queue the replay is an ordinary job, so a different topic rejects it.
-  const { keyHash } = queue === source.queue ? source : {}
+  const { keyHash, position } = queue === source.queue ? source : {}
   const { deduplication } = source
   const isDeadlinePast = source.deadlineAt !== null && source.deadlineAt <= clock.now()
   return withHookTrigger({
@@ -63,6 +63,8 @@ export function replayed(
     keepResultMs: source.keepResultMs,
     replayOf: source.id,
     ...(keyHash !== undefined && { keyHash }),
+    // The replays of a graph keep the order of their sources, so no replay is ahead of a replay that it waits for.
+    ...(position !== undefined && { position }),
     // As a unique job, the replay can neither overlap with the key's current job nor overwrite its newer input. A
     // throttle does not apply, because it limits only the enqueues of the application.
     ...(deduplication !== undefined &&

@@ -3,7 +3,7 @@
 --! args: ...5
 --! returns: as job_enqueue; the letter m for every job if the queue is not a topic
 -- Enqueues jobs into a topic. First come id, spec and definition per job, as in job_enqueue. Then come, per job, the
--- hash of its key and the id of the job that it replays (or empty).
+-- hash of its key and the position of the job that it replays (or empty).
 --@include lib/now
 --@include lib/permissions
 --@include jobs/enqueue/enqueue_spec
@@ -14,19 +14,30 @@
 --@include deduplication/unique_rules
 --@end
 
--- A new job goes to the end of its partition. A replay takes the position of its source, or goes before all waiting
--- jobs if the source is no longer retained. topics/partition_queue.lua describes the layouts of `line` and `places`.
+-- A new job goes to the end of its partition. A replay takes the position of its source. topics/partition_queue.lua
+-- describes the layouts of `line` and `places`.
 
--- Returns the partition and position of a replay's source. An old partition is used for as long as it has jobs.
-local function position_of_source(source_id, partition)
-  local placement = redis.call('HGET', places, source_id)
-  if not placement then return partition, string.rep('0', 14) end
-  local source_partition = string.sub(placement, 1, 3)
-  local is_other_generation = string.sub(source_partition, 1, 1) ~= string.sub(partition, 1, 1)
-  local is_old = is_other_generation and first_in_partition(source_partition)
+local function has_job_after(partition, position)
+  local later_positions, partition_end = '(' .. partition .. position .. '~', '(' .. partition .. '~'
+  if redis.call('ZRANGEBYLEX', line, later_positions, partition_end, 'LIMIT', 0, 1)[1] then return true end
   -- The original position of a job that was moved to the front follows its run time.
-  local original_position = #placement > 44 and string.sub(placement, 45, 58) or string.sub(placement, 4, 17)
-  return is_old and source_partition or partition, original_position
+  local first_member = first_in_partition(partition)
+  local placement = first_member and redis.call('HGET', places, string.sub(first_member, 32))
+  return placement and #placement > 44 and string.sub(placement, 45, 58) > position
+end
+
+-- Returns the old partition of a key if its current partition waits for a job with a greater position. That job may
+-- wait for the replay, so the replay must join the old partitions.
+local function old_partition_for(key_hash, position, partitions)
+  local old_generation, old_count = parse_generation(redis.call('HGET', meta, 'before'))
+  if not old_generation then return nil end
+  local step = greatest_common_divisor(old_count, partitions)
+  for old_number = key_hash % step, old_count - 1, step do
+    if has_job_after(old_generation .. string.format('%02x', old_number), position) then
+      return old_generation .. string.format('%02x', key_hash % old_count)
+    end
+  end
+  return nil
 end
 
 -- Keeps a job that has already started at the front of its partition when a replay is inserted before it. The caller
@@ -98,18 +109,19 @@ for index, id in ipairs(ids) do
       run_at = now + spec.delay
     end
     local run_at_text = string.format('%.0f', run_at)
-    local key_hash, source_id = ARGV[count * 3 + index * 2 - 1], ARGV[count * 3 + index * 2]
+    local key_hash, source_position = ARGV[count * 3 + index * 2 - 1], ARGV[count * 3 + index * 2]
     letters[index], is_in_batch[id] = run_at > now and 's' or 'q', true
     local stored_run_at = run_at == now and '' or run_at_text
     local header = now_text .. ' ' .. sequence_text .. ' 0 ' .. spec.deadline .. ' ' .. stored_run_at
     add(hash_fields[defs], id, header .. '\n' .. ARGV[index * 3])
     local partition, position = generation .. string.format('%02x', key_hash % partitions), sequence_text
-    if source_id ~= '' then
-      partition, position = position_of_source(source_id, partition)
+    if source_position ~= '' then
+      position = string.format('%014.0f', source_position)
+      partition = old_partition_for(key_hash, position, partitions) or partition
       keep_started_first(partition, partition .. position .. sequence_text)
     end
     -- Earlier jobs of this call are not in `line` yet.
-    if source_id ~= '' or not first_in_partition(partition) then partitions_needing_head[partition] = true end
+    if source_position ~= '' or not first_in_partition(partition) then partitions_needing_head[partition] = true end
     add(set_members[line], 0, partition .. position .. sequence_text .. id)
     add(hash_fields[places], id, partition .. position .. sequence_text .. string.format('%013.0f', run_at))
     add(set_members[aside], sequence_text, id)

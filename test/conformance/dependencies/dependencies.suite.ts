@@ -490,7 +490,8 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
         expect(line).toMatchObject({ depth: 2, head: { id: head.id, state: 'waiting' } })
         expect(await tell(raw, parent.id, head.id, 'completed')).toBe('released')
         expect((await claim(raw, heads)).map(({ id }) => id)).toEqual([head.id])
-        const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id })
+        const { position = 0 } = (await raw.call('job.get', { ids: [head.id] })).jobs[0] ?? {}
+        const other = await putAfter(raw, [parent], { ...topic, replayOf: head.id, position })
         expect(await tell(raw, parent.id, other.id, 'failed')).toBe('cancelled')
         expect(await claim(raw, heads)).toEqual([])
         expect(await stateOf(raw, follower)).toBe('queued')

@@ -13,6 +13,7 @@ import {
   SERIES_BUCKETS,
   type StoredJob,
 } from '#dist/src/backends/protocol/index.js'
+import type { JobDefinition } from '#dist/src/core/job.js'
 
 export interface Lease {
   readonly id: string
@@ -90,9 +91,9 @@ export class Pair {
     return retentionMs === null && this.isForgetful ? 100 : retentionMs
   }
 
-  async send<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
+  async send<T extends MessageType>(type: T, request: Request<T>, memoryRequest = request): Promise<Reply<T>> {
     this.log.push(`${this.clock.now()} ${type} ${JSON.stringify(request)}`)
-    const expected = this.asTold(this.ask(type, request))
+    const expected = this.asTold(this.ask(type, memoryRequest))
     const actual = await this.subject.call(type, request).catch((cause: unknown) => {
       throw new Error(this.story, { cause })
     })
@@ -102,6 +103,19 @@ export class Pair {
     if (type === 'job.ackAndClaim' && this.subject.isBehind?.(answers) === true)
       await this.catchUp(request as Request<'job.ackAndClaim'>)
     return actual
+  }
+
+  /** Gives each replay the position of its source, as the client does. Each store numbers positions in its own way. */
+  async enqueueReplays(jobs: readonly JobDefinition[]): Promise<void> {
+    const ids = jobs.map(({ id, replayOf }) => replayOf ?? id)
+    const withPositions = ({ jobs: sources }: Reply<'job.get'>): Request<'job.enqueue'> => ({
+      jobs: jobs.map((job, index) => {
+        const position = job.keyHash === undefined ? undefined : sources[index]?.position
+        return position === undefined ? job : { ...job, position }
+      }),
+    })
+    const request = withPositions(await this.subject.call('job.get', { ids }))
+    await this.send('job.enqueue', request, withPositions(this.ask('job.get', { ids })))
   }
 
   /** Removes the fields that the store does not report. */
@@ -165,10 +179,11 @@ export class Pair {
     const expected = await pagesOf(async (request) => this.ask('job.list', request), query)
     const actual = await pagesOf((request) => this.subject.call('job.list', request), query)
     expect(actual.map(({ length }) => length)).toEqual(expected.map(({ length }) => length))
-    const [all, reference] = [actual, expected].map((pages) => ({ jobs: pages.flat(), cursor: null }))
+    const asReply = (pages: readonly Page[]): Reply<'job.list'> => ({ jobs: pages.flat(), cursor: null })
+    const [all, reference] = [asReply(actual), asReply(expected)]
     const answers = { type: 'job.list', request: { ...query, cursor: null }, actual: all, expected: reference }
     const excused = this.subject.excuse?.(answers as unknown as Answers) ?? all
-    expect(excused, `${this.story}\n${JSON.stringify(query)}`).toEqual(reference)
+    expect(normal(excused), `${this.story}\n${JSON.stringify(query)}`).toEqual(normal(reference))
   }
 }
 
@@ -206,6 +221,10 @@ async function pagesOf(
 
 const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)
 
+/** Only the order of positions is the same on all stores, and claims compare that order. */
+const withoutPositionValue = (job: object | null): object | null =>
+  job !== null && 'position' in job ? { ...job, position: typeof job.position } : job
+
 /** Sorts lists that the protocol leaves unordered, and drops empty queue entries. */
 function normal(reply: Reply<MessageType>): unknown {
   if ('claimResults' in reply) {
@@ -218,6 +237,7 @@ function normal(reply: Reply<MessageType>): unknown {
     })
     return { ...reply, claimResults: reply.claimResults.map(normalGrant) }
   }
+  if ('jobs' in reply) return { ...reply, jobs: reply.jobs.map(withoutPositionValue) }
   if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort(byText) }
   if ('workers' in reply) return { ...reply, workers: [...reply.workers].sort(byText) }
   if ('policies' in reply) return { ...reply, policies: [...reply.policies].sort(byText) }

@@ -55,7 +55,7 @@ const enqueueWith = (plain: Omit<JobDefinition, 'id' | 'queue' | 'runAt' | 'dead
           ...(keyHash !== undefined && { keyHash }),
         }
       })
-      await pair.send('job.enqueue', { jobs })
+      await pair.enqueueReplays(jobs)
     }),
   )
 

@@ -101,6 +101,12 @@ export class RowQueue {
     return entries.flatMap((entry) => (entry !== undefined && this.isLive(entry) ? [entry.row] : []))
   }
 
+  /** Whether a live row matches. The search starts at the back, and takes linear time if no row matches. */
+  some(matches: (row: JobRow) => boolean): boolean {
+    const isMatch = (entry?: Entry): boolean => entry !== undefined && this.isLive(entry) && matches(entry.row)
+    return this.inOrder.findLastIndex(isMatch) >= 0 || this.heap.data.some(isMatch)
+  }
+
   /** Returns up to `max` live rows from near the front, in no particular order. */
   sample(max: number): readonly JobRow[] {
     const rows: JobRow[] = []

@@ -116,6 +116,7 @@ export function toStoredJob(row: JobRow, withValues: boolean): StoredJob {
     ...(row.state === 'waiting' && view.followUpOf !== null && { followUpOf: view.followUpOf }),
     partition: row instanceof TopicRow ? row.partitionQueue.partition : null,
     ...(definition.keyHash !== undefined && { keyHash: definition.keyHash }),
+    ...(row instanceof TopicRow && { position: row.position }),
     workerId: view.workerId,
     leaseEpoch: view.leaseEpoch === 0 ? null : view.leaseEpoch,
     leaseExpiresAt: isRunning ? view.leaseExpiresAt : null,

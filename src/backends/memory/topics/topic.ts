@@ -2,10 +2,9 @@
  * One topic of the memory store, with a queue for each partition. Only the head of a partition, its first unfinished
  * job, can start. No other job in the partition can start until the head has finished.
  */
-import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
+import { isTerminal, type JobDefinition } from '../../../core/job.ts'
 import { partitionOf, partitionsBefore } from '../../../partitions/partition.ts'
 import type { PartitionBacklog, Topic } from '../../protocol/index.ts'
-import { queueOf } from '../../shared/retention.ts'
 import { type DeferredTypes, isBefore, type ReadyRows } from '../jobs/deferred-types.ts'
 import { JobRow } from '../jobs/row.ts'
 import { type Order, RowQueue } from '../jobs/row-heap.ts'
@@ -58,15 +57,13 @@ class PartitionQueue {
     this.rows.markStale()
   }
 
+  hasJobAfter(position: number): boolean {
+    return this.rows.some((row) => positionOf(row) > position)
+  }
+
   get depth(): number {
     return this.rows.size
   }
-}
-
-interface Arrival {
-  readonly sequence: number
-  readonly now: number
-  readonly jobs: ReadonlyMap<JobId, JobRow>
 }
 
 export class TopicPartitions {
@@ -98,22 +95,26 @@ export class TopicPartitions {
     return false
   }
 
-  /** Adds a job at the end of its partition. A replay takes the position of the original job. */
-  enter(definition: JobDefinition, { sequence, now, jobs }: Arrival): TopicRow {
-    const { keyHash = 0, replayOf } = definition
-    const source = replayOf === null ? undefined : jobs.get(replayOf)
-    const original = source instanceof TopicRow ? source : null
-    const drainingPartition = this.oldPartitions.find(
-      (each) => each === original?.partitionQueue && each.head !== undefined,
-    )
-    const partitionQueue =
-      drainingPartition ??
-      (this.currentPartitions[partitionOf(keyHash, this.currentPartitions.length)] as PartitionQueue)
-    // The original may have been removed by retention. It preceded all waiting jobs, so the replay then goes first.
-    const position = replayOf !== null && queueOf(replayOf) === this.topic ? (original?.position ?? 0) : sequence
+  /** Adds a job at the end of its partition, or at the position that a replay passes. */
+  enter(definition: JobDefinition, sequence: number, now: number): TopicRow {
+    const { keyHash = 0, position = sequence } = definition
+    const isOld = definition.position !== undefined && this.precedesOldJob(keyHash, position)
+    const partitions = isOld ? this.oldPartitions : this.currentPartitions
+    const partitionQueue = partitions[partitionOf(keyHash, partitions.length)] as PartitionQueue
     const row = new TopicRow(definition, { sequence, now, partitionQueue, position })
     partitionQueue.push(row)
     return row
+  }
+
+  /**
+   * Whether the current partition of a key waits for a job with a greater position. That job may wait for the replay, so
+   * the replay must join the old partitions.
+   */
+  private precedesOldJob(keyHash: number, position: number): boolean {
+    if (!this.isDraining) return false
+    const counts = { before: this.oldPartitions.length, count: this.currentPartitions.length }
+    const awaited = partitionsBefore(partitionOf(keyHash, counts.count), counts)
+    return awaited.some((old) => this.oldPartitions[old]?.hasJobAfter(position))
   }
 
   /** Returns the earliest `runAt` of the queued heads, or Infinity if there are none. */

@@ -1,20 +1,22 @@
--- Inserts topic jobs (see job_enqueue). A replay takes the position of its `source`. After repartitioning, it also goes
--- to the source's old partition queue, unless that is empty. If the source is not retained, the replay goes before all
--- waiting jobs. `line` is the job's partition queue, and `place` is its position there.
+-- Inserts topic jobs (see job_enqueue). `line` is the job's partition queue, and `place` is its position there.
+-- A replay passes the position of its source. After a repartition, a current partition waits for the old partitions
+-- with the same number modulo the greatest common divisor of the two counts. If one of those has a job with a greater
+-- position, that job may wait for the replay, so the replay joins the old partitions. Each partition count has its own
+-- range of 256 lines.
 --! rows: id text, queue text, key text, type text, priority integer, run_at bigint, delay_ms bigint, deadline_at bigint
 --! rows: timeout_ms bigint, max_attempts integer, max_attempts_fixed integer, max_crashes integer, retry json
 --! rows: metadata json, trace_id text, replay_of text, keep_result_ms bigint, payload value, concurrency_key text
---! rows: admitted integer, key_hash bigint, source text, deduplication json, is_parent integer
+--! rows: admitted integer, key_hash bigint, place bigint, deduplication json, is_parent integer
 WITH clock AS MATERIALIZED (SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now),
 input AS MATERIALIZED (
   SELECT
     input.*,
     coalesce(input.run_at, clock.now + input.delay_ms) AS eligible_at,
-    clock.now, topic.first_line, topic.partitions
+    clock.now, topic.first_line, topic.partitions, topic.partitions_before
   FROM clock, unnest(:rows) WITH ORDINALITY AS input (
     id, lane, key, type, priority, run_at, delay_ms, deadline_at, timeout_ms, max_attempts, max_attempts_fixed,
     max_crashes, retry, metadata, trace_id, replay_of, keep_result_ms, payload, concurrency_key, admitted, key_hash,
-    source, deduplication, is_parent, i
+    place, deduplication, is_parent, i
   )
   JOIN holdfast.topic AS topic ON topic.ns = :ns AND topic.lane = input.lane
   -- A topic with an enqueue rate limit accepts only admitted jobs.
@@ -51,24 +53,21 @@ inserted_jobs AS (
     CASE WHEN left(payload, 2) = E'\\x' THEN decode(substr(payload, 3), 'hex') END,
     deduplication,
     CASE WHEN deduplication IS NOT NULL OR is_parent = 1 THEN true END,
-    concurrency_key, true, key_hash,
-    CASE WHEN input.source IS NOT NULL THEN coalesce(source.place, source.seq, 0) END,
+    concurrency_key, true, key_hash, input.place,
     CASE
-      WHEN source.line < first_line
+      WHEN input.place IS NOT NULL
         AND EXISTS (
-          SELECT FROM holdfast.job AS other
-          WHERE other.ns = :ns AND other.lane = input.lane AND other.line = source.line
+          SELECT
+          FROM holdfast.job AS other
+          WHERE other.ns = :ns AND other.lane = input.lane
+            AND other.line >= first_line - 256 AND other.line < first_line
+            AND (other.line % 256 - input.key_hash) % gcd(partitions, partitions_before) = 0
+            AND coalesce(other.place, other.seq) > input.place
         )
-        THEN source.line
+        THEN first_line - 256 + (key_hash % partitions_before)::integer
       ELSE first_line + (key_hash % partitions)::integer
     END
   FROM input
-  LEFT JOIN LATERAL (
-    SELECT archive.seq, archive.place, archive.line
-    FROM holdfast.archive AS archive
-    WHERE archive.ns + 0 = :ns AND archive.id = input.source
-    LIMIT 1
-  ) AS source ON true
   WHERE key IS NULL
     OR input.id IN (SELECT id FROM inserted_keys)
   ORDER BY i

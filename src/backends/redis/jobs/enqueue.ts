@@ -158,11 +158,10 @@ async function storeTopicJobs(context: EnqueueContext, queue: string, all: Batch
   const { jobs, results } = all
   for (const chunk of chunksOf(all.chunk, BATCH.enqueueJobs, estimateBytes)) {
     if (!(await session.detectTopic(queue))) return reportMisplaced(context, all, { isTopic: false })
-    // Per job, topic_enqueue.lua takes the hash of its ordering key and the id of the job that it replays.
+    // Per job, topic_enqueue.lua takes the hash of its ordering key and the position of a replay.
     const topicArguments = chunk.flatMap(({ index }) => {
-      const { keyHash = 0, replayOf = null } = jobs[index] ?? {}
-      const source = replayOf === null ? null : localId(replayOf)
-      return [keyHash, source?.queue === queue ? source.local : '']
+      const { keyHash = 0, position = '' } = jobs[index] ?? {}
+      return [keyHash, position]
     })
     const args = chunkArguments(chunk)
     const batchJobs = chunkJobs({ ...all, chunk })

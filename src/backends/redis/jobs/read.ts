@@ -34,6 +34,10 @@ function stateOf(run: Run | null, setLetter: string, dueAt: number | null): JobS
 const partitionOf = (placement: string | null): number | null =>
   placement === null ? null : Number.parseInt(placement.slice(1, 3), 16)
 
+/** A started job that was moved to the front has its position after its run time (see `partition_queue.lua`). */
+const positionOf = (placement: string): number =>
+  Number(placement.length > 44 ? placement.slice(44, 58) : placement.slice(3, 17))
+
 interface JobIdentity {
   readonly id: string
   readonly queue: string
@@ -83,6 +87,7 @@ function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisR
     replayOf: options.replayOf ?? null,
     partition: partitionOf(placement),
     ...(options.keyHash !== undefined && { keyHash: options.keyHash }),
+    ...(placement !== null && { position: positionOf(placement) }),
     ...(options.deduplication !== undefined && { deduplication: options.deduplication }),
     ...(followedId !== null && { followUpOf: `${queue}/${followedId}` }),
     workerId: run?.workerId ?? null,
@@ -149,8 +154,15 @@ export function readJobs(
   const { letter, count } = READS[detail]
   return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
     const locals = chunk.map(({ local }) => local)
-    const rows = listOf(await session.runOnJobs('job_read', queue, [letter, ...locals], hasNone))
+    const readRows = async (): Promise<readonly RedisReply[]> =>
+      listOf(await session.runOnJobs('job_read', queue, [letter, ...locals], hasNone))
+    let rows = await readRows()
     const placements = session.isTopic(queue) ? await readPlacements(session, queue, locals) : []
+    // A job that was deleted between the two reads must not be returned, because its replay would have no position.
+    if (placements.some((placement, index) => placement === null && rows[index] !== null)) {
+      const remaining = await readRows()
+      rows = rows.map((row, index) => (placements[index] === null && remaining[index] === null ? null : row))
+    }
     return chunk.map(({ item: id }, position) => {
       const row = rows[position] ?? null
       return row === null ? null : decodeJob({ id, queue, placement: placements[position] ?? null }, listOf(row))

@@ -1,7 +1,6 @@
 /** Enqueues jobs. If a live or archived job already has the id or idempotency key, the result names that job. */
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { queueOf } from '../../shared/retention.ts'
 import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { childBlockRow, isWaiting } from '../dependencies/child.ts'
 import { registerChildren } from '../dependencies/parent.ts'
@@ -121,11 +120,9 @@ function* insertWith(
   }
 }
 
-/** Returns the parameters of `topic_enqueue`. A replay takes the position of its `source` in the partition. */
+/** Returns the parameters of `topic_enqueue`. */
 function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
-  const { keyHash, replayOf, queue } = job
-  const source = replayOf !== null && queueOf(replayOf) === queue ? replayOf : null
-  return { ...enqueueRow(job, isAdmitted), key_hash: keyHash, source }
+  return { ...enqueueRow(job, isAdmitted), key_hash: job.keyHash, place: job.position ?? null }
 }
 
 /** Finds the jobs that an earlier send of this request created and that have finished since. */

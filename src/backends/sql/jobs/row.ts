@@ -92,6 +92,8 @@ export interface JobRow {
   readonly output: unknown
   /** The job's partition queue. Null unless the job belongs to a topic. */
   readonly line: number | null
+  /** The job's position in its partition queue. Null means that the position is `seq`. */
+  readonly place: number | null
   readonly key_hash: number | null
   readonly deduplication: string | null
 }
@@ -212,7 +214,7 @@ export function readJob(row: JobRow): StoredJob {
     traceId: row.trace_id,
     replayOf: row.replay_of,
     partition: row.line === null ? null : partitionOfLine(row.line),
-    ...(row.key_hash !== null && { keyHash: row.key_hash }),
+    ...(row.key_hash !== null && { keyHash: row.key_hash, position: row.place ?? row.seq }),
     ...(row.deduplication !== null && readDeduplication(row)),
     workerId: row.worker_id,
     leaseEpoch: row.lease_epoch === 0 ? null : row.lease_epoch,

@@ -6,4 +6,4 @@ SELECT
   max_attempts_fixed, crashes, max_crashes, retry, idempotency_key,
   CASE WHEN concurrency_key >= char(2) THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested, last_failure,
-  progress, line, key_hash, deduplication
+  progress, line, place, key_hash, deduplication

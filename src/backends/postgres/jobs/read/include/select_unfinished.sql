@@ -6,6 +6,6 @@ SELECT
   max_attempts_fixed::integer, crashes, max_crashes, retry::text, idempotency_key,
   CASE WHEN concurrency_key >= E'\x02' THEN concurrency_key ELSE own_key END AS concurrency_key,
   metadata::text, trace_id, replay_of, keep_result_ms, lease_epoch, worker_id, started_at, cancel_requested::integer,
-  last_failure::text, line, key_hash, deduplication,
+  last_failure::text, line, place, key_hash, deduplication,
   CASE WHEN progress_bytes IS NULL THEN progress::text ELSE E'\\x' || encode(progress_bytes, 'hex') END AS progress,
   lease_expires_at, NULL::bigint AS finished_at, NULL::text AS dlq_code
