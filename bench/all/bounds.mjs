@@ -28,7 +28,7 @@ export const BOUNDS = {
   'redis/stream':
     'The Redis server is the bottleneck. In the same run, sending pipelined `XADD` commands without Holdfast is no faster.',
   'redis/feed':
-    "The job event feed doubles the Redis server's work for a job with an empty handler. Each event is first written next to its queue, then read back and appended to the `$jobs` stream. Lua code takes 80 % of the time in scripts, and Redis commands take the rest.",
+    "The feed raises the Redis server's work for a job with an empty handler by 60 to 70 %. Two thirds of the increase comes from relaying events to the `$jobs` stream, which takes one `XADD` per event. A script that only sends those commands costs almost three quarters as much as the relay script.",
   'redis/steps':
     "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
   'postgres/process/100':

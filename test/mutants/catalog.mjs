@@ -301,6 +301,7 @@ export const MUTANTS = [
     suite: 'test/conformance/streams/stream.suite.ts',
   },
   { guard: 'redis-feed-relays-once', change: 'true', test: 'test/redis/feed.test.ts' },
+  { guard: 'redis-feed-ack-refuses-dependencies', change: 'false', test: 'test/redis/dependencies.test.ts' },
   { guard: 'postgres-publish-locks-partition', change: 'drop', test: 'test/postgres/stream.test.ts' },
 
   // Deduplication on the SQL stores

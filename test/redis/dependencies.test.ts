@@ -54,6 +54,28 @@ it('discovers a dependency from another process before finishing the parent, and
   await sound()
 })
 
+it('discovers a dependency from another process in a queue that had only the feed', async () => {
+  const [worker, producer] = [await open(), await open()]
+  const feed = { stream: '$jobs', partitions: 1, keep: null, isFeedEnabled: true }
+  await worker.call('stream.describe', { changes: [feed], names: [] })
+  const [first, parent] = [await put(worker), await put(worker)]
+  // The reply to this ack tells the worker that the queue has no dependencies.
+  await settle(worker, completeUnkept(await claimOne(worker)))
+  const lease = await claimOne(worker)
+  const child = await putAfter(producer, [parent], { queue: 'far' })
+  const reply = await worker.call('job.ackAndClaim', { acks: [completeUnkept(lease)], claims: [], resend: false })
+  expect(reply).toMatchObject({
+    ackResults: ['applied'],
+    finishedParents: [{ parent: parent.id, children: [child.id] }],
+  })
+  expect(await stored(worker, parent.id)).toMatchObject({ state: 'completed', output: '"done"' })
+  const { pages } = await worker.call('stream.read', { reads: [{ stream: '$jobs', partition: 0, after: 0, limit: 9 }] })
+  expect(pages[0]?.events.map(({ type, key }) => `${type} ${key}`)).toEqual([
+    `completed ${first.id}`,
+    `completed ${parent.id}`,
+  ])
+})
+
 it('removes all dependency keys from a queue when its last dependency is gone', async () => {
   const backend = await open()
   const parent = await put(backend)

@@ -4,11 +4,13 @@
  */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import type { Ack } from '#dist/src/backends/protocol/index.js'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { RedisStore } from '#dist/src/backends/redis/store.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
+import { claimOf, complete, retryIn } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { open } from './opening.ts'
 import { job } from './support.ts'
@@ -97,6 +99,34 @@ it('relays an event once when a process reads and describes the feed concurrentl
   const reads = [{ stream: FEED, partition: 0, after: 0, limit: 1 }]
   await Promise.all([one.handlers['stream.read']({ reads }), keysIn(one)])
   expect(run.mock.calls.filter(([{ name }]) => name === 'feed_relay')).toHaveLength(1)
+})
+
+it.each([0, null])('gives each job of a large ack its own type and attempt (retention %s)', async (retentionMs) => {
+  const { handlers } = processOf({ name: '' })
+  const feed = { stream: FEED, partitions: 1, keep: null, isFeedEnabled: true, reportsAllChanges: true }
+  await handlers['stream.describe']({ changes: [feed], names: [] })
+  const jobs = Array.from({ length: 45 }, (_, index) => job(`${index}`, { type: `type-${index % 4}` }))
+  await handlers['job.enqueue']({ jobs })
+  const ackAndClaim = (acks: readonly Ack[]) =>
+    handlers['job.ackAndClaim']({ acks, claims: [claimOf({ queues: ['mail'], limit: 45 })], resend: false })
+  const firstLeases = (await ackAndClaim([])).claimResults[0]?.jobs ?? []
+  const retried = firstLeases.filter((_, index) => index % 3 === 0)
+  const secondLeases = (await ackAndClaim(retried.map((lease) => retryIn(lease, 0)))).claimResults[0]?.jobs ?? []
+  expect(secondLeases).toHaveLength(15)
+  // The first job is acknowledged with its stale token, so the completed jobs are offset from the acks.
+  const leases = firstLeases.map((lease) => secondLeases.slice(1).find(({ id }) => id === lease.id) ?? lease)
+  const { ackResults } = await ackAndClaim(leases.map((lease) => ({ ...complete(lease), retentionMs })))
+  expect(ackResults).toEqual(jobs.map((_, index) => (index === 0 ? 'leaseLost' : 'applied')))
+
+  const { pages } = await handlers['stream.read']({ reads: [{ stream: FEED, partition: 0, after: 0, limit: 1_000 }] })
+  const values = pages[0]?.events.map(({ payload }) => JSON.parse(String(payload))) ?? []
+  for (const [index, { id, type }] of jobs.entries()) {
+    const attempt = index % 3 === 0 ? 2 : 1
+    const change = { id, type, attempt, lane: 'mail', at: expect.any(Number) }
+    const expected = [{ ...change, state: 'running' }, ...(index === 0 ? [] : [{ ...change, state: 'completed' }])]
+    expect(values.filter((value) => value.id === id).slice(-expected.length)).toEqual(expected)
+  }
+  expect(values.filter(({ state }) => state === 'completed')).toHaveLength(44)
 })
 
 it('keeps writing events for a queue that was dropped and recreated', async () => {

@@ -96,7 +96,8 @@ export class RedisSession {
 
   /**
    * Runs a script that may finish jobs. In a queue with dependencies, the plain variant fails with HOLDFAST_LINKED and
-   * changes nothing. This process then remembers the queue and runs the dependency-aware variant.
+   * changes nothing. So does an ack that was encoded for a queue with only the feed. This process then remembers the
+   * queue and runs the dependency-aware variant.
    */
   async runFinishing(name: ScriptName, queue: string, args: ScriptArguments): Promise<RedisReply> {
     const argsOf = typeof args === 'function' ? args : () => args
@@ -123,7 +124,7 @@ export class RedisSession {
     extraKey: string | null = null,
   ): Promise<RedisReply> {
     const queueKeys = this.keys(queue)
-    if (this.dependencyQueues.has(queue) || name === 'dependency_notify') {
+    if (this.dependencyQueues.needsVariant(queue) || name === 'dependency_notify') {
       const variant = loadDependencyCatalog(queueKeys.isTopic).ending.get(name)
       if (variant !== undefined) return this.runWithDependencies(variant, queueKeys, args)
     }

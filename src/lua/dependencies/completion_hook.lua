@@ -83,7 +83,6 @@ local function after_jobs_completed(ids, parent_texts, is_retained)
       if not is_retained then unretained[#unretained + 1] = id end
     end
   end
-  record_all_finished(ids, 'C')
   write('HDEL', parents, childless)
   if next(finished) then complete_trigger_parents(ids, finished, is_retained) end
   if next(finished) then

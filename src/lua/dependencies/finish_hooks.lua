@@ -90,7 +90,7 @@ end
 
 -- Runs before jobs are deleted. A parent is only deleted on request, and counts as cancelled if it had not finished.
 local function before_jobs_deleted(ids)
-  record_all_finished(ids, 'K')
+  record_deleted(ids)
   for index, text in ipairs(read('HMGET', parents, ids)) do
     local id, parent = ids[index], parse_parent(text)
     if text and has_mark(parent, 'n') then

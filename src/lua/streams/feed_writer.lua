@@ -22,8 +22,33 @@ function feed_writer.add_event(id, state, attempts, code)
   if job_type then add(feed_writer.buffer, id, state .. attempts .. '\n' .. code .. '\n' .. job_type) end
 end
 
+-- Like `add_event`, for many jobs without a code. `run_texts` holds their `run` records, and `states` is one letter for
+-- all jobs or a list of letters.
+function feed_writer.add_events(ids, run_texts, states)
+  -- A definition contains the job's input, so only a few are read at once.
+  local DEFINITIONS_PER_READ = 20
+  local buffer, find, match = feed_writer.buffer, string.find, string.match
+  local length, shared_state = #buffer, type(states) == 'string' and states
+  for offset = 0, #ids - 1, DEFINITIONS_PER_READ do
+    local last = math.min(offset + DEFINITIONS_PER_READ, #ids)
+    local definitions = redis.call('HMGET', defs, unpack(ids, offset + 1, last))
+    for index = offset + 1, last do
+      local def, run_text = definitions[index - offset], run_texts[index]
+      -- A plain search skips the header and the token faster than a pattern does.
+      local header_end = def and find(def, '\n', 1, true)
+      if header_end then
+        local token_end = run_text and find(run_text, '|', 1, true)
+        local attempts = token_end and match(run_text, '^%d+', token_end + 1) or '0'
+        buffer[length + 1] = ids[index]
+        buffer[length + 2] = (shared_state or states[index]) .. attempts .. '\n' .. match(def, '^\n[^\n]*', header_end)
+        length = length + 2
+      end
+    end
+  end
+end
+
 function feed_writer.write()
-  if feed_writer.moves then feed_writer.flush_moves() end
+  if feed_writer.flush_moves then feed_writer.flush_moves() end
   local buffer = feed_writer.buffer
   for first = 1, #buffer, CHUNK do
     redis.call('XADD', feed, '*', unpack(buffer, first, math.min(first + CHUNK - 1, #buffer)))

@@ -24,28 +24,34 @@ export function readFinishedParents(queue: string, reply: RedisReply | undefined
 }
 
 export class DependencyQueues {
-  private readonly queues = new Set<string>()
+  /** The queues whose jobs must finish through the dependency variants of scripts, and the reason. */
+  private readonly queues = new Map<string, 'dependencies' | 'feed'>()
   /** Every message that can finish jobs empties this buffer, so it needs no limit. */
   private finishedParents: FinishedParent[] = []
   /** Called when a script has written feed events in a queue. */
   onFeedWritten: (queue: string) => void = () => {}
 
   has(queue: string): boolean {
+    return this.queues.get(queue) === 'dependencies'
+  }
+
+  needsVariant(queue: string): boolean {
     return this.queues.has(queue)
   }
 
   add(queue: string): void {
-    this.queues.add(queue)
+    this.queues.set(queue, 'dependencies')
   }
 
   /**
-   * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, 1 if the queue
-   * has no dependencies left, and 1 if it wrote feed events.
+   * Reads the values that a dependency-aware script appends to its reply: the parents that it finished, what the
+   * queue still has (0 dependencies, 1 neither, 2 only the feed), and 1 if it wrote feed events.
    */
-  readReply(queue: string, [parentEntries, isOver, hasWrittenFeed]: readonly RedisReply[]): void {
+  readReply(queue: string, [parentEntries, remaining, hasWrittenFeed]: readonly RedisReply[]): void {
     if (hasWrittenFeed === 1) this.onFeedWritten(queue)
     this.finishedParents.push(...readFinishedParents(queue, parentEntries))
-    if (isOver === 1) this.queues.delete(queue)
+    if (remaining === 1) this.queues.delete(queue)
+    else this.queues.set(queue, remaining === 2 ? 'feed' : 'dependencies')
   }
 
   /** Empties the buffer of finished parents into the reply of a message that may have finished them. */

@@ -166,14 +166,21 @@ export class Feed {
     for (const [id, fields] of entries) {
       const entryId = textOf(id)
       const paddedId = padStreamId(entryId)
-      const pairs = listOf(fields).map(textOf)
+      const pairs = listOf(fields)
+      // The events of an entry mostly differ only in the job's id, so each distinct change is encoded once.
+      const changes = new Map<string, EncodedChange>()
       for (let index = 0; index + 1 < pairs.length; index += 2) {
-        const job = decodeChange(queue, pairs[index] ?? '', { text: pairs[index + 1] ?? '', entryId })
-        const partition = partitionOf(hashOfKey(job.id), partitionCount)
-        const event = packEvent({ partition, type: job.state, key: job.id, payload: JSON.stringify(toStored(job)) })
+        const [jobId, text] = [`${queue}/${textOf(pairs[index])}`, textOf(pairs[index + 1])]
+        let change = changes.get(text)
+        if (change === undefined) {
+          change = encodeChange(queue, text, entryId)
+          changes.set(text, change)
+        }
+        const partition = partitionOf(hashOfKey(jobId), partitionCount)
+        const payload = `{"id":${JSON.stringify(jobId)},${change.jsonAfterId}`
         const args = argsByPartition.get(partition) ?? [queue]
         argsByPartition.set(partition, args)
-        args.push(paddedId, ...event)
+        args.push(paddedId, ...packEvent({ partition, type: change.state, key: jobId, payload }))
       }
     }
     const replies = await Promise.all(
@@ -193,15 +200,17 @@ const padStreamId = (id: string): string =>
     .map((part) => part.padStart(16, '0'))
     .join('-')
 
-/** Decodes an outbox event. `entryId` is the entry's stream id, which starts with the timestamp. */
-function decodeChange(
-  queue: string,
-  id: string,
-  { text, entryId }: { readonly text: string; readonly entryId: string },
-): Omit<JobChange, 'lane'> {
+interface EncodedChange {
+  readonly state: JobState
+  /** The JSON of the event's value, without the opening brace and the `id` field. */
+  readonly jsonAfterId: string
+}
+
+/** Converts the text of an outbox event. `entryId` is the entry's stream id, which starts with the timestamp. */
+function encodeChange(queue: string, text: string, entryId: string): EncodedChange {
   const [stateAndAttempt = '', code = '', type = ''] = text.split('\n')
   const state = meaningOf(STATES, stateAndAttempt[0])
-  const at = Number.parseInt(entryId, 10)
-  const [jobId, attempt] = [`${queue}/${id}`, Number(stateAndAttempt.slice(1))]
-  return { id: jobId, queue, type, state, attempt, ...(code !== '' && { code }), at }
+  const [attempt, at] = [Number(stateAndAttempt.slice(1)), Number.parseInt(entryId, 10)]
+  const change: Omit<JobChange, 'id' | 'lane'> = { queue, type, state, attempt, ...(code !== '' && { code }), at }
+  return { state, jsonAfterId: JSON.stringify(toStored(change)).slice(1) }
 }

@@ -33,7 +33,7 @@ local function unapplied_result(id, run_text, token, kind)
   return 's'
 end
 
--- Completes jobs that are not retained. The arguments are pairs of id and token.
+-- Completes jobs that are not retained, in a queue without dependencies. The arguments are pairs of id and token.
 local function ack_unretained(count)
   local ids, completed_ids, completed_count, result_offset, args = {}, {}, 0, #ack_results, ARGV
   for index = 1, count do
@@ -45,6 +45,10 @@ local function ack_unretained(count)
     if run_text and holds_lease(run_text, token) then
       completed_count = completed_count + 1
       ack_results[result_offset + index], completed_ids[completed_count] = 'a', id
+--@if dependencies
+      -- Compacts the list in place, so that it matches `completed_ids`.
+      run_texts[completed_count] = run_text
+--@end
     else
       ack_results[result_offset + index] = unapplied_result(id, run_text, token, 'complete')
     end
@@ -53,5 +57,8 @@ local function ack_unretained(count)
   if #completed_ids == 0 then return end
   -- These acks are applied first, so the list is still empty.
   completed_leases = completed_ids
-  delete_jobs(completed_ids)
+--@if dependencies
+  record_completed(completed_ids, run_texts)
+--@end
+  delete_records(completed_ids)
 end

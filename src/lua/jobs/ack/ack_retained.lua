@@ -14,8 +14,8 @@ local function ack_retained()
   end
 --@if dependencies
   -- Completions with keep_ms 0 come here too, because a parent must be stored with its output for its children.
-  local is_retained, parent_texts = keep_ms ~= '0', {}
-  for index, parent_text in ipairs(read('HMGET', parents, ids)) do
+  local is_retained, parent_texts, completed_runs = keep_ms ~= '0', {}, {}
+  for index, parent_text in ipairs(redis.call('EXISTS', parents) == 1 and read('HMGET', parents, ids) or {}) do
     parent_texts[ids[index]] = parent_text
   end
   if not is_retained then keep_ms = '' end
@@ -33,8 +33,9 @@ local function ack_retained()
       completed_ids[#completed_ids + 1] = id
       local is_stored = true
 --@if dependencies
+      completed_runs[#completed_ids] = run_text
       -- The mark n after the state letter of a parent record means that the job has children.
-      local has_children = string.find(parent_texts[id] or '', '^.%l*n')
+      local has_children = parent_texts[id] and string.find(parent_texts[id], '^.%l*n')
       is_stored = is_retained or has_children
       -- With keepResult: 0 the output is stored only for children to read.
       if not has_children and keep_output_ms == '0' then output = '' end
@@ -75,6 +76,7 @@ local function ack_retained()
   write('ZADD', keep_outputs, output_expiries)
   free_keys(completed_ids)
 --@if dependencies
+  record_completed(completed_ids, completed_runs)
   after_jobs_completed(completed_ids, parent_texts, is_retained)
 --@end
 end

@@ -38,6 +38,14 @@ args_read = other_acks_offset
 local other_acks = read_other_acks(tonumber(other_count))
 args_read = updates_offset
 local paused, placeholder_count, limits_text, waited_until = check_keys()
+--@if dependencies
+-- A queue that has only the feed takes unretained completions. They lack the output that a parent must store for its
+-- children, so the client sends them again as retained completions if the queue has gained dependencies.
+-- @guard redis-feed-ack-refuses-dependencies
+if unretained_count ~= '0' and redis.call('EXISTS', parents, waits) > 0 then
+  return redis.error_reply('HOLDFAST_LINKED the queue has jobs with dependencies')
+end
+--@end
 -- Parse the limits now, so that corrupt limits fail the call before any write.
 if limits_text then limited_claims(limits_text) end
 local is_plain_fifo = not (#other_acks > 0 or has_secondary_sets or has_ready or placeholder_count > 0 or limits_text)
