@@ -2,7 +2,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, isHoldfastError } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { channelOf } from '#dist/src/backends/postgres/notify/channel.js'
+import { channelOf, markOf } from '#dist/src/backends/postgres/notify/channel.js'
+import { systemClock, systemTimers, type Timers } from '#dist/src/core/clock.js'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
 import { lookFor } from '../support/poll.ts'
@@ -236,6 +237,27 @@ describe('notifications', () => {
     expect(heard.length).toBeLessThanOrEqual(1 + 5)
     expect(Math.max(...heard.map((payload) => payload.length))).toBeLessThan(200)
   }, 60_000)
+
+  it('do not wait for their interval if the enqueue follows a quiet period', async () => {
+    let now = 0
+    const clock = { ...systemClock, monotonic: () => now }
+    // Short timers never fire, so only an immediate notification can arrive.
+    const set: Timers['set'] = (run, ms, isBackground) => (ms <= 10 ? null : systemTimers.set(run, ms, isBackground))
+    const options = { clock, timers: { ...systemTimers, set } }
+    const backend = await openBackend(url, stage.namespace, options)
+    stage.defer(() => backend.close())
+    const heard: string[] = []
+    const subscriber = await server.connect({ database })
+    stage.defer(() => subscriber.end())
+    subscriber.on('notification', ({ payload = '' }) => heard.push(payload))
+    await subscriber.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
+    await put(backend, { queue: 'a' })
+    await put(backend, { queue: 'b' })
+    now += 2
+    await put(backend, { queue: 'c' })
+    await lookFor('two notifications', async () => heard.length >= 2 || undefined)
+    expect(heard).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
+  })
 })
 
 describe('many idle queues and slots', () => {

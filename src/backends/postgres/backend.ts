@@ -156,6 +156,7 @@ export class PostgresBackend implements Backend {
   /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
   private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deduplication.release()
+    const enqueueStartedAt = type === 'job.enqueue' ? this.parts.options.clock.monotonic() : undefined
     const reply = await this.run(type as PlannedType, request)
     const { wake, finishNotifications } = this.parts
     if (type === 'stream.publish')
@@ -164,7 +165,7 @@ export class PostgresBackend implements Backend {
     finishNotifications.outputWritten(outputsWritten(type, request))
     // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
-    for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.ready(queue)
+    for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.ready(queue, enqueueStartedAt)
     for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     for (const queue of queuesWithJobsLeft(request, reply as Reply<T>)) wake.jobsLeft(queue)
     for (const queue of queuesForOthers(reply as Reply<T>)) wake.foundJobsForOthers(queue)

@@ -73,6 +73,42 @@ describe('notifications', () => {
     expect(sent.at(-1)).toEqual({ at: 1000, values: ['c', markOf('b')] })
   })
 
+  /** Runs ten enqueues in sequence. Each takes `durationMs` and is followed by a pause. */
+  async function enqueueTen(durationMs: number, pauseMs: number): Promise<void> {
+    for (let count = 0; count < 10; count += 1) {
+      const startedAt = process.monotonic()
+      await world.run(world.time + durationMs)
+      notifier.notify('a', startedAt)
+      await world.run(world.time + pauseMs)
+    }
+    await world.run(start + 1000)
+  }
+
+  it('are sent immediately for each enqueue that starts after 2 quiet ms', async () => {
+    await enqueueTen(1, 2)
+    expect(times()).toEqual([1, 4, 7, 10, 13, 16, 19, 22, 25, 28])
+  })
+
+  it.each([
+    { durationMs: 1, pauseMs: 1, expected: [1, 11, 21] },
+    { durationMs: 3, pauseMs: 0, expected: [3, 13, 23, 33] },
+  ])('keep their interval for enqueues of $durationMs ms with pauses of $pauseMs ms', async (each) => {
+    await enqueueTen(each.durationMs, each.pauseMs)
+    expect(times()).toEqual(each.expected)
+  })
+
+  it('include the pending queues after a quiet period, and start a new interval', async () => {
+    for (const queue of ['a', 'b']) notifier.notify(queue, process.monotonic())
+    await world.run(start + 4)
+    for (const queue of ['c', 'd']) notifier.notify(queue, process.monotonic())
+    await world.run(start + 100)
+    expect(sent.map(({ at, values }) => [at, values[1]])).toEqual([
+      [0, markOf('a')],
+      [4, `${markOf('b')},${markOf('c')}`],
+      [14, markOf('d')],
+    ])
+  })
+
   it('merge the pending queues without duplicates', async () => {
     for (const queue of ['a', 'b', 'c', 'b']) notifier.notify(queue)
     await world.run(start + 100)
@@ -94,6 +130,8 @@ describe('notifications', () => {
       })
     notifier.notify('a')
     notifier.notify('b')
+    await world.run(start + 250)
+    notifier.notify('c', process.monotonic())
     await world.run(start + 500)
     expect(times()).toEqual([0])
     fail(new Error('lost'))

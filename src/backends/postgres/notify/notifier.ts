@@ -1,13 +1,18 @@
 /**
  * Notifies other processes of new jobs, in a separate statement after the jobs are committed. NOTIFY takes a
- * database-wide lock at commit, so notifications are merged and sent at most once per 10 ms. The first one after an
- * idle period is sent immediately. A lost notification only adds latency, because workers also poll.
+ * database-wide lock at commit, so notifications are merged and sent at most once per 10 ms. A job that is enqueued
+ * after a quiet period is announced immediately. A lost notification only adds latency, because workers also poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
 import type { Database, Prepared } from '../connection/database.ts'
 import { CANCELLED, payloadOf } from './channel.ts'
 
 const SEND_INTERVAL_MS = 10
+/**
+ * The quiet period lasts from the previous `notify` until the next enqueue starts. It excludes the enqueue itself,
+ * because a busy producer on a slow server would otherwise look idle and send one notification per job.
+ */
+const QUIET_MS = 2
 
 /**
  * Takes the channel and the payload. On its own, NOTIFY writes no WAL, so its commit does not wait for the disk (500
@@ -28,6 +33,7 @@ export class Notifier {
   private readonly queues = new Set<string | null>()
   private hasPendingCancel = false
   private sentAt = Number.NEGATIVE_INFINITY
+  private requestedAt = Number.NEGATIVE_INFINITY
   private timer: TimerHandle = null
   private isScheduled = false
   private isSending = false
@@ -35,9 +41,14 @@ export class Notifier {
 
   constructor(private readonly options: NotifierOptions) {}
 
-  /** Announces that the queue may have ready jobs. null means any queue. */
-  notify(queue: string | null): void {
+  /**
+   * Announces that the queue may have ready jobs. null means any queue. An enqueue passes the monotonic time at which it
+   * started.
+   */
+  notify(queue: string | null, enqueueStartedAt?: number): void {
     if (this.isClosed) return
+    if (enqueueStartedAt !== undefined && enqueueStartedAt - this.requestedAt >= QUIET_MS) this.endInterval()
+    this.requestedAt = this.options.clock.monotonic()
     this.queues.add(queue)
     this.scheduleSend()
   }
@@ -53,6 +64,12 @@ export class Notifier {
     this.isClosed = true
     this.hasPendingCancel = false
     this.queues.clear()
+    this.options.timers.clear(this.timer)
+  }
+
+  private endInterval(): void {
+    this.sentAt = Number.NEGATIVE_INFINITY
+    this.isScheduled = false
     this.options.timers.clear(this.timer)
   }
 

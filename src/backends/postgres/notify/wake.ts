@@ -6,6 +6,7 @@
 import type { Clock } from '../../../core/clock.ts'
 import type { CancelListener, HintListener, HintSubscription } from '../../backend.ts'
 import { markOf } from './channel.ts'
+import type { Notifier } from './notifier.ts'
 
 /** The minimum interval between a busy worker's notifications that a queue has more jobs. */
 const LEFTOVER_NOTIFY_MS = 50
@@ -24,7 +25,7 @@ interface Subscriber {
 export interface WakeOptions {
   readonly clock: Clock
   /** Notifies other processes, or null if notifications are disabled. */
-  readonly notifier: { notify(queue: string | null): void; notifyCancelled(): void; close(): void } | null
+  readonly notifier: Pick<Notifier, 'notify' | 'notifyCancelled' | 'close'> | null
   /** Receives notifications from other processes, or null if listening is disabled. */
   readonly listener: { readonly isReliable: boolean; start(): void; close(): Promise<void> } | null
 }
@@ -64,8 +65,8 @@ export class Wake {
     }
   }
 
-  /** Announces that this process made jobs ready in the queue. null means any queue. */
-  ready(queue: string | null): void {
+  /** Announces that this process made jobs ready in the queue. null means any queue. See `Notifier.notify`. */
+  ready(queue: string | null, enqueueStartedAt?: number): void {
     const mark = queue === null ? null : markOf(queue)
     const mayBeTopic = queue === null ? this.topics.size > 0 : this.topics.has(queue)
     const isIdle = ({ isWanted, queues }: Subscriber) => isWanted && (mark === null || queues.has(mark))
@@ -75,7 +76,7 @@ export class Wake {
       return
     }
     this.wakeAll(mark === null ? null : [mark])
-    this.options.notifier?.notify(queue)
+    this.options.notifier?.notify(queue, enqueueStartedAt)
   }
 
   /** Registers topics that a worker in this process claims from. */
