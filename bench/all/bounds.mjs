@@ -18,7 +18,7 @@ export const BOUNDS = {
   'redis/fair':
     'The Redis server is the bottleneck, and a job costs it 2.5 times as much as in a plain queue. With 1,000 keys, every job of a claim has a different key. Each job therefore needs its own lookup, and must be removed from two sorted sets. A plain claim reads and trims one list for all its jobs.',
   'redis/latency':
-    "Holdfast writes a lease before it starts a job. Bee-Queue only returns from a blocking pop and reads the job. Half of a job's CPU time is spent in the worker, a quarter in the producer and a quarter in the Redis server. No single function takes over 6 % of the worker's time.",
+    "Both sides need a wake-up and one more round trip, but Holdfast's round trip stores a lease, and Bee-Queue's only reads the job. The claim accounts for a third of the gap. Holdfast's code in the worker and the producer accounts for over half, spread over many small functions. [Decision 14](internals/decisions/0014-latency-and-throughput-costs.md) has the timeline.",
   'redis/threads-noop':
     'All threads and the Redis server share two cores. The main thread uses 37 % of the CPU, and spends a sixth of that on sending jobs to the handler threads. The JIT compiler and the garbage collector use 27 %, the other threads 23 % and the server 11 %.',
   'redis/ordered':
@@ -41,6 +41,8 @@ export const BOUNDS = {
     "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
   'postgres/thread-batch':
     'Batches in a thread already run as fast as inline handlers, so the database is the bottleneck. PostgreSQL still leases and finishes one row per job.',
+  'postgres/latency':
+    "Holdfast sends `NOTIFY` as a separate statement after the commit, so that enqueues never wait for the database-wide notification lock. That extra round trip takes a sixth of the latency. The claim takes 30 %, and is a third slower than Graphile Worker's.",
   'postgres/ordered':
     'Each claim returns only one job per partition. A topic therefore reaches 50 to 60 % of the throughput of a plain queue.',
   'postgres/steps':
