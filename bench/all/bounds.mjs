@@ -20,7 +20,7 @@ export const BOUNDS = {
   'redis/latency':
     "Both sides need a wake-up and one more round trip, but Holdfast's round trip stores a lease, and Bee-Queue's only reads the job. The claim accounts for a third of the gap. Holdfast's code in the worker and the producer accounts for over half, spread over many small functions. [Decision 14](internals/decisions/0014-latency-and-throughput-costs.md) has the timeline.",
   'redis/threads-noop':
-    'All threads and the Redis server share two cores. The main thread uses 37 % of the CPU, and spends a sixth of that on sending jobs to the handler threads. The JIT compiler and the garbage collector use 27 %, the other threads 23 % and the server 11 %.',
+    "Every job is one round trip between two threads, and all threads share two cores with the Redis server. The main thread uses 38 % of the CPU, the handler threads 26 %, the JIT compiler and the garbage collector 18 %, the server 11 % and the lease thread's startup 7 %. Each run starts new threads, so this row includes their warm-up: the first 8,000 jobs cost 1.6 times as much CPU as later jobs.",
   'redis/ordered':
     "A job in a topic costs the Redis server 1.8 times as much as a plain job. Finding the partition's next job accounts for a ninth of that cost. Each claim returns only one job per partition, so Node and the server alternate instead of working in parallel. Node takes 40 % of the time, and the server 60 %.",
   'redis/flow':
@@ -64,5 +64,5 @@ export const BOUNDS = {
   'memory/process/100':
     'The main thread spends an eighth of its time on parsing inputs with `JSON.parse`, and an eighth on finding and removing jobs. The dispatcher, which assigns jobs to slots, takes a sixth. Garbage collection takes 6 %.',
   'memory/threads-noop':
-    "The main thread uses half of all CPU time. The thread pool library, Piscina, takes 60 % of that, including its messages and system calls. Holdfast's own code takes over 25 %, and a handler thread has to wait for that code between jobs.",
+    'Every job is one round trip between two threads. With Piscina, the thread pool library, that round trip alone costs three times as much CPU as with a bare `postMessage`. The main thread uses 45 % of the CPU, the handler threads 38 %, and the JIT compiler and the garbage collector 17 %. A handler thread is idle while the main thread finishes one job and starts the next.',
 }
