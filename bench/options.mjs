@@ -35,12 +35,14 @@ const OURS = [
 
 /** These need a store that two processes can share. */
 const LIVE_OUTPUT = ['emit', 'viewers']
+/** These run several worker processes against one server. */
+const WORKER_PROCESSES = ['processes', 'scale', 'shared-queue']
 
 export const STORES = {
   memory: OURS,
   sqlite: [...OURS, ...LIVE_OUTPUT, 'transactional'],
-  redis: [...OURS, ...LIVE_OUTPUT, 'idle', 'processes', 'scale'],
-  postgres: [...OURS, ...LIVE_OUTPUT, 'processes', 'scale', 'transactional', 'steady', 'held-xmin', 'notify'],
+  redis: [...OURS, ...LIVE_OUTPUT, 'idle', ...WORKER_PROCESSES],
+  postgres: [...OURS, ...LIVE_OUTPUT, ...WORKER_PROCESSES, 'transactional', 'steady', 'held-xmin', 'notify'],
 }
 
 const EMBEDDED = ['process', 'enqueue-one', 'enqueue-concurrent', 'enqueue-bulk']

@@ -24,8 +24,8 @@ export class Child {
   }
 
   static async start(role, moduleName, options) {
-    const { url, scenario, concurrency, payloadBytes, keepCompleted } = options
-    const plain = JSON.stringify({ url, scenario, concurrency, payloadBytes, keepCompleted })
+    const { url, scenario, concurrency, payloadBytes, keepCompleted, service } = options
+    const plain = JSON.stringify({ url, scenario, concurrency, payloadBytes, keepCompleted, service })
     const child = new Child(fork(fileURLToPath(new URL('./child.mjs', import.meta.url)), [role, moduleName, plain]))
     await Promise.race([once(child.process, 'message'), child.failed])
     return child
