@@ -10,6 +10,9 @@ const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
 const HALF_OF_PLAIN = { least: { percentOfPlain: 50 } }
 const FLAT_COST = { under: 1.5 }
+const HALF_OF_SEPARATE = {
+  least: { ofSeparate: 0.5, liveOfSeparate: 0.5, slowOfSeparate: 0.5, stoppedOfSeparate: 0.5, smallOfSeparate: 0.5 },
+}
 const LIVE_OUTPUT = [
   ['emit', '', '--jobs 150 --runs 1', { under: 25 }],
   ['viewers', '', '--jobs 60 --runs 1 --cold'],
@@ -24,6 +27,7 @@ const ROWS = {
     ['processes', '', '--jobs 150000 --runs 1'],
     ['scale', '', '--processes 16 --jobs 60000', FLAT_COST],
     ['scale/cluster', '--cluster', '--processes 16 --jobs 60000', FLAT_COST],
+    ['shared-queue', '', '--jobs 30000 --runs 1', HALF_OF_SEPARATE],
     ['backlog', '', `--jobs 300000 ${ONCE}`],
     ['enqueue-one', '--peer bullmq', '--jobs 8000', { ratio: 1.5 }],
     ['enqueue-concurrent', '--peer bullmq', '--jobs 50000', { ratio: 4 }],
@@ -58,6 +62,7 @@ const ROWS = {
     ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 20000 --runs 1', { ratio: 1.2 }],
     ['processes', '', '--jobs 40000 --runs 1'],
     ['scale', '', '--processes 16 --jobs 20000', FLAT_COST],
+    ['shared-queue', '', '--jobs 12000 --runs 1', HALF_OF_SEPARATE],
     ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
     ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],
     ['enqueue-bulk', `--peer ${GRAPHILE}`, '--jobs 20000'],

@@ -12,18 +12,21 @@ export const extra = {
   liveOfSeparate: { name: 'of separate queues with a live producer', higherIsBetter: true },
   slowOfSeparate: { name: 'of separate queues next to a slow service', higherIsBetter: true },
   stoppedOfSeparate: { name: 'of separate queues next to a stopped service', higherIsBetter: true },
+  smallOfSeparate: { name: 'of separate queues with small claims', higherIsBetter: true },
 }
 
 const JOBS = [defineJob('first'), defineJob('second')]
 const FILL_BATCH = 2_000
 const LIVE_BATCH = 50
 
-/** `handlerMs` has an entry for each service that runs. Only the services with no-op handlers are timed. */
+/** `handlerMs` has an entry for each service that runs. The services with the shortest handlers are timed. */
 const CASES = {
-  filled: { handlerMs: [0, 0], isLive: false },
+  filled: { handlerMs: [0, 0] },
   live: { handlerMs: [0, 0], isLive: true },
-  slow: { handlerMs: [0, 20], isLive: false },
-  stopped: { handlerMs: [0], isLive: false },
+  slow: { handlerMs: [0, 20] },
+  stopped: { handlerMs: [0] },
+  // Workers do not prefetch for handlers of this length, so each claim gets one or two jobs.
+  small: { handlerMs: [6, 6], concurrency: 2, jobsDivisor: 20 },
 }
 
 async function produce(hf, { jobs, payloadBytes }, queues, batch) {
@@ -32,7 +35,8 @@ async function produce(hf, { jobs, payloadBytes }, queues, batch) {
     await hf.enqueueMany(inputs(from, Math.min(batch, jobs - from), payloadBytes).map(entryOf))
 }
 
-async function measure(options, { handlerMs, isLive }, queues) {
+async function measure(given, { handlerMs, isLive, concurrency = given.concurrency, jobsDivisor = 1 }, queues) {
+  const options = { ...given, concurrency, jobs: Math.max(2, Math.ceil(given.jobs / jobsDivisor)) }
   await options.server.clear()
   const hf = await open(options)
   if (!isLive) {
@@ -40,8 +44,10 @@ async function measure(options, { handlerMs, isLive }, queues) {
     await options.server.analyze?.()
   }
   const services = handlerMs.map((ms, index) => ({ type: JOBS[index].type, queue: queues[index], handlerMs: ms }))
-  const workers = await Promise.all(services.map((service) => Child.start('worker', 'service', { ...options, service })))
-  const timedWorkers = workers.filter((_, index) => handlerMs[index] === 0)
+  const workers = await Promise.all(
+    services.map((service) => Child.start('worker', 'service', { ...options, service })),
+  )
+  const timedWorkers = workers.filter((_, index) => handlerMs[index] === handlerMs[0])
   const expected = timedWorkers.length === 2 ? options.jobs : Math.ceil(options.jobs / 2)
   const finished = new Promise((resolve) => onTotal(timedWorkers, (total) => total.done >= expected && resolve(total)))
   const serverCosts = await options.server.watch()
@@ -64,7 +70,7 @@ export async function run(options) {
     results[name] = { ...shared, separate: separate.rate, ratio: shared.rate / separate.rate }
     if (process.env.DBG) console.error(name, separate, shared)
   }
-  const { filled, live, slow, stopped } = results
+  const { filled, live, slow, stopped, small } = results
   return {
     value: filled.rate,
     extra: {
@@ -74,6 +80,7 @@ export async function run(options) {
       liveOfSeparate: live.ratio,
       slowOfSeparate: slow.ratio,
       stoppedOfSeparate: stopped.ratio,
+      smallOfSeparate: small.ratio,
     },
   }
 }

@@ -61,6 +61,7 @@ const CLAIMING: ReadonlySet<StatementName> = new Set([
   'partition_head_claim',
   'job_claim',
   'job_claim_selected',
+  'job_claim_shared',
   'job_ack_and_claim',
 ])
 

@@ -216,6 +216,7 @@ export const POSTGRES_STATEMENTS = [
   'job_add',
   'job_claim',
   'job_claim_selected',
+  'job_claim_shared',
   'job_enqueue_one',
   'partition_head_claim',
   'partition_lock',

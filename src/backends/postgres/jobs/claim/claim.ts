@@ -28,6 +28,7 @@ import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
+import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
 import { inClaimOrder } from './lock-order.ts'
 
@@ -45,7 +46,16 @@ export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...
  * The positions at which the FINISHED and SUMMARY rows reuse the columns of a `TimedRow`. `finished` lists the 1-based
  * positions of the finished jobs. The other fields are those of `ClaimBatch`. Lists are joined with '/'.
  */
-const SUMMARY_COLUMN = { finished: 1, limited: 1, separate: 2, mixed: 3, isBlocked: 5, more: 6, dueAt: 16 } as const
+const SUMMARY_COLUMN = {
+  finished: 1,
+  limited: 1,
+  separate: 2,
+  mixed: 3,
+  shared: 4,
+  isBlocked: 5,
+  more: 6,
+  dueAt: 16,
+} as const
 
 export function* ackAndClaimQueues({
   acks,
@@ -170,6 +180,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
   const throttled: Throttle[] = []
   const queuesToWake: string[] = []
   const separate = new Set<string>()
+  const shared = new Set<string>()
   const limited = new Set(firstBatch.limited)
   const load = new ByteLimit(claim.bytes)
   let more = false
@@ -184,6 +195,7 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
     jobs.push(...batch.result.jobs)
     for (const { payload } of batch.result.jobs) load.add(payload.length)
     for (const queue of batch.separate) separate.add(queue)
+    for (const queue of batch.shared) shared.add(queue)
     mixed = batch.mixed
     more ||= mixed === null && batch.result.more
     queueIndex = nextSeparate()
@@ -197,7 +209,9 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
     else if (queue === mixed || separate.has(queue)) {
       const queueClaim = { claim, queue, requested, ordinal: jobs.length, load }
       const claimQueue = queue === mixed ? claimMixed : claimLimited
-      const claimed = yield* atomically(() => claimQueue(queueClaim, leasePicked), true)
+      const claimed =
+        (queue === mixed || shared.has(queue) ? yield* claimShared(queueClaim) : null) ??
+        (yield* atomically(() => claimQueue(queueClaim, leasePicked), true))
       jobs.push(...claimed.jobs)
       more ||= claimed.more
       if (claimed.throttle !== null) throttled.push(claimed.throttle)
@@ -217,6 +231,18 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
     ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
     ...(queuesToWake.length > 0 && { queuesToWake }),
   }
+}
+
+/**
+ * Claims in one statement from a queue that has no limits, but is shared with workers that have other handlers. Returns
+ * null if the queue needs the general claim after all.
+ */
+function* claimShared({ claim, queue, requested, ordinal, load }: QueueClaim): Plan<QueueClaimResult | null> {
+  const args = { ...claimArgs({ ...claim, ...load.rest }, requested, true, ordinal), queue }
+  const { isBlocked, mixed, result } = yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim_shared', [args]))
+  if (isBlocked) return null
+  for (const { payload } of result.jobs) load.add(payload.length)
+  return { jobs: result.jobs, more: result.more, throttle: null, isLimited: false, isForOthers: mixed !== null }
 }
 
 /** Leases the jobs that were selected under a queue's limits. */
@@ -242,6 +268,8 @@ interface ClaimBatch {
   readonly limited: readonly string[]
   /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
   readonly separate: readonly string[]
+  /** The queues in `separate` that have no limits and are not served by key. */
+  readonly shared: readonly string[]
   readonly result: ClaimResult
 }
 
@@ -257,6 +285,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
   let isBlocked = false
   let limited: readonly string[] = []
   let separate: readonly string[] = []
+  let shared: readonly string[] = []
   let mixed: string | null = null
   let more = false
   let dueInMs: number | null = null
@@ -267,6 +296,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
     } else if (kind === SUMMARY) {
       limited = splitList(row[SUMMARY_COLUMN.limited])
       separate = splitList(row[SUMMARY_COLUMN.separate])
+      shared = splitList(row[SUMMARY_COLUMN.shared] as string | null)
       mixed = row[SUMMARY_COLUMN.mixed]
       isBlocked = row[SUMMARY_COLUMN.isBlocked] === 1
       more = row[SUMMARY_COLUMN.more] === 1
@@ -276,7 +306,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBat
   }
   jobs.sort((a, b) => a.ordinal - b.ordinal)
   const result = { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] }
-  return { isBlocked, mixed, limited, separate, result }
+  return { isBlocked, mixed, limited, separate, shared, result }
 }
 
 function* decodeOrDeadLetter(row: TimedRow): Plan<ClaimedJob | null> {

@@ -5,7 +5,7 @@
 -- concurrency key is below its limit. `is_separate` marks a queue that this statement cannot claim from.
 policy AS MATERIALIZED (
   SELECT
-    policy.lane, policy.paused, policy.pause_until, limits.are_set AS has_limits,
+    policy.lane, policy.paused, policy.pause_until, policy.by_key, limits.are_set AS has_limits,
     NOT policy.paused
       AND (
         NOT limits.are_set

@@ -1,6 +1,7 @@
 -- Returns the claimed jobs, followed by one summary row that reuses their columns for:
 -- - the queues that have limits, and the queues that need a separate claim
 -- - the first queue with job types that this worker cannot handle
+-- - the queues that need a separate claim only because workers with different handlers share them
 -- - whether due or expired jobs blocked the claim
 -- - whether more jobs are ready, and when the next job is due
 -- `SUMMARY_COLUMN` in claim.ts gives the position of each.
@@ -23,7 +24,8 @@ SELECT
     WHERE picked.type <> ALL (:types)
     LIMIT 1
   ),
-  NULL, status.is_blocked::integer,
+  array_to_string(ARRAY(SELECT lane FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
+  status.is_blocked::integer,
   (
     EXISTS (SELECT FROM picked WHERE picked.bytes_before >= :bytes)
     OR (SELECT count(*) FROM claimed) >= :limit
