@@ -68,7 +68,6 @@ export async function run(options) {
     const separate = await measure(options, setup, ['first', 'second'])
     const shared = await measure(options, setup, ['shared', 'shared'])
     results[name] = { ...shared, separate: separate.rate, ratio: shared.rate / separate.rate }
-    if (process.env.DBG) console.error(name, separate, shared)
   }
   const { filled, live, slow, stopped, small } = results
   return {
