@@ -47,7 +47,7 @@ function claimAsOther(type: string, limit: number): Promise<unknown> {
   return other.query(statement.text, valuesFor(statement, ns, { rows: [row] }))
 }
 
-const claimIsWaiting = (): Promise<void> =>
+const claimIsWaiting = (): Promise<unknown> =>
   eventually(async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted')).length > 0, 'the claim to wait')
 
 const policyRows = async (): Promise<number> =>
