@@ -82,7 +82,8 @@ async function openPostgres(release: string): Promise<ReleasedStore> {
   }
 }
 
-const NAMESPACES = ['default', 'other']
+/** Omits `workflows`, because the recount does not know the keys of the job feed. */
+const NAMESPACES = ['default', 'other', 'features']
 
 async function openRedis(release: string): Promise<ReleasedStore> {
   const server = await RedisServer.start()
