@@ -16,6 +16,8 @@ export interface BackendLimits {
   readonly enqueueJobs: number
   readonly acksPerCall: number
   readonly claimJobs: number
+  /** Replaces the default of a worker's `prefetch` option, for a store whose calls have a high fixed cost. */
+  readonly prefetchJobs?: number
 }
 
 /** Called when a queue may have ready jobs. `null` means any queue. This is only a hint. */
@@ -51,8 +53,8 @@ export interface Backend {
   /** Writes through the caller's own transaction. Null if the store does not support that. */
   readonly transactional: TransactionalEnqueue | null
   /**
-   * True for a remote store that can process one call while handlers run, and for which sending acks separately from a
-   * claim costs no more than sending them together. False if each call costs its own commit or is answered immediately.
+   * True for a server that can process calls while handlers run. False for an embedded store, which has one writer or
+   * answers immediately.
    */
   readonly overlapsAcks: boolean
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>

@@ -34,7 +34,8 @@ export interface WorkerSettings {
   /** Lease durations in milliseconds of the job types that override the worker's lease. */
   readonly typeLeases: ReadonlyMap<string, number>
   readonly maxBlockedMs: number
-  readonly prefetch: number
+  /** Null means the default of the store. */
+  readonly prefetch: number | null
   readonly pollMs: number
   readonly reapMs: number
   readonly killGraceMs: number

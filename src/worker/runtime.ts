@@ -105,7 +105,8 @@ export class Runtime {
       listeners: engine.schedulers,
       onFired: () => this.dispatcher.wake(),
     })
-    const { concurrency, prefetch, pollMs } = settings
+    const { concurrency, pollMs } = settings
+    const prefetch = settings.prefetch ?? backend.backend.limits.prefetchJobs ?? DEFAULTS.prefetch
     const env = this.environment()
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, wakeUps: notifier, queues, leaseMs, concurrency, prefetch, pollMs },

@@ -73,7 +73,7 @@ export interface WorkerOptions<Context = AppContext> {
   /**
    * Maximum number of jobs that the worker claims in advance, beyond the number of free slots. The worker prefetches
    * only while its handlers finish within a few milliseconds. It releases a prefetched job that does not start within
-   * 50 ms. Default 200. 0 disables prefetching.
+   * 50 ms. Default 200, or 1,000 on PostgreSQL. 0 disables prefetching.
    */
   readonly prefetch?: number
   /**
@@ -170,7 +170,7 @@ export function toSettings(
   }
   const defaultLeaseMs = topics.length > 0 ? DEFAULTS.topicLeaseMs : DEFAULTS.leaseMs
   const defaultReapMs = topics.length > 0 ? DEFAULTS.topicReapMs : DEFAULTS.reapMs
-  const { concurrency = DEFAULTS.concurrency, prefetch = DEFAULTS.prefetch, poll = DEFAULTS.pollMs } = options
+  const { concurrency = DEFAULTS.concurrency, prefetch, poll = DEFAULTS.pollMs } = options
   const { maxBlocked = DEFAULTS.maxBlockedMs, killGrace = DEFAULTS.killGraceMs } = options
   const leaseMs = options.lease === undefined ? defaultLeaseMs : parseLease(options.lease, 'lease')
   const typeLeases = toTypeLeases(handlers, leaseMs)
@@ -189,7 +189,7 @@ export function toSettings(
       options.reap === undefined
         ? Math.min(defaultReapMs, ...[...typeLeases.values()].map((typeLeaseMs) => typeLeaseMs / 2))
         : Math.max(LIMITS.pauseMs, parseDuration(options.reap, 'reap')),
-    prefetch: parseInteger(prefetch, 'prefetch', 0, LIMITS.prefetch),
+    prefetch: prefetch === undefined ? null : parseInteger(prefetch, 'prefetch', 0, LIMITS.prefetch),
     killGraceMs: parseDuration(killGrace, 'killGrace'),
     handlers,
     middleware: parseMiddleware(options.middleware),

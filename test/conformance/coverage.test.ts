@@ -26,6 +26,7 @@ describe('conformance suites', () => {
     const runners = files.filter((name) => name.endsWith('.test.ts') && name !== 'coverage.test.ts')
     expect(runners).toEqual([
       'memory.test.ts',
+      'postgres-batch-lease.test.ts',
       'postgres.test.ts',
       'redis-cluster.test.ts',
       'redis.test.ts',

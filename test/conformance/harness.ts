@@ -210,11 +210,11 @@ const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
   slotsSuite,
   typeLeaseSuite,
 ])
-const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
+const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster', 'postgres batch lease']
 const PARTS = 4
 
 /**
- * A slice runs each suite on one of the four durable stores. The memory store is fast, so it also runs every suite that
+ * A slice runs each suite on one or two of the durable stores. The memory store is fast, so it also runs every suite that
  * is not in `OF_WORKERS`.
  */
 function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {

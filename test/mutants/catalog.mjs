@@ -94,6 +94,10 @@ export const MUTANTS = [
 
   // PostgreSQL
   { guard: 'postgres-ack-checks-token', change: 'drop', test: 'test/postgres/connection/statement.test.ts' },
+  { guard: 'postgres-ack-checks-batch-member', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
+  { guard: 'postgres-claim-skips-batch-members', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
+  { guard: 'postgres-claim-rechecks-batches', change: 'drop', test: 'test/postgres/batch-lease/races.test.ts' },
+  { guard: 'postgres-reaps-batch-leases', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-retry-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-release-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-requeue-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },

@@ -36,7 +36,15 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     const [first, second] = [await claimOne(raw), await claimOne(raw)]
     const { id, token } = first
     const ending = { ...FINISH_DEFAULTS, id, token, from: 'running', to: 'completed', retentionMs: null } as const
-    const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
+    const completion = {
+      id,
+      row_token: token,
+      batch: 1,
+      keep_ms: null,
+      duration_ms: 1,
+      output: null,
+      keep_output_ms: null,
+    }
     const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
     const row = {
       job_ack_and_claim: completion,
@@ -45,7 +53,10 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     }[name]
     await other.query('BEGIN')
     const statement = statements.get(name)
-    const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [row], args: claim }))
+    const { rows } = await other.query(
+      statement.text,
+      valuesFor(statement, ns, { rows: [row], args: { ...claim, batches: [''] } }),
+    )
     expect(rows.length).toBeGreaterThan(0)
 
     let isOn = false
@@ -82,6 +93,8 @@ it('a non-owner role can enable all changes for one namespace after an open tran
   const { id } = await hf.enqueue('task', 4)
   expect((await hf.stream('$jobs').readNext('audit')).map(({ key }) => key)).toEqual([id])
   const ends = await connect(url.href, { feed: { changes: 'ends' } })
-  expect(await server.query("SELECT tgname FROM pg_trigger WHERE tgrelid = 'holdfast.job'::regclass")).toEqual([])
+  expect(await server.query("SELECT tgname FROM pg_trigger WHERE tgrelid = 'holdfast.job'::regclass")).toEqual([
+    { tgname: 'batch_lease_guard' },
+  ])
   await Promise.all([hf.close(), ends.close(), other.close(), client.end()])
 })

@@ -169,6 +169,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         if (this.isQuiet && !this.isCallScheduled) this.sendCall()
         else this.scheduleCall()
         return
+      case 'claimSent':
+        this.startClaimed()
+        break
       case 'prefetchOverdue':
         this.releaseOverdue()
         return
@@ -301,7 +304,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private onClaimResult(call: SentCall, result: ClaimResult | undefined): void {
     if (result === undefined || call.claim === null) {
       // A concurrent claim could not see the jobs that this call requeued or unblocked, so claim again.
-      this.isClaimDue ||= this.wasLastClaimEmpty || requeuesJob(call)
+      this.isClaimDue ||= this.wasLastClaimEmpty || this.inFlight.isClaiming || requeuesJob(call)
       this.fillSlots()
       if (this.isCallDue) this.scheduleCall()
       return
@@ -320,11 +323,20 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.batcher?.answered(mayHideBacklog ? { ...result, more: true } : result, filledQueue)
     if (this.canOverlapAcks && this.claims.shouldPrefetch && this.prefetch.targetSize(this.concurrency) > 0)
       this.sendCall()
-    this.fillSlots()
-    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
+    if (this.inFlight.isClaiming) {
+      // A driver may write the claim only after the ready callbacks have run, and fast handlers are such callbacks.
+      this.options.env.timers.defer(() => this.tell({ type: 'claimSent' }))
+      return
+    }
+    this.startClaimed()
     if (this.inFlight.isClaiming) return
     if (this.isCallDue) this.scheduleCall()
     else this.beginIdleWait(this.claims.nextClaimDueInMs(result), this.freeSlots > 0 && this.mayClaim)
+  }
+
+  private startClaimed(): void {
+    this.fillSlots()
+    this.prefetch.armOverdueTimer(this.options.env.timers, () => this.tell({ type: 'prefetchOverdue' }))
   }
 
   private get isCallDue(): boolean {

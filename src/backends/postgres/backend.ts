@@ -26,6 +26,8 @@ import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { missingRights } from './connection/rights.ts'
 import { durabilityOf } from './connection/server-facts.ts'
 import { PostgresDeduplication } from './deduplication/deduplication.ts'
+import { batchLeaseTriggers } from './jobs/batch-lease/guard-check.ts'
+import { spillExpired } from './jobs/batch-lease/spill.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
@@ -78,8 +80,8 @@ export class PostgresBackend implements Backend {
   readonly name = 'postgres'
   readonly capabilities: Capabilities
   readonly transactional: PostgresTransactional
-  readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
-  readonly overlapsAcks = false
+  readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000, prefetchJobs: 1_000 }
+  readonly overlapsAcks = true
   private readonly plans: Planned
   private readonly limitedQueues = new LimitedQueues()
   private isClosed = false
@@ -87,8 +89,21 @@ export class PostgresBackend implements Backend {
   private schemaError: HoldfastError | null = null
 
   private constructor(private readonly parts: BackendParts) {
-    const { clock } = parts.options
-    this.plans = plansOf({ ackAndClaim, fence, publish: publishing(clock), clock })
+    const { clock, location } = parts.options
+    const plans = plansOf({
+      ackAndClaim: (request) => ackAndClaim(request, location.batchLeaseMin),
+      fence,
+      publish: publishing(clock),
+      clock,
+    })
+    this.plans = {
+      ...plans,
+      *'lease.reap'(request) {
+        // @guard postgres-reaps-batch-leases
+        yield* spillExpired()
+        return yield* plans['lease.reap'](request)
+      },
+    }
     this.transactional = parts.transactional
     this.capabilities = Object.freeze({
       ...POSTGRES_CAPABILITIES,
@@ -205,15 +220,15 @@ export class PostgresBackend implements Backend {
   }
 
   private async health({ rights = false, size = false }: Request<'store.health'>): Promise<Reply<'store.health'>> {
-    const { db, schemaVersion } = this.parts
+    const { db, schema, schemaVersion } = this.parts
     const { rows } = await db.query(HEALTH, [])
     const [row] = rows as readonly { readonly now: number }[]
     const { version, isPooled, repeats } = db.facts
-    const missing = rights ? { missingRights: await missingRights(db, this.parts.schema) } : {}
-    const [measured] = size
-      ? ((await db.query(SIZE, [this.parts.schema])).rows as readonly { readonly bytes: number }[])
-      : []
-    return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...missing, ...measured } }
+    const setup = rights
+      ? { missingRights: await missingRights(db, schema), batchLeaseTriggers: await batchLeaseTriggers(db, schema) }
+      : {}
+    const [measured] = size ? ((await db.query(SIZE, [schema])).rows as readonly { readonly bytes: number }[]) : []
+    return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...setup, ...measured } }
   }
 
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {

@@ -25,6 +25,7 @@ import {
 } from '../transactional.ts'
 import type { Database } from './connection/database.ts'
 import { classifyError } from './connection/errors.ts'
+import { batchMemberOf } from './jobs/batch-lease/token.ts'
 import { inSchema, type Statement, type Statements, valuesFor } from './statement.ts'
 
 export interface PostgresTransactionalOptions {
@@ -71,11 +72,13 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { statements, mark } = this.options
-    const statement = statements.get('step_add_in_transaction')
-    const names = ['mark', ...statement.args.map(({ name }) => name)]
+    const touch = batchMemberOf(token) === null ? [] : [statements.get('batch_touch')]
     return {
       dialect: this.dialect,
-      statements: [{ text: this.textOf(statement, false), names }],
+      statements: [...touch, statements.get('step_add_in_transaction')].map((statement) => ({
+        text: this.textOf(statement, false),
+        names: ['mark', ...statement.args.map(({ name }) => name)],
+      })),
       values: { mark, id, token },
     }
   }

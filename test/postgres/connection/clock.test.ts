@@ -71,8 +71,8 @@ it('uses the current time in a transaction that has been open for a minute', asy
   expect(await column("SELECT run_at FROM holdfast.job WHERE id = 'one'")).toEqual([LATER_MS + 7])
   await execute(
     'job_ack_and_claim',
-    [{ ...two, keep_ms: null, duration_ms: 1, output: '1', keep_output_ms: null }],
-    claim,
+    [{ id: two.id, row_token: two.token, batch: 1, keep_ms: null, duration_ms: 1, output: '1' }],
+    { ...claim, batches: [''] },
   )
   expect(await column('SELECT finished_at FROM holdfast.archive')).toEqual([LATER_MS])
   await client.query('ROLLBACK')

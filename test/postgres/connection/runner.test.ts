@@ -15,7 +15,12 @@ function runnerOn(failing: string): Runner {
     if (name === failing) throw new HoldfastError('STORE_BUSY', 'busy', { details: { outcome: 'notDone' } })
     return { rows: name === 'cancel_request' ? [[1, 0]] : [], count: 1 }
   }
-  const db = { query, transaction: (run: (through: Database['query']) => unknown) => run(query) } as unknown as Database
+  const facts = { defaultIsolation: 'read committed' }
+  const db = {
+    query,
+    facts,
+    transaction: (run: (through: Database['query']) => unknown) => run(query),
+  } as unknown as Database
   return new Runner(db, new Statements('holdfast'), 1)
 }
 

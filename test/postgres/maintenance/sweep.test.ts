@@ -19,7 +19,7 @@ import { open } from '../opening.ts'
 import { openBackend } from '../support.ts'
 
 const BATCH = 1_000
-const BATCHES = 12
+const BATCHES = 24
 
 let server: PostgresServer
 let store: PostgresBackend
@@ -120,6 +120,19 @@ describe('with a long-lived snapshot', () => {
     expect([ids[0], ids.at(-1)]).toEqual(['mail/urgent', `mail/${made}`])
     expect(await miscounts(server)).toEqual([])
     expect(await sweep().run()).toBe(false)
+  }, 60_000)
+
+  it('a sweep compacts the batch leases, and keeps the open ones', async () => {
+    await churn()
+    await add(40)
+    const acks = (await take(40)).map(({ id, token }) => ({ id, token, ...ENDING }))
+    const pages = async () =>
+      (await admin.query("SELECT pg_relation_size('holdfast.batch_lease')::integer / 8192 AS pages")).rows[0].pages
+    expect(await pages()).toBeGreaterThan(10)
+    expect(await sweep().run()).toBe(true)
+    expect([await pages(), await take(10)]).toEqual([1, []])
+    const { ackResults } = await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
+    expect(ackResults).toEqual(acks.map(() => 'applied'))
   }, 60_000)
 
   it('skips the sweep while an open transaction uses the table, without blocking calls', async () => {

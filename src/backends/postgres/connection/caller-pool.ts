@@ -7,13 +7,22 @@ import { invalidArgument } from '../../../core/errors.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { type ReadLogin, resolvePassword } from '../../shared/login.ts'
 import { type ClientSource, PoolBorrower } from './client-source.ts'
-import { addressOf, DEFAULT_PORT, DEFAULT_SCHEMA, type PoolLocation, schemaProblem, type Target } from './location.ts'
+import {
+  addressOf,
+  BATCH_LEASE_MIN_MAX,
+  DEFAULT_BATCH_LEASE_MIN,
+  DEFAULT_PORT,
+  DEFAULT_SCHEMA,
+  type PoolLocation,
+  schemaProblem,
+  type Target,
+} from './location.ts'
 import type { PoolOptions } from './pool-options.ts'
 import type { DriverTls } from './tls.ts'
 import { isPostgresUrl, parseTarget } from './url.ts'
 import type { Wiring } from './wiring.ts'
 
-const OPTIONS = new Set(['schema', 'pooler', 'listen', 'notify', 'migrate'])
+const OPTIONS = new Set(['schema', 'pooler', 'listen', 'notify', 'migrate', 'batchLease'])
 
 /** Checks the shape instead of using `instanceof`, because the pool may come from another copy of pg. */
 export function isPostgresPool(value: unknown): value is Pool {
@@ -44,8 +53,15 @@ export function locationOfPool(pool: Pool, options: PoolOptions = {}): PoolLocat
     isPooled: pooler !== undefined,
     isMigrating: migrate,
     isNotifying: notify,
+    batchLeaseMin: readBatchLease(options.batchLease),
     listen: listen === false ? null : listenTarget,
   }
+}
+
+function readBatchLease(value: unknown = true): number | null {
+  if (typeof value === 'boolean') return value ? DEFAULT_BATCH_LEASE_MIN : null
+  if (typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= BATCH_LEASE_MIN_MAX) return value
+  throw invalidArgument('batchLease', `expected true, false or an integer from 1 to ${BATCH_LEASE_MIN_MAX}`)
 }
 
 /** Describes the server for messages. A connection string is not parsed, because the driver accepts many formats. */

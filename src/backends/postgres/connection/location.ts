@@ -50,6 +50,8 @@ export interface StoreSettings {
   readonly isMigrating: boolean
   /** Whether this process notifies other processes of new jobs. */
   readonly isNotifying: boolean
+  /** The smallest number of jobs that a claim leases as one batch, or null to lease every job in its own row. */
+  readonly batchLeaseMin: number | null
 }
 
 export interface UrlLocation extends StoreSettings {
@@ -76,6 +78,9 @@ export type PostgresLocation = UrlLocation | PoolLocation
 
 export const DEFAULT_SCHEMA = 'holdfast'
 export const DEFAULT_PORT = 5432
+/** Smaller batches gain little. No claim has more than `BATCH_LEASE_MIN_MAX` jobs. */
+export const DEFAULT_BATCH_LEASE_MIN = 32
+export const BATCH_LEASE_MIN_MAX = 1_000
 
 /** PostgreSQL silently truncates names longer than 63 bytes. */
 const SCHEMA = /^[A-Za-z_][A-Za-z0-9_-]{0,62}$/

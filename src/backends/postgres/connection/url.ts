@@ -5,6 +5,8 @@
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
 import { type PoolerMode, poolerAt, translateParameter, withoutRouting } from './host-parameter.ts'
 import {
+  BATCH_LEASE_MIN_MAX,
+  DEFAULT_BATCH_LEASE_MIN,
   DEFAULT_PORT,
   DEFAULT_SCHEMA,
   type Endpoint,
@@ -35,7 +37,7 @@ const TARGET_PARAMETERS = [
   'sslrootcert',
   'target_session_attrs',
 ] as const
-const STORE_PARAMETERS = ['connections', 'listen', 'migrate', 'notify', 'pooler', 'schema'] as const
+const STORE_PARAMETERS = ['batch_lease', 'connections', 'listen', 'migrate', 'notify', 'pooler', 'schema'] as const
 
 type Parameters = ReadonlyMap<string, string>
 
@@ -58,6 +60,7 @@ export function parsePostgresUrl(url: string): UrlLocation {
     isPooled: pooler === 'transaction',
     isMigrating: readSwitch(parameters, 'migrate'),
     isNotifying: readSwitch(parameters, 'notify'),
+    batchLeaseMin: readBatchLease(parameters.get('batch_lease')),
     connections: readConnections(parameters.get('connections')),
     listen: readListen(parameters.get('listen'), target),
   }
@@ -155,6 +158,15 @@ function readConnections(text: string | undefined): number {
   if (connections < 1 || connections > CONNECTIONS_MAX)
     throw refuseUrl(`connections must be a number from 1 to ${CONNECTIONS_MAX}`)
   return connections
+}
+
+function readBatchLease(text: string | undefined): number | null {
+  if (text === undefined || text === 'on') return DEFAULT_BATCH_LEASE_MIN
+  if (text === 'off') return null
+  const jobs = /^\d{1,4}$/.test(text) ? Number(text) : 0
+  if (jobs < 1 || jobs > BATCH_LEASE_MIN_MAX)
+    throw refuseUrl(`batch_lease must be on, off or a number from 1 to ${BATCH_LEASE_MIN_MAX}`)
+  return jobs
 }
 
 /** Parses the `listen` parameter. Settings that it omits are inherited from the main URL. */

@@ -6,8 +6,9 @@ SELECT
   (CASE WHEN parent_job.is_live THEN parent.id ELSE parent.state END IS NOT NULL)::integer AS is_noted
 FROM unnest(:id) WITH ORDINALITY AS input (id, i)
 CROSS JOIN LATERAL (
-  SELECT job.id, job.state, job.replay_of, NULL AS made_good_by, true AS is_live
+  SELECT job.id, coalesce(batch_state, job.state) AS state, job.replay_of, NULL AS made_good_by, true AS is_live
   FROM holdfast.job AS job
+  --@include batch_lease_of_job
   WHERE true
     --@include by_id
   UNION ALL

@@ -4,8 +4,9 @@
 SELECT input.query, target_job.state, newest.last, page.last_number, page.is_text::integer AS is_text, page.data
 FROM unnest(:rows) WITH ORDINALITY AS input (query, id, after, bytes, "limit", i)
 CROSS JOIN LATERAL (
-  SELECT job.seq, job.state
+  SELECT job.seq, coalesce(batch_state, job.state) AS state
   FROM holdfast.job AS job
+  --@include batch_lease_of_job
   WHERE true
     --@include by_id
   UNION ALL

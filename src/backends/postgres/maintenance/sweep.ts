@@ -2,12 +2,12 @@
  * Removes dead rows from the `job` table when vacuum cannot. A long-lived snapshot in another session retains every row
  * deleted since, and each claim has to skip them all. TRUNCATE ignores snapshots, so the few live rows are copied out,
  * the table is truncated, and the rows are reinserted. This happens only after a slow claim, if the table is far larger
- * than its live rows and can be locked quickly.
+ * than its live rows and can be locked quickly. The `batch_lease` table is then rewritten in the same way.
  */
 import type { Clock } from '../../../core/clock.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
 import type { Database } from '../connection/database.ts'
-import { SHORT_LOCK_TIMEOUT, unprepared } from './statements.ts'
+import { resultOrError, SHORT_LOCK_TIMEOUT, unprepared } from './statements.ts'
 
 /** A claim this slow triggers a check. Without dead rows, a claim takes 1 to 2 ms. */
 const SLOW_CLAIM_MS = 10
@@ -27,7 +27,6 @@ const ALLOW_SEQUENTIAL_SCAN = 'SET LOCAL enable_seqscan = on'
 
 const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
-const LOCK = 'LOCK TABLE holdfast.job IN ACCESS EXCLUSIVE MODE'
 /**
  * Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. The scan
  * stops once there are too many live rows for a sweep, because reading a large backlog would slow down the claims.
@@ -37,9 +36,15 @@ const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, coun
   + coalesce(pg_column_size(progress_bytes), 0) + coalesce(pg_column_size(metadata), 0)
   + coalesce(pg_column_size(last_failure), 0)
 ), 0)::bigint AS bytes FROM (SELECT * FROM holdfast.job LIMIT ${LIVE_ROWS_MAX + 1}) AS job`
-const COPY_LIVE_ROWS = 'CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.job'
-const TRUNCATE = 'TRUNCATE holdfast.job'
-const REFILL = 'INSERT INTO holdfast.job OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live'
+
+type Table = 'job' | 'batch_lease'
+
+const lockOf = (table: Table): string => `LOCK TABLE holdfast.${table} IN ACCESS EXCLUSIVE MODE`
+const rewriteOf = (table: Table): readonly string[] => [
+  `CREATE TEMPORARY TABLE holdfast_live ON COMMIT DROP AS SELECT * FROM holdfast.${table}`,
+  `TRUNCATE holdfast.${table}`,
+  `INSERT INTO holdfast.${table} OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live`,
+]
 
 interface Measure {
   readonly size: number
@@ -81,7 +86,10 @@ export class Sweep {
       // Measure first, to avoid blocking claims needlessly. This needs its own transaction: two sweeps that each kept
       // the read lock of the measurement would deadlock when they lock the table.
       if (!needsSweep(await this.transaction((query) => this.measure(query)))) return false
-      return await this.transaction((query) => this.rewrite(query))
+      if (!(await this.transaction((query) => this.rewrite(query)))) return false
+      // Claims lock the two tables in no fixed order, so one transaction must not lock both.
+      await resultOrError(this.transaction((query) => this.rewriteBatchLeases(query)))
+      return true
     } catch (error) {
       if (isHoldfastError(error)) return false
       throw error
@@ -97,11 +105,16 @@ export class Sweep {
   }
 
   private async rewrite(query: Database['query']): Promise<boolean> {
-    await query(unprepared(LOCK, this.schema), [])
+    await query(unprepared(lockOf('job'), this.schema), [])
     // Measure again under the lock, when the result cannot change.
     if (!needsSweep(await this.measure(query))) return false
-    for (const text of [COPY_LIVE_ROWS, TRUNCATE, REFILL]) await query(unprepared(text, this.schema), [])
+    for (const text of rewriteOf('job')) await query(unprepared(text, this.schema), [])
     return true
+  }
+
+  private async rewriteBatchLeases(query: Database['query']): Promise<void> {
+    for (const text of [lockOf('batch_lease'), ...rewriteOf('batch_lease')])
+      await query(unprepared(text, this.schema), [])
   }
 
   private async measure(query: Database['query']): Promise<Measure> {

@@ -66,7 +66,8 @@ claimed AS (
 )
 --@include claimed_jobs
 UNION ALL
--- The summary row (`SUMMARY_COLUMN` in claim.ts): whether the claim needs a lock, and whether more heads are ready.
+-- The summary row (`SUMMARY_COLUMN` in claim-result.ts): whether the claim needs a lock, and whether more heads are
+-- ready.
 SELECT
   2 AS kind, NULL, NULL, NULL, NULL, NULL, NULL,
   (EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused))::integer,

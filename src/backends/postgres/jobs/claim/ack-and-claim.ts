@@ -8,19 +8,19 @@ import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
-import {
-  type AckAndClaimRow,
-  ackAndClaimQueues,
-  claimArgs,
-  claimQueues,
-  leasePicked,
-  readClaimResult,
-} from './claim.ts'
+import { ackAndClaimQueues, type BatchingClaim, claimArgs, claimQueues, leasePicked } from './claim.ts'
+import { type AckAndClaimRow, readClaimResult } from './claim-result.ts'
 
-export const ackAndClaim = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
-  request.claims.some(({ partitions }) => partitions !== undefined)
-    ? ackAndClaimWithTopics(request)
-    : ackAndClaimQueues(request)
+/** `batchMin` is the smallest number of plain jobs that are leased as a batch, or null for no batches. */
+export function ackAndClaim(
+  request: Request<'job.ackAndClaim'>,
+  batchMin: number | null,
+): Plan<Reply<'job.ackAndClaim'>> {
+  const claims = request.claims.map((claim): BatchingClaim => ({ ...claim, batchMin }))
+  return claims.some(({ partitions }) => partitions !== undefined)
+    ? ackAndClaimWithTopics({ ...request, claims })
+    : ackAndClaimQueues({ ...request, claims })
+}
 
 function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The acks commit before topics are claimed, so the next job of each partition is already its head.
@@ -78,8 +78,8 @@ function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = requestedPartitions(claim, queue)
   const args = { ...claimArgs(claim, requested, false, ordinal), queue, partitions, bytes: load.rest.bytes ?? null }
-  const batch = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
-  if (batch.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
-  for (const { payload } of batch.result.jobs) load.add(payload.length)
-  return { jobs: batch.result.jobs, more: batch.result.more, throttle: null }
+  const statement = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
+  if (statement.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
+  for (const { payload } of statement.result.jobs) load.add(payload.length)
+  return { jobs: statement.result.jobs, more: statement.result.more, throttle: null }
 }

@@ -4,58 +4,26 @@
  * then promoted, expired jobs are dead-lettered, and the claim is repeated.
  */
 
-import { isHoldfastError } from '../../../../core/errors.ts'
 import type { JobId } from '../../../../core/job.ts'
-import type {
-  Ack,
-  AckResult,
-  Claim,
-  ClaimedJob,
-  ClaimResult,
-  Reply,
-  Request,
-  Throttle,
-} from '../../../protocol/index.ts'
+import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
-import { applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
-import { deadLetterCorrupt } from '../../../sql/jobs/corrupt-rows.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
-import { retainedOutput } from '../../../sql/jobs/finish.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
-import { CLAIM_COLUMN, readLeased, type TimedRow } from '../../../sql/jobs/row.ts'
-import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
-import { inClaimOrder } from './lock-order.ts'
-
-/** The kinds of row that `job_claim` and `job_ack_and_claim` return. */
-const FINISHED = 0
-const CLAIMED = 1
-const SUMMARY = 2
+import { spillHeldBy } from '../batch-lease/spill.ts'
+import { type Acknowledged, acknowledge } from './ack.ts'
+import { type AckAndClaimRow, type ClaimStatement, readClaimResult } from './claim-result.ts'
 
 /** When to check again if the only due jobs are locked by another session. */
 const LOCKED_RECHECK_MS = 100
 
-export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...TimedRow]
-
-/**
- * The positions at which the FINISHED and SUMMARY rows reuse the columns of a `TimedRow`. `finished` lists the 1-based
- * positions of the finished jobs. The other fields are those of `ClaimBatch`. Lists are joined with '/'.
- */
-const SUMMARY_COLUMN = {
-  finished: 1,
-  limited: 1,
-  separate: 2,
-  mixed: 3,
-  shared: 4,
-  isBlocked: 5,
-  more: 6,
-  dueAt: 16,
-} as const
+/** A claim with the smallest number of plain jobs that are leased as a batch. Null or absent means no batches. */
+export type BatchingClaim = Claim & { readonly batchMin?: number | null }
 
 export function* ackAndClaimQueues({
   acks,
@@ -63,66 +31,38 @@ export function* ackAndClaimQueues({
   resend,
 }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
-  const completes = acks.filter((ack): ack is Complete => ack.kind === 'complete' && !hasProgressOrSteps(ack))
-  const fitsOneStatement = claims.length === 1 && !resend && completes.length > 0 && isDistinct(acks)
-  // `job_ack_and_claim` reports jobs by their position, and the runner sends them in claim order.
-  if (claim !== undefined && fitsOneStatement)
-    return yield* ackAndClaimInOneStatement(acks, inClaimOrder(completes), claim)
-  const { ackResults, finishedParents } = yield* applyAcks(acks)
+  const sharesStatement = claim !== undefined && claims.length === 1 && !resend
+  const acked = yield* acknowledge(acks, sharesStatement ? claimArgs(claim, claim.limit, false) : null)
   const claimResults: ClaimResult[] = []
-  for (const eachClaim of claims)
-    claimResults.push(yield* claimQueues(eachClaim, resend ? yield* alreadyClaimedBy(eachClaim) : []))
-  return { ackResults, claimResults, ...finishedParentsField(finishedParents) }
+  if (claim !== undefined && acked.claimRows !== null)
+    claimResults.push(yield* continueClaim(claim, acked.claimRows, acked))
+  else
+    for (const eachClaim of claims)
+      claimResults.push(yield* claimQueues(eachClaim, resend ? yield* recoverClaim(eachClaim) : []))
+  return { ackResults: acked.ackResults, claimResults, ...finishedParentsField(acked.finishedParents) }
 }
 
-const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
-
-function* ackAndClaimInOneStatement(
-  acks: readonly Ack[],
-  completes: readonly Complete[],
+/** Continues a claim whose first statement also finished jobs. */
+function* continueClaim(
   claim: Claim,
-): Plan<Reply<'job.ackAndClaim'>> {
-  const ackResults = new Map<Ack, AckResult>()
-  const inStatement = new Set<Ack>(completes)
-  const otherAcks = acks.filter((ack) => !inStatement.has(ack))
-  const otherResults = yield* applyAcks(otherAcks)
-  for (const [index, ack] of otherAcks.entries()) ackResults.set(ack, otherResults.ackResults[index] ?? 'leaseLost')
-  yield* storeFinalUpdates(completes)
-  const args = claimArgs(claim, claim.limit, false)
-  const rows = yield* read<AckAndClaimRow>('job_ack_and_claim', completes.map(completionRow), args)
-  const [, , ...finishedRow] = rows.find(([kind]) => kind === FINISHED) ?? []
-  for (const position of splitList(finishedRow[SUMMARY_COLUMN.finished] ?? null)) {
-    const ack = completes[Number(position) - 1]
-    if (ack !== undefined) ackResults.set(ack, 'applied')
-  }
-  // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
-  const skipped = completes.filter((ack) => !ackResults.has(ack))
-  const skippedResults = yield* applyAcks(skipped)
-  for (const [index, ack] of skipped.entries()) ackResults.set(ack, skippedResults.ackResults[index] ?? 'leaseLost')
-  const firstBatch = yield* readClaimResult(rows)
-  // Children released by these acks became ready after the statement above had claimed.
-  const hasReleased = skippedResults.finishedParents.some(({ released }) => released !== undefined)
-  const mustClaimAgain = firstBatch.isBlocked || (hasReleased && firstBatch.result.jobs.length === 0)
-  const claimed = mustClaimAgain ? yield* claimQueues(claim, []) : yield* claimRemainingQueues(claim, firstBatch)
-  return {
-    ackResults: acks.map((ack) => ackResults.get(ack) ?? 'leaseLost'),
-    claimResults: [{ ...claimed, more: claimed.more || (hasReleased && !mustClaimAgain) }],
-    ...finishedParentsField([...otherResults.finishedParents, ...skippedResults.finishedParents]),
-  }
+  rows: readonly AckAndClaimRow[],
+  { hasReleasedAfterClaim }: Acknowledged,
+): Plan<ClaimResult> {
+  const first = yield* readClaimResult(rows)
+  if (first.isBlocked || (hasReleasedAfterClaim && first.result.jobs.length === 0)) return yield* claimQueues(claim, [])
+  const claimed = yield* claimRemainingQueues(claim, first)
+  return { ...claimed, more: claimed.more || hasReleasedAfterClaim }
 }
 
-const completionRow = ({ id, token, retentionMs, durationMs, output, outputRetentionMs }: Complete): Row => ({
-  id,
-  token,
-  keep_ms: retentionMs,
-  duration_ms: durationMs,
-  output: retainedOutput({ output, retentionMs, outputRetentionMs }),
-  keep_output_ms: outputRetentionMs,
-})
+/** Returns the jobs that an earlier send of the same claim leased. */
+function* recoverClaim(claim: Claim): Plan<readonly ClaimedJob[]> {
+  yield* spillHeldBy(claim)
+  return yield* alreadyClaimedBy(claim)
+}
 
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
 export const claimArgs = (
-  { queues, workerId, nonce, leaseMs, types, bytes }: Claim,
+  { queues, workerId, nonce, leaseMs, types, bytes, batchMin }: BatchingClaim,
   limit: number,
   isForced: boolean,
   ordinal = 0,
@@ -136,6 +76,7 @@ export const claimArgs = (
   ordinal,
   types: types ?? null,
   bytes: bytes ?? null,
+  batch_min: batchMin ?? null,
 })
 
 /**
@@ -144,9 +85,9 @@ export const claimArgs = (
  */
 export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<ClaimResult> {
   const limit = leased.length > 0 ? 0 : claim.limit
-  const firstBatch = yield* claimOnce(claimArgs(claim, limit, false))
-  if (!firstBatch.isBlocked) {
-    const claimed = yield* claimRemainingQueues({ ...claim, limit }, firstBatch)
+  const first = yield* claimOnce(claimArgs(claim, limit, false))
+  if (!first.isBlocked) {
+    const claimed = yield* claimRemainingQueues({ ...claim, limit }, first)
     return { ...claimed, jobs: [...leased, ...claimed.jobs] }
   }
   // Paused queues are skipped: nothing in them is promoted or expired.
@@ -172,16 +113,15 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
  * cannot handle. Each such queue gets its own transaction, and each run of ordinary queues between them gets one
  * statement. This preserves the claim's queue order.
  */
-function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<ClaimResult> {
-  if (firstBatch.mixed === null && firstBatch.separate.length + firstBatch.limited.length === 0)
-    return firstBatch.result
+function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ClaimResult> {
+  if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
   const { queues } = claim
   const jobs: ClaimedJob[] = []
   const throttled: Throttle[] = []
   const queuesToWake: string[] = []
   const separate = new Set<string>()
   const shared = new Set<string>()
-  const limited = new Set(firstBatch.limited)
+  const limited = new Set(first.limited)
   const load = new ByteLimit(claim.bytes)
   let more = false
   let mixed: string | null = null
@@ -191,16 +131,16 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
     while (index < queues.length && queues[index] !== mixed && !separate.has(queues[index] ?? '')) index += 1
     return index
   }
-  const addBatch = (batch: ClaimBatch): void => {
-    jobs.push(...batch.result.jobs)
-    for (const { payload } of batch.result.jobs) load.add(payload.length)
-    for (const queue of batch.separate) separate.add(queue)
-    for (const queue of batch.shared) shared.add(queue)
-    mixed = batch.mixed
-    more ||= mixed === null && batch.result.more
+  const addStatement = (statement: ClaimStatement): void => {
+    jobs.push(...statement.result.jobs)
+    for (const { payload } of statement.result.jobs) load.add(payload.length)
+    for (const queue of statement.separate) separate.add(queue)
+    for (const queue of statement.shared) shared.add(queue)
+    mixed = statement.mixed
+    more ||= mixed === null && statement.result.more
     queueIndex = nextSeparate()
   }
-  addBatch(firstBatch)
+  addStatement(first)
   for (let queue = queues[queueIndex]; queue !== undefined && !load.isFull; queue = queues[queueIndex]) {
     const requested = claim.limit - jobs.length
     // With no capacity left, skip the queue if more work is already known to exist. A queue that has parked jobs but no
@@ -220,11 +160,11 @@ function* claimRemainingQueues(claim: Claim, firstBatch: ClaimBatch): Plan<Claim
       queueIndex += 1
     } else {
       const ordinaryClaim = { ...claim, queues: queues.slice(queueIndex, nextSeparate()), ...load.rest }
-      addBatch(yield* claimOnce(claimArgs(ordinaryClaim, requested, true, jobs.length)))
+      addStatement(yield* claimOnce(claimArgs(ordinaryClaim, requested, true, jobs.length)))
     }
   }
   return {
-    ...firstBatch.result,
+    ...first.result,
     jobs,
     more: more || queueIndex < queues.length,
     ...(throttled.length > 0 && { throttled }),
@@ -258,64 +198,6 @@ export function* leasePicked(
 /** Blocks all claims until the transaction ends, so that later claims see its changes. */
 export const fence = (): Plan<number> => change('queue_fence', [{}])
 
-/** The result of one claim statement. */
-interface ClaimBatch {
-  /** Whether nothing was claimed because due or expired jobs must be handled first, or a topic must be locked. */
-  readonly isBlocked: boolean
-  /** The first queue with job types that this worker cannot handle, or null. */
-  readonly mixed: string | null
-  /** Queues that have limits. */
-  readonly limited: readonly string[]
-  /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
-  readonly separate: readonly string[]
-  /** The queues in `separate` that have no limits and are not served by key. */
-  readonly shared: readonly string[]
-  readonly result: ClaimResult
-}
-
-const splitList = (text: string | null): readonly string[] => (text ? text.split('/') : [])
-
-function* claimOnce(args: Row): Plan<ClaimBatch> {
+function* claimOnce(args: Row): Plan<ClaimStatement> {
   return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
-}
-
-/** Decodes the rows of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
-export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimBatch> {
-  const jobs: { readonly ordinal: number; readonly job: ClaimedJob }[] = []
-  let isBlocked = false
-  let limited: readonly string[] = []
-  let separate: readonly string[] = []
-  let shared: readonly string[] = []
-  let mixed: string | null = null
-  let more = false
-  let dueInMs: number | null = null
-  for (const [kind, ordinal, ...row] of rows) {
-    if (kind === CLAIMED) {
-      const job = yield* decodeOrDeadLetter(row)
-      if (job !== null) jobs.push({ ordinal: ordinal ?? 0, job })
-    } else if (kind === SUMMARY) {
-      limited = splitList(row[SUMMARY_COLUMN.limited])
-      separate = splitList(row[SUMMARY_COLUMN.separate])
-      shared = splitList(row[SUMMARY_COLUMN.shared] as string | null)
-      mixed = row[SUMMARY_COLUMN.mixed]
-      isBlocked = row[SUMMARY_COLUMN.isBlocked] === 1
-      more = row[SUMMARY_COLUMN.more] === 1
-      const dueAt = row[SUMMARY_COLUMN.dueAt] as number | null
-      dueInMs = dueAt === null ? null : dueAt - row[CLAIM_COLUMN.now]
-    }
-  }
-  jobs.sort((a, b) => a.ordinal - b.ordinal)
-  const result = { jobs: jobs.map(({ job }) => job), more, dueInMs, deadlined: [] }
-  return { isBlocked, mixed, limited, separate, shared, result }
-}
-
-function* decodeOrDeadLetter(row: TimedRow): Plan<ClaimedJob | null> {
-  try {
-    return readLeased(row)
-  } catch (error) {
-    if (!isHoldfastError(error)) throw error
-    const token = row[CLAIM_COLUMN.token] ?? ''
-    yield* deadLetterCorrupt({ id: row[CLAIM_COLUMN.id], from: 'running', token, problem: error.message })
-    return null
-  }
 }

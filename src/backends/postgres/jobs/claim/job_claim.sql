@@ -1,9 +1,11 @@
 -- Claims ready jobs. If a job is due or past its deadline, it claims nothing and reports that, unless `force` is set.
--- `claim.ts` reads the result by position.
+-- `claim-result.ts` reads the result by position.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint
+--! args: types text[], bytes bigint, batch_min bigint
 --@include precise_clock,
 --@include fence,
+--@include feed,
+--@include batch_checked,
 --@include claim
 --@include claim_result

@@ -4,8 +4,9 @@ SELECT
   key.lane, key.key, key.id,
   coalesce(
     (
-      SELECT job.state
+      SELECT coalesce(batch_state, job.state)
       FROM holdfast.job AS job
+      --@include batch_lease_of_job
       WHERE job.ns = :ns AND job.id = key.id
     ),
     (

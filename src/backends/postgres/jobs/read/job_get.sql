@@ -14,6 +14,7 @@
   )::integer AS is_parent
 FROM
   --@include jobs_by_id
+--@include batch_lease_of_job
 UNION ALL
 --@include select_archived,
   CASE WHEN payload_bytes IS NULL THEN payload::text ELSE E'\\x' || encode(payload_bytes, 'hex') END AS payload,

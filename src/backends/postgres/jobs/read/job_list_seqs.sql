@@ -2,7 +2,9 @@
 -- Returns NULL if the limit is reached. Running jobs are always few, so they are not limited. Each branch has an ORDER
 -- BY so that the planner picks that state's index.
 --! args: states text, first text, last text, limit bigint
-WITH candidates AS MATERIALIZED (
+WITH
+--@include batch_leased_jobs,
+candidates AS MATERIALIZED (
   (
     SELECT seq
     FROM holdfast.job
@@ -63,5 +65,9 @@ SELECT CASE
     SELECT seq
     FROM holdfast.job
     WHERE :states::jsonb @> '"running"' AND ns = :ns AND state = 'running'
+    UNION ALL
+    SELECT seq
+    FROM batch_leased
+    WHERE :states::jsonb @> '"running"'
   ))::text
 END AS seqs

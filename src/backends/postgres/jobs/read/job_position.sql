@@ -2,6 +2,8 @@
 -- (`line`) has no fixed position, and gets no row.
 -- `|| ''` forces a lookup by id. With an index on state, the planner could scan all jobs in that state for each row.
 --! rows: id text, limit bigint
+WITH
+--@include batch_leased_jobs
 SELECT
   job.id,
   (
@@ -13,6 +15,7 @@ SELECT
         AND other.lane = job.lane
         AND other.state = 'queued'
         AND NOT other.parked
+        AND other.seq NOT IN (SELECT seq FROM batch_leased)
       ORDER BY other.priority DESC, other.run_at, other.seq
       LIMIT input."limit"
     ) AS front
@@ -23,4 +26,5 @@ FROM unnest(:rows) WITH ORDINALITY AS input (id, "limit", i)
 JOIN holdfast.job AS job ON job.state || '' = 'queued'
   AND job.concurrency_key IS NULL
   AND job.line IS NULL
+  AND job.seq NOT IN (SELECT seq FROM batch_leased)
   --@include by_id

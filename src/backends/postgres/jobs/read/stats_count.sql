@@ -55,6 +55,7 @@ waiting_queue (lane) AS (
   FROM waiting_queue
   WHERE :wanted IS NULL AND waiting_queue.lane IS NOT NULL
 ),
+--@include batch_leased_jobs,
 --@include queued_jobs
 SELECT lane, 'queued' AS state, jobs, oldest_ms, 0::bigint AS due
 FROM queued
@@ -112,6 +113,12 @@ WHERE ns = :ns
   AND state = 'running'
   AND (:wanted IS NULL OR lane IN (SELECT lane FROM requested_queue))
 GROUP BY lane, state
+UNION ALL
+-- The rows of batch members say `queued`, and were counted as such.
+SELECT lane, moved.state, moved.sign * count(*), NULL, 0
+FROM batch_leased, (VALUES ('running', 1), ('queued', -1)) AS moved (state, sign)
+WHERE :wanted IS NULL OR lane IN (SELECT lane FROM requested_queue)
+GROUP BY lane, moved.state, moved.sign
 UNION ALL
 SELECT lane, state, sum(jobs)::bigint, NULL, 0
 FROM holdfast.counter

@@ -1,4 +1,4 @@
--- The body of a claim, included after `clock` and `fence`. It checks whether due or expired jobs must be handled first,
+-- The body of a claim, included after `clock` and `feed`. It checks whether due or expired jobs must be handled first,
 -- then selects, locks and leases ready jobs. `picked` is materialized so that the limit holds under any plan. The
 -- update goes by primary key (by_seq), and `|| ''` stops the planner from scanning the index of all ready jobs.
 -- The requested queues that are paused or limited. A parked job is ready, but waits outside the main index until its
@@ -100,27 +100,54 @@ status AS MATERIALIZED (
     :force = 0 AND (least(next_times.due_at, next_times.next_deadline_at) <= clock.now) IS TRUE AS is_blocked
   FROM clock, next_times
 ),
+--@include batch_open,
+--@include batch_scan_ranges,
 -- `bytes_before` is the payload size of the preceding jobs, which is compared with the byte limit.
 picked AS MATERIALIZED (
-  SELECT
-    ready.seq, ready.type, claimable_queue.lane,
-    sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before
-  FROM claimable_queue
-  CROSS JOIN LATERAL (
-    SELECT job.seq, job.type, coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes
-    FROM holdfast.job AS job
-    WHERE job.ns = :ns
-      AND job.lane = claimable_queue.lane
-      AND job.state = 'queued'
-      AND NOT job.parked
-    ORDER BY job.priority DESC, job.run_at, job.seq
+  SELECT sum(ready.bytes) OVER (ROWS UNBOUNDED PRECEDING) - ready.bytes AS bytes_before, ready.*
+  FROM (
+    SELECT ready.*
+    FROM scan_range
+    CROSS JOIN LATERAL (
+      SELECT
+        coalesce(pg_column_size(job.payload), pg_column_size(job.payload_bytes)) AS bytes, job.ctid AS tid, job.seq,
+        job.lease_epoch, job.run_at, job.priority, job.type, job.lane,
+        --@include batch_member_text
+      FROM holdfast.job AS job
+      WHERE job.ns = :ns
+        AND job.lane = scan_range.lane
+        AND job.priority BETWEEN scan_range.min_priority AND scan_range.max_priority
+        AND (job.run_at, job.seq) > (scan_range.after_run_at, scan_range.after_seq)
+        AND (job.run_at, job.seq) <= (scan_range.until_run_at, scan_range.until_seq)
+        AND job.state = 'queued'
+        AND NOT job.parked
+        --@include batch_skip_members
+      ORDER BY job.priority DESC, job.run_at, job.seq
+      LIMIT :limit
+      FOR UPDATE SKIP LOCKED
+    ) AS ready
+    WHERE NOT (SELECT is_blocked FROM status)
     LIMIT :limit
-    FOR UPDATE SKIP LOCKED
   ) AS ready
-  WHERE NOT (SELECT is_blocked FROM status)
-  LIMIT :limit
 ),
--- The lease token is `epoch:worker:nonce.ordinal`.
+-- `other_types_queue` is the first queue with job types that this worker cannot handle.
+picked_total AS MATERIALIZED (
+  SELECT
+    count(*) AS jobs, max(bytes_before) AS bytes_before_last,
+    (array_agg(lane) FILTER (WHERE type <> ALL (:types)))[1] AS other_types_queue
+  FROM picked
+),
+--@include batch_late_members,
+taken AS NOT MATERIALIZED (
+  SELECT *
+  FROM picked
+  WHERE (:types IS NULL OR type = ANY (:types))
+    AND (:bytes IS NULL OR bytes_before < :bytes)
+    -- @guard postgres-claim-rechecks-batches
+    AND seq NOT IN (SELECT seq FROM late_member)
+),
+--@include batch_add,
+-- The other jobs get the lease in their own rows. The lease token is `epoch:worker:nonce.ordinal`.
 claimed AS (
   UPDATE holdfast.job AS job
   SET
@@ -134,10 +161,9 @@ claimed AS (
     token = greatest(job.lease_epoch + 1, clock.now_us)
       || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest(ARRAY(
-    SELECT seq
-    FROM picked
-    WHERE (:types IS NULL OR type = ANY (:types))
-      AND (:bytes IS NULL OR bytes_before < :bytes)
+    SELECT CASE WHEN member_text IS NULL OR NOT EXISTS (SELECT FROM batch_jobs) THEN seq END
+    FROM taken
+    WHERE EXISTS (SELECT FROM batch_checked) AND NOT EXISTS (SELECT FROM batch_jobs WHERE members = jobs)
   )) WITH ORDINALITY AS input (seq, i)
   WHERE job.state || '' = 'queued'
     --@include by_seq

@@ -2,9 +2,10 @@
 -- - the queues that have limits, and the queues that need a separate claim
 -- - the first queue with job types that this worker cannot handle
 -- - the queues that need a separate claim only because workers with different handlers share them
+-- - the members and the token of the new batch
 -- - whether due or expired jobs blocked the claim
 -- - whether more jobs are ready, and when the next job is due
--- `SUMMARY_COLUMN` in claim.ts gives the position of each.
+-- `SUMMARY_COLUMN` in claim-result.ts gives the position of each.
 --@include claimed_jobs
 UNION ALL
 SELECT
@@ -18,17 +19,13 @@ SELECT
     '/'
   ),
   array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_separate), '/'),
-  (
-    SELECT picked.lane
-    FROM picked
-    WHERE picked.type <> ALL (:types)
-    LIMIT 1
-  ),
+  picked_total.other_types_queue,
   array_to_string(ARRAY(SELECT lane FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
   status.is_blocked::integer,
   (
-    EXISTS (SELECT FROM picked WHERE picked.bytes_before >= :bytes)
-    OR (SELECT count(*) FROM claimed) >= :limit
+    (picked_total.bytes_before_last >= :bytes) IS TRUE
+    OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
+    OR picked_total.jobs >= :limit
       AND EXISTS (
         SELECT 1
         FROM claimable_queue
@@ -39,12 +36,14 @@ SELECT
             AND job.lane = claimable_queue.lane
             AND job.state = 'queued'
             AND NOT job.parked
+            AND job.seq <> ALL (ARRAY(SELECT seq FROM picked))
+            --@include batch_skip_members
           -- Scan from the end of the queue, where the first row is likely to be unclaimed.
           ORDER BY job.priority, job.run_at DESC, job.seq DESC
-          LIMIT (SELECT count(*) + 1 FROM claimed)
+          LIMIT 1
         ) AS ready
-        WHERE ready.seq NOT IN (SELECT seq FROM claimed)
       )
   )::integer,
-  NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, status.due_at, NULL, NULL, NULL, NULL, status.now
-FROM status
+  NULL, NULL, NULL, (SELECT member_list FROM batch_jobs), NULL, NULL, NULL, NULL, NULL, status.due_at,
+  (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
+FROM status, picked_total

@@ -1,4 +1,5 @@
--- The claimed jobs, as rows of kind 1. `claim.ts` reads the columns by position. A binary payload is returned as hex.
+-- The claimed jobs, as rows of kind 1. `claim-result.ts` reads the columns by position. A binary payload is returned as
+-- hex.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 SELECT

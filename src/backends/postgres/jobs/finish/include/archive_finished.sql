@@ -68,13 +68,4 @@ counter_changes AS (
   WHERE keep_ms IS NULL OR keep_ms > 0
   GROUP BY 1, 2, 3
 ),
-freed_keys AS (
-  DELETE FROM holdfast.key AS key
-  USING finished
-  WHERE finished.idempotency_key IS NOT NULL
-    AND finished.keep_ms <= 0
-    AND key.ns = ANY (ARRAY[finished.ns])
-    AND key.lane = finished.lane
-    AND key.key = finished.idempotency_key
-    AND key.id = finished.id
-)
+--@include free_keys

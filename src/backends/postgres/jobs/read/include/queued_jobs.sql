@@ -1,6 +1,7 @@
 -- Counts the queued jobs of the `requested_queue` queues, or of all queues, and finds the oldest.
 -- - It skips from queue to queue in each index, and counts only up to the limit.
 -- - Topic jobs are parked without a key. They have no age here, because most of them cannot start yet.
+-- - The counts include the jobs in `batch_leased`, which the caller subtracts. The ages do not.
 -- - Each count has an ORDER BY so that the planner picks the intended index.
 -- - The oldest job is the first job of some priority. After 100 priorities, the remaining jobs are scanned instead.
 ready_queue (lane) AS (
@@ -117,7 +118,7 @@ queued AS (
         AND job.state = 'queued'
         AND NOT job.parked
       ORDER BY job.priority DESC, job.run_at, job.seq
-      LIMIT :limit
+      LIMIT :limit + (SELECT count(*) FROM batch_leased)
     ) AS capped
   ) AS totals
   WHERE ready_queue.lane IS NOT NULL
@@ -138,6 +139,7 @@ queued AS (
           AND job.state = 'queued'
           AND NOT job.parked
           AND job.priority = priority_level.priority
+          AND job.seq NOT IN (SELECT seq FROM batch_leased)
         ORDER BY job.run_at
         LIMIT 1
       )
@@ -151,6 +153,7 @@ queued AS (
             AND job.state = 'queued'
             AND NOT job.parked
             AND job.priority <= priority_level.priority
+            AND job.seq NOT IN (SELECT seq FROM batch_leased)
           ORDER BY job.priority DESC, job.run_at, job.seq
           LIMIT :limit
         ) AS capped

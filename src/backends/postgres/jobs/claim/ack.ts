@@ -1,0 +1,80 @@
+/** Applies the acks of an ack-and-claim call. One statement finishes most completed jobs, and can also run the claim. */
+import type { Ack, AckResult } from '../../../protocol/index.ts'
+import { type AppliedAcks, applyAcks, type Complete, hasProgressOrSteps } from '../../../sql/jobs/ack.ts'
+import { retainedOutput } from '../../../sql/jobs/finish.ts'
+import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
+import { type Plan, type Row, read } from '../../../sql/plan.ts'
+import type { StatementName } from '../../../sql/statement-name.ts'
+import { batchMemberOf } from '../batch-lease/token.ts'
+import { type AckAndClaimRow, finishedIndexes } from './claim-result.ts'
+import { inClaimOrder } from './lock-order.ts'
+
+export interface Acknowledged extends AppliedAcks {
+  /** The result of the claim, or null if the claim has not run. */
+  readonly claimRows: readonly AckAndClaimRow[] | null
+  /** True if children became ready after the claim had run. */
+  readonly hasReleasedAfterClaim: boolean
+}
+
+const isPlainCompletion = (ack: Ack): ack is Complete => ack.kind === 'complete' && !hasProgressOrSteps(ack)
+const isDistinct = (acks: readonly Ack[]): boolean => new Set(acks.map(({ id }) => id)).size === acks.length
+const isMember = ({ token }: Ack): boolean => batchMemberOf(token) !== null
+
+/** `claimArgs` are the arguments of a claim that may share a statement with the acks. */
+export function* acknowledge(acks: readonly Ack[], claimArgs: Row | null): Plan<Acknowledged> {
+  // The statement locks the jobs in this order, and reports them by their position.
+  const completes = inClaimOrder(acks.filter(isPlainCompletion))
+  // Without a claim, the statement only helps members of batches, which the general path would have to spill.
+  const usesStatement = claimArgs === null ? completes.some(isMember) : completes.length > 0
+  if (!usesStatement || !isDistinct(acks))
+    return { ...(yield* applyAcks(acks)), claimRows: null, hasReleasedAfterClaim: false }
+  const otherAcks = acks.filter((ack) => !isPlainCompletion(ack))
+  const others = yield* applyAcks(otherAcks)
+  yield* storeFinalUpdates(completes)
+  const rows = yield* complete(completes, claimArgs)
+  const finished = finishedIndexes(rows)
+  // The general path handles the acks that the statement skipped, and reports why if one cannot be applied.
+  const skippedAcks = finished.length === completes.length ? [] : withoutIndexes(completes, finished)
+  const skipped = yield* applyAcks(skippedAcks)
+  const results = new Map<Ack, AckResult>()
+  for (const [index, ack] of otherAcks.entries()) results.set(ack, others.ackResults[index] ?? 'leaseLost')
+  for (const [index, ack] of skippedAcks.entries()) results.set(ack, skipped.ackResults[index] ?? 'leaseLost')
+  return {
+    ackResults: acks.map((ack) => results.get(ack) ?? 'applied'),
+    finishedParents: [...others.finishedParents, ...skipped.finishedParents],
+    claimRows: claimArgs === null ? null : rows,
+    hasReleasedAfterClaim: skipped.finishedParents.some(({ released }) => released !== undefined),
+  }
+}
+
+function withoutIndexes<T>(items: readonly T[], indexes: readonly number[]): readonly T[] {
+  const excluded = new Set(indexes)
+  return items.filter((_, index) => !excluded.has(index))
+}
+
+function complete(completes: readonly Complete[], claimArgs: Row | null): Plan<readonly AckAndClaimRow[]> {
+  const batches = new Map<string, number>()
+  const rows = completes.map((ack) => completionRow(ack, batches))
+  const ack = completes.every(({ retentionMs }) => retentionMs === 0) ? 'job_ack_delete' : 'job_ack'
+  const name: StatementName = claimArgs === null ? ack : `${ack}_and_claim`
+  return read<AckAndClaimRow>(name, rows, { ...claimArgs, batches: [...batches.keys()] })
+}
+
+/** `batches` numbers the batches of the acks from 1, and is updated. Jobs without a batch share the entry ''. */
+function completionRow(ack: Complete, batches: Map<string, number>): Row {
+  const { id, token, retentionMs, durationMs, outputRetentionMs } = ack
+  const member = batchMemberOf(token)
+  const batch = member?.batch ?? ''
+  const batchNumber = batches.get(batch) ?? batches.size + 1
+  if (batchNumber > batches.size) batches.set(batch, batchNumber)
+  return {
+    id,
+    row_token: member === null ? token : null,
+    batch: batchNumber,
+    member: member?.ordinal,
+    keep_ms: retentionMs,
+    duration_ms: durationMs,
+    output: retainedOutput(ack),
+    keep_output_ms: outputRetentionMs,
+  }
+}

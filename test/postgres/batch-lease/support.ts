@@ -1,0 +1,55 @@
+/** A PostgreSQL store for tests of batch leases. Each test gets its own schema, so it can read whole tables. */
+import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
+import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import type { JobDefinition } from '#dist/src/core/job.js'
+import { definition } from '../../support/protocol.ts'
+import { PostgresServer } from '../../support/servers/postgres-server.ts'
+import { openBackend } from '../support.ts'
+
+export class BatchStore {
+  server!: PostgresServer
+  backend!: PostgresBackend
+  private opened: PostgresBackend[] = []
+
+  constructor() {
+    beforeAll(async () => {
+      this.server = await PostgresServer.start({ settings: { fsync: 'off', autovacuum: 'off' } })
+    })
+    afterAll(() => this.server.stop())
+    beforeEach(async () => {
+      await this.server.query('DROP SCHEMA IF EXISTS holdfast CASCADE')
+      this.backend = await this.open()
+    })
+    afterEach(() => Promise.all(this.opened.splice(0).map((backend) => backend.close())))
+  }
+
+  async open(parameters: Record<string, string> = {}): Promise<PostgresBackend> {
+    const backend = await openBackend(this.server.urlOf({ parameters: { notify: 'off', ...parameters } }), 'default')
+    this.opened.push(backend)
+    return backend
+  }
+
+  /** Enqueues jobs and returns their ids. */
+  async add(count: number, overrides: (index: number) => Partial<JobDefinition> = () => ({})): Promise<string[]> {
+    const jobs = Array.from({ length: count }, (_, index) => definition(overrides(index)))
+    await this.backend.call('job.enqueue', { jobs })
+    return jobs.map(({ id }) => id)
+  }
+
+  /** Counts the jobs that are leased in their own rows, the jobs that batches list, and the batches. */
+  async leases(): Promise<object | undefined> {
+    const [counts] = await this.server.query(`SELECT
+      (SELECT count(*)::integer FROM holdfast.job WHERE state = 'running') AS rows,
+      (SELECT count(*)::integer FROM holdfast.batch_lease, unnest(seqs) AS seq WHERE seq <> 0) AS members,
+      (SELECT count(*)::integer FROM holdfast.batch_lease) AS batches`)
+    return counts
+  }
+}
+
+export const idsOf = (jobs: readonly { readonly id: string }[]): string[] => jobs.map(({ id }) => id)
+
+export function at<T>(items: readonly T[], index: number): T {
+  const item = items.at(index)
+  if (item === undefined) throw new Error(`there is no item ${index}`)
+  return item
+}
