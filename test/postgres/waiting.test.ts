@@ -35,6 +35,22 @@ beforeEach(async () => {
 const turn = (raw: PostgresBackend, jobs: readonly ClaimedJob[]) =>
   raw.call('job.ackAndClaim', { acks: jobs.map((job) => complete(job)), claims: [], resend: false })
 
+it('releases a child whose last two parents complete at the same moment on different connections', async () => {
+  const [raw, other] = backends
+  const parents = [await put(raw), await put(raw)]
+  const child = definition({ after: { parents: parents.map(({ id }) => id), onFailure: 'cancel' } })
+  for (const { id } of parents) await note(raw, id, child.id)
+  await raw.call('job.enqueue', { jobs: [child] })
+  const [first, second] = [await claimOne(raw), await claimOne(raw)]
+  await admin.query('BEGIN')
+  await admin.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [child.id])
+  const acks = Promise.all([turn(raw, [first]), turn(other, [second])])
+  await eventually(async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted')).length === 2, 'both acks')
+  await admin.query('COMMIT')
+  await acks
+  expect((await claim(raw)).map(({ id }) => id)).toEqual([child.id])
+})
+
 it('a child committed late does not block its parent, and polls for the outcome', async () => {
   const [raw] = backends
   const parent = await put(raw)

@@ -1,4 +1,5 @@
--- Locks the children in input order and returns the parents they wait for.
+-- Locks the children in input order and returns the parents they wait for. A statement that has waited for a lock
+-- reads only the locked rows again, so `child` is locked too. Otherwise it would undo another parent's notification.
 --! rows: id text
 SELECT
   job.id, job.state, job.token, child.waits::text,
@@ -8,4 +9,4 @@ JOIN holdfast.job AS job ON true
   --@include by_id
 JOIN holdfast.child AS child ON true
   --@include child_by_id
-FOR UPDATE OF job
+FOR UPDATE OF job, child
