@@ -40,6 +40,21 @@ it('plans become stale after ten seconds or after a slow statement', () => {
   expect(plans.isOld(one)).toBe(true)
 })
 
+it('doubles the interval between replans while statements stay slow, and resets it after ten fast seconds', () => {
+  let now = 0
+  const plans = new PlanAge({ monotonic: () => now })
+  const client = {} as PoolClient
+  const causesReplan = (slowAt: number): boolean => {
+    now = slowAt - 1
+    plans.renewed(client)
+    now = slowAt
+    plans.took(25)
+    return plans.isOld(client)
+  }
+  const seconds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 19, 20, 21]
+  expect(seconds.filter((second) => causesReplan(second * 1000))).toEqual([1, 2, 4, 8, 19, 20])
+})
+
 const discards = async (): Promise<number> => (await server.log()).split('statement: DISCARD PLANS').length - 1
 
 /** Opens a database whose clock moves only when the test advances it. */

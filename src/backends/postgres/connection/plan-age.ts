@@ -9,13 +9,19 @@ import type { Clock } from '../../../core/clock.ts'
 
 const PLAN_AGE_MAX_MS = 10_000
 const SLOW_STATEMENT_MS = 25
-/** The minimum interval between replans caused by slow statements. If the disk is the cause, new plans do not help. */
+/**
+ * The first interval between replans caused by slow statements. It doubles while statements stay slow, because new
+ * plans only add work if the cause is a slow disk or an overloaded server.
+ */
 const REPLAN_INTERVAL_MIN_MS = 1000
 
 export class PlanAge {
   private readonly plannedAt = new WeakMap<PoolClient, number>()
   /** Plans made before this time are stale. */
   private staleBefore = Number.NEGATIVE_INFINITY
+  private lastSlowAt = Number.NEGATIVE_INFINITY
+  /** The number of replans since statements were last fast for `PLAN_AGE_MAX_MS`. */
+  private replans = 0
 
   constructor(private readonly clock: Pick<Clock, 'monotonic'>) {}
 
@@ -35,6 +41,10 @@ export class PlanAge {
   took(durationMs: number): void {
     if (durationMs < SLOW_STATEMENT_MS) return
     const now = this.clock.monotonic()
-    if (now - this.staleBefore >= REPLAN_INTERVAL_MIN_MS) this.staleBefore = now
+    if (now - this.lastSlowAt >= PLAN_AGE_MAX_MS) this.replans = 0
+    this.lastSlowAt = now
+    if (this.replans > 0 && now - this.staleBefore < REPLAN_INTERVAL_MIN_MS * 2 ** (this.replans - 1)) return
+    this.staleBefore = now
+    this.replans += 1
   }
 }
