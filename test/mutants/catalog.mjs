@@ -97,6 +97,8 @@ export const MUTANTS = [
   { guard: 'postgres-ack-checks-batch-member', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-claim-skips-batch-members', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-claim-rechecks-batches', change: 'drop', test: 'test/postgres/batch-lease/races.test.ts' },
+  { guard: 'postgres-batch-checks-new-limit', change: 'drop', test: 'test/postgres/batch-lease/races.test.ts' },
+  { guard: 'postgres-batch-ack-checks-row-token', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-reaps-batch-leases', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-retry-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-release-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },

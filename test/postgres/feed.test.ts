@@ -36,15 +36,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     const [first, second] = [await claimOne(raw), await claimOne(raw)]
     const { id, token } = first
     const ending = { ...FINISH_DEFAULTS, id, token, from: 'running', to: 'completed', retentionMs: null } as const
-    const completion = {
-      id,
-      row_token: token,
-      batch: 1,
-      keep_ms: null,
-      duration_ms: 1,
-      output: null,
-      keep_output_ms: null,
-    }
+    const completion = { id, token, keep_ms: null, duration_ms: 1, output: null, keep_output_ms: null }
     const claim = { queues: [], limit: 0, worker_id: 'w', nonce: 'n', lease_ms: 1, force: 1, ordinal: 0 }
     const row = {
       job_ack_and_claim: completion,
@@ -53,10 +45,7 @@ it.each(['job_ack_and_claim', 'job_delete', 'job_finish'] as const)(
     }[name]
     await other.query('BEGIN')
     const statement = statements.get(name)
-    const { rows } = await other.query(
-      statement.text,
-      valuesFor(statement, ns, { rows: [row], args: { ...claim, batches: [''] } }),
-    )
+    const { rows } = await other.query(statement.text, valuesFor(statement, ns, { rows: [row], args: claim }))
     expect(rows.length).toBeGreaterThan(0)
 
     let isOn = false

@@ -26,6 +26,7 @@ import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { missingRights } from './connection/rights.ts'
 import { durabilityOf } from './connection/server-facts.ts'
 import { PostgresDeduplication } from './deduplication/deduplication.ts'
+import { withBatches } from './jobs/batch-lease/batch-choice.ts'
 import { batchLeaseTriggers } from './jobs/batch-lease/guard-check.ts'
 import { spillExpired } from './jobs/batch-lease/spill.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
@@ -91,7 +92,7 @@ export class PostgresBackend implements Backend {
   private constructor(private readonly parts: BackendParts) {
     const { clock, location } = parts.options
     const plans = plansOf({
-      ackAndClaim: (request) => ackAndClaim(request, location.batchLeaseMin),
+      ackAndClaim: withBatches(ackAndClaim, location.batchLeaseMin),
       fence,
       publish: publishing(clock),
       clock,

@@ -206,6 +206,11 @@ export const SQLITE_STATEMENTS = [
   'ready_list',
 ] as const
 export const POSTGRES_STATEMENTS = [
+  'batch_ack',
+  'batch_ack_and_claim',
+  'batch_claim',
+  'batch_delete',
+  'batch_delete_and_claim',
   'batch_spill',
   'batch_spill_expired',
   'batch_spill_worker',
@@ -216,10 +221,7 @@ export const POSTGRES_STATEMENTS = [
   'event_publish',
   'feed_withdraw',
   'idempotency_key_free',
-  'job_ack',
   'job_ack_and_claim',
-  'job_ack_delete',
-  'job_ack_delete_and_claim',
   'job_add',
   'job_claim',
   'job_claim_selected',

@@ -92,6 +92,15 @@ describe('a claim', () => {
     expect(new Set(idsOf([...members, ...rest.jobs])).size).toBe(50)
   })
 
+  it('uses row leases after the queue was nearly empty, and batches again once it finds a backlog', async () => {
+    await claim(store.backend, { limit: 40 })
+    await store.add(100)
+    await claim(store.backend, { limit: 40 })
+    expect(await store.leases()).toEqual({ rows: 40, members: 0, batches: 0 })
+    await claim(store.backend, { limit: 40 })
+    expect(await store.leases()).toEqual({ rows: 40, members: 40, batches: 1 })
+  })
+
   it('that is resent returns the same members', async () => {
     await store.add(50)
     const claims = [claimOf({ limit: 40 })]
@@ -135,6 +144,13 @@ describe('a batch', () => {
     ]
     for (const other of forged) expect(await settle(store.backend, complete({ id, token: other }))).toBe('leaseLost')
     for (const member of members.slice(0, 2)) expect(await settle(store.backend, complete(member))).toBe('applied')
+  })
+
+  it('rejects a wrong token for a job that is leased in its row, in the same call as a member', async () => {
+    const member = at(await openBatch(), 0)
+    const { id, token } = at(await claim(store.backend), 0)
+    const { ackResults } = await send([complete(member), complete({ id, token: `${token}0` })])
+    expect(ackResults).toEqual(['applied', 'leaseLost'])
   })
 
   it('is spilled for the reaper once it has expired', async () => {

@@ -55,6 +55,27 @@ it.each(['read committed', 'repeatable read'])(
   },
 )
 
+it('adds no batch to a queue that becomes shared during the claim', async () => {
+  await store.add(50)
+  await store.server.query(PAUSE_CLAIMS)
+  const paused = await store.open({ application_name: 'paused' })
+  const blocker = await store.server.connect()
+  try {
+    await blocker.query('SELECT pg_advisory_lock(1)')
+    const late = claim(paused, { limit: 40 })
+    await lookFor(
+      'the claim waits',
+      async () => (await store.server.query('SELECT FROM pg_locks WHERE NOT granted'))[0],
+    )
+    await blocker.query("INSERT INTO holdfast.lane (ns, lane, paused, limited) VALUES (1, 'default', false, true)")
+    await blocker.query('SELECT pg_advisory_unlock(1)')
+    expect(await late).toHaveLength(40)
+    expect(await store.leases()).toEqual({ rows: 40, members: 0, batches: 0 })
+  } finally {
+    await blocker.end()
+  }
+})
+
 /** Opens five batches of other workers, so that claims start after the last member. */
 async function openBatches(): Promise<readonly ClaimedJob[]> {
   const members: ClaimedJob[] = []

@@ -69,11 +69,7 @@ it('uses the current time in a transaction that has been open for a minute', asy
   const failed = { outcome: 'failed', delay_ms: 7, duration_ms: 1, failure: '{}', crashes: 0, retry: '{}' }
   await execute('job_retry', [{ ...one, ...failed, max_attempts: 3, if_expired: 0 }])
   expect(await column("SELECT run_at FROM holdfast.job WHERE id = 'one'")).toEqual([LATER_MS + 7])
-  await execute(
-    'job_ack_and_claim',
-    [{ id: two.id, row_token: two.token, batch: 1, keep_ms: null, duration_ms: 1, output: '1' }],
-    { ...claim, batches: [''] },
-  )
+  await execute('job_ack_and_claim', [{ ...two, keep_ms: null, duration_ms: 1, output: '1' }], claim)
   expect(await column('SELECT finished_at FROM holdfast.archive')).toEqual([LATER_MS])
   await client.query('ROLLBACK')
 })

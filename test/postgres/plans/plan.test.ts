@@ -58,7 +58,8 @@ const claim = { queues: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', le
 /** Each hot statement with its input rows and arguments. */
 const HOT: readonly (readonly [StatementName, rows: (index: number) => object, args: object | undefined])[] = [
   ['job_claim', () => ({}), claim],
-  ...(['job_ack', 'job_ack_and_claim', 'job_ack_delete', 'job_ack_delete_and_claim'] as const).map(
+  ['job_ack_and_claim', (index) => ({ ...held(index), ...ended(index) }), claim],
+  ...(['batch_claim', 'batch_ack', 'batch_ack_and_claim', 'batch_delete', 'batch_delete_and_claim'] as const).map(
     (name) => [name, completed, { ...claim, batches: ['', 'batch.'], batch_min: 2 }] as const,
   ),
   ['lease_renew', (index) => ({ ...held(index), lease_ms: 1 }), undefined],

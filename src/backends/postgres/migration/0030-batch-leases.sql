@@ -154,10 +154,24 @@ WHEN (
 )
 EXECUTE FUNCTION holdfast.batch_lease_guard();
 
--- Claims under a limit expect every lease in its job's row, so a queue's batches are spilled when it gets a limit.
+-- A queue that has limits or is shared (`limited`) has no batches, so its claims need no guard. A claim that adds a batch
+-- holds a shared advisory lock, and checks the queues again with a new snapshot.
+CREATE FUNCTION holdfast.batch_lease_is_allowed(in_ns integer, in_queues text[], jobs bigint) RETURNS boolean
+LANGUAGE plpgsql VOLATILE AS $body$
+BEGIN
+  IF jobs = 0 OR NOT pg_try_advisory_xact_lock_shared('holdfast.batch_lease'::regclass::oid::integer, in_ns) THEN
+    RETURN false;
+  END IF;
+  RETURN NOT EXISTS (SELECT FROM holdfast.lane WHERE ns = in_ns AND lane = ANY (in_queues) AND limited);
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.batch_lease_is_allowed TO PUBLIC;
+
+-- When a queue becomes `limited`, this waits for the claims that are adding a batch, and spills the queue's batches.
 CREATE FUNCTION holdfast.batch_lease_limit() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
 BEGIN
+  PERFORM pg_advisory_xact_lock('holdfast.batch_lease'::regclass::oid::integer, NEW.ns);
   PERFORM holdfast.batch_lease_spill(NEW.ns, lease.token, NULL)
   FROM (SELECT token FROM holdfast.batch_leases(NEW.ns) WHERE NEW.lane = ANY (queues) ORDER BY epoch, token) AS lease;
   RETURN NULL;

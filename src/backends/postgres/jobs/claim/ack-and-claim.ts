@@ -8,19 +8,13 @@ import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { atomically, type Plan, read } from '../../../sql/plan.ts'
 import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
-import { ackAndClaimQueues, type BatchingClaim, claimArgs, claimQueues, leasePicked } from './claim.ts'
+import { ackAndClaimQueues, claimArgs, claimQueues, leasePicked } from './claim.ts'
 import { type AckAndClaimRow, readClaimResult } from './claim-result.ts'
 
-/** `batchMin` is the smallest number of plain jobs that are leased as a batch, or null for no batches. */
-export function ackAndClaim(
-  request: Request<'job.ackAndClaim'>,
-  batchMin: number | null,
-): Plan<Reply<'job.ackAndClaim'>> {
-  const claims = request.claims.map((claim): BatchingClaim => ({ ...claim, batchMin }))
-  return claims.some(({ partitions }) => partitions !== undefined)
-    ? ackAndClaimWithTopics({ ...request, claims })
-    : ackAndClaimQueues({ ...request, claims })
-}
+export const ackAndClaim = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
+  request.claims.some(({ partitions }) => partitions !== undefined)
+    ? ackAndClaimWithTopics(request)
+    : ackAndClaimQueues(request)
 
 function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The acks commit before topics are claimed, so the next job of each partition is already its head.

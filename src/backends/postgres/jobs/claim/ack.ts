@@ -4,7 +4,7 @@ import { type AppliedAcks, applyAcks, type Complete, hasProgressOrSteps } from '
 import { retainedOutput } from '../../../sql/jobs/finish.ts'
 import { storeFinalUpdates } from '../../../sql/jobs/update.ts'
 import { type Plan, type Row, read } from '../../../sql/plan.ts'
-import type { StatementName } from '../../../sql/statement-name.ts'
+import { batchCompletion } from '../batch-lease/completion.ts'
 import { batchMemberOf } from '../batch-lease/token.ts'
 import { type AckAndClaimRow, finishedIndexes } from './claim-result.ts'
 import { inClaimOrder } from './lock-order.ts'
@@ -53,28 +53,18 @@ function withoutIndexes<T>(items: readonly T[], indexes: readonly number[]): rea
 }
 
 function complete(completes: readonly Complete[], claimArgs: Row | null): Plan<readonly AckAndClaimRow[]> {
-  const batches = new Map<string, number>()
-  const rows = completes.map((ack) => completionRow(ack, batches))
-  const ack = completes.every(({ retentionMs }) => retentionMs === 0) ? 'job_ack_delete' : 'job_ack'
-  const name: StatementName = claimArgs === null ? ack : `${ack}_and_claim`
-  return read<AckAndClaimRow>(name, rows, { ...claimArgs, batches: [...batches.keys()] })
+  const rows = completes.map(completionRow)
+  if (claimArgs !== null && claimArgs.batch_min === null && !completes.some(isMember))
+    return read<AckAndClaimRow>('job_ack_and_claim', rows, claimArgs)
+  const step = batchCompletion(rows, claimArgs)
+  return read<AckAndClaimRow>(step.name, step.rows, step.args)
 }
 
-/** `batches` numbers the batches of the acks from 1, and is updated. Jobs without a batch share the entry ''. */
-function completionRow(ack: Complete, batches: Map<string, number>): Row {
-  const { id, token, retentionMs, durationMs, outputRetentionMs } = ack
-  const member = batchMemberOf(token)
-  const batch = member?.batch ?? ''
-  const batchNumber = batches.get(batch) ?? batches.size + 1
-  if (batchNumber > batches.size) batches.set(batch, batchNumber)
-  return {
-    id,
-    row_token: member === null ? token : null,
-    batch: batchNumber,
-    member: member?.ordinal,
-    keep_ms: retentionMs,
-    duration_ms: durationMs,
-    output: retainedOutput(ack),
-    keep_output_ms: outputRetentionMs,
-  }
-}
+const completionRow = (ack: Complete): Row => ({
+  id: ack.id,
+  token: ack.token,
+  keep_ms: ack.retentionMs,
+  duration_ms: ack.durationMs,
+  output: retainedOutput(ack),
+  keep_output_ms: ack.outputRetentionMs,
+})

@@ -15,15 +15,13 @@ import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
+import type { BatchingClaim } from '../batch-lease/batch-choice.ts'
 import { spillHeldBy } from '../batch-lease/spill.ts'
 import { type Acknowledged, acknowledge } from './ack.ts'
 import { type AckAndClaimRow, type ClaimStatement, readClaimResult } from './claim-result.ts'
 
 /** When to check again if the only due jobs are locked by another session. */
 const LOCKED_RECHECK_MS = 100
-
-/** A claim with the smallest number of plain jobs that are leased as a batch. Null or absent means no batches. */
-export type BatchingClaim = Claim & { readonly batchMin?: number | null }
 
 export function* ackAndClaimQueues({
   acks,
@@ -76,7 +74,7 @@ export const claimArgs = (
   ordinal,
   types: types ?? null,
   bytes: bytes ?? null,
-  batch_min: batchMin ?? null,
+  batch_min: batchMin !== undefined && limit >= batchMin ? batchMin : null,
 })
 
 /**
@@ -199,5 +197,7 @@ export function* leasePicked(
 export const fence = (): Plan<number> => change('queue_fence', [{}])
 
 function* claimOnce(args: Row): Plan<ClaimStatement> {
-  return yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim', [args]))
+  return yield* readClaimResult(
+    yield* read<AckAndClaimRow>(args.batch_min === null ? 'job_claim' : 'batch_claim', [args]),
+  )
 }

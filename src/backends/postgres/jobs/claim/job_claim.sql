@@ -2,10 +2,9 @@
 -- `claim-result.ts` reads the result by position.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint
+--! args: types text[], bytes bigint
 --@include precise_clock,
 --@include fence,
---@include feed,
 --@include batch_checked,
 --@include claim
 --@include claim_result

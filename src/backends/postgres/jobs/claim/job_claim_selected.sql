@@ -3,6 +3,7 @@
 --! arrays
 --! args: seqs bigint[], ordinal bigint, worker_id text, nonce text, lease_ms bigint
 --@include precise_clock,
+--@include batch_checked,
 selected AS (SELECT :seqs AS seqs),
 --@include lease_selected
 --@include claimed_jobs

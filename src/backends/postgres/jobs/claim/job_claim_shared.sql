@@ -8,7 +8,11 @@
 --! args: queue text, limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint, types text[]
 --! args: bytes bigint
 --@include precise_clock,
-selected AS MATERIALIZED (SELECT * FROM holdfast.shared_queue_pick(:ns, :queue, :types, :limit, :bytes)),
+--@include batch_checked,
+selected AS MATERIALIZED (
+  SELECT *
+  FROM holdfast.shared_queue_pick(:ns, :queue, :types, (SELECT :limit FROM batch_checked), :bytes)
+),
 --@include lease_selected
 --@include claimed_jobs
 UNION ALL

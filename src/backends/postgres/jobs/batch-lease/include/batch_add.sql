@@ -7,7 +7,11 @@ batch_jobs AS MATERIALIZED (
     count(*) AS jobs, max(seq) AS max_seq, greatest(max(lease_epoch) + 1, (SELECT now_us FROM clock)) AS epoch
   FROM taken
   WHERE (SELECT jobs FROM picked_total) >= :batch_min AND :ordinal = 0 AND NOT EXISTS (SELECT FROM feed)
-  HAVING count(member_text) >= :batch_min
+  HAVING CASE
+    -- @guard postgres-batch-checks-new-limit
+    WHEN NOT holdfast.batch_lease_is_allowed(:ns, ARRAY(SELECT lane FROM claimable_queue), count(*)) THEN false
+    WHEN count(member_text) >= :batch_min THEN true
+  END
 ),
 new_batch AS (
   INSERT INTO holdfast.batch_lease (
@@ -24,5 +28,5 @@ new_batch AS (
     WHERE tid = tids[cardinality(tids)]
     LIMIT 1
   ) AS last
-  RETURNING token
+  RETURNING token, (SELECT member_list FROM batch_jobs) AS member_list
 )

@@ -44,6 +44,6 @@ SELECT
         ) AS ready
       )
   )::integer,
-  NULL, NULL, NULL, (SELECT member_list FROM batch_jobs), NULL, NULL, NULL, NULL, NULL, status.due_at,
+  NULL, NULL, NULL, (SELECT member_list FROM new_batch), NULL, NULL, NULL, NULL, NULL, status.due_at,
   (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
 FROM status, picked_total

@@ -1,4 +1,5 @@
 -- Leases the jobs in `selected.seqs`, in that order. A job is unparked, unless it belongs to a topic (`line`).
+-- The lease token is `epoch:worker:nonce.ordinal`. `|| ''` stops the planner from scanning the index of all ready jobs.
 -- A job that a worker skipped because of its type has a label in `concurrency_key`, and its real key in `own_key`.
 -- A label starts with byte 0x01, so only labels sort below 0x02 (see `deferred-types.ts`).
 claimed AS (
@@ -17,7 +18,8 @@ claimed AS (
     token = greatest(job.lease_epoch + 1, clock.now_us)
       || ':' || :worker_id || ':' || :nonce || '.' || (input.i - 1 + :ordinal)
   FROM clock, unnest((SELECT seqs FROM selected)) WITH ORDINALITY AS input (seq, i)
-  WHERE job.state || '' = 'queued'
+  WHERE EXISTS (SELECT FROM batch_checked)
+    AND job.state || '' = 'queued'
     --@include by_seq
   RETURNING
     job.seq, id, type, lane, payload, payload_bytes, attempts, max_attempts, max_attempts_fixed, crashes, max_crashes,

@@ -22,7 +22,7 @@ USING (
 WHERE job.ctid = input.tid
   AND CASE
     WHEN input.member IS NULL THEN job.state = 'running'
-      -- @guard postgres-ack-checks-token
+      -- @guard postgres-batch-ack-checks-row-token
       AND job.token = input.row_token
     ELSE job.id = input.id
       -- @guard postgres-ack-checks-batch-member

@@ -14,7 +14,7 @@ completion AS (
   )
 ),
 finished AS (
-  --@include delete_completed
+  --@include batch_delete_completed
   -- The most used columns come first, because PostgreSQL decodes a row only up to the column it needs.
   RETURNING
     input.keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id, job.type,

@@ -11,7 +11,7 @@ completion AS (
   FROM unnest(:rows) WITH ORDINALITY AS input (id, row_token, batch, member, i)
 ),
 finished AS (
-  --@include delete_completed
+  --@include batch_delete_completed
   RETURNING 0 AS keep_ms, input.i, input.batch, job.seq, job.idempotency_key, job.ns, job.lane, job.id
 ),
 --@include batch_remove_finished,

@@ -1,0 +1,10 @@
+-- Like `job_claim`, but can lease the jobs as a batch.
+--! arrays
+--! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
+--! args: types text[], bytes bigint, batch_min bigint
+--@include precise_clock,
+--@include fence,
+--@include feed,
+--@include batch_checked,
+--@include batch_claim_jobs
+--@include claim_result

@@ -1,0 +1,17 @@
+-- Selects the jobs in `picked` that the claim may lease.
+-- `other_types_queue` is the first queue with job types that this worker cannot handle.
+picked_total AS MATERIALIZED (
+  SELECT
+    count(*) AS jobs, max(bytes_before) AS bytes_before_last,
+    (array_agg(lane) FILTER (WHERE type <> ALL (:types)))[1] AS other_types_queue
+  FROM picked
+),
+--@include batch_late_members,
+taken AS NOT MATERIALIZED (
+  SELECT *
+  FROM picked
+  WHERE (:types IS NULL OR type = ANY (:types))
+    AND (:bytes IS NULL OR bytes_before < :bytes)
+    -- @guard postgres-claim-rechecks-batches
+    AND seq NOT IN (SELECT seq FROM late_member)
+)
