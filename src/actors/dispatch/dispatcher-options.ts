@@ -24,6 +24,8 @@ export interface DispatcherOptions {
   readonly leaseMs: number
   /** The maximum number of jobs to claim beyond the free slots. 0 disables prefetching. */
   readonly prefetch: number
+  /** The maximum while claims return jobs that are on their last attempt. */
+  readonly lastAttemptPrefetch: number
   readonly pollMs?: number
   /** Returns false while so many slots are lost to stuck handlers that claimed jobs could not run. */
   readonly mayClaim?: () => boolean

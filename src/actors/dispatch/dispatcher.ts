@@ -61,7 +61,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   constructor(private readonly options: DispatcherOptions) {
     super('dispatcher')
     this.concurrency = options.concurrency
-    this.prefetch = new Prefetch(options.prefetch)
+    this.prefetch = new Prefetch(options.prefetch, options.lastAttemptPrefetch)
     this.claims = new ClaimRequests(options)
     this.claimHealth = new ClaimHealth(() => options.env.clock.monotonic())
     this.canOverlapAcks = options.backend.backend.overlapsAcks
@@ -319,6 +319,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const mayHaveMore = result.more || mayHideBacklog || filledQueue !== null
     this.wasLastClaimEmpty = result.jobs.length === 0 && !mayHaveMore
     if (mayHaveMore) this.isClaimDue = true
+    this.prefetch.recordClaim(result.jobs)
     this.admit(result.jobs, call.sentAt)
     this.batcher?.answered(mayHideBacklog ? { ...result, more: true } : result, filledQueue)
     if (this.canOverlapAcks && this.claims.shouldPrefetch && this.prefetch.targetSize(this.concurrency) > 0)

@@ -138,7 +138,7 @@ function checkDetails({
       return wrong(
         name,
         text,
-        "running jobs can be taken for queued ones: run ALTER TABLE … ENABLE TRIGGER USER on Holdfast's tables job and lane",
+        "running jobs can be claimed again or deleted: run ALTER TABLE … ENABLE TRIGGER USER on Holdfast's tables job and lane",
       )
     return ok(name, text)
   })

@@ -198,7 +198,7 @@ it('shows the same in every read before and after a spill', async () => {
   expect(await reads()).toEqual(before)
 })
 
-describe('a statement that takes a member for a queued job', () => {
+describe('a statement that treats a member as a queued job', () => {
   const change = (text: string, id: string) => store.server.query(`${text} WHERE id = $1 RETURNING id`, [id])
 
   it.each([

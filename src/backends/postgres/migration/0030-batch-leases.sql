@@ -86,7 +86,7 @@ $body$;
 -- The functions above run with the privileges of their caller.
 GRANT EXECUTE ON FUNCTION holdfast.batch_leases, holdfast.batch_leases_now, holdfast.batch_lease_spill TO PUBLIC;
 
--- Protects members from statements that take them for queued jobs, which includes all statements of earlier releases.
+-- Protects members from statements that treat them as queued jobs, which includes all statements of earlier releases.
 -- The row is locked when the trigger runs, so the trigger sees every batch that lists the row. It does not lock the
 -- batch, because other statements lock the batch first. It runs as the owner, so running workers need no new privilege.
 CREATE FUNCTION holdfast.batch_lease_guard() RETURNS trigger

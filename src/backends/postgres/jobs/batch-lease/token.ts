@@ -7,7 +7,7 @@
  *
  * - A claim skips listed jobs. After it has locked its rows, it checks the batches again with a new snapshot.
  * - A read shows the batch's lease in place of the row's columns.
- * - Every other write first spills the lease: it copies the lease into the job's row. A spill changes no meaning.
+ * - Every other write first spills the lease: it copies the lease into the job's row.
  *   `spill.ts` does this for statements that have the job's token, and a trigger does it for all others.
  * - A statement that locks both locks batches before jobs.
  *

@@ -1,5 +1,5 @@
--- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from, and checks whether due or
--- expired jobs must be handled first.
+-- The start of a claim, included after `clock` and `fence`. It finds the queues to claim from, and checks whether due
+-- or expired jobs must be handled first.
 -- The requested queues that are paused or limited. A parked job is ready, but waits outside the main index until its
 -- concurrency key is below its limit. `is_separate` marks a queue that this statement cannot claim from.
 policy AS MATERIALIZED (
