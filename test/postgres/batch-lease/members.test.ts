@@ -9,6 +9,7 @@ import {
   claim,
   claimOf,
   complete,
+  definition,
   grantOf,
   picture,
   progress,
@@ -180,11 +181,13 @@ describe('a batch', () => {
 })
 
 it('shows the same in every read before and after a spill', async () => {
+  await store.add(1, () => ({ idempotencyKey: 'key' }))
   const members = await openBatch()
   const { backend, server } = store
   const ids = idsOf(await server.query<{ id: string }>('SELECT id FROM holdfast.job ORDER BY seq'))
   const reads = async () => ({
     job: await picture(backend, at(ids, 7)),
+    duplicate: (await backend.call('job.enqueue', { jobs: [definition({ idempotencyKey: 'key' })] })).results,
     states: await backend.call('job.states', { ids }),
     positions: await backend.call('job.position', { ids, limit: 100 }),
     counts: (await backend.call('queue.stats', { queues: null })).queues.map(({ counts }) => counts),
@@ -192,7 +195,8 @@ it('shows the same in every read before and after a spill', async () => {
     view: await server.query('SELECT * FROM holdfast.jobs ORDER BY id'),
   })
   const before = await reads()
-  expect(before.counts).toMatchObject([{ queued: 10, running: members.length }])
+  expect(before.counts).toMatchObject([{ queued: 11, running: members.length }])
+  expect(before.duplicate).toMatchObject([{ state: 'running' }])
   await server.query('SELECT holdfast.batch_lease_spill(ns, token, NULL) FROM holdfast.batch_lease')
   expect(await store.leases()).toEqual({ rows: 40, members: 0, batches: 0 })
   expect(await reads()).toEqual(before)

@@ -8,7 +8,7 @@ import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { seedFrom } from '../../../scripts/slice.mjs'
 import { SeededRandom } from '../../simulation/random.ts'
 import { lookFor } from '../../support/poll.ts'
-import { claim, claimOf, complete, grantOf, progress, release, settle } from '../../support/protocol.ts'
+import { claim, claimOf, complete, grantOf, progress, release, settle, stored } from '../../support/protocol.ts'
 import { storeOptions } from '../../support/store-options.ts'
 import { at, BatchStore, idsOf } from './support.ts'
 
@@ -27,6 +27,12 @@ BEGIN
   IF current_setting('application_name') = 'paused' THEN PERFORM pg_advisory_xact_lock(1); END IF;
 END $$`
 
+const untilWaiting = (sessions: number) =>
+  lookFor(
+    `${sessions} sessions wait for a lock`,
+    async () => (await store.server.query('SELECT FROM pg_locks WHERE NOT granted'))[sessions - 1],
+  )
+
 it.each(['read committed', 'repeatable read'])(
   'does not take the members of a batch that commits during the claim, with the default isolation %s',
   async (isolation) => {
@@ -40,10 +46,7 @@ it.each(['read committed', 'repeatable read'])(
     try {
       await blocker.query('SELECT pg_advisory_lock(1)')
       const late = grantOf(paused, { workerId: 'worker-b', limit: 45 })
-      await lookFor(
-        'the claim waits',
-        async () => (await store.server.query('SELECT FROM pg_locks WHERE NOT granted'))[0],
-      )
+      await untilWaiting(1)
       expect(idsOf(await claim(store.backend, { limit: 40 }))).toEqual(ids.slice(0, 40))
       await blocker.query('SELECT pg_advisory_unlock(1)')
       const { jobs, more } = await late
@@ -63,10 +66,7 @@ it('adds no batch to a queue that becomes shared during the claim', async () => 
   try {
     await blocker.query('SELECT pg_advisory_lock(1)')
     const late = claim(paused, { limit: 40 })
-    await lookFor(
-      'the claim waits',
-      async () => (await store.server.query('SELECT FROM pg_locks WHERE NOT granted'))[0],
-    )
+    await untilWaiting(1)
     await blocker.query("INSERT INTO holdfast.lane (ns, lane, paused, limited) VALUES (1, 'default', false, true)")
     await blocker.query('SELECT pg_advisory_unlock(1)')
     expect(await late).toHaveLength(40)
@@ -74,6 +74,50 @@ it('adds no batch to a queue that becomes shared during the claim', async () => 
   } finally {
     await blocker.end()
   }
+})
+
+it('finds the batches in statements that waited for the sweep to rewrite them', async () => {
+  const ids = await store.add(50)
+  const member = at(await claim(store.backend, { limit: 40 }), 0)
+  const [reader, claimer] = [await store.open({ connections: '1' }), await store.open({ connections: '1' })]
+  // The first call of a session would wait earlier, while it is parsed.
+  await Promise.all([stored(reader, member.id), claim(claimer, { queues: ['empty'] })])
+  const sweep = await store.server.connect()
+  try {
+    await sweep.query(`BEGIN; CREATE TEMPORARY TABLE live AS SELECT * FROM holdfast.batch_lease;
+      TRUNCATE holdfast.batch_lease; INSERT INTO holdfast.batch_lease SELECT * FROM live`)
+    const read = stored(reader, member.id)
+    const claimed = claim(claimer, { workerId: 'worker-b', limit: 50 })
+    await untilWaiting(2)
+    await sweep.query('COMMIT')
+    expect(idsOf(await claimed)).toEqual(ids.slice(40))
+    expect(await read).toMatchObject({ state: 'running' })
+  } finally {
+    await sweep.end()
+  }
+})
+
+it('sets a limit while a member is completed with progress, and causes no deadlock', async () => {
+  await store.add(50)
+  const member = at(await claim(store.backend, { limit: 40 }), 0)
+  const operator = await store.open()
+  const blocker = await store.server.connect()
+  const logBefore = await store.server.log()
+  try {
+    // Stops the ack's transaction after it has locked the batch.
+    await blocker.query('BEGIN')
+    await blocker.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [member.id])
+    const acked = settle(store.backend, { ...complete(member), update: { progress: '1', lines: [], maxLogLines: 0 } })
+    await untilWaiting(1)
+    const limited = operator.call('queue.policy', { changes: [{ queue: 'default', maxInFlight: 42 }] })
+    await untilWaiting(2)
+    await blocker.query('COMMIT')
+    expect((await Promise.all([acked, limited]))[0]).toBe('applied')
+  } finally {
+    await blocker.end()
+  }
+  expect((await store.server.log()).slice(logBefore.length)).not.toMatch(/deadlock detected|lock timeout/)
+  expect(await store.leases()).toEqual({ rows: 39, members: 0, batches: 0 })
 })
 
 /** Opens five batches of other workers, so that claims start after the last member. */

@@ -25,11 +25,24 @@ CREATE TABLE holdfast.batch_lease (
 ALTER TABLE holdfast.batch_lease ALTER seqs SET STORAGE EXTERNAL, ALTER tids SET STORAGE EXTERNAL;
 
 -- The table has few live rows and many dead ones. Only a plain index scan marks the dead ones so that later scans skip
--- them, so every search of the table uses one of the next two functions.
+-- them, so every search of the table uses one of the next functions.
 
--- The batches of a namespace, in the snapshot of the calling statement.
+-- The batches of a namespace, in the snapshot of the calling statement. The sweep may have rewritten the table since
+-- that snapshot was taken, because the statement locks the table only here. The table then looks empty, so the function
+-- reads it with a new snapshot.
 CREATE FUNCTION holdfast.batch_leases(in_ns integer) RETURNS SETOF holdfast.batch_lease
 LANGUAGE plpgsql STABLE ROWS 10 SET enable_seqscan = off SET enable_bitmapscan = off AS $body$
+BEGIN
+  RETURN QUERY SELECT * FROM holdfast.batch_lease WHERE ns = in_ns;
+  IF FOUND THEN RETURN; END IF;
+  PERFORM FROM pg_catalog.pg_class
+  WHERE oid = 'holdfast.batch_lease'::regclass AND relfilenode <> pg_relation_filenode(oid);
+  IF FOUND THEN RETURN QUERY SELECT * FROM holdfast.batch_leases_after_rewrite(in_ns); END IF;
+END
+$body$;
+
+CREATE FUNCTION holdfast.batch_leases_after_rewrite(in_ns integer) RETURNS SETOF holdfast.batch_lease
+LANGUAGE plpgsql VOLATILE AS $body$
 BEGIN
   RETURN QUERY SELECT * FROM holdfast.batch_lease WHERE ns = in_ns;
 END
@@ -84,7 +97,19 @@ END
 $body$;
 
 -- The functions above run with the privileges of their caller.
-GRANT EXECUTE ON FUNCTION holdfast.batch_leases, holdfast.batch_leases_now, holdfast.batch_lease_spill TO PUBLIC;
+GRANT EXECUTE ON FUNCTION
+  holdfast.batch_leases, holdfast.batch_leases_after_rewrite, holdfast.batch_leases_now, holdfast.batch_lease_spill
+TO PUBLIC;
+
+-- Whether a batch leases a job. It runs as the owner, because a role that only enqueues jobs cannot read the batches.
+CREATE FUNCTION holdfast.batch_lease_holds(in_ns integer, in_seq bigint, in_epoch bigint) RETURNS boolean
+LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
+BEGIN
+  PERFORM FROM holdfast.batch_leases(in_ns) WHERE epoch > in_epoch AND max_seq >= in_seq AND in_seq = ANY (seqs);
+  RETURN FOUND;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.batch_lease_holds TO PUBLIC;
 
 -- Protects members from statements that treat them as queued jobs, which includes all statements of earlier releases.
 -- The row is locked when the trigger runs, so the trigger sees every batch that lists the row. It does not lock the

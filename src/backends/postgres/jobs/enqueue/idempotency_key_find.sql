@@ -1,12 +1,16 @@
 -- Finds the job that owns each idempotency key. `state` is NULL if the job was deleted manually.
+-- `enqueueTx` runs this statement with the application's role, which has no privilege on the batches.
 --! rows: queue text, key text
 SELECT
   key.lane, key.key, key.id,
   coalesce(
     (
-      SELECT coalesce(batch_state, job.state)
+      SELECT
+        CASE
+          WHEN job.state = 'queued' AND holdfast.batch_lease_holds(job.ns, job.seq, job.lease_epoch) THEN 'running'
+          ELSE job.state
+        END
       FROM holdfast.job AS job
-      --@include batch_lease_of_job
       WHERE job.ns = :ns AND job.id = key.id
     ),
     (
