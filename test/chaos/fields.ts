@@ -86,7 +86,7 @@ export const FIELDS: Readonly<Record<string, () => Promise<CountedField>>> = {
   postgres: async () => {
     const server = await PostgresServer.start()
     return {
-      url: server.url,
+      url: server.urlOf({ parameters: postgres.MIXED_LEASES }),
       miscounts: () => postgres.miscounts(server),
       storedKeys: () => postgresKeys(server),
       storedJobData: () => postgresJobTables(server),

@@ -1,5 +1,5 @@
 /** Runs repeated outages against one PostgreSQL server: server faults first, then network faults. */
-import { miscounts } from '../postgres/dump.ts'
+import { MIXED_LEASES, miscountsAfterBatches } from '../postgres/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { postgresOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
@@ -11,9 +11,9 @@ outageSuite({
     return {
       url: server.url,
       port: server.port,
-      urlBehind: ({ port }) => server.urlOf({ port }),
+      urlBehind: ({ port }) => server.urlOf({ port, parameters: MIXED_LEASES }),
       outages: (proxy) => postgresOutages(server, proxy),
-      miscounts: () => miscounts(server),
+      miscounts: () => miscountsAfterBatches(server),
       stop: () => server.stop(),
     }
   },

@@ -1,5 +1,5 @@
 /** Kills and freezes processes that share one PostgreSQL server. */
-import { miscounts } from '../postgres/dump.ts'
+import { MIXED_LEASES, miscountsAfterBatches } from '../postgres/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { processesSuite } from './processes.suite.ts'
 
@@ -7,6 +7,10 @@ processesSuite({
   jobs: 6_000,
   field: async () => {
     const server = await PostgresServer.start()
-    return { url: server.url, miscounts: () => miscounts(server), stop: () => server.stop() }
+    return {
+      url: server.urlOf({ parameters: MIXED_LEASES }),
+      miscounts: () => miscountsAfterBatches(server),
+      stop: () => server.stop(),
+    }
   },
 })

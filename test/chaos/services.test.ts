@@ -1,6 +1,7 @@
 /** Runs the two-service scenario on every shared store. A test slice covers one store. */
 import Database from 'better-sqlite3'
 import { someOf } from '../../scripts/slice.mjs'
+import { MIXED_LEASES } from '../postgres/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
@@ -53,7 +54,7 @@ const PLACES: Readonly<Record<string, () => Promise<Neighbourhood>>> = {
   sqlite: onFile,
   postgres: async () => {
     const server = await PostgresServer.start()
-    return behindProxy(server, ({ port }) => server.urlOf({ port }))
+    return behindProxy(server, ({ port }) => server.urlOf({ port, parameters: MIXED_LEASES }))
   },
 }
 

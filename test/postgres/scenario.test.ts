@@ -5,6 +5,7 @@ import { PostgresScenarioStore } from './scenario-store.ts'
 
 const SOMETIMES = {
   'rows locked by a rival': 50,
+  'leased by a batch': 200,
   'plans invalidated': 20,
   'restart after the end of backend': 1,
   'restart after the end of postmaster': 1,

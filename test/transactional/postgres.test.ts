@@ -20,4 +20,5 @@ afterAll(async () => {
 })
 
 describeLibraries('enqueueTx on PostgreSQL', POSTGRES_LIBRARIES, () => database.fixture())
-describeSteps(() => database.fixture())
+describeSteps('row', () => database.fixture())
+describeSteps('batch', () => database.fixture({ batch_lease: '1' }))

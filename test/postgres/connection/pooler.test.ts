@@ -1,4 +1,5 @@
 /** Tests that poolers are detected, and that no session state is relied on behind a transaction pooler. */
+import { connect, defineJob, handle } from 'holdfast'
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
@@ -9,6 +10,8 @@ import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { startSessionPooler } from '../../support/servers/session-pooler.ts'
+import { silent } from '../../support/silent.ts'
+import { miscountsAfterBatches } from '../dump.ts'
 import { open, statement, type Warning } from '../opening.ts'
 
 let server: PostgresServer
@@ -100,6 +103,30 @@ describe('a transaction pooler', () => {
     expect(db.facts).toMatchObject({ isPooled: true, repeats: 0 })
     expect(warnings).toEqual([])
     await db.close()
+    await pooler.close()
+  })
+
+  it('runs each attempt once with batch leases, and leaves their guard enabled on its connections', async () => {
+    const pooler = await startPooler()
+    const url = server.urlOf({ port: pooler.port, parameters: { pooler: 'transaction', batch_lease: '1' } })
+    const clients = [await connect(url, { logger: silent }), await connect(url, { logger: silent })] as const
+    const task = defineJob<number>('task')
+    const numbers = Array.from({ length: 300 }, (_, number) => number)
+    await Promise.all(numbers.map((number) => clients[0].enqueue(task, number)))
+    const runs: number[] = []
+    const handler = handle(task, async (number, ctx) => {
+      runs.push(number)
+      if (number % 10 === 0) await ctx.progress(1)
+    })
+    await Promise.all(clients.map((hf) => hf.runUntilEmpty({ handlers: [handler], concurrency: 8 })))
+    expect(runs.sort((a, b) => a - b)).toEqual(numbers)
+    expect((await clients[0].stats()).counts).toMatchObject({ completed: 300, queued: 0, running: 0 })
+    expect(await miscountsAfterBatches(server)).toEqual([])
+    const db = await open(url)
+    const guard = statement("SELECT current_setting('holdfast_batch.checked', true)")
+    const replies = await Promise.all([1, 2, 3].map(() => db.query(guard, [], 'array')))
+    expect(replies.flatMap(({ rows }) => rows)).not.toContainEqual(['on'])
+    await Promise.all([db, ...clients].map((each) => each.close()))
     await pooler.close()
   })
 
