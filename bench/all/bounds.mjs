@@ -41,6 +41,8 @@ export const BOUNDS = {
     "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
   'postgres/thread-batch':
     'Batches in a thread already run as fast as inline handlers, so the database is the bottleneck. PostgreSQL still leases and finishes one row per job.',
+  'postgres/transactional':
+    'The one statement that inserts the job takes two thirds of the added time, and sending it through the driver without any Holdfast code reaches only 0.45 to 0.52 times the bare rate.',
   'postgres/latency':
     "Holdfast sends `NOTIFY` as a separate statement after the commit, so that enqueues never wait for the database-wide notification lock. That extra round trip takes a sixth of the latency. The claim takes 30 %, and is a third slower than Graphile Worker's.",
   'postgres/ordered':
