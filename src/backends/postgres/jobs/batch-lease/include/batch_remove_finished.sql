@@ -3,7 +3,8 @@ remaining_batch AS MATERIALIZED (
   SELECT
     token,
     CASE
-      WHEN cardinality(array_remove(seqs, 0)) > (SELECT count(*) FROM finished WHERE batch = number) THEN ARRAY(
+      WHEN cardinality(array_remove(seqs, 0::bigint)) > (SELECT count(*) FROM finished WHERE batch = number)
+      THEN ARRAY(
         SELECT CASE WHEN member.seq IN (SELECT seq FROM finished) THEN 0 ELSE member.seq END
         FROM unnest(seqs) AS member (seq)
       )
