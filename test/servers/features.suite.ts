@@ -108,6 +108,13 @@ test('deduplicates unique jobs, debounces with a follow-up, and updates a job', 
   expect(await hf.findByKey(double, 'd')).toEqual([])
 })
 
+test('completes a claim that is large enough for a batch lease', async () => {
+  const hf = await client()
+  await hf.enqueueMany(range(100).map((input) => ({ job: double, input })))
+  await work(hf, { handlers: [doubling], concurrency: 100 })
+  await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(100)
+})
+
 test('two workers run each job of a batch once, with zero retention', async () => {
   const hf = await client({ keepCompleted: 0 })
   const seen: number[] = []
