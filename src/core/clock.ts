@@ -10,6 +10,7 @@ import { RUNTIME } from './runtime.ts'
 
 const { setTimeout, clearTimeout, setImmediate } = globalThis
 const sinceStart = performance.now.bind(performance)
+const { timeOrigin } = performance
 const highResolution = process.hrtime.bigint
 
 /** The platform's `queueMicrotask`, captured at load time. */
@@ -117,5 +118,9 @@ export function delay(delayMs: number, timers: Timers, background = false): Prom
   })
 }
 
-/** Monotonic milliseconds that are comparable between threads. `performance.now()` has a separate origin per thread. */
-export const sharedMonotonic = (): number => Number(highResolution()) / 1e6
+/**
+ * Monotonic milliseconds that are comparable between threads and processes. `performance.now()` has a separate origin
+ * per thread. In Bun and Deno, so has `process.hrtime`, and the origins are aligned with the wall clock instead.
+ */
+export const sharedMonotonic: () => number =
+  RUNTIME === 'Node' ? () => Number(highResolution()) / 1e6 : () => timeOrigin + sinceStart()
