@@ -32,15 +32,17 @@ export const BOUNDS = {
   'redis/steps':
     "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
   'postgres/process/100':
-    "The server's CPU is the bottleneck, because of the statement that acknowledges and claims jobs. For each job, that statement visits 25 pages and writes 860 bytes of WAL. Graphile Worker writes 590 bytes per job.",
+    'Node and the server together use both cores. With [batch leases](operations/postgres.md#batch-leases), a job costs the server 6 page visits and 190 bytes of WAL. Graphile Worker writes 590 bytes per job.',
   'postgres/process/10':
-    'As with 100 slots, the bottleneck is the statement that acknowledges and claims jobs. Half of its time goes to the `UPDATE` that leases jobs. That update writes a new row version and three index entries per job.',
+    'The bottleneck is the same as with 100 slots, because prefetching makes the claims equally large.',
+  'postgres/process/kept':
+    "Retaining a job nearly doubles the server's work. The job is copied to the archive and its indexes, while pg-boss updates the job's row.",
   'postgres/enqueue-concurrent':
     "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
   'postgres/enqueue-bulk':
     "The server's CPU is the bottleneck. The server spends more than half of its time on updating three indexes.",
   'postgres/thread-batch':
-    'Batches in a thread already run as fast as inline handlers, so the database is the bottleneck. PostgreSQL still leases and finishes one row per job.',
+    'Batches in a thread already run as fast as inline handlers, so the database is the bottleneck.',
   'postgres/transactional':
     'The one statement that inserts the job takes two thirds of the added time, and sending it through the driver without any Holdfast code reaches only 0.45 to 0.52 times the bare rate.',
   'postgres/latency':

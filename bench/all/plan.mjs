@@ -56,10 +56,10 @@ const ROWS = {
     ['lanes', '', '--jobs 5000 --seconds 2 --runs 1'],
   ],
   postgres: [
-    ['process/100', slots(100, GRAPHILE), '--jobs 40000', { ratio: 1.5 }],
-    ['process/10', slots(10, GRAPHILE), '--jobs 25000', { ratio: 1.5 }],
+    ['process/100', slots(100, GRAPHILE), '--jobs 100000', { ratio: 1.5 }],
+    ['process/10', slots(10, GRAPHILE), '--jobs 100000', { ratio: 1.5 }],
     ['process/1', slots(1, GRAPHILE), '--jobs 25000'],
-    ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 20000 --runs 1', { ratio: 1.2 }],
+    ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 60000', { ratio: 1.2 }],
     ['processes', '', '--jobs 40000 --runs 1'],
     ['scale', '', '--processes 16 --jobs 20000', FLAT_COST],
     ['shared-queue', '', '--jobs 12000 --runs 1', HALF_OF_SEPARATE],

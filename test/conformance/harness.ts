@@ -210,15 +210,17 @@ const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
   slotsSuite,
   typeLeaseSuite,
 ])
-const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster', 'postgres batch lease']
+const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
 const PARTS = 4
 
 /**
- * A slice runs each suite on one or two of the durable stores. The memory store is fast, so it also runs every suite that
- * is not in `OF_WORKERS`.
+ * A slice runs each suite on one of the four durable stores. On PostgreSQL, half of those suites run with batch leases
+ * for every claim. The memory store is fast, so it also runs every suite that is not in `OF_WORKERS`.
  */
 function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
-  const turn = STORES.indexOf(store) + SUITES.indexOf(suite)
+  const isBatched = store === 'postgres batch lease'
+  const turn = STORES.indexOf(isBatched ? 'postgres' : store) + SUITES.indexOf(suite)
+  if (isBatched || store === 'postgres') return hasOuterTurn(turn + (isBatched ? PARTS : 0), 2 * PARTS)
   return hasOuterTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
 }
 
