@@ -1,6 +1,8 @@
 // Explains the bottleneck of a plan row. A row below its target must have an entry.
 // `npm run bench -- --all --page` copies the entries to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
+  'redis/process/100':
+    'Node uses 1.7 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.7 to 7.2 between runs.',
   'redis/process/10':
     "Node's main thread is the bottleneck. It uses up to twice as much CPU as the Redis server. Holdfast's throughput is 8 to 12 times that of BullMQ, and the ratio is lowest in the shortest runs.",
   'redis/processes':
@@ -31,12 +33,24 @@ export const BOUNDS = {
     "The feed raises the Redis server's work for a job with an empty handler by 60 to 70 %. Two thirds of the increase comes from relaying events to the `$jobs` stream, which takes one `XADD` per event. A script that only sends those commands costs almost three quarters as much as the relay script.",
   'redis/steps':
     "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
+  'redis/shared-queue':
+    'A claim parks the jobs of the other service, and that service reads them again later. A job in a shared queue therefore costs the Redis server several times as much as a plain job.',
+  'redis/invoke-many':
+    'The ratio varies from 1.5 to 2.0 between runs. No single step dominates the CPU time of the Redis server.',
   'postgres/process/100':
     'Node and the server together use both cores. With [batch leases](operations/postgres.md#batch-leases), a job costs the server 6 page visits and 190 bytes of WAL. Graphile Worker writes 590 bytes per job.',
   'postgres/process/10':
     'The bottleneck is the same as with 100 slots, because prefetching makes the claims equally large.',
   'postgres/process/kept':
     "Retaining a job nearly doubles the server's work. The job is copied to the archive and its indexes, while pg-boss updates the job's row.",
+  'postgres/scale':
+    'With 16 or more processes on two cores, the machine is overloaded and each connection runs only a few statements. In a profile of 16 workers, planning took about a fifth of the statement time, and renewing and spilling the leases of delayed jobs took a seventh. The cost with 64 processes has not been profiled.',
+  'postgres/shared-queue':
+    'The claims of a shared queue run one at a time, including their commits, and use no batch leases. When one service is stopped, the other also parks all of its jobs.',
+  'postgres/fair':
+    'A fair queue uses no batch leases, and its claims also update the state of each key. A job costs the server four times as much CPU as in a plain queue.',
+  'postgres/stream':
+    'Publishing reaches 0.55 times the rate of bare inserts. The figure varies from 28 k to 32 k between runs.',
   'postgres/enqueue-concurrent':
     "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
   'postgres/enqueue-bulk':
@@ -47,8 +61,7 @@ export const BOUNDS = {
     'The one statement that inserts the job takes two thirds of the added time, and sending it through the driver without any Holdfast code reaches only 0.45 to 0.52 times the bare rate.',
   'postgres/latency':
     "Holdfast sends `NOTIFY` as a separate statement after the commit, so that enqueues never wait for the database-wide notification lock. That extra round trip takes a sixth of the latency. The claim takes 30 %, and is a third slower than Graphile Worker's.",
-  'postgres/ordered':
-    'Each claim returns only one job per partition. A topic therefore reaches 50 to 60 % of the throughput of a plain queue.',
+  'postgres/ordered': 'Each claim returns only one job per partition, and a topic uses no batch leases.',
   'postgres/steps':
     "Node uses 2.4 times as much CPU as the server. Node's main thread spends most of its time on `ctx.step` calls and their promises, and a ninth on sending data to the server.",
   'postgres/steps-one':
@@ -67,6 +80,7 @@ export const BOUNDS = {
     'The main thread runs the `ctx.step` calls, and the SQLite thread stores their checkpoints. Each thread waits for the other at least a third of the time. When the SQLite thread stores checkpoints, less than half of its work is running SQL statements.',
   'memory/process/100':
     'The main thread spends an eighth of its time on parsing inputs with `JSON.parse`, and an eighth on finding and removing jobs. The dispatcher, which assigns jobs to slots, takes a sixth. Garbage collection takes 6 %.',
+  'memory/threads': 'The handlers use both cores. The ratio varies from 0.96 to 0.98 between runs.',
   'memory/threads-noop':
     'Every job is one round trip between two threads. With Piscina, the thread pool library, that round trip alone costs three times as much CPU as with a bare `postMessage`. The main thread uses 45 % of the CPU, the handler threads 38 %, and the JIT compiler and the garbage collector 17 %. A handler thread is idle while the main thread finishes one job and starts the next.',
 }

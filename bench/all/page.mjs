@@ -43,6 +43,13 @@ const ALSO = {
   process: { nodeCpu: 'Node CPU # µs/job', serverCpu: 'server CPU # µs/job' },
   processes: { ofOne: '# × one process' },
   scale: { leastShare: 'least busy process # × the mean', deadlocks: '# deadlocks' },
+  'shared-queue': {
+    ofSeparate: '# × separate queues',
+    liveOfSeparate: 'live producer # ×',
+    slowOfSeparate: 'slow service # ×',
+    stoppedOfSeparate: 'stopped service # ×',
+    smallOfSeparate: 'small claims # ×',
+  },
   backlog: { ofShort: '# × a short queue' },
   latency: { p99: 'p99 # ms' },
   signal: { p99: 'p99 # ms' },

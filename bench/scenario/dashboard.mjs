@@ -19,8 +19,8 @@ const CLI = fileURLToPath(new URL('../../dist/src/cli/main.js', import.meta.url)
 /** The path of each screen, its data route, and the element that shows the data. */
 const screensOf = ({ id, cause }) => ({
   overview: ['/', 'overview', '.figure'],
-  lanes: ['/lanes', 'lanes', 'tbody tr'],
-  lane: ['/lanes/lane-3', 'lanes/lane-3', '.facts'],
+  lanes: ['/queues', 'queues', 'tbody tr'],
+  lane: ['/queues/lane-3', 'queues/lane-3', '.facts'],
   jobs: ['/jobs', 'jobs', 'tbody tr'],
   queued: ['/jobs?state=queued', 'jobs', 'tbody tr'],
   completed: ['/jobs?state=completed', 'jobs', 'tbody tr'],
