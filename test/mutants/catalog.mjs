@@ -100,6 +100,7 @@ export const MUTANTS = [
   { guard: 'postgres-batch-checks-new-limit', change: 'drop', test: 'test/postgres/batch-lease/races.test.ts' },
   { guard: 'postgres-batch-ack-checks-row-token', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-reaps-batch-leases', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
+  { guard: 'postgres-spills-before-token-check', change: 'drop', test: 'test/postgres/batch-lease/members.test.ts' },
   { guard: 'postgres-retry-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-release-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },
   { guard: 'postgres-requeue-checks-token', change: 'drop', test: 'test/postgres/model.test.ts' },

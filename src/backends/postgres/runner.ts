@@ -92,6 +92,7 @@ export class Runner {
     // A statement locks its jobs in the order of its input rows.
     const rows = hasTokens ? inClaimOrder(step.rows) : step.rows
     const spill = hasTokens ? spillBefore(rows, spilled) : null
+    // @guard postgres-spills-before-token-check
     if (spill !== null) await this.step(spill, query, spilled)
     const result = await query(statement, valuesFor(statement, this.ns, { ...step, rows }), mode)
     if (step.kind === 'write') return writtenOf(step, rows, result)
