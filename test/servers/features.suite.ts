@@ -108,11 +108,35 @@ test('deduplicates unique jobs, debounces with a follow-up, and updates a job', 
   expect(await hf.findByKey(double, 'd')).toEqual([])
 })
 
-test('completes a claim that is large enough for a batch lease', async () => {
+test('two workers run each attempt once when their claims are large enough for batch leases', async () => {
   const hf = await client()
-  await hf.enqueueMany(range(100).map((input) => ({ job: double, input })))
-  await work(hf, { handlers: [doubling], concurrency: 100 })
-  await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(100)
+  const member = defineJob<number>('member', { retry: retry.fixed(2, 20) })
+  await hf.enqueueMany(range(300).map((input) => ({ job: member, input })))
+  const finish = gate()
+  clients.defer(() => finish.open())
+  const runs: string[] = []
+  const handler = handle(member, async (n, ctx) => {
+    runs.push(`${n}/${ctx.attempt}`)
+    await finish.passed
+    if (n % 10 === 1) await ctx.progress(1)
+    if (n % 10 === 0 && ctx.attempt === 1) throw new Error('not yet')
+  })
+  const clientsOfWorkers = [hf, await client({ namespace: hf.namespace })]
+  await Promise.all(clientsOfWorkers.map((each) => work(each, { handlers: [handler], concurrency: 100 })))
+  await expect.poll(() => runs.length, WAIT).toBe(200)
+  finish.open()
+  await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(300)
+  expect(runs.sort()).toEqual(
+    range(300)
+      .flatMap((n) => (n % 10 === 0 ? [`${n}/1`, `${n}/2`] : [`${n}/1`]))
+      .sort(),
+  )
+  if (!deployment.url.startsWith('postgres')) return
+  // A renewal may have emptied `batch_lease` at any time, but a member keeps its token.
+  const pool = new Pool({ connectionString: deployment.url, max: 1 })
+  clients.defer(() => pool.end())
+  const batchWorkers = "SELECT DISTINCT worker_id FROM holdfast.archive WHERE type = $1 AND token LIKE '%.b.%'"
+  expect((await pool.query(batchWorkers, [member.type])).rows).toHaveLength(2)
 })
 
 test('two workers run each job of a batch once, with zero retention', async () => {
