@@ -28,6 +28,10 @@ beforeEach(async () => {
   replica = await stage.server({ replicaOf: primary })
   url = `${primary.url}?waitReplicas=1`
   await lookFor('the replica follows', async () => ((await primary.command('WAIT', 1, 100)) === 1 ? true : undefined))
+  // A primary counts a new replica before it forwards writes to it. On a busy machine, forwarding can start a second
+  // later, which is longer than a write waits for its confirmation.
+  await primary.command('SET', 'forwarded', 1)
+  await lookFor('the replica receives writes', async () => (await replica.command('GET', 'forwarded')) ?? undefined)
 })
 afterEach(() => stage.clear())
 
