@@ -183,8 +183,13 @@ describe('a worker whose handlers become slow', () => {
     const last = jobs.at(-1)?.id ?? ''
     expect(await hf.cancel(last)).toBe('requested')
     slow.open()
-    await eventually(async () => (await hf.stats()).counts.completed === 50, 'all others are completed')
-    await eventually(async () => (await hf.get(last))?.state === 'cancelled', 'it is cancelled')
+    // Waiting for either final state makes each try fail at once if the job runs, and not at the deadline.
+    await eventually(async () => {
+      const { completed, cancelled } = (await hf.stats()).counts
+      return completed + cancelled === 51
+    }, 'all jobs are finished')
+    expect((await hf.stats()).counts.completed).toBe(50)
+    expect((await hf.get(last))?.state).toBe('cancelled')
     expect(ran).not.toContain('first rest 9')
   })
 
