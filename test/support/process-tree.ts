@@ -3,8 +3,7 @@
  * cannot start new children or react to killed ones.
  */
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { readdir, readFile } from 'node:fs/promises'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { lookFor } from './poll.ts'
 
@@ -49,14 +48,14 @@ export async function childrenOf(parent: number): Promise<number[]> {
 async function stop(pids: readonly number[]): Promise<void> {
   for (const pid of pids) send(pid, 'SIGSTOP')
   await lookFor('the halt of processes', async () => {
-    const busy = (await running()).filter(({ pid, state }) => pids.includes(pid) && !'TZ'.includes(state))
+    const busy = (await running(pids)).filter(({ state }) => !'TZ'.includes(state))
     return busy.length === 0 || undefined
   })
 }
 
 /** True if all processes have exited, including zombies. */
 export async function areGone(pids: readonly number[]): Promise<boolean> {
-  return !(await running()).some(({ pid, state }) => pids.includes(pid) && state !== 'Z')
+  return (await running(pids)).every(({ state }) => state === 'Z')
 }
 
 function send(pid: number, name: NodeJS.Signals): void {
@@ -67,15 +66,23 @@ function send(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-async function running(): Promise<Running[]> {
-  if (!existsSync('/proc/self/stat')) return runningByPs()
-  const names = (await readdir('/proc')).filter((name) => /^\d+$/.test(name))
-  const stats = await Promise.all(names.map((name) => readFile(`/proc/${name}/stat`, 'utf8').catch(() => '')))
-  return stats.flatMap((stat, n) => {
+/** Lists the processes with these pids, or all processes. */
+async function running(pids?: readonly number[]): Promise<Running[]> {
+  if (!existsSync('/proc/self/stat')) return (await runningByPs()).filter(({ pid }) => pids?.includes(pid) ?? true)
+  return (pids ?? readdirSync('/proc').map(Number).filter(Number.isInteger)).flatMap((pid) => {
     // The program name is in parentheses and may contain any character.
-    const [, state, parent] = /^.*\) (\w) (\d+) /s.exec(stat) ?? []
-    return state === undefined ? [] : { pid: Number(names[n]), parent: Number(parent), state }
+    const [, state, parent] = /^.*\) (\w) (\d+) /s.exec(statOf(pid)) ?? []
+    return state === undefined ? [] : { pid, parent: Number(parent), state }
   })
+}
+
+/** Reads synchronously, because these files are in memory and an asynchronous read costs several times more CPU. */
+function statOf(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/stat`, 'utf8')
+  } catch {
+    return '' // The process has exited.
+  }
 }
 
 async function runningByPs(): Promise<Running[]> {
