@@ -8,9 +8,9 @@
 //   --quick  runs only tests that need no server and no disk
 //
 // Other arguments are passed to vitest. Lint, type check, reruns and planted bugs are then skipped.
-import { spawnSync } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { constants, setPriority, tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createMemoryFolder } from './memory-folder.mjs'
@@ -58,17 +58,42 @@ function chooseSlice() {
   return `slice ${slice} of seeds, faults and planted bugs${why}. Repeat it with HOLDFAST_SLICE=${slice} npm test, or run all slices with npm run test:all.`
 }
 
-function step(name, command, args) {
-  console.log(`> ${name}`)
-  const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit' })
-  if (error) console.error(error.message)
-  const isOk = status === 0
+function count(name, isOk) {
   if (isOk) passed += 1
   else {
     failed += 1
     failures.push(name)
   }
   return isOk
+}
+
+function step(name, command, args) {
+  console.log(`> ${name}`)
+  const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit' })
+  if (error) console.error(error.message)
+  return count(name, status === 0)
+}
+
+/**
+ * Starts a step at the lowest priority, so that it uses the CPU while the tests wait for timers and servers. The
+ * returned function waits for the step, prints its output and counts its result.
+ */
+function startInBackground(name, command, args) {
+  const result = new Promise((resolve) => {
+    const { pid } = execFile(
+      command,
+      args,
+      { cwd: root, maxBuffer: Number.POSITIVE_INFINITY },
+      (error, stdout, stderr) => resolve({ isOk: error === null, output: stdout + (error?.message ?? stderr) }),
+    )
+    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW)
+  })
+  return async () => {
+    console.log(`> ${name}`)
+    const { isOk, output } = await result
+    if (output !== '') console.log(output.trimEnd())
+    count(name, isOk)
+  }
 }
 
 // An unavailable server counts as a failure, so its tests are never skipped silently.
@@ -184,16 +209,20 @@ const chosen = chooseSlice()
 console.log(`> ${chosen}`)
 const isBuilt = step('build', process.execPath, [join(root, 'scripts', 'build.mjs')])
 if (isBuilt) {
-  if (filters.length === 0) {
-    step('lint and format', bin('biome'), ['check', '.'])
-    step('types of the tests', bin('tsc'), ['-p', 'tsconfig.test.json'])
-  }
+  const checks =
+    filters.length === 0
+      ? [
+          startInBackground('lint and format', bin('biome'), ['check', '.']),
+          startInBackground('types of the tests', bin('tsc'), ['-p', 'tsconfig.test.json']),
+        ]
+      : []
   if (!isQuick) findServices()
   if (!isAll) keepTemporaryFilesInMemory()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
   suites()
   if (filters.length === 0)
     step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs'), '--after-suites'])
+  for (const finish of checks) await finish()
 }
 
 for (const test of flaky) console.log(`? flaky (failed, then passed alone): ${test}`)
