@@ -25,7 +25,15 @@ const ROUNDS = [
   ['chaos/services', 'chaos/streams'],
   ['chaos/graph', 'chaos/steps'],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
-/** The slowest other test files and the server fault tests, in four groups of similar cost. A slice runs one group. */
+/** Slow tests of central features, in two groups of similar cost. A slice runs one group. */
+const HALVES = [
+  ['applications/applications', 'cli/keys', 'cli/work'],
+  ['cli/commands', 'cli/doctor', 'pool/isolation'],
+].map((names) => names.map((name) => `test/${name}.test.ts`))
+/**
+ * The slowest other test files and the server fault tests, in four groups of similar cost. A slice runs every second
+ * file of one group.
+ */
 const QUARTERS = [
   [
     'cli/examples',
@@ -83,6 +91,7 @@ const QUARTERS = [
     'transactional/postgres',
   ],
 ].map((names) => names.map((name) => `test/${name}.test.ts`))
+const EIGHTHS = [0, 1].flatMap((half) => QUARTERS.map((files) => files.filter((_, index) => index % 2 === half)))
 /** Tests that install large tools from the registry. No slice includes them. */
 const FULL_RUN_ONLY = ['test/package/nest-example.test.ts']
 const notInTurn = <T>(parts: T[]): T[] => parts.filter((_, index) => !hasTurn(index, parts.length))
@@ -90,7 +99,8 @@ const waiting = [
   ...(slice === null ? [] : FULL_RUN_ONLY),
   ...IN_TURN.flatMap(notInTurn),
   ...notInTurn(ROUNDS).flat(),
-  ...QUARTERS.filter((_, index) => !hasOuterTurn(index, QUARTERS.length)).flat(),
+  ...notInTurn(HALVES).flat(),
+  ...EIGHTHS.filter((_, index) => !hasOuterTurn(index, EIGHTHS.length)).flat(),
 ]
 
 /**
@@ -101,7 +111,7 @@ const START_ORDER = [
   /\/conformance\/(postgres|redis|sqlite)/,
   /\/(conformance|chaos)\/|\/scenario\.test\.ts$/,
   /\/(applications|demo-kill|explore|simulation)\.test\.ts$/,
-  new RegExp(`/(${QUARTERS.flat().join('|')})$`),
+  new RegExp(`/(${[...HALVES, ...QUARTERS].flat().join('|')})$`),
   // These tests start servers or processes. The remaining files are mostly unit tests that take a second or two.
   /\/test\/(cli|docs|pool|postgres|redis|released|sqlite|support|transactional)\//,
 ]
@@ -117,6 +127,12 @@ class LongFirst extends BaseSequencer {
   }
 }
 
+/**
+ * Each test file runs in a new process that ends within seconds, so most of the code that V8 optimises is never used
+ * enough to repay the work. This flag makes V8 optimise only the hottest functions. Later versions of Node reject it.
+ */
+const V8_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []
+
 export default defineConfig({
   resolve: {
     alias: [
@@ -130,6 +146,7 @@ export default defineConfig({
     // Let Node load the build directly, so that it is not transformed again for each of 200 test files.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
+    execArgv: V8_FLAGS,
     // Many tests wait for leases, servers and processes. On 2 cores, four workers keep both busy and six are slower.
     maxWorkers: 4,
     testTimeout: 30_000,

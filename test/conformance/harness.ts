@@ -214,13 +214,16 @@ const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
 const PARTS = 4
 
 /**
- * A slice runs each suite on one of the four durable stores. On PostgreSQL, half of those suites run with batch leases
- * for every claim. The memory store is fast, so it also runs every suite that is not in `OF_WORKERS`.
+ * A slice runs a quarter of the suites on SQLite, a quarter on Redis and an eighth on PostgreSQL. Redis Cluster and
+ * batch leases share most of their code with those stores, so they get smaller shares. The memory store is fast, so it
+ * runs a quarter of `OF_WORKERS` and all other suites.
  */
 function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
   const isBatched = store === 'postgres batch lease'
   const turn = STORES.indexOf(isBatched ? 'postgres' : store) + SUITES.indexOf(suite)
-  if (isBatched || store === 'postgres') return hasOuterTurn(turn + (isBatched ? PARTS : 0), 2 * PARTS)
+  if (isBatched) return hasOuterTurn(turn + PARTS, 4 * PARTS)
+  if (store === 'postgres') return hasOuterTurn(turn, 2 * PARTS)
+  if (store === 'redis cluster') return hasOuterTurn(turn, 3 * PARTS)
   return hasOuterTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
 }
 
