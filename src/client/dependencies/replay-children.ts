@@ -24,6 +24,7 @@ import { inheritedSteps } from '../steps/replay-steps.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
 import { retainParents } from './replay-parents.ts'
+import { placeReplays } from './replay-positions.ts'
 
 type Context = EnqueueManyContext & ReplayContext
 
@@ -66,8 +67,10 @@ export async function replayWithChildren(
       )
     return all
   }
-  const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> =>
-    storeJobs(await retainParents(await continued(jobs), context.backend, allowMissingParents), context, replay.id)
+  const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> => {
+    const placed = await continued(await placeReplays(jobs, context.backend))
+    return storeJobs(await retainParents(placed, context.backend, allowMissingParents), context, replay.id)
+  }
   let plan = new ReplayPlan(source, replay, context)
   const jobs = await plan.build()
   const [result] = await store(existing === undefined ? jobs : jobs.slice(1))

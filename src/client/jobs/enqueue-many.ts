@@ -118,7 +118,7 @@ async function storeGraph(
     context,
     (parent) => !batchIds.has(parent),
   )
-  const positions = new ReplayPositions()
+  const positions = new ReplayPositions(definitions)
   let stageStart = 0
   for (const { length } of stages) {
     const stage = registered.slice(stageStart, stageStart + length)

@@ -19,6 +19,7 @@ import { dependenciesOf, registerWithParents, requireIds, withParents } from '..
 import { relativesOf } from '../dependencies/relatives.ts'
 import { replayWithChildren } from '../dependencies/replay-children.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
+import { placeReplays } from '../dependencies/replay-positions.ts'
 import type { OutputReader } from '../live-output/output-reader.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
@@ -217,7 +218,8 @@ export class JobOperations {
   }
 
   async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {
-    const [job = replay] = await retainParents([replay], this.#context.backend, allowMissing)
+    const { backend } = this.#context
+    const [job = replay] = await retainParents(await placeReplays([replay], backend), backend, allowMissing)
     return this.#storeTraced(job, resend)
   }
 

@@ -9,6 +9,7 @@ import type { SuiteContext } from '../harness.ts'
 
 const topics = { orders: { partitions: 2 } }
 const step = defineJob<string>('step', { topic: 'orders', key: () => keyWith(0) })
+const unique = { key: 'child' }
 
 /** Returns a key whose hash is `remainder` modulo 12, which fixes its partition for 2, 3, 4 and 6 partitions. */
 function keyWith(remainder: number): string {
@@ -39,21 +40,25 @@ async function starts(hf: Holdfast): Promise<readonly string[]> {
 export function topicReplaySuite({ capabilities, harness }: SuiteContext): void {
   if (!capabilities.partitions || !capabilities.continuations) return
 
-  /** Returns a client that deletes these jobs after it has read them and before it stores their replays. */
-  function deletingClient(ids: readonly JobId[]): Promise<Holdfast> {
-    const pending = [...ids]
+  /** Returns a client that runs `interrupt` once, after it has read the jobs and before it stores their replays. */
+  function interruptedClient(interrupt: (backend: Backend) => Promise<void>): Promise<Holdfast> {
+    const pending = [interrupt]
     const wrap = (backend: Backend): Backend =>
       over(backend, {
         call: async (type, request) => {
-          if (type === 'job.enqueue' && pending.length > 0) {
-            const { outcomes } = await backend.call('job.remove', { ids: pending.splice(0) })
-            expect(outcomes).toEqual(ids.map(() => 'removed'))
-          }
+          if (type === 'job.enqueue') await pending.pop()?.(backend)
           return backend.call(type, request)
         },
       })
     return harness().connect({ wrap })
   }
+
+  const deletingClient = (ids: readonly JobId[]): Promise<Holdfast> =>
+    interruptedClient(async (backend) => {
+      if (ids.length === 0) return
+      const { outcomes } = await backend.call('job.remove', { ids })
+      expect(outcomes).toEqual(ids.map(() => 'removed'))
+    })
 
   describe('replay in a topic', () => {
     const CHAIN = ['parent', 'child', 'grandchild']
@@ -121,7 +126,6 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
 
     it("puts descendants behind the job that holds their parent's unique key", async () => {
       const hf = await harness().connect({ topics })
-      const unique = { key: 'child' }
       const [parent = ''] = await cancelledChain(hf, { parent: {}, child: { unique }, grandchild: {}, last: {} })
       await put(hf, 'holder', { unique })
       await hf.replay(parent, { children: true })
@@ -136,6 +140,164 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
       await hf.replay(child)
       await hf.replay(parent, { children: true })
       expect(await starts(hf)).toEqual([...CHAIN, 'later'])
+    })
+
+    /** Leaves the replay of `moved` at the end of the partition, and no replay of `last`. */
+    async function movedParent(hf: Holdfast): Promise<Record<'root' | 'moved' | 'last' | 'movedReplay', JobId>> {
+      const chain = { root: {}, held: { unique }, moved: { unique: 'moved' }, last: {} }
+      const [root = '', , moved = '', last = ''] = await cancelledChain(hf, chain)
+      await put(hf, 'holder', { unique })
+      await hf.replay(root, { children: true, once: true })
+      const replays = new Map((await hf.list({ state: 'waiting' })).jobs.map(({ id, replayOf }) => [replayOf, id]))
+      await hf.remove(replays.get(last) ?? '')
+      return { root, moved, last, movedReplay: replays.get(moved) ?? '' }
+    }
+
+    for (const from of ['root', 'moved'] as const)
+      it(`puts a descendant behind a parent that an earlier call moved to the end, replaying: ${from}`, async () => {
+        const hf = await harness().connect({ topics })
+        const ids = await movedParent(hf)
+        await hf.replay(ids[from], { children: true, once: from === 'root' })
+        expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
+      })
+
+    it('puts a descendant behind the new replay of a moved parent that was cancelled', async () => {
+      const hf = await harness().connect({ topics })
+      const { root, movedReplay } = await movedParent(hf)
+      await hf.cancel(movedReplay)
+      await hf.replay(root, { children: true, once: true })
+      expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
+    })
+
+    it('rejects if a descendant would follow a moved parent behind a job that waits for it', async () => {
+      const hf = await harness().connect({ topics })
+      const { root, last } = await movedParent(hf)
+      const waitingJobId = await put(hf, 'waiter', { after: last, onParentFailure: 'wait' })
+      const options = { children: true, once: true }
+      await expect(hf.replay(root, options)).rejects.toMatchObject({
+        code: 'INVALID_STATE',
+        message: expect.stringContaining(`Cancel ${waitingJobId}`),
+        details: { jobId: last, waitingJobId },
+      })
+      await hf.cancel(waitingJobId)
+      await hf.replay(root, options)
+      expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
+    })
+  })
+
+  describe('replay that a topic job waits for, while another job holds the unique key', () => {
+    const rejection = (jobId: JobId, holderId: JobId, waitingJobId: JobId): object => ({
+      code: 'INVALID_STATE',
+      message: expect.stringContaining(`Cancel ${holderId}`),
+      details: { jobId, holderId, waitingJobId },
+    })
+    const waitFor = (hf: Holdfast, after: JobId): Promise<JobId> =>
+      put(hf, 'waiter', { after, onParentFailure: 'wait' })
+
+    for (const options of [{}, { once: true }, { children: true }])
+      it(`rejects if a waiting child blocks the holder, with ${JSON.stringify(options)}`, async () => {
+        const hf = await harness().connect({ topics })
+        const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+        const waiter = await waitFor(hf, parent)
+        const holder = await put(hf, 'holder', { unique })
+        await expect(hf.replay(parent, options)).rejects.toMatchObject(rejection(parent, holder, waiter))
+        expect(await starts(hf)).toEqual([])
+        await hf.cancel(holder)
+        await hf.replay(parent, options)
+        expect(await starts(hf)).toEqual(['parent', 'waiter'])
+        await hf.replay(holder)
+        expect(await starts(hf)).toEqual(['holder'])
+      })
+
+    it('rejects if the topic job waits through a job in an ordinary queue', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const between = await hf.enqueue('between', null, { after: parent, onParentFailure: 'wait' })
+      const waiter = await put(hf, 'waiter', { after: between.id })
+      const holder = await put(hf, 'holder', { unique })
+      await expect(hf.replay(parent)).rejects.toMatchObject(rejection(parent, holder, waiter))
+    })
+
+    it('rejects if the holder is in an ordinary queue and waits for a blocked topic job', async () => {
+      const hf = await harness().connect({ topics })
+      const { id: parent } = await hf.enqueue('plain', null, { unique })
+      const waiter = await waitFor(hf, parent)
+      await hf.cancel(parent)
+      const holder = await hf.enqueue('plain', null, { unique, after: await put(hf, 'blocked') })
+      await expect(hf.replay(parent)).rejects.toMatchObject(rejection(parent, holder.id, waiter))
+    })
+
+    it('stores nothing if a descendant would move behind the job that waits for it', async () => {
+      const hf = await harness().connect({ topics })
+      const [root = '', held = '', last = ''] = await cancelledChain(hf, { root: {}, held: { unique }, last: {} })
+      const waiter = await waitFor(hf, last)
+      const holder = await put(hf, 'holder', { unique })
+      await expect(hf.replay(root, { children: true })).rejects.toMatchObject(rejection(held, holder, waiter))
+      expect(await starts(hf)).toEqual([])
+      await hf.cancel(holder)
+      await hf.replay(root, { children: true })
+      expect(await starts(hf)).toEqual(['root', 'held', 'last', 'waiter'])
+    })
+
+    it('rejects if the holder is enqueued during the call, and can be repeated with once', async () => {
+      const hf = await harness().connect({ topics })
+      const [root = '', held = '', last = ''] = await cancelledChain(hf, { root: {}, held: { unique }, last: {} })
+      const waiter = await waitFor(hf, last)
+      let holder = ''
+      const client = await interruptedClient(async () => {
+        holder = await put(hf, 'holder', { unique })
+      })
+      const options = { children: true, once: true }
+      const error = await client.replay(root, options).catch((error: unknown) => error)
+      expect(error).toMatchObject(rejection(held, holder, waiter))
+      await hf.cancel(holder)
+      await hf.replay(root, options)
+      expect(await starts(hf)).toEqual(['root', 'held', 'last', 'waiter'])
+    })
+
+    it('rejects if a replayed join blocks the holder', async () => {
+      const hf = await harness().connect({ topics })
+      const [first = ''] = await cancelledChain(hf, { first: {} })
+      const [second = ''] = await cancelledChain(hf, { second: { unique } })
+      await put(hf, 'join', { after: [first, second] })
+      const holder = await put(hf, 'holder', { unique })
+      await hf.replay(first, { children: true })
+      expect(await starts(hf)).toEqual(['first'])
+      const [join] = (await hf.list({ state: 'waiting' })).jobs
+      await expect(hf.replay(second)).rejects.toMatchObject(rejection(second, holder, join?.id ?? ''))
+      await hf.cancel(holder)
+      await hf.replay(second)
+      expect(await starts(hf)).toEqual(['second', 'join'])
+    })
+
+    it('stores no join that would block the holder', async () => {
+      const hf = await harness().connect({ topics })
+      const [other = ''] = await cancelledChain(hf, { other: {} })
+      const [root = '', held = ''] = await cancelledChain(hf, { root: {}, held: { unique } })
+      const join = await put(hf, 'join', { after: [other, held] })
+      const holder = await put(hf, 'holder', { unique })
+      await expect(hf.replay(root, { children: true })).rejects.toMatchObject(rejection(held, holder, join))
+      expect(await starts(hf)).toEqual(['holder'])
+    })
+
+    it('returns the holder if it is a later replay of the same job', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      await waitFor(hf, parent)
+      const failed = await hf.replay(parent)
+      await hf.cancel(failed.id)
+      const { id } = await hf.replay(failed.id)
+      expect(await hf.replay(parent)).toMatchObject({ id, deduplicated: true })
+      expect(await starts(hf)).toEqual(['parent', 'waiter'])
+    })
+
+    it('returns the holder if no topic job waits for the replay', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique }, child: {} })
+      await hf.enqueue('plain', null, { after: parent, onParentFailure: 'wait' })
+      const id = await put(hf, 'holder', { unique })
+      expect(await hf.replay(parent)).toMatchObject({ id, deduplicated: true })
+      expect(await starts(hf)).toEqual(['holder'])
     })
   })
 }
