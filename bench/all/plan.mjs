@@ -61,7 +61,7 @@ const ROWS = {
     ['process/1', slots(1, GRAPHILE), '--jobs 25000'],
     ['process/kept', `${slots(100, 'pg-boss')} --keep 7d`, '--jobs 60000', { ratio: 1.2 }],
     ['processes', '', '--jobs 40000 --runs 1'],
-    ['scale', '', '--processes 16 --jobs 20000', FLAT_COST],
+    ['scale', '', '--processes 16 --jobs 100000', FLAT_COST],
     ['shared-queue', '', '--jobs 12000 --runs 1', HALF_OF_SEPARATE],
     ['enqueue-one', `--peer ${GRAPHILE}`, '--jobs 700'],
     ['enqueue-concurrent', `--peer ${GRAPHILE}`, '--jobs 2500', { ratio: 30, full: '--jobs 5000' }],

@@ -3,6 +3,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 
+const CHILD = fileURLToPath(new URL('./child.mjs', import.meta.url))
 const STOP_WITHIN_MS = 15_000
 
 export class Child {
@@ -26,7 +27,9 @@ export class Child {
   static async start(role, moduleName, options) {
     const { url, scenario, concurrency, payloadBytes, keepCompleted, service } = options
     const plain = JSON.stringify({ url, scenario, concurrency, payloadBytes, keepCompleted, service })
-    const child = new Child(fork(fileURLToPath(new URL('./child.mjs', import.meta.url)), [role, moduleName, plain]))
+    // Linux divides the CPU between sessions before it divides it between their processes, and every PostgreSQL
+    // connection is a session. Workers in one session would share the CPU time of one connection, and stall for seconds.
+    const child = new Child(fork(CHILD, [role, moduleName, plain], { detached: true }))
     await Promise.race([once(child.process, 'message'), child.failed])
     return child
   }

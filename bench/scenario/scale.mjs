@@ -9,11 +9,13 @@ const QUEUE = 'default'
 const COUNTS = [1, 4, 16, 64]
 const STARTED_TOGETHER = 4
 const POLL_MS = 50
+/** The warm-up has as many jobs as the measurement for this many processes, and at least half as many. */
+const WARM_UP_PROCESSES = 32
 
 export const unit = { name: '× the server CPU/job of one process, at worst', higherIsBetter: false }
 export const defaults = {
   concurrency: 10,
-  jobs: { redis: 100_000, postgres: 50_000 },
+  jobs: { redis: 100_000, postgres: 200_000 },
   processes: COUNTS.at(-1),
   runs: 1,
   warmUp: false,
@@ -69,10 +71,13 @@ export async function run(options) {
   const stages = []
   for (const count of [...COUNTS.filter((each) => each < processes), processes]) {
     await addWorkers(hf, workers, count, options)
-    // Every stage starts without the dead rows of the previous one. Its warm-up opens connections and plans statements.
+    // The warm-up opens connections, plans statements and compiles each worker's code, so it grows with the processes.
+    const warmUpJobs = Math.ceil(jobs * Math.max(0.5, count / WARM_UP_PROCESSES))
     await server.vacuum?.()
-    await drain(hf, workers, { ...options, jobs: Math.ceil(jobs / 2) }, () => server.analyze?.())
-    stages.push(await drain(hf, workers, options))
+    await drain(hf, workers, { ...options, jobs: warmUpJobs }, () => server.analyze?.())
+    // Every measurement starts without dead rows.
+    await server.vacuum?.()
+    stages.push(await drain(hf, workers, options, () => server.analyze?.()))
   }
   await hf.close()
   const connections = (await server.connections()) / processes
