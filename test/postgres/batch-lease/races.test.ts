@@ -7,31 +7,12 @@ import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-po
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { seedFrom } from '../../../scripts/slice.mjs'
 import { SeededRandom } from '../../simulation/random.ts'
-import { lookFor } from '../../support/poll.ts'
 import { claim, claimOf, complete, grantOf, progress, release, settle, stored } from '../../support/protocol.ts'
 import { storeOptions } from '../../support/store-options.ts'
-import { at, BatchStore, idsOf } from './support.ts'
+import { at, BatchStore, idsOf, PAUSE_CLAIMS } from './support.ts'
 
 const store = new BatchStore()
 const seed = seedFrom('HOLDFAST_SEED')
-
-/**
- * Makes the claims of `backend` wait after they have read the batches, and before they lock a job. The wait is added to
- * the function that reads the batches, for sessions with this application name.
- */
-const PAUSE_CLAIMS = `ALTER FUNCTION holdfast.batch_leases_now RENAME TO batch_leases_unpaused;
-CREATE FUNCTION holdfast.batch_leases_now(n integer, queues text[], known text[], after bigint)
-RETURNS SETOF holdfast.batch_lease LANGUAGE plpgsql AS $$
-BEGIN
-  RETURN QUERY SELECT * FROM holdfast.batch_leases_unpaused(n, queues, known, after);
-  IF current_setting('application_name') = 'paused' THEN PERFORM pg_advisory_xact_lock(1); END IF;
-END $$`
-
-const untilWaiting = (sessions: number) =>
-  lookFor(
-    `${sessions} sessions wait for a lock`,
-    async () => (await store.server.query('SELECT FROM pg_locks WHERE NOT granted'))[sessions - 1],
-  )
 
 it.each(['read committed', 'repeatable read'])(
   'does not take the members of a batch that commits during the claim, with the default isolation %s',
@@ -45,8 +26,9 @@ it.each(['read committed', 'repeatable read'])(
     const blocker = await store.server.connect()
     try {
       await blocker.query('SELECT pg_advisory_lock(1)')
-      const late = grantOf(paused, { workerId: 'worker-b', limit: 45 })
-      await untilWaiting(1)
+      // Claims that list different queues first do not share a claim lock.
+      const late = grantOf(paused, { workerId: 'worker-b', limit: 45, queues: ['empty', 'default'] })
+      await store.untilWaiting(1)
       expect(idsOf(await claim(store.backend, { limit: 40 }))).toEqual(ids.slice(0, 40))
       await blocker.query('SELECT pg_advisory_unlock(1)')
       const { jobs, more } = await late
@@ -66,7 +48,7 @@ it('adds no batch to a queue that becomes shared during the claim', async () => 
   try {
     await blocker.query('SELECT pg_advisory_lock(1)')
     const late = claim(paused, { limit: 40 })
-    await untilWaiting(1)
+    await store.untilWaiting(1)
     await blocker.query("INSERT INTO holdfast.lane (ns, lane, paused, limited) VALUES (1, 'default', false, true)")
     await blocker.query('SELECT pg_advisory_unlock(1)')
     expect(await late).toHaveLength(40)
@@ -88,7 +70,7 @@ it('finds the batches in statements that waited for the sweep to rewrite them', 
       TRUNCATE holdfast.batch_lease; INSERT INTO holdfast.batch_lease SELECT * FROM live`)
     const read = stored(reader, member.id)
     const claimed = claim(claimer, { workerId: 'worker-b', limit: 50 })
-    await untilWaiting(2)
+    await store.untilWaiting(2)
     await sweep.query('COMMIT')
     expect(idsOf(await claimed)).toEqual(ids.slice(40))
     expect(await read).toMatchObject({ state: 'running' })
@@ -108,9 +90,9 @@ it('sets a limit while a member is completed with progress, and causes no deadlo
     await blocker.query('BEGIN')
     await blocker.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [member.id])
     const acked = settle(store.backend, { ...complete(member), update: { progress: '1', lines: [], maxLogLines: 0 } })
-    await untilWaiting(1)
+    await store.untilWaiting(1)
     const limited = operator.call('queue.policy', { changes: [{ queue: 'default', maxInFlight: 42 }] })
-    await untilWaiting(2)
+    await store.untilWaiting(2)
     await blocker.query('COMMIT')
     expect((await Promise.all([acked, limited]))[0]).toBe('applied')
   } finally {

@@ -2,9 +2,22 @@
 import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
+import { lookFor } from '../../support/poll.ts'
 import { definition } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { openBackend } from '../support.ts'
+
+/**
+ * Makes claims wait for advisory lock 1 after they have read the batches, and before they lock a job. This applies to
+ * sessions whose application name is `paused`.
+ */
+export const PAUSE_CLAIMS = `ALTER FUNCTION holdfast.batch_leases_now RENAME TO batch_leases_unpaused;
+CREATE FUNCTION holdfast.batch_leases_now(n integer, queues text[], known text[], after bigint)
+RETURNS SETOF holdfast.batch_lease LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN QUERY SELECT * FROM holdfast.batch_leases_unpaused(n, queues, known, after);
+  IF current_setting('application_name') = 'paused' THEN PERFORM pg_advisory_xact_lock(1); END IF;
+END $$`
 
 export class BatchStore {
   server!: PostgresServer
@@ -34,6 +47,13 @@ export class BatchStore {
     const jobs = Array.from({ length: count }, (_, index) => definition(overrides(index)))
     await this.backend.call('job.enqueue', { jobs })
     return jobs.map(({ id }) => id)
+  }
+
+  async untilWaiting(sessions: number): Promise<void> {
+    await lookFor(
+      `${sessions} sessions wait for a lock`,
+      async () => (await this.server.query('SELECT FROM pg_locks WHERE NOT granted'))[sessions - 1],
+    )
   }
 
   /** Counts the jobs that are leased in their own rows, the jobs that batches list, and the batches. */

@@ -1,35 +1,62 @@
 /**
- * Decides which claims may add a batch. The statements that can add one take longer to plan and to start, so a claim
- * uses the ordinary statements while its queues are nearly empty.
+ * Decides from a queue's last claim how its next claim runs.
+ * - The statements that can add a batch take longer to plan and to start, so a claim uses the ordinary statements while
+ *   its queues are nearly empty.
+ * - A claim keeps the claim lock until its reply is sent, so it takes the lock only if it is likely to add a batch.
+ *   Other jobs can have large payloads, and concurrent claims do not compete for them.
  */
-import type { Claim, Reply, Request } from '../../../protocol/index.ts'
+import type { Claim, ClaimResult, Reply, Request } from '../../../protocol/index.ts'
 import type { Plan } from '../../../sql/plan.ts'
+import { batchMemberOf } from './token.ts'
 
 /** A claim that leases its plain jobs as a batch if it has at least `batchMin` of them. */
-export type BatchingClaim = Claim & { readonly batchMin?: number }
+export type BatchingClaim = Claim & {
+  readonly batchMin?: number
+  /** How long the claim waits for the claim lock. Without it, the claim takes no lock. */
+  readonly lockWaitMs?: number
+}
 
 type AckAndClaim = (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>>
 
+/**
+ * What a claim found: too few jobs for a batch (`short`), or enough jobs, but mostly ones that cannot be members
+ * (`rowLeases`).
+ */
+type Finding = 'short' | 'rowLeases'
+
 /** Limits the memory of a process that keeps using new queue names. */
-const SHORT_QUEUES_MAX = 10_000
+const QUEUES_MAX = 10_000
+const LOCK_WAIT_MS_MAX = 1000
+/** The lease starts before the wait. */
+const LOCK_WAIT_FRACTION_OF_LEASE = 0.25
 
 /** Adds `batchMin` to the claims of `ackAndClaim`. A `batchMin` of 1 applies to every claim, and null to none. */
 export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): AckAndClaim {
   if (batchMin === null) return ackAndClaim
-  /** The queues that their last claim emptied with too few jobs for a batch. */
-  const shortQueues = new Set<string>()
-  const choose = (claim: Claim): BatchingClaim =>
-    claim.queues.every((queue) => shortQueues.has(queue)) ? claim : { ...claim, batchMin }
+  const findings = new Map<string, Finding>()
+  const choose = (claim: Claim): BatchingClaim => {
+    const found = claim.queues.map((queue) => findings.get(queue))
+    if (found.every((finding) => finding === 'short')) return claim
+    if (found.includes('rowLeases')) return { ...claim, batchMin }
+    const lockWaitMs = Math.min(LOCK_WAIT_MS_MAX, claim.leaseMs * LOCK_WAIT_FRACTION_OF_LEASE)
+    return { ...claim, batchMin, lockWaitMs }
+  }
   return function* (request) {
     const reply = yield* ackAndClaim({ ...request, claims: request.claims.map(choose) })
-    if (shortQueues.size > SHORT_QUEUES_MAX) shortQueues.clear()
-    for (const [index, { jobs, more }] of reply.claimResults.entries()) {
-      const isShort = batchMin > 1 && jobs.length < batchMin && !more
+    if (findings.size > QUEUES_MAX) findings.clear()
+    for (const [index, result] of reply.claimResults.entries()) {
+      const finding = findingOf(result, batchMin)
       for (const queue of request.claims[index]?.queues ?? []) {
-        if (isShort) shortQueues.add(queue)
-        else shortQueues.delete(queue)
+        if (finding === null) findings.delete(queue)
+        else findings.set(queue, finding)
       }
     }
     return reply
   }
+}
+
+function findingOf({ jobs, more }: ClaimResult, batchMin: number): Finding | null {
+  if (jobs.length < batchMin) return batchMin > 1 && !more ? 'short' : null
+  const members = jobs.reduce((count, { token }) => count + (batchMemberOf(token) === null ? 0 : 1), 0)
+  return members < jobs.length / 2 ? 'rowLeases' : null
 }

@@ -1,7 +1,7 @@
 -- Like `job_claim`, but can lease the jobs as a batch.
 --! arrays
 --! args: queues text[], limit bigint, worker_id text, nonce text, lease_ms bigint, force integer, ordinal bigint
---! args: types text[], bytes bigint, batch_min bigint
+--! args: types text[], bytes bigint, batch_min bigint, lock_wait_ms bigint
 --@include precise_clock,
 --@include fence,
 --@include feed,

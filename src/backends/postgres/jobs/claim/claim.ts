@@ -60,7 +60,7 @@ function* recoverClaim(claim: Claim): Plan<readonly ClaimedJob[]> {
 
 /** `ordinal` is the position within the claim of the first job that this statement claims. */
 export const claimArgs = (
-  { queues, workerId, nonce, leaseMs, types, bytes, batchMin }: BatchingClaim,
+  { queues, workerId, nonce, leaseMs, types, bytes, batchMin, lockWaitMs }: BatchingClaim,
   limit: number,
   isForced: boolean,
   ordinal = 0,
@@ -75,6 +75,8 @@ export const claimArgs = (
   types: types ?? null,
   bytes: bytes ?? null,
   batch_min: batchMin !== undefined && limit >= batchMin ? batchMin : null,
+  // Only the first statement of a claim can add a batch.
+  lock_wait_ms: ordinal === 0 && limit >= (batchMin ?? 0) ? (lockWaitMs ?? null) : null,
 })
 
 /**

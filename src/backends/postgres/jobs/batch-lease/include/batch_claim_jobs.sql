@@ -1,5 +1,7 @@
--- Like `claim`, but leases the plain jobs as a batch if there are enough of them.
+-- Like `claim`, but leases the plain jobs as a batch if there are enough of them. It has its own scan, because
+-- `scan_range` would make every small claim about 13 % slower.
 --@include claimable_queues,
+--@include batch_claim_lock,
 --@include batch_open,
 --@include batch_scan_ranges,
 -- `bytes_before` is the payload size of the preceding jobs, which is compared with the byte limit.

@@ -1,8 +1,9 @@
 -- The ranges of the ready index that a claim scans, in order. Each has bounds on the priority and on (run_at, seq).
 -- Usually a queue is one range. But members remain at the front of the index, so with many busy workers each claim
 -- would read the jobs of all the others. A claim therefore starts after the last member if other workers have recently
--- opened four batches. It reads the earlier jobs of that priority next, and lower priorities last. About one claim in
--- 16 reads the queue in order, so that a job which becomes ready among the members does not wait for the backlog.
+-- opened four batches, or if it has waited for other claims. It reads the earlier jobs of that priority next, and lower
+-- priorities last. About one claim in 16 reads the queue in order, so that a job which becomes ready among the members
+-- does not wait for the backlog.
 scan_range AS MATERIALIZED (
   SELECT claimable_queue.lane, bounds.*
   FROM claimable_queue
@@ -11,7 +12,7 @@ scan_range AS MATERIALIZED (
     FROM open_batch
     WHERE last_queue = claimable_queue.lane
       AND (
-        SELECT count(*) >= 4 AND (SELECT now_us FROM clock) % 16 <> 0
+        SELECT (count(*) >= 4 OR (SELECT result = 'waited' FROM claim_lock)) AND (SELECT now_us FROM clock) % 16 <> 0
         FROM open_batch
         WHERE worker_id <> :worker_id AND started_at > (SELECT now FROM clock) - 5000
       )
@@ -26,5 +27,5 @@ scan_range AS MATERIALIZED (
       (last.priority, last.priority, low, low, last.run_at, last.seq),
       (last.priority::bigint - 1, low, low, low, high, high)
   ) AS bounds (max_priority, min_priority, after_run_at, after_seq, until_run_at, until_seq)
-  WHERE bounds.max_priority IS NOT NULL
+  WHERE bounds.max_priority IS NOT NULL AND (SELECT result <> 'timeout' FROM claim_lock)
 )

@@ -2,6 +2,9 @@
 -- that the limit holds under any plan. `bytes_before` is the payload size of the preceding jobs, which is compared with
 -- the byte limit.
 --@include claimable_queues,
+-- This claim takes no claim lock and adds no batch. The includes that it shares with `batch_claim_jobs` read both.
+claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result),
+new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
 --@include batch_open,
 picked AS MATERIALIZED (
   SELECT
@@ -24,6 +27,5 @@ picked AS MATERIALIZED (
   LIMIT :limit
 ),
 --@include take_picked,
-new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
 selected AS (SELECT ARRAY(SELECT seq FROM taken) AS seqs),
 --@include lease_selected

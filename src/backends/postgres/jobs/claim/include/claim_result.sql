@@ -24,6 +24,7 @@ SELECT
   status.is_blocked::integer,
   (
     (picked_total.bytes_before_last >= :bytes) IS TRUE
+    OR (SELECT result = 'timeout' FROM claim_lock)
     OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
     OR picked_total.jobs >= :limit
       AND EXISTS (
