@@ -13,7 +13,7 @@ import type {
 } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
-import { type Claim, type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
+import { type MessageType, type Reply, type Request, streamHint } from '../protocol/index.ts'
 import { outputsWritten, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
 import { isDeduplicated } from '../sql/deduplication/deduplicate.ts'
@@ -183,7 +183,8 @@ export class PostgresBackend implements Backend {
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
     for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.ready(queue, enqueueStartedAt)
     for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
-    for (const queue of queuesWithJobsLeft(request, reply as Reply<T>)) wake.jobsLeft(queue)
+    if (type === 'job.ackAndClaim')
+      reportBacklogs(wake, request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
     for (const queue of queuesForOthers(reply as Reply<T>)) wake.foundJobsForOthers(queue)
     if (type === 'job.cancel' && cancelsRunningJob(request as Request<'job.cancel'>, reply as Reply<'job.cancel'>))
       wake.cancelled()
@@ -264,14 +265,16 @@ function cancelsRunningJob({ force }: Request<'job.cancel'>, { outcomes }: Reply
 const topicsOf = ({ claims }: Request<'job.ackAndClaim'>): readonly string[] =>
   claims.flatMap(({ partitions }) => (partitions === undefined ? [] : Object.keys(partitions)))
 
-/** Returns the queues in which a claim left ready jobs that other workers can take. */
-function queuesWithJobsLeft(request: object, reply: object): readonly string[] {
-  if (!('claims' in request && 'claimResults' in reply)) return []
-  const { claims } = request as Request<'job.ackAndClaim'>
-  const { claimResults } = reply as Reply<'job.ackAndClaim'>
-  const ordinaryQueues = ({ queues, partitions = {} }: Claim) =>
-    queues.filter((queue) => partitions[queue] === undefined)
-  return claims.flatMap((claim, index) => (claimResults[index]?.more === true ? ordinaryQueues(claim) : []))
+/** Reports for each ordinary queue of a claim whether ready jobs are left for other workers. */
+function reportBacklogs(wake: Wake, { claims }: Request<'job.ackAndClaim'>, reply: Reply<'job.ackAndClaim'>): void {
+  for (const [index, { queues, partitions = {} }] of claims.entries()) {
+    const hasJobsLeft = reply.claimResults[index]?.more === true
+    for (const queue of queues) {
+      if (partitions[queue] !== undefined) continue
+      if (hasJobsLeft) wake.jobsLeft(queue)
+      else wake.drained(queue)
+    }
+  }
 }
 
 /** Returns the queues in which a claim found jobs that only other workers have handlers for. */

@@ -231,9 +231,40 @@ describe('waking local workers', () => {
   })
 
   it('rate-limits notifications about jobs that a claim left behind', () => {
-    for (now = 0; now < 200; now += 10) wake.jobsLeft('x')
+    for (now = 0; now < 200; now += 10) {
+      wake.jobsLeft('x')
+      wake.drained('x')
+    }
     wake.jobsLeft('y')
     expect(notified).toEqual(['x', 'x', 'x', 'x', 'y'])
+  })
+
+  it('notifies less often during a long backlog, and at once when the next backlog begins', () => {
+    const times: number[] = []
+    for (now = 0; now <= 4000; now += 10) {
+      wake.jobsLeft('x')
+      if (notified.splice(0).length > 0) times.push(now)
+    }
+    expect(times).toEqual([0, 50, 100, 200, 400, 800, 1600, 2600, 3600])
+    wake.drained('x')
+    wake.jobsLeft('x')
+    expect(notified).toEqual(['x'])
+  })
+
+  it("counts another process's notification as its own only during a backlog", () => {
+    worker('a', 'x')
+    now = 0
+    wake.jobsLeft('x')
+    for (now = 40; now < 4000; now += 40) {
+      wake.received([markOf('x')])
+      wake.jobsLeft('x')
+    }
+    expect(notified).toEqual(['x'])
+    wake.drained('x')
+    now = 5000
+    wake.received([markOf('x')])
+    wake.jobsLeft('x')
+    expect(notified).toEqual(['x', 'x'])
   })
 
   it('reports hints as reliable only if it both sends and receives them', () => {

@@ -5,11 +5,9 @@
  */
 import type { Clock } from '../../../core/clock.ts'
 import type { CancelListener, HintListener, HintSubscription } from '../../backend.ts'
+import { BacklogNotifications } from './backlog-notifications.ts'
 import { markOf } from './channel.ts'
 import type { Notifier } from './notifier.ts'
-
-/** The minimum interval between a busy worker's notifications that a queue has more jobs. */
-const LEFTOVER_NOTIFY_MS = 50
 
 interface Subscriber {
   /** Queue names by mark. */
@@ -32,7 +30,7 @@ export interface WakeOptions {
 
 export class Wake {
   private readonly subscribers = new Set<Subscriber>()
-  private readonly leftoverNotifiedAt = new Map<string, number>()
+  private readonly backlogs = new BacklogNotifications()
   /**
    * Known topics. Only one worker is assigned each partition, and this class does not know which, so it wakes all
    * workers.
@@ -95,10 +93,13 @@ export class Wake {
 
   /** Called when a claim left ready jobs that other workers can take. */
   jobsLeft(queue: string): void {
-    const now = this.options.clock.monotonic()
-    if (now - (this.leftoverNotifiedAt.get(queue) ?? Number.NEGATIVE_INFINITY) < LEFTOVER_NOTIFY_MS) return
-    this.leftoverNotifiedAt.set(queue, now)
-    this.options.notifier?.notify(queue)
+    const { clock, notifier } = this.options
+    if (this.backlogs.isDue(queue, clock.monotonic())) notifier?.notify(queue)
+  }
+
+  /** Called when a claim left no ready jobs. */
+  drained(queue: string): void {
+    this.backlogs.end(queue)
   }
 
   /** Called when this process cancelled a running job. */
@@ -112,6 +113,9 @@ export class Wake {
 
   /** Handles a notification from another process. */
   received(marks: readonly string[] | null): void {
+    const now = this.options.clock.monotonic()
+    for (const { queues } of this.subscribers)
+      for (const queue of marks?.flatMap((mark) => queues.get(mark) ?? []) ?? []) this.backlogs.received(queue, now)
     this.wakeAll(marks)
   }
 
