@@ -2,10 +2,12 @@
 import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
-import type { Limits } from '#dist/src/backends/postgres/connection/wiring.js'
+import { LIMITS, type Limits } from '#dist/src/backends/postgres/connection/wiring.js'
 import { lookFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, statement } from '../opening.ts'
+
+const BUSY_STATEMENTS = 50
 
 let server: PostgresServer
 beforeAll(async () => {
@@ -13,27 +15,33 @@ beforeAll(async () => {
 })
 afterAll(() => server.stop())
 
+/** Records new plans, followed by enough fast statements to make the connection a busy one. */
+function renewBusy(plans: PlanAge, client: PoolClient): void {
+  plans.renewed(client)
+  for (let count = 0; count < BUSY_STATEMENTS; count += 1) plans.took(client, 1)
+}
+
 it('plans become stale after ten seconds or after a slow statement', () => {
   let now = 0
   const plans = new PlanAge({ monotonic: () => now })
   const [one, other] = [{}, {}] as PoolClient[]
   if (one === undefined || other === undefined) throw new Error('no clients')
   expect(plans.isOld(one)).toBe(false)
-  for (const client of [one, other]) plans.renewed(client)
+  for (const client of [one, other]) renewBusy(plans, client)
   now = 5000
-  plans.took(24)
+  plans.took(one, 24)
   expect(plans.isOld(one)).toBe(false)
-  plans.took(25)
+  plans.took(one, 25)
   expect([plans.isOld(one), plans.isOld(other)]).toEqual([true, true])
-  plans.renewed(one)
+  renewBusy(plans, one)
   expect([plans.isOld(one), plans.isOld(other)]).toEqual([false, true])
   now = 5999
-  plans.took(1000)
+  plans.took(one, 1000)
   expect(plans.isOld(one)).toBe(false)
   now = 6000
-  plans.took(1000)
+  plans.took(one, 1000)
   expect(plans.isOld(one)).toBe(true)
-  plans.renewed(one)
+  renewBusy(plans, one)
   now = 15_999
   expect(plans.isOld(one)).toBe(false)
   now = 16_000
@@ -46,13 +54,31 @@ it('doubles the interval between replans while statements stay slow, and resets 
   const client = {} as PoolClient
   const causesReplan = (slowAt: number): boolean => {
     now = slowAt - 1
-    plans.renewed(client)
+    renewBusy(plans, client)
     now = slowAt
-    plans.took(25)
+    plans.took(client, 25)
     return plans.isOld(client)
   }
   const seconds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 19, 20, 21]
   expect(seconds.filter((second) => causesReplan(second * 1000))).toEqual([1, 2, 4, 8, 19, 20])
+})
+
+it('keeps the plans of a rarely used connection for 30 seconds, unless a statement is very slow', () => {
+  let now = 0
+  const plans = new PlanAge({ monotonic: () => now })
+  const [rare, stuck, busy] = [{}, {}, {}] as [PoolClient, PoolClient, PoolClient]
+  const oldOnes = () => [rare, stuck, busy].map((client) => plans.isOld(client))
+  for (const client of [rare, stuck, busy]) plans.renewed(client)
+  now = 5000
+  for (let count = 1; count < BUSY_STATEMENTS; count += 1) for (const client of [rare, busy]) plans.took(client, 1999)
+  expect(oldOnes()).toEqual([false, false, false])
+  plans.took(stuck, 2000)
+  plans.took(busy, 1)
+  expect(oldOnes()).toEqual([false, true, true])
+  now = 29_999
+  expect(plans.isOld(rare)).toBe(false)
+  now = 30_000
+  expect(plans.isOld(rare)).toBe(true)
 })
 
 const discards = async (): Promise<number> => (await server.log()).split('statement: DISCARD PLANS').length - 1
@@ -80,7 +106,7 @@ async function openTimed(limits: Partial<Limits> = {}) {
 it("discards each connection's plans once after a slow statement", async () => {
   const before = await discards()
   const { both, passWhile } = await openTimed()
-  await both('SELECT 1')
+  for (let round = 0; round < BUSY_STATEMENTS; round += 1) await both('SELECT 1')
   await passWhile('SELECT pg_sleep(0.3)', 10)
   await both('SELECT 1')
   expect(await discards()).toBe(before)
@@ -92,7 +118,7 @@ it("discards each connection's plans once after a slow statement", async () => {
 it('discards plans after a statement times out', async () => {
   const before = await discards()
   const { both, passWhile } = await openTimed({ statementMs: 300, repeatMs: 0 })
-  await passWhile('SELECT pg_sleep(60)', 300)
+  await passWhile('SELECT pg_sleep(60)', LIMITS.statementMs)
   await both('SELECT 1')
   expect(await discards()).toBe(before + 2)
 })

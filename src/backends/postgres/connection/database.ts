@@ -175,7 +175,7 @@ export class PostgresDatabase implements Database {
       const { rows = [], rowCount } = await this.exchange.send(client, query, stage)
       return { rows, count: rowCount ?? 0 }
     } finally {
-      if ('name' in query) this.planAge.took(clock.monotonic() - sentAt)
+      if ('name' in query) this.planAge.took(client, clock.monotonic() - sentAt)
     }
   }
 
