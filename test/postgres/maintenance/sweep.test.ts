@@ -97,6 +97,8 @@ const everyRow = async () => (await admin.query('SELECT * FROM holdfast.job ORDE
 describe('with a long-lived snapshot', () => {
   it('a sweep restores the cost of a claim and leaves every row unchanged', async () => {
     await add(20)
+    // The first claim of a connection also reads the catalog.
+    await pagesOfClaim()
     const first = await pagesOfClaim()
     const held = await take(5)
     await churn()
@@ -133,6 +135,16 @@ describe('with a long-lived snapshot', () => {
     expect([await pages(), await take(10)]).toEqual([1, []])
     const { ackResults } = await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
     expect(ackResults).toEqual(acks.map(() => 'applied'))
+  }, 60_000)
+
+  it('members of a batch are completed without a spill after a sweep has moved them', async () => {
+    await churn()
+    await add(40)
+    const acks = (await take(40)).map(({ id, token }) => ({ id, token, ...ENDING }))
+    expect(await sweep().run()).toBe(true)
+    await admin.query('DROP FUNCTION holdfast.batch_lease_spill')
+    const { ackResults } = await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
+    expect([ackResults, await everyRow()]).toEqual([acks.map(() => 'applied'), []])
   }, 60_000)
 
   it('skips the sweep while an open transaction uses the table, without blocking calls', async () => {
@@ -214,4 +226,19 @@ it('a slow claim starts a sweep, at most once per interval', async () => {
   expect(await tell(50)).toBe(1)
   now = 10_000
   expect(await tell(50)).toBe(2)
+})
+
+it('does not measure a table if the server estimates far too many live rows for a sweep', async () => {
+  const measures = async (estimated_live: number): Promise<boolean> => {
+    let hasMeasured = false
+    const query = async () => ({ rows: [{ size: 2 ** 30, is_permitted: true, estimated_live }], count: 1 })
+    const transaction = async () => {
+      hasMeasured = true
+      return { size: 0, live: 0, bytes: 0 }
+    }
+    const facts = { defaultIsolation: 'read committed' }
+    await new Sweep({ query, transaction, facts } as never, 'holdfast', { monotonic: () => 0 }).run()
+    return hasMeasured
+  }
+  expect([await measures(40_000), await measures(40_001)]).toEqual([true, false])
 })

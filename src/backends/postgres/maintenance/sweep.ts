@@ -21,11 +21,14 @@ const BLOAT_RATIO_MIN = 4
 /** The most live data to copy while the table is locked. */
 const LIVE_ROWS_MAX = 20_000
 const LIVE_BYTES_MAX = 16 * 1024 * 1024
+/** Above this estimate by the server, the table is not measured. It has a margin, because the estimate can lag. */
+const ESTIMATED_LIVE_ROWS_MAX = 2 * LIVE_ROWS_MAX
 
 /** The sweep reads the whole table, so a sequential scan is the right plan. */
 const ALLOW_SEQUENTIAL_SCAN = 'SET LOCAL enable_seqscan = on'
 
-const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted
+const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted,
+  pg_stat_get_live_tuples(oid) AS estimated_live
 FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
 /**
  * Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. The scan
@@ -37,6 +40,13 @@ const MEASURE = `SELECT pg_relation_size('holdfast.job'::regclass) AS size, coun
   + coalesce(pg_column_size(last_failure), 0)
 ), 0)::bigint AS bytes FROM (SELECT * FROM holdfast.job LIMIT ${LIVE_ROWS_MAX + 1}) AS job`
 
+/**
+ * The rewrite moves every row, so the addresses in the batches are wrong. An ack that finds no address looks its job up
+ * by id, but an ack that finds a wrong address must spill the lease.
+ */
+const FORGET_ADDRESSES = `UPDATE holdfast.batch_lease SET tids = '{}'
+WHERE (ns, token) IN (SELECT ns, token FROM holdfast.batch_lease FOR UPDATE SKIP LOCKED)`
+
 type Table = 'job' | 'batch_lease'
 
 const lockOf = (table: Table): string => `LOCK TABLE holdfast.${table} IN ACCESS EXCLUSIVE MODE`
@@ -45,6 +55,12 @@ const rewriteOf = (table: Table): readonly string[] => [
   `TRUNCATE holdfast.${table}`,
   `INSERT INTO holdfast.${table} OVERRIDING SYSTEM VALUE SELECT * FROM pg_temp.holdfast_live`,
 ]
+
+interface TableState {
+  readonly size: number
+  readonly is_permitted: boolean
+  readonly estimated_live: number
+}
 
 interface Measure {
   readonly size: number
@@ -81,8 +97,9 @@ export class Sweep {
     if (this.db.facts.defaultIsolation !== 'read committed') return false
     try {
       const { rows } = await this.db.query(unprepared(INSPECT, this.schema), [])
-      const [state] = rows as readonly { readonly size: number; readonly is_permitted: boolean }[]
+      const [state] = rows as readonly TableState[]
       if (state === undefined || !state.is_permitted || state.size < BYTES_MIN) return false
+      if (state.estimated_live > ESTIMATED_LIVE_ROWS_MAX) return false
       // Measure first, to avoid blocking claims needlessly. This needs its own transaction: two sweeps that each kept
       // the read lock of the measurement would deadlock when they lock the table.
       if (!needsSweep(await this.transaction((query) => this.measure(query)))) return false
@@ -108,7 +125,7 @@ export class Sweep {
     await query(unprepared(lockOf('job'), this.schema), [])
     // Measure again under the lock, when the result cannot change.
     if (!needsSweep(await this.measure(query))) return false
-    for (const text of rewriteOf('job')) await query(unprepared(text, this.schema), [])
+    for (const text of [...rewriteOf('job'), FORGET_ADDRESSES]) await query(unprepared(text, this.schema), [])
     return true
   }
 
