@@ -101,6 +101,11 @@ export class JobActor implements CallOwner, Member {
     this.lifecycle.send('claim')
   }
 
+  /** True from the start of the attempt until it is over. */
+  get isActive(): boolean {
+    return this.phase !== 'claimed' && !this.isOver
+  }
+
   get isInThread(): boolean {
     return this.call !== null && this.call.thread !== null
   }

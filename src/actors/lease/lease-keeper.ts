@@ -1,6 +1,6 @@
 /**
  * The lease keeper renews all of a worker's leases that have the same duration. It renews them in one call after each
- * third of the duration, until the dispatcher drops them.
+ * third of the duration, until the dispatcher drops them. That call skips fresh leases of jobs that are not running.
  *
  * If the store rejects a renewal, the attempt is aborted with LEASE_LOST. If the call fails, the attempt continues
  * until 80% of the lease has passed without a successful renewal. The keeper also writes its leases to a shared lease
@@ -17,6 +17,7 @@ import {
   heartbeatEveryMs,
   isAfterGap,
   isExhausted,
+  isFresh,
   isOverdue,
   type LeaseTerms,
   renewEveryMs,
@@ -217,7 +218,7 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     const isDue = now >= this.renewDueAt - heartbeatEveryMs(terms) / 2
     if (isDue) this.renewDueAt = now + renewEveryMs(terms)
     if (isDue && !hasStalled) {
-      if (this.inFlight === null) void this.renew()
+      if (this.inFlight === null) void this.renew(this.dueForRenewal(now))
       else this.abortOverdue(this.gapEndedAt)
     }
     if (lateMs <= BLOCKED_MS) return
@@ -226,10 +227,19 @@ export class LeaseKeeper extends Actor<KeeperMessage> {
     onBlocked(lateMs)
   }
 
-  private renew(): Promise<void> {
+  /**
+   * Leaves out the fresh leases of prefetched and finished jobs. A busy worker holds hundreds of them, and would
+   * acknowledge them right after the renewal. Running jobs are always renewed, because the reply reports cancellations.
+   */
+  private dueForRenewal(now: number): readonly JobActor[] {
+    const canWait = (actor: JobActor): boolean =>
+      !actor.isActive && !this.adopted.has(actor) && isFresh(now - actor.leaseConfirmedAt, this.options.terms)
+    return this.leased.list().filter((actor) => !canWait(actor))
+  }
+
+  private renew(actors: readonly JobActor[] = this.leased.list()): Promise<void> {
     const { clock } = this.options
-    if (this.leased.size === 0) return Promise.resolve()
-    const attempts = this.leased.list().filter((actor) => !isExhausted(actor, clock.monotonic()))
+    const attempts = actors.filter((actor) => !isExhausted(actor, clock.monotonic()))
     if (attempts.length === 0) return Promise.resolve()
     this.inFlight = this.sendRenewal(attempts, (message) => {
       this.inFlight = null

@@ -39,6 +39,12 @@ const GAP_FRACTION = 0.5
 /** The worker gives up a lease that has not been renewed for this fraction of its duration. */
 const OVERDUE_FRACTION = 0.8
 
+/**
+ * A lease is fresh for this fraction of its duration. A periodic renewal that skips it is followed by two more before
+ * the lease is overdue, and by one before the lease thread would renew it.
+ */
+const FRESH_FRACTION = 1 / 12
+
 const HEARTBEAT_MS_MAX = 500
 /**
  * The lease thread connects after a twelfth of the lease duration. That is long before the first renewal, but after the
@@ -68,6 +74,10 @@ export const isAfterGap = (silentMs: number, { paceMs }: LeaseTerms): boolean =>
 
 /** Returns true if the main thread has been blocked for so long that its leases are left to expire. */
 export const isAbandoned = (silentMs: number, { maxBlockedMs }: LeaseTerms): boolean => silentMs > maxBlockedMs
+
+/** Returns true if the lease was confirmed so recently that it can wait for the next periodic renewal. */
+export const isFresh = (sinceConfirmedMs: number, { paceMs }: LeaseTerms): boolean =>
+  sinceConfirmedMs < FRESH_FRACTION * paceMs
 
 /** Returns true if a lease of duration `lifetimeMs` was last confirmed too long ago to be relied on. */
 export const isOverdue = (sinceConfirmedMs: number, lifetimeMs: number): boolean =>

@@ -6,6 +6,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
+import { handleBatch } from '#dist/src/definitions/batch-handler.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob, type EnqueueOptions } from '#dist/src/definitions/job-definition.js'
 import type { WorkerOptions } from '#dist/src/worker/worker.js'
@@ -135,6 +136,26 @@ async function ends({ client }: Scene): Promise<string[]> {
   const { jobs } = await client.list()
   return jobs.map(({ state, attempts }) => `${state} after ${attempts}`)
 }
+
+it('leaves a job that was just claimed and has not started to the next periodic renewal', async () => {
+  const renewals: string[][] = []
+  const { client, world } = virtualClient((store) => ({
+    call: (type, request) => {
+      if (type === 'lease.renew') renewals.push((request as Request<'lease.renew'>).leases.map(({ id }) => id).sort())
+      return store.call(type, request)
+    },
+  }))
+  const batched = defineJob<number>('batched')
+  const end = gate()
+  const handlers = [handle(task, () => end.passed), handleBatch(batched, () => {}, { size: 10, maxWait: '1m' })]
+  await client.worker({ handlers, lease: LEASE_MS })
+  const older = await client.enqueue(batched, 1)
+  await world.run(LEASE_MS / 3 - 100)
+  const [fresh, running] = [await client.enqueue(batched, 2), await client.enqueue(task, 3)]
+  await world.run((2 * LEASE_MS) / 3 + 100)
+  expect(renewals).toEqual([[older.id, running.id].sort(), [older.id, fresh.id, running.id].sort()])
+  end.open()
+})
 
 describe('after a gap', () => {
   it('renews leases before it starts, acknowledges, claims or reaps any job', async () => {
