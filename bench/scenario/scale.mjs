@@ -9,7 +9,7 @@ const QUEUE = 'default'
 const COUNTS = [1, 4, 16, 64]
 const STARTED_TOGETHER = 4
 const POLL_MS = 50
-/** The warm-up has as many jobs as the measurement for this many processes, and at least half as many. */
+/** With this many processes, the warm-up is as long as the measurement. */
 const WARM_UP_PROCESSES = 32
 
 export const unit = { name: '× the server CPU/job of one process, at worst', higherIsBetter: false }

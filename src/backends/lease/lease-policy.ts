@@ -40,8 +40,8 @@ const GAP_FRACTION = 0.5
 const OVERDUE_FRACTION = 0.8
 
 /**
- * A lease is fresh for this fraction of its duration. A periodic renewal that skips it is followed by two more before
- * the lease is overdue, and by one before the lease thread would renew it.
+ * A lease is fresh for this fraction of its duration. If a periodic renewal skips it, two more are due before the lease
+ * expires.
  */
 const FRESH_FRACTION = 1 / 12
 

@@ -214,6 +214,7 @@ export const POSTGRES_STATEMENTS = [
   'batch_spill',
   'batch_spill_expired',
   'batch_spill_worker',
+  'batch_await_original',
   'batch_touch',
   'deduplication_any_deferred',
   'deduplication_take_deferred',

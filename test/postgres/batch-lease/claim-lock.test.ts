@@ -1,9 +1,14 @@
 /** Tests the lock that makes the large claims of a queue run one after another. */
+import { randomBytes } from 'node:crypto'
+import pg from 'pg'
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { ClaimResult } from '#dist/src/backends/protocol/index.js'
 import { lookFor } from '../../support/poll.ts'
 import { claim, claimOf, complete, grantOf } from '../../support/protocol.ts'
+import { storeOptions } from '../../support/store-options.ts'
 import { at, BatchStore, idsOf, PAUSE_CLAIMS } from './support.ts'
 
 const store = new BatchStore()
@@ -21,7 +26,10 @@ const untilKeyIsNew = () =>
 /** Runs `during` while a large claim holds the lock, and returns the result of that claim. */
 async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<void>): Promise<ClaimResult> {
   await store.server.query(PAUSE_CLAIMS)
-  const paused = await store.open({ application_name: 'paused' })
+  // The application's pool has no lock timeout that would end the pause.
+  const pool = new pg.Pool({ connectionString: store.server.url, application_name: 'paused' })
+  const location = locationOfPool(pool, { notify: false })
+  const paused = await PostgresBackend.open({ ...storeOptions('default'), location })
   const blocker = await store.server.connect()
   try {
     await blocker.query('SELECT pg_advisory_lock(1)')
@@ -32,18 +40,26 @@ async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<v
     await blocker.query('SELECT pg_advisory_unlock_all()')
     return await held
   } finally {
-    await blocker.end()
+    await Promise.all([blocker.end(), paused.close()])
+    await pool.end()
   }
 }
 
 const claimBriefly = (backend: Backend, limit: number, queue = 'default') =>
   grantOf(backend, { limit, queues: [queue], leaseMs: SHORT_LEASE_MS })
 
+/** Repeats a large claim like a worker does after a timeout. */
+const claimUntilServed = (leaseMs: number) =>
+  lookFor('claimed jobs', async () => {
+    const jobs = await claim(store.backend, { limit: LARGE, leaseMs })
+    return jobs.length > 0 ? jobs : undefined
+  })
+
 it('a large claim waits for the one before it, and then takes the next jobs', async () => {
   const ids = await store.add(2 * LARGE)
   let second: readonly string[] = []
   const first = await whileLocked(async (unlock) => {
-    const waiting = claim(store.backend, { limit: LARGE })
+    const waiting = claimUntilServed(30_000)
     await store.untilWaiting(2)
     await unlock()
     second = idsOf(await waiting)
@@ -60,11 +76,66 @@ it('a claim that gives up waiting applies its acks and reports more jobs, and a 
     expect(ackResults).toEqual(acks.map(() => 'applied'))
     expect(at(claimResults, 0)).toMatchObject({ jobs: [], more: true })
     // The holder never finishes, like a worker that has frozen while it receives its reply.
-    const jobs = await lookFor('the next key', async () => {
-      const { jobs } = await claimBriefly(store.backend, LARGE)
-      return jobs.length > 0 ? jobs : undefined
+    expect(idsOf(await claimUntilServed(SHORT_LEASE_MS))).toEqual(ids.slice(40))
+  })
+})
+
+it('commits the acks of a call before its claim waits', async () => {
+  await store.add(40)
+  const acks = (await claim(store.backend, { limit: 40 })).map((job) => complete(job))
+  await whileLocked(async (unlock) => {
+    const claims = [claimOf({ limit: LARGE })]
+    const call = store.backend.call('job.ackAndClaim', { acks, claims, resend: false })
+    await store.untilWaiting(2)
+    expect(await store.leases()).toEqual({ rows: 0, members: 0, batches: 0 })
+    await unlock()
+    await call
+  })
+})
+
+it('a claim that gives up waiting takes no jobs from its later queues', async () => {
+  await store.backend.call('queue.policy', { changes: [{ queue: 'limited', maxInFlight: 5 }] })
+  await store.add(3, () => ({ queue: 'limited' }))
+  await store.add(LARGE)
+  await whileLocked(async () => {
+    const queues = ['default', 'limited']
+    const result = await grantOf(store.backend, { limit: LARGE, queues, leaseMs: SHORT_LEASE_MS })
+    expect(result).toMatchObject({ jobs: [], more: true })
+  })
+})
+
+it('counts the wait in the time until the next job is due', async () => {
+  await store.add(1, () => ({ delayMs: 60_000 }))
+  await whileLocked(async () => {
+    const { dueInMs: before } = await grantOf(await store.open(), { limit: 0 })
+    const { dueInMs: after } = await grantOf(store.backend, { limit: LARGE, leaseMs: 2_000 })
+    expect(Number(before) - Number(after)).toBeGreaterThanOrEqual(500)
+  })
+})
+
+it('a resent claim returns the jobs that its original leases after waiting', async () => {
+  const ids = await store.add(2 * LARGE)
+  await whileLocked(async (unlock) => {
+    const original = claimOf({ limit: LARGE })
+    const sent = store.backend.call('job.ackAndClaim', { acks: [], claims: [original], resend: false })
+    await store.untilWaiting(2)
+    const resent = store.backend.call('job.ackAndClaim', {
+      acks: [],
+      claims: [{ ...original, limit: 0 }],
+      resend: true,
     })
-    expect(idsOf(jobs)).toEqual(ids.slice(40))
+    await store.untilWaiting(3)
+    await unlock()
+    for (const { claimResults } of await Promise.all([sent, resent]))
+      expect(idsOf(at(claimResults, 0).jobs)).toEqual(ids.slice(LARGE))
+  })
+})
+
+it('does not delay the claims that follow a few large inputs', async () => {
+  await store.add(4, () => ({ payload: JSON.stringify(randomBytes(1_500).toString('hex')) }))
+  await claim(store.backend, { limit: LARGE, bytes: 4_000 })
+  await whileLocked(async () => {
+    expect((await claimBriefly(store.backend, LARGE)).jobs.length).toBe(2)
   })
 })
 

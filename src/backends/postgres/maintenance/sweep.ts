@@ -104,7 +104,7 @@ export class Sweep {
       // the read lock of the measurement would deadlock when they lock the table.
       if (!needsSweep(await this.transaction((query) => this.measure(query)))) return false
       if (!(await this.transaction((query) => this.rewrite(query)))) return false
-      // Claims lock the two tables in no fixed order, so one transaction must not lock both.
+      // Claims lock the two tables in no fixed order, so one transaction must not lock both exclusively.
       await resultOrError(this.transaction((query) => this.rewriteBatchLeases(query)))
       return true
     } catch (error) {

@@ -1,7 +1,7 @@
 /**
  * Decides when a busy worker notifies other processes that a queue has more jobs. A notification wakes a connection and
  * a process for every worker, and no worker is idle during a long backlog. The interval therefore grows with the age of
- * the backlog, and a notification from another process then counts as this process's own.
+ * the backlog. During a backlog, a notification from another process also restarts the interval.
  */
 const INTERVAL_MS_MIN = 50
 const INTERVAL_MS_MAX = 1000

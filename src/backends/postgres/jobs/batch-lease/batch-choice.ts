@@ -6,7 +6,7 @@
  *   Other jobs can have large payloads, and concurrent claims do not compete for them.
  */
 import type { Claim, ClaimResult, Reply, Request } from '../../../protocol/index.ts'
-import type { Plan } from '../../../sql/plan.ts'
+import { change, type Plan } from '../../../sql/plan.ts'
 import { batchMemberOf } from './token.ts'
 
 /** A claim that leases its plain jobs as a batch if it has at least `batchMin` of them. */
@@ -19,13 +19,14 @@ export type BatchingClaim = Claim & {
 type AckAndClaim = (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>>
 
 /**
- * What a claim found: too few jobs for a batch (`short`), or enough jobs, but mostly ones that cannot be members
- * (`rowLeases`).
+ * What a claim found: too few jobs for a batch (`short`), or jobs that are large or mostly cannot be members
+ * (`unsuited`).
  */
-type Finding = 'short' | 'rowLeases'
+type Finding = 'short' | 'unsuited'
 
 /** Limits the memory of a process that keeps using new queue names. */
 const QUEUES_MAX = 10_000
+const AVERAGE_PAYLOAD_BYTES_MAX = 2048
 const LOCK_WAIT_MS_MAX = 1000
 /** The lease starts before the wait. */
 const LOCK_WAIT_FRACTION_OF_LEASE = 0.25
@@ -37,7 +38,7 @@ export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): 
   const choose = (claim: Claim): BatchingClaim => {
     const found = claim.queues.map((queue) => findings.get(queue))
     if (found.every((finding) => finding === 'short')) return claim
-    if (found.includes('rowLeases')) return { ...claim, batchMin }
+    if (found.includes('unsuited')) return { ...claim, batchMin }
     const lockWaitMs = Math.min(LOCK_WAIT_MS_MAX, claim.leaseMs * LOCK_WAIT_FRACTION_OF_LEASE)
     return { ...claim, batchMin, lockWaitMs }
   }
@@ -56,7 +57,17 @@ export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): 
 }
 
 function findingOf({ jobs, more }: ClaimResult, batchMin: number): Finding | null {
-  if (jobs.length < batchMin) return batchMin > 1 && !more ? 'short' : null
-  const members = jobs.reduce((count, { token }) => count + (batchMemberOf(token) === null ? 0 : 1), 0)
-  return members < jobs.length / 2 ? 'rowLeases' : null
+  if (batchMin > 1 && jobs.length < batchMin && !more) return 'short'
+  let bytes = 0
+  let members = 0
+  for (const { payload, token } of jobs) {
+    bytes += payload.length
+    if (batchMemberOf(token) !== null) members += 1
+  }
+  const isLarge = bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX
+  return isLarge || (jobs.length >= batchMin && members < jobs.length / 2) ? 'unsuited' : null
 }
+
+/** Waits for an earlier send of a resent claim, which may still be waiting for the claim lock. */
+export const awaitOriginal = ({ workerId, nonce }: Claim): Plan<number> =>
+  change('batch_await_original', [{ worker_id: workerId, nonce, wait_ms: 2 * LOCK_WAIT_MS_MAX }])

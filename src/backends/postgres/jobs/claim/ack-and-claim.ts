@@ -25,7 +25,9 @@ function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndCla
     const claim = claims[index]
     const isAlreadyLeased = resend && queueResult.jobs.length > 0
     resultsWithTopics.push(
-      claim === undefined || isAlreadyLeased ? queueResult : yield* claimTopics(claim, queueResult),
+      claim === undefined || isAlreadyLeased || 'hasLockTimedOut' in queueResult
+        ? queueResult
+        : yield* claimTopics(claim, queueResult),
     )
   }
   return { ...acked, claimResults: resultsWithTopics }

@@ -24,12 +24,19 @@ const SUMMARY_COLUMN = {
   separate: 2,
   mixed: 3,
   shared: 4,
-  isBlocked: 5,
+  blockedBy: 5,
   more: 6,
   members: 10,
   dueAt: 16,
   batch: 17,
 } as const
+
+const BLOCKED_BY = { otherWork: 1, claimLock: 2 } as const
+
+export interface QueueClaimOutcome extends ClaimResult {
+  /** Set if the claim did not get the claim lock. It must not take jobs from later queues instead. */
+  readonly hasLockTimedOut?: true
+}
 
 /** The result of one claim statement. */
 export interface ClaimStatement {
@@ -43,7 +50,7 @@ export interface ClaimStatement {
   readonly separate: readonly string[]
   /** The queues in `separate` that have no limits and are not served by key. */
   readonly shared: readonly string[]
-  readonly result: ClaimResult
+  readonly result: QueueClaimOutcome
 }
 
 const splitList = (text: string | null): readonly string[] => (text ? text.split('/') : [])
@@ -75,7 +82,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
   }
   const dueAt = summary[SUMMARY_COLUMN.dueAt] ?? null
   return {
-    isBlocked: summary[SUMMARY_COLUMN.isBlocked] === 1,
+    isBlocked: summary[SUMMARY_COLUMN.blockedBy] === BLOCKED_BY.otherWork,
     mixed: summary[SUMMARY_COLUMN.mixed] ?? null,
     limited: splitList(summary[SUMMARY_COLUMN.limited] ?? null),
     separate: splitList(summary[SUMMARY_COLUMN.separate] ?? null),
@@ -85,6 +92,7 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
       more: summary[SUMMARY_COLUMN.more] === 1,
       dueInMs: dueAt === null ? null : dueAt - now,
       deadlined: [],
+      ...(summary[SUMMARY_COLUMN.blockedBy] === BLOCKED_BY.claimLock && { hasLockTimedOut: true }),
     },
   }
 }

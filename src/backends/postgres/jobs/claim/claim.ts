@@ -15,10 +15,10 @@ import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
-import type { BatchingClaim } from '../batch-lease/batch-choice.ts'
+import { awaitOriginal, type BatchingClaim } from '../batch-lease/batch-choice.ts'
 import { spillHeldBy } from '../batch-lease/spill.ts'
 import { type Acknowledged, acknowledge } from './ack.ts'
-import { type AckAndClaimRow, type ClaimStatement, readClaimResult } from './claim-result.ts'
+import { type AckAndClaimRow, type ClaimStatement, type QueueClaimOutcome, readClaimResult } from './claim-result.ts'
 
 /** When to check again if the only due jobs are locked by another session. */
 const LOCKED_RECHECK_MS = 100
@@ -30,7 +30,7 @@ export function* ackAndClaimQueues({
 }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   const [claim] = claims
   const sharesStatement = claim !== undefined && claims.length === 1 && !resend
-  const acked = yield* acknowledge(acks, sharesStatement ? claimArgs(claim, claim.limit, false) : null)
+  const acked = yield* acknowledge(acks, sharesStatement ? claimArgs(withoutWait(claim), claim.limit, false) : null)
   const claimResults: ClaimResult[] = []
   if (claim !== undefined && acked.claimRows !== null)
     claimResults.push(yield* continueClaim(claim, acked.claimRows, acked))
@@ -40,6 +40,13 @@ export function* ackAndClaimQueues({
   return { ackResults: acked.ackResults, claimResults, ...finishedParentsField(acked.finishedParents) }
 }
 
+/**
+ * A statement with acks does not wait for the claim lock, because the rows that it has locked would block the worker's
+ * own lease renewals. If the lock is taken, the claim is repeated after the acks have committed.
+ */
+const withoutWait = (claim: BatchingClaim): BatchingClaim =>
+  claim.lockWaitMs === undefined ? claim : { ...claim, lockWaitMs: 0 }
+
 /** Continues a claim whose first statement also finished jobs. */
 function* continueClaim(
   claim: Claim,
@@ -47,13 +54,16 @@ function* continueClaim(
   { hasReleasedAfterClaim }: Acknowledged,
 ): Plan<ClaimResult> {
   const first = yield* readClaimResult(rows)
-  if (first.isBlocked || (hasReleasedAfterClaim && first.result.jobs.length === 0)) return yield* claimQueues(claim, [])
+  const { hasLockTimedOut, jobs } = first.result
+  if (first.isBlocked || hasLockTimedOut || (hasReleasedAfterClaim && jobs.length === 0))
+    return yield* claimQueues(claim, [])
   const claimed = yield* claimRemainingQueues(claim, first)
   return { ...claimed, more: claimed.more || hasReleasedAfterClaim }
 }
 
 /** Returns the jobs that an earlier send of the same claim leased. */
 function* recoverClaim(claim: Claim): Plan<readonly ClaimedJob[]> {
+  yield* awaitOriginal(claim)
   yield* spillHeldBy(claim)
   return yield* alreadyClaimedBy(claim)
 }
@@ -113,7 +123,7 @@ export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<
  * cannot handle. Each such queue gets its own transaction, and each run of ordinary queues between them gets one
  * statement. This preserves the claim's queue order.
  */
-function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ClaimResult> {
+function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<QueueClaimOutcome> {
   if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
   const { queues } = claim
   const jobs: ClaimedJob[] = []
@@ -124,6 +134,7 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ClaimR
   const limited = new Set(first.limited)
   const load = new ByteLimit(claim.bytes)
   let more = false
+  let hasLockTimedOut = false
   let mixed: string | null = null
   let queueIndex = 0
   const nextSeparate = (): number => {
@@ -138,7 +149,8 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ClaimR
     for (const queue of statement.shared) shared.add(queue)
     mixed = statement.mixed
     more ||= mixed === null && statement.result.more
-    queueIndex = nextSeparate()
+    hasLockTimedOut = statement.result.hasLockTimedOut === true
+    queueIndex = hasLockTimedOut ? queues.length : nextSeparate()
   }
   addStatement(first)
   for (let queue = queues[queueIndex]; queue !== undefined && !load.isFull; queue = queues[queueIndex]) {
@@ -167,6 +179,7 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ClaimR
     ...first.result,
     jobs,
     more: more || queueIndex < queues.length,
+    ...(hasLockTimedOut ? { hasLockTimedOut } : {}),
     ...(throttled.length > 0 && { throttled }),
     ...(limited.size > 0 && { limited: queues.filter((queue) => limited.has(queue)) }),
     ...(queuesToWake.length > 0 && { queuesToWake }),

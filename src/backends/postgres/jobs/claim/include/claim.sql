@@ -2,8 +2,8 @@
 -- that the limit holds under any plan. `bytes_before` is the payload size of the preceding jobs, which is compared with
 -- the byte limit.
 --@include claimable_queues,
--- This claim takes no claim lock and adds no batch. The includes that it shares with `batch_claim_jobs` read both.
-claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result),
+-- This claim takes no claim lock and adds no batch. The shared includes need these two placeholders.
+claim_lock AS NOT MATERIALIZED (SELECT 'free' AS result, 0 AS waited_ms),
 new_batch AS (SELECT NULL::text AS token, NULL::text AS member_list),
 --@include batch_open,
 picked AS MATERIALIZED (

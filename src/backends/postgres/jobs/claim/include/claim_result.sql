@@ -3,7 +3,7 @@
 -- - the first queue with job types that this worker cannot handle
 -- - the queues that need a separate claim only because workers with different handlers share them
 -- - the members and the token of the new batch
--- - whether due or expired jobs blocked the claim
+-- - what blocked the claim: due or expired jobs (1), or the claim lock (2)
 -- - whether more jobs are ready, and when the next job is due
 -- `SUMMARY_COLUMN` in claim-result.ts gives the position of each.
 --@include claimed_jobs
@@ -21,10 +21,10 @@ SELECT
   array_to_string(ARRAY(SELECT policy.lane FROM policy WHERE policy.is_separate), '/'),
   picked_total.other_types_queue,
   array_to_string(ARRAY(SELECT lane FROM policy WHERE is_separate AND NOT (has_limits OR by_key)), '/'),
-  status.is_blocked::integer,
+  CASE WHEN claim_lock.result = 'timeout' THEN 2 ELSE status.is_blocked::integer END,
   (
     (picked_total.bytes_before_last >= :bytes) IS TRUE
-    OR (SELECT result = 'timeout' FROM claim_lock)
+    OR claim_lock.result = 'timeout'
     OR EXISTS (SELECT FROM late_member) AND (SELECT bool_or(seq IN (SELECT seq FROM late_member)) FROM picked) IS TRUE
     OR picked_total.jobs >= :limit
       AND EXISTS (
@@ -45,6 +45,6 @@ SELECT
         ) AS ready
       )
   )::integer,
-  NULL, NULL, NULL, (SELECT member_list FROM new_batch), NULL, NULL, NULL, NULL, NULL, status.due_at,
-  (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
-FROM status, picked_total
+  NULL, NULL, NULL, (SELECT member_list FROM new_batch), NULL, NULL, NULL, NULL, NULL,
+  status.due_at - claim_lock.waited_ms, (SELECT token FROM new_batch), NULL, NULL, NULL, status.now
+FROM status, picked_total, claim_lock
