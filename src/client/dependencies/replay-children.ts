@@ -68,7 +68,7 @@ export async function replayWithChildren(
     return all
   }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> => {
-    const placed = await continued(await placeReplays(jobs, context.backend))
+    const placed = await continued(await placeReplays(jobs, context))
     return storeJobs(await retainParents(placed, context.backend, allowMissingParents), context, replay.id)
   }
   let plan = new ReplayPlan(source, replay, context)

@@ -2,17 +2,14 @@
  * A replay in a topic takes the position of its source. That is safe while it waits for the replays of its parents,
  * because they keep the order of the original graph. If another job holds the key of a parent, the replay waits for that
  * job instead. That job can be further back in the partition, so the replay and its descendants go to the end.
- *
- * A job that waits until a failed parent has been replayed cannot be moved behind that replay. If such a job could block
- * the job that the replay needs, the call is rejected.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { childrenOf, readStates } from '../../actors/kernel/store-reads.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
-import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId } from '../../core/job.ts'
+import type { ParentsContext } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
+import { type Job, ReplayDeadlocks } from './replay-deadlocks.ts'
 
 export class ReplayPositions {
   readonly #graph: readonly JobDefinition[]
@@ -27,18 +24,18 @@ export class ReplayPositions {
   async record(
     jobs: readonly JobDefinition[],
     results: ReadonlyMap<JobId, EnqueueResult>,
-    backend: BackendActor,
+    context: ParentsContext,
   ): Promise<void> {
     const holderIdOf = ({ id }: JobDefinition): JobId => results.get(id)?.id ?? id
     const dropped = jobs.filter((job) => job.replayOf !== null && holderIdOf(job) !== job.id)
     if (dropped.length === 0) return
-    const holders = await readJobs(dropped.map(holderIdOf), backend)
+    const holders = await readJobs(dropped.map(holderIdOf), context.backend)
+    const deadlocks = new ReplayDeadlocks(this.#graph, context)
     for (const replay of dropped) {
       const holder = holders.get(holderIdOf(replay))
       if (holder === undefined || !canBeBlocked(holder, replay)) continue
-      // The holder may have been enqueued after `placeReplays` checked the key.
-      await requireNoDeadlock(replay, holder, this.#graph, backend)
-      this.#displaced.add(replay.id)
+      // This rejects only if the holder was enqueued after `placeReplays` checked the key.
+      if ((await deadlocks.jobsToMove(replay, { holder })).length > 0) this.#displaced.add(replay.id)
     }
   }
 
@@ -54,42 +51,46 @@ export class ReplayPositions {
 }
 
 /**
- * Checks replays before any of them is stored, and rejects with INVALID_STATE if they could deadlock a partition. An
- * earlier call may have moved the replay of a parent to the end. The descendants of that replay then go to the end too.
+ * Checks replays before any of them is stored, and rejects with INVALID_STATE if a partition is deadlocked. An earlier
+ * call may have moved the replay of a parent to the end. The descendants of that replay then go to the end too.
  */
 export async function placeReplays(
   replays: readonly JobDefinition[],
-  backend: BackendActor,
+  context: ParentsContext,
 ): Promise<readonly JobDefinition[]> {
   const planned = new Map(replays.map((job) => [job.id, job]))
   const parentIds = new Set(replays.flatMap(({ after }) => after?.parents ?? []))
+  const deadlocks = new ReplayDeadlocks(replays, context)
   const displaced = new Set<JobId>()
   for (const replay of replays) {
     const hasChildren = parentIds.has(replay.id) || (replay.children?.length ?? 0) > 0
-    const holder = hasChildren ? await keyHolderOf(replay, backend) : undefined
-    if (holder !== undefined && canBeBlocked(holder, replay)) await requireNoDeadlock(replay, holder, replays, backend)
-    if (displaced.has(replay.id) || !(await precedesParent(replay, planned, backend))) continue
-    await requireNoDeadlock(replay, null, replays, backend)
-    for (const { id } of withDescendants(replay, replays)) displaced.add(id)
+    const holder = hasChildren ? await keyHolderOf(replay, context.backend) : undefined
+    if (holder !== undefined) {
+      if (canBeBlocked(holder, replay)) await deadlocks.jobsToMove(replay, { holder })
+      // Only the root has no parents. If the root is deduplicated, none of its descendants is stored.
+      if (replay.after === undefined) break
+    } else if (!displaced.has(replay.id)) {
+      const parents = await parentsBehind(replay, planned, context.backend)
+      if (parents.length > 0) for (const { id } of await deadlocks.jobsToMove(replay, { parents })) displaced.add(id)
+    }
   }
   return replays.map((replay) => (displaced.has(replay.id) ? atEnd(replay) : replay))
 }
 
 const atEnd = ({ position: _position, ...job }: JobDefinition): JobDefinition => job
 
-/** Whether the position of `replay` is ahead of an unfinished parent in the same topic. */
-async function precedesParent(
+/** Returns the unfinished parents of a replay that are further back in the same topic. */
+async function parentsBehind(
   { queue, position, after }: JobDefinition,
   planned: ReadonlyMap<JobId, JobDefinition>,
   backend: BackendActor,
-): Promise<boolean> {
-  if (position === undefined || after === undefined) return false
-  const isBehind = (job?: JobDefinition | StoredJob): boolean =>
-    job?.queue === queue && (job.position ?? position) > position
-  if (after.parents.some((id) => isBehind(planned.get(id)))) return true
-  const stored = after.parents.filter((id) => !planned.has(id) && queueOf(id) === queue)
-  for await (const parent of eachJob(stored, backend)) if (!isTerminal(parent.state) && isBehind(parent)) return true
-  return false
+): Promise<readonly Job[]> {
+  if (position === undefined || after === undefined) return []
+  const ids = after.parents.filter((id) => queueOf(id) === queue)
+  const parents: Job[] = ids.flatMap((id) => planned.get(id) ?? [])
+  const stored = ids.filter((id) => !planned.has(id))
+  for await (const parent of eachJob(stored, backend)) if (!isTerminal(parent.state)) parents.push(parent)
+  return parents.filter((parent) => (parent.position ?? position) > position)
 }
 
 async function keyHolderOf(replay: JobDefinition, backend: BackendActor): Promise<StoredJob | undefined> {
@@ -105,81 +106,4 @@ function canBeBlocked(job: StoredJob, replay: JobDefinition): boolean {
   if (isTerminal(job.state)) return false
   if (job.position !== undefined) return job.position > (replay.position ?? Number.NEGATIVE_INFINITY)
   return job.state === 'waiting' && job.replayOf !== replay.replayOf
-}
-
-/** Returns `replay` and the jobs in `graph` that depend on it through `after`. */
-function withDescendants(replay: JobDefinition, graph: readonly JobDefinition[]): ReadonlySet<JobDefinition> {
-  const children = new Map<JobId, JobDefinition[]>()
-  for (const job of graph)
-    for (const parent of job.after?.parents ?? []) {
-      const siblings = children.get(parent) ?? []
-      children.set(parent, siblings)
-      siblings.push(job)
-    }
-  const found = new Set([replay])
-  for (const { id } of found) for (const child of children.get(id) ?? []) found.add(child)
-  return found
-}
-
-/**
- * Rejects if a topic job that keeps its position waits for `replay`. `holder` is the job that holds the key of the replay,
- * or null if the replay must follow a parent to the end of the topic.
- */
-async function requireNoDeadlock(
-  replay: JobDefinition,
-  holder: StoredJob | null,
-  graph: readonly JobDefinition[],
-  backend: BackendActor,
-): Promise<void> {
-  const waitingJobId = await findWaitingTopicJob(replay, graph, backend)
-  if (waitingJobId === undefined) return
-  const cause =
-    holder === null ? 'its parent, which is further back in the topic' : `job ${holder.id}, which holds its unique key`
-  const obstacle = holder?.id ?? waitingJobId
-  const message =
-    `cannot replay ${replay.replayOf}: topic job ${waitingJobId} waits for this replay and can block ${cause}. ` +
-    `Cancel ${obstacle} and repeat this call. Then replay ${obstacle} if you still need it`
-  throw new HoldfastError('INVALID_STATE', message, {
-    details: { jobId: replay.replayOf, waitingJobId, ...(holder !== null && { holderId: holder.id }) },
-  })
-}
-
-/**
- * Finds a topic job that waits, directly or through its parents, until the source of `replay` or of a descendant has
- * been replayed. A job that is not stored yet is named by its source.
- */
-async function findWaitingTopicJob(
-  replay: JobDefinition,
-  graph: readonly JobDefinition[],
-  backend: BackendActor,
-): Promise<JobId | undefined> {
-  const planned = new Map(graph.map((job) => [job.id, job]))
-  // These are the children that the replays inherit from their sources. Both sets grow while they are iterated.
-  const inherited = new Set([...withDescendants(replay, graph)].flatMap(({ children = [] }) => children))
-  const waiting = new Set<JobId>()
-  for (const id of inherited) {
-    const join = planned.get(id)
-    if (join === undefined) {
-      if (await waitsForFailedParent(id, backend)) waiting.add(id)
-      continue
-    }
-    if (join.after?.onFailure !== 'wait') continue
-    for (const job of withDescendants(join, graph)) {
-      if (job.position !== undefined) return job.replayOf ?? job.id
-      for (const child of job.children ?? []) inherited.add(child)
-    }
-  }
-  for (const id of waiting) {
-    const job = (await readJobs([id], backend)).get(id)
-    if (job?.state !== 'waiting') continue
-    if (job.position !== undefined) return id
-    for (const child of await childrenOf(job, backend)) waiting.add(child)
-  }
-  return undefined
-}
-
-async function waitsForFailedParent(id: JobId, backend: BackendActor): Promise<boolean> {
-  const job = (await readJobs([id], backend)).get(id)
-  const parents = await readStates(job?.blockingParents ?? [], backend)
-  return [...parents.values()].some((state) => state === 'dlq' || state === 'cancelled')
 }

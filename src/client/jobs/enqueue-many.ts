@@ -133,7 +133,7 @@ async function storeGraph(
     )
     const required = context.requiredId === undefined ? undefined : results.get(context.requiredId)
     if (required !== undefined && required.id !== context.requiredId) return [required]
-    await positions.record(jobs, results, context.backend)
+    await positions.record(jobs, results, context)
   }
   return definitions.map(({ id }) => results.get(id) as EnqueueResult)
 }

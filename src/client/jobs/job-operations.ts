@@ -219,7 +219,7 @@ export class JobOperations {
 
   async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {
     const { backend } = this.#context
-    const [job = replay] = await retainParents(await placeReplays([replay], backend), backend, allowMissing)
+    const [job = replay] = await retainParents(await placeReplays([replay], this.#context), backend, allowMissing)
     return this.#storeTraced(job, resend)
   }
 

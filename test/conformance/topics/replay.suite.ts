@@ -143,8 +143,11 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
     })
 
     /** Leaves the replay of `moved` at the end of the partition, and no replay of `last`. */
-    async function movedParent(hf: Holdfast): Promise<Record<'root' | 'moved' | 'last' | 'movedReplay', JobId>> {
-      const chain = { root: {}, held: { unique }, moved: { unique: 'moved' }, last: {} }
+    async function movedParent(
+      hf: Holdfast,
+      lastOptions: EnqueueOptions = {},
+    ): Promise<Record<'root' | 'moved' | 'last' | 'movedReplay', JobId>> {
+      const chain = { root: {}, held: { unique }, moved: { unique: 'moved' }, last: lastOptions }
       const [root = '', , moved = '', last = ''] = await cancelledChain(hf, chain)
       await put(hf, 'holder', { unique })
       await hf.replay(root, { children: true, once: true })
@@ -168,6 +171,18 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
       await hf.replay(root, { children: true, once: true })
       expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
     })
+
+    for (const [elsewhere, lastKey] of [
+      ['the waiting job', 0],
+      ['the descendant and the waiting job', 1],
+    ] as const)
+      it(`replays the descendant of a moved parent, with ${elsewhere} in another partition`, async () => {
+        const hf = await harness().connect({ topics })
+        const { root, last } = await movedParent(hf, { key: keyWith(lastKey) })
+        await put(hf, 'waiter', { key: keyWith(1), after: last, onParentFailure: 'wait' })
+        await hf.replay(root, { children: true, once: true })
+        expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last', 'waiter'])
+      })
 
     it('rejects if a descendant would follow a moved parent behind a job that waits for it', async () => {
       const hf = await harness().connect({ topics })
@@ -278,6 +293,108 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
       const holder = await put(hf, 'holder', { unique })
       await expect(hf.replay(root, { children: true })).rejects.toMatchObject(rejection(held, holder, join))
       expect(await starts(hf)).toEqual(['holder'])
+    })
+
+    it('rejects if the holder has another key in the same partition', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const waiter = await waitFor(hf, parent)
+      const holder = await put(hf, 'holder', { unique, key: keyWith(2) })
+      await expect(hf.replay(parent)).rejects.toMatchObject(rejection(parent, holder, waiter))
+    })
+
+    it('rejects if the holder is in another partition and waits for a blocked job', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const waiter = await waitFor(hf, parent)
+      const between = await hf.enqueue('between', null, { after: await put(hf, 'blocked') })
+      const holder = await put(hf, 'holder', { unique, key: keyWith(1), after: between.id })
+      await expect(hf.replay(parent)).rejects.toMatchObject(rejection(parent, holder, waiter))
+    })
+
+    it('rejects if the waiting child belongs to an earlier source of the replayed job', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+      const waiter = await waitFor(hf, parent)
+      const { id: failed } = await hf.replay(parent)
+      await hf.cancel(failed)
+      const holder = await put(hf, 'holder', { unique })
+      await expect(hf.replay(failed)).rejects.toMatchObject(rejection(failed, holder, waiter))
+    })
+
+    it('rejects if a descendant fits neither ahead of the holder nor behind the waiting job', async () => {
+      const hf = await harness().connect({ topics })
+      const [root = '', held = '', last = ''] = await cancelledChain(hf, { root: {}, held: { unique }, last: {} })
+      const holder = await put(hf, 'holder', { unique })
+      const waiter = await waitFor(hf, last)
+      await expect(hf.replay(root, { children: true })).rejects.toMatchObject(rejection(held, holder, waiter))
+    })
+
+    for (const options of [{}, { once: true }, { children: true }])
+      it(`returns a holder in another partition, with ${JSON.stringify(options)}`, async () => {
+        const hf = await harness().connect({ topics })
+        const [parent = ''] = await cancelledChain(hf, { parent: { unique } })
+        await waitFor(hf, parent)
+        const id = await put(hf, 'holder', { unique, key: keyWith(1) })
+        expect(await hf.replay(parent, options)).toMatchObject({ id, deduplicated: true })
+        expect(await starts(hf)).toEqual(['holder'])
+        await hf.replay(parent, options)
+        expect(await starts(hf)).toEqual(['parent', 'waiter'])
+      })
+
+    it('returns a holder that waits for an unrelated parent', async () => {
+      const hf = await harness().connect({ topics })
+      const plain = defineJob<null>('plain')
+      const { id: parent } = await hf.enqueue(plain, null, { unique })
+      await waitFor(hf, parent)
+      await hf.cancel(parent)
+      const { id } = await hf.enqueue(plain, null, { unique, after: await put(hf, 'unrelated', { key: keyWith(1) }) })
+      expect(await hf.replay(parent)).toMatchObject({ id, deduplicated: true })
+      expect(await starts(hf)).toEqual(['unrelated'])
+      await hf.runUntilEmpty({ handlers: [handle(plain, () => {})] })
+      expect((await hf.get(id))?.state).toBe('completed')
+    })
+
+    it('returns a holder that is ahead of the waiting job', async () => {
+      const hf = await harness().connect({ topics })
+      const [parent = '', child = ''] = await cancelledChain(hf, { parent: { unique }, child: {} })
+      const id = await put(hf, 'holder', { unique })
+      await waitFor(hf, child)
+      expect(await hf.replay(parent, { children: true })).toMatchObject({ id, deduplicated: true })
+      expect(await starts(hf)).toEqual(['holder'])
+    })
+
+    it('returns a holder that was already running when a join was replayed ahead of it', async () => {
+      const hf = await harness().connect({ topics })
+      const [first = ''] = await cancelledChain(hf, { first: {} })
+      const [second = ''] = await cancelledChain(hf, { second: { unique } })
+      await put(hf, 'join', { after: [first, second] })
+      const id = await put(hf, 'holder', { unique })
+      const running = await claim(await harness().raw(), { queues: ['orders'], partitions: { orders: [0] }, limit: 1 })
+      expect(running).toMatchObject([{ id }])
+      await hf.replay(first, { children: true })
+      expect(await hf.replay(second)).toMatchObject({ id, deduplicated: true })
+    })
+
+    it('returns the holder if the job ahead of it waits only for the replay of another parent', async () => {
+      const hf = await harness().connect({ topics })
+      const parent = await put(hf, 'parent', { unique })
+      const [other = ''] = await cancelledChain(hf, { other: {} })
+      await put(hf, 'waiter', { after: [parent, other], onParentFailure: 'wait' })
+      expect(await starts(hf)).toEqual(['parent'])
+      const id = await put(hf, 'holder', { unique })
+      expect(await hf.replay(parent)).toMatchObject({ id, deduplicated: true })
+      await hf.replay(other)
+      expect(await starts(hf)).toEqual(['other', 'waiter', 'holder'])
+    })
+
+    it('keeps a descendant ahead of the job that waits for it if the holder is in another partition', async () => {
+      const hf = await harness().connect({ topics })
+      const [root = '', , last = ''] = await cancelledChain(hf, { root: {}, held: { unique }, last: {} })
+      await waitFor(hf, last)
+      await put(hf, 'holder', { unique, key: keyWith(1) })
+      await hf.replay(root, { children: true })
+      expect((await starts(hf)).filter((name) => name !== 'root')).toEqual(['holder', 'last', 'waiter'])
     })
 
     it('returns the holder if it is a later replay of the same job', async () => {
