@@ -2,7 +2,7 @@
 // `npm run bench -- --all --page` copies the entries to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
   'redis/process/100':
-    'Node uses 1.7 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.7 to 7.2 between runs.',
+    'Node uses 1.6 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.4 to 7.2 between runs.',
   'redis/process/10':
     "Node's main thread is the bottleneck. It uses up to twice as much CPU as the Redis server. Holdfast's throughput is 8 to 12 times that of BullMQ, and the ratio is lowest in the shortest runs.",
   'redis/processes':
@@ -44,7 +44,7 @@ export const BOUNDS = {
   'postgres/process/kept':
     "Retaining a job nearly doubles the server's work. The job is copied to the archive and its indexes, while pg-boss updates the job's row.",
   'postgres/scale':
-    'With 16 or more processes on two cores, the machine is overloaded and each connection runs only a few statements. In a profile of 16 workers, planning took about a fifth of the statement time, and renewing and spilling the leases of delayed jobs took a seventh. The cost with 64 processes has not been profiled.',
+    'The target is met with up to 16 processes. With 64 processes on two cores, the workers use more CPU than the server, and delay the claim that holds the [claim lock](operations/postgres.md#many-workers-on-one-queue). In a profile, half to two thirds of the large claims timed out while waiting for that lock, and about one claim in five had to be planned again.',
   'postgres/shared-queue':
     'The claims of a shared queue run one at a time, including their commits, and use no batch leases. When one service is stopped, the other also parks all of its jobs.',
   'postgres/fair':
