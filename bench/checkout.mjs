@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 
 const bench = fileURLToPath(new URL('.', import.meta.url))
 
-/** Has a plus suffix if the checkout has uncommitted product changes. */
+/** Returns the short commit hash, with a plus suffix if the checkout has uncommitted product changes. */
 export function commitOf(checkout) {
   const git = (...args) => execFileSync('git', args, { cwd: checkout, encoding: 'utf8', stdio: 'pipe' }).trim()
   try {
@@ -26,7 +26,7 @@ export function sideOfCheckout(checkout, folder) {
   return {
     name: 'holdfast',
     version: commitOf(checkout),
-    settings: 'the same scenario and options, each build in a process of its own',
+    settings: 'the same scenario and options, each build in its own process',
     async run({ server, ...options }) {
       running ??= start(folder)
       const { child, exited } = running

@@ -1,4 +1,4 @@
-// A port that nobody listens on, for the private server of a run.
+// Finds an unused TCP port for the benchmark's private server.
 import { createServer } from 'node:net'
 
 export async function freePort() {

@@ -1,2 +1,3 @@
-// The built product. Files below bench/ belong to the package of the peers, so they cannot import `holdfast` by its name.
+// Re-exports the Holdfast build. bench/ is a separate package that holds the peers, so its files cannot import
+// `holdfast` by name.
 export * from '../dist/src/index.js'

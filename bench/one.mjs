@@ -1,9 +1,11 @@
-// Runs one scenario on one store, beside a peer when asked, in turn (A B A B …) on the same Node, and prints one JSON object.
+// Runs one scenario on one store and prints the result. With a peer, the two sides alternate (A B A B …) on the same
+// Node version.
 //   npm run bench -- --store sqlite --scenario process --concurrency 100 --json
 //   npm run bench -- --store postgres --scenario process --peer graphile-worker --json
 //   npm run bench -- --store redis --scenario process --against ../another-built-checkout
-// Redis and PostgreSQL are private servers (Redis without persistence, PostgreSQL with its defaults) unless --fsync or --url says
-// otherwise; they are emptied before every side. Every side proves that it did every job: a scenario throws when its counter is wrong.
+// By default, the benchmark starts a private server: Redis without persistence, or PostgreSQL with its default
+// settings. --fsync changes the durability, and --url selects an existing server. The server is emptied before every
+// measurement. A scenario throws if a side did not run the expected number of jobs.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
@@ -120,7 +122,7 @@ async function runRound(order) {
  * code. More runs do not average that out. Each round therefore has new processes, and the other side goes first.
  */
 async function compareBuilds() {
-  // The process that finds the script cache of Redis empty tends to be the slow one, so it is not measured.
+  // The first process to load the Lua scripts into Redis tends to be slower, so its result is discarded.
   for (const { side } of values.store === 'redis' ? sides : []) {
     await measure(side, options)
     await side.stop()

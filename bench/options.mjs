@@ -118,11 +118,12 @@ function checkServer({ store, scenario, fsync, url, cluster }) {
   }
   const known = FSYNC[store]
   if (known === undefined) {
-    if ((fsync ?? url) !== undefined) usage(`--fsync and --url are for ${among(Object.keys(FSYNC))}`)
+    if ((fsync ?? url) !== undefined) usage(`--fsync and --url need one of these stores: ${among(Object.keys(FSYNC))}`)
     return
   }
   if (fsync === undefined) return
-  if (!known.includes(fsync) || url !== undefined) usage(`--fsync is one of ${among(known)}, without --url`)
+  if (!known.includes(fsync) || url !== undefined)
+    usage(`--fsync must be one of ${among(known)}, and cannot be used with --url`)
 }
 
 export function parse(options, args) {
@@ -135,15 +136,17 @@ export function parse(options, args) {
 
 export function checkAgainst({ against, peer }) {
   if (against === undefined) return
-  if (peer !== undefined) usage('the other side is --peer or --against, not both')
+  if (peer !== undefined) usage('pass either --peer or --against, not both')
   if (!['dist/src/index.js', 'node_modules'].every((part) => existsSync(join(against, part)))) {
-    usage(`--against is a built checkout: run npm ci and npm run build in ${against}`)
+    usage(`--against must be a built checkout: run npm ci and npm run build in ${against}`)
   }
 }
 
 /** An even number, so that each side goes first equally often. */
 export function roundsOf({ rounds = '4' }) {
-  return /^[1-9]\d*$/.test(rounds) && rounds % 2 === 0 ? Number(rounds) : usage('--rounds is an even number above 0')
+  return /^[1-9]\d*$/.test(rounds) && rounds % 2 === 0
+    ? Number(rounds)
+    : usage('--rounds must be an even number above 0')
 }
 
 export function patternOf(text = '') {
@@ -158,8 +161,8 @@ export function patternOf(text = '') {
 export function readOptions(args) {
   const values = parse(OPTIONS, args)
   const { store, scenario, peer, only } = values
-  if (!Object.hasOwn(STORES, store)) usage(`--store is one of ${among(Object.keys(STORES))}`)
-  if (!STORES[store].includes(scenario)) usage(`--scenario is one of ${among(STORES[store])}`)
+  if (!Object.hasOwn(STORES, store)) usage(`--store must be one of ${among(Object.keys(STORES))}`)
+  if (!STORES[store].includes(scenario)) usage(`--scenario must be one of ${among(STORES[store])}`)
   if (peer !== undefined && PEERS[store][peer]?.includes(scenario) !== true) {
     usage(`no peer '${peer}' for ${scenario} on ${store}`)
   }
@@ -178,7 +181,7 @@ function jobsOf(values, defaults, { concurrency, peer }) {
   return { jobs: Number(values.jobs ?? Math.min(usual, peer?.jobs?.[values.scenario] ?? usual)) }
 }
 
-/** The settings of a scenario: the given options, else its own or its peer's defaults. */
+/** Returns the settings of a run. Command-line options override the defaults of the scenario and the peer. */
 export function runOptions(values, { defaults }, peer) {
   const concurrency = Number(values.concurrency ?? defaults.concurrency)
   const options = {
@@ -197,7 +200,7 @@ export function runOptions(values, { defaults }, peer) {
   const runs = Number(values.runs ?? Math.min(defaults.runs ?? 5, values.quick ? 3 : Infinity))
   for (const [name, value] of [...Object.entries(options), ['runs', runs]]) {
     if (typeof value !== 'number' || name === 'keepCompleted') continue
-    if (!Number.isInteger(value) || value < 1) usage(`--${name} is a whole number above 0`)
+    if (!Number.isInteger(value) || value < 1) usage(`--${name} must be a whole number above 0`)
   }
   return { options, runs, rounds: roundsOf(values) }
 }

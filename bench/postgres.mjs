@@ -10,7 +10,7 @@ import { cpuMicroseconds } from './process-cpu.mjs'
 
 const DEBIAN = '/usr/lib/postgresql'
 const START_MS = 15_000
-const LOOK_AGAIN_MS = 50
+const CONNECT_RETRY_MS = 50
 /** The default `max_connections` is raised only if the worker processes of a run need more. */
 const DEFAULT_CONNECTIONS = 100
 const CONNECTIONS_PER_PROCESS = 6
@@ -27,7 +27,7 @@ function program(name) {
   }
 }
 
-/** PostgreSQL refuses to run as root: then it runs as the user that its package made. */
+/** PostgreSQL refuses to run as root, so under root it runs as the `postgres` user. */
 function unprivileged() {
   if (process.getuid() !== 0) return {}
   const id = (flag) => Number(execFileSync('id', [flag, 'postgres'], { encoding: 'utf8' }))
@@ -52,7 +52,7 @@ async function connected(url, deadline, failed) {
       return client
     } catch (error) {
       if (error.code === 'ENDED' || performance.now() > deadline) throw error
-      await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
+      await new Promise((resolve) => setTimeout(resolve, CONNECT_RETRY_MS))
     }
   }
 }
@@ -110,11 +110,11 @@ async function useServer(url) {
     `SELECT 1 FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
      WHERE nspname NOT IN ('pg_catalog', 'information_schema') AND nspname NOT LIKE 'pg\\_toast%' LIMIT 1`,
   )
-  if (rows.length > 0) throw new Error('the database of --url is not empty, and a run would empty it')
+  if (rows.length > 0) throw new Error('--url must name an empty database, because the benchmark deletes data')
   return { url, admin, pid: null, stop: async () => {} }
 }
 
-/** Figures of one server that the scenarios compare before and after. */
+/** A PostgreSQL server, with the statistics that scenarios read before and after a measurement. */
 export class PostgresServer {
   constructor({ url, admin, pid, stop }) {
     this.url = url
@@ -186,7 +186,7 @@ export class PostgresServer {
     }
   }
 
-  /** Bytes of all tables and indexes that were made here. */
+  /** The total size in bytes of the tables and indexes that the benchmark created. */
   async usedMemory() {
     const [{ bytes }] = await this.query(
       `SELECT coalesce(sum(pg_total_relation_size(c.oid)), 0) AS bytes FROM pg_class c
@@ -196,7 +196,7 @@ export class PostgresServer {
     return Number(bytes)
   }
 
-  /** Live rows, dead rows, total rows that ever died, and bytes of every table created here. */
+  /** Statistics for each benchmark table. `died` counts all updated and deleted rows, including vacuumed ones. */
   async tables() {
     const rows = await this.query(
       `SELECT schemaname || '.' || relname AS name, n_live_tup AS live, n_dead_tup AS dead, n_tup_upd + n_tup_del AS died,

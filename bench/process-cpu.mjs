@@ -12,7 +12,7 @@ function read(path) {
   }
 }
 
-/** The numbers of /proc/PID/stat after the name, which may hold spaces; the first is the parent's id. */
+/** Returns the fields of /proc/PID/stat from the parent's PID on. The process name before them may contain spaces. */
 function stat(pid) {
   const text = read(`/proc/${pid}/stat`)
   return text === null
@@ -31,7 +31,7 @@ function own(pid, [, , , , , , , , , , user, system]) {
 
 export function cpuMicroseconds(parent) {
   const ofParent = stat(parent)
-  if (ofParent === null) throw new Error(`process ${parent} is gone`)
+  if (ofParent === null) throw new Error(`process ${parent} is no longer running`)
   const [, , , , , , , , , , , , endedUser, endedSystem] = ofParent
   let sum = own(parent, ofParent) + (endedUser + endedSystem) * TICK_MICROSECONDS
   for (const name of readdirSync('/proc')) {

@@ -6,7 +6,7 @@ import { freePort } from './free-port.mjs'
 
 const SLOW_MICROSECONDS = 5_000
 
-/** Without `fsync` the server keeps nothing on disk; with it the server writes an append-only file into `folder`. */
+/** With `fsync`, the server writes an append-only file in `folder`. Without it, persistence is off. */
 function serverArguments(port, { fsync, folder, isClusterNode }) {
   const durability = fsync === undefined ? ['no'] : ['yes', '--appendfsync', fsync]
   const address = ['--port', String(port), '--bind', '127.0.0.1', '--cluster-enabled', isClusterNode ? 'yes' : 'no']
@@ -42,11 +42,11 @@ async function startServer(options) {
 
 async function useServer(url) {
   const admin = new Redis(url)
-  if ((await admin.dbsize()) > 0) throw new Error('the server of --url is not empty, and a run would empty it')
+  if ((await admin.dbsize()) > 0) throw new Error('--url must name an empty server, because the benchmark flushes it')
   return { url, admin, stop: async () => {} }
 }
 
-/** Figures of one server that the scenarios compare before and after. */
+/** A Redis server, with the statistics that scenarios read before and after a measurement. */
 export class Server {
   constructor({ url, admin, stop }, fsync) {
     this.url = url
@@ -101,7 +101,7 @@ export class Server {
     }
   }
 
-  /** Calls of every command, those from inside scripts too; what measuring itself calls is left out. */
+  /** The total number of commands, including those run by scripts. Excludes the benchmark's own INFO and MONITOR. */
   async allCommands() {
     const lines = (await this.admin.info('commandstats')).matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)
     return [...lines].reduce((sum, [, name, calls]) => sum + (/^(info|monitor)$/.test(name) ? 0 : Number(calls)), 0)

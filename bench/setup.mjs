@@ -1,4 +1,4 @@
-// Installs the peers of bench/package.json when they are missing or of another version; its messages go to standard error.
+// Installs the peers from bench/package.json if any is missing or has the wrong version. Output goes to standard error.
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'

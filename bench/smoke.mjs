@@ -1,5 +1,6 @@
-// Runs every scenario on every store, with every peer, on a few jobs: that none of the runners has rotted. Figures mean nothing here.
-//   node bench/smoke.mjs [PATTERN]      such as  node bench/smoke.mjs 'postgres .* graphile'
+// Smoke test: runs every scenario on every store and with every peer, using only a few jobs. It checks that each
+// combination still runs. The figures are meaningless at this size.
+//   node bench/smoke.mjs [PATTERN]      for example: node bench/smoke.mjs 'postgres .* graphile'
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { PEERS, STORES } from './options.mjs'
@@ -21,7 +22,7 @@ function combinations() {
 
 const nameOf = ({ store, scenario, peer }) => [store, scenario, peer ?? 'alone'].join(' ')
 
-/** Null when it went well, else what is wrong. */
+/** Runs one combination. Returns a description of the failure, or null on success. */
 function problemOf({ store, scenario, peer }) {
   const sides = peer === undefined ? [] : ['--peer', peer, '--only', 'peer']
   const args = ['--store', store, '--scenario', scenario, ...sides, ...FEW, ...SHORT]

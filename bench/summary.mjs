@@ -1,4 +1,4 @@
-// Summarises the runs of a side: the median of its figures, and of the ratios of paired runs.
+// Summarises benchmark runs: the median of each side's figures, and the median ratio of paired runs.
 
 export function summary(runs) {
   const sorted = [...runs].sort((a, b) => a - b)
@@ -37,7 +37,10 @@ export function distribution(times) {
   return { value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) }, detail: { percentiles } }
 }
 
-/** How many times better ours is in each further figure that both sides have and that `units` gives a direction. */
+/**
+ * Returns the median ratio for each extra figure that both sides report and that has `higherIsBetter` in `units`. A
+ * ratio above 1 means that Holdfast is better.
+ */
 export function extraRatios(ours, theirs, units) {
   const both = Object.entries(units).filter(
     ([key, { higherIsBetter }]) =>

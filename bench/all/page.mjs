@@ -26,7 +26,7 @@ export const KEY_ROWS = {
   'postgres/steps': 'PostgreSQL: workflow steps, 100 jobs at once',
 }
 
-/** Plain wording for the units that scenarios store in their reports. */
+/** Maps unit labels that older runs stored in bench/result.json to their current wording. */
 const UNITS = {
   'times as long as with 10,000 events, the worst of three':
     '× the time with 10,000 events (worst of three operations)',
@@ -80,7 +80,7 @@ function mostCommon(values) {
 }
 
 /** The conditions of a measurement. The caption states the most common ones, and rows state differences. */
-const circumstancesOf = ({ args, report: { commit, node, machine } }) => ({
+const conditionsOf = ({ args, report: { commit, node, machine } }) => ({
   command: `\`npm run bench -- --all${args.includes('--quick') ? ' --quick' : ''}\``,
   commit: `commit ${commit}`,
   machine: `${machine.cpus} cores (${machine.model}), ${machine.memoryGb} GB`,
@@ -88,7 +88,7 @@ const circumstancesOf = ({ args, report: { commit, node, machine } }) => ({
 })
 
 function usualOf(measured) {
-  const all = measured.map(circumstancesOf)
+  const all = measured.map(conditionsOf)
   return Object.fromEntries(Object.keys(all[0] ?? {}).map((key) => [key, mostCommon(all.map((each) => each[key]))]))
 }
 
@@ -123,7 +123,7 @@ function cellsOf(row, usual) {
   const last = options && `\`${options}\``
   if (report === undefined) return [id, `not measured: ${error}`, '', '', '', '', last]
   const { ours, peer, ratio, unit } = report
-  const unusual = Object.entries(circumstancesOf(row)).filter(([key, text]) => text !== usual[key])
+  const unusual = Object.entries(conditionsOf(row)).filter(([key, text]) => text !== usual[key])
   return [
     id,
     `**${figure(ours.median)}** ${UNITS[unit] ?? unit}`,
@@ -175,8 +175,8 @@ function headlines(stored) {
   const lines = Object.entries(HEADLINES).map(([store, name]) => {
     const report = stored[`${store}/process/100`]?.report
     if (report === undefined) return `- ${name}: not measured`
-    const beside = report.peer === undefined ? '' : `, ${report.ratio.toFixed(1)} times ${nameOf(report.peer.name)}`
-    return `- ${name}: ${figure(report.ours.median)} jobs a second${beside}`
+    const comparison = report.peer === undefined ? '' : `, ${report.ratio.toFixed(1)} times ${nameOf(report.peer.name)}`
+    return `- ${name}: ${figure(report.ours.median)} jobs a second${comparison}`
   })
   return lines.join('\n')
 }
@@ -188,7 +188,7 @@ function between(file, text) {
   return `${page.slice(0, from)}${BEGIN}\n\n${text}\n\n${page.slice(to)}`
 }
 
-/** The text of each file by its path, for the pages below `root`. */
+/** Returns the new text of each generated file, keyed by its path relative to `root`. */
 export function filesOf(stored, root) {
   const reportOf = (id) => stored[id]?.report
   return {

@@ -4,7 +4,7 @@
 // `full` has the normal sizes.
 
 const slots = (count, peer) => `--concurrency ${count}${peer === undefined ? '' : ` --peer ${peer}`}`
-/** For bytes, which do not vary. */
+/** One run without warm-up is enough for figures that do not vary, such as sizes in bytes. */
 const ONCE = '--runs 1 --cold'
 const GRAPHILE = 'graphile-worker'
 const HALF_OF_UNORDERED = { least: { ofUnordered: 0.5 } }
@@ -131,7 +131,7 @@ export const PLAN = Object.entries(ROWS).flatMap(([store, rows]) =>
   }),
 )
 
-/** Enough to show that a row runs, and no more. */
+/** The smallest sizes that still show that a row runs. */
 const TINY = `--jobs 64 --seconds 1 --minutes 2 --rate 50 --dead 100 --processes 2 ${ONCE}`
 
 /** The arguments of a row after its store and scenario. `size` is full, quick or tiny. */

@@ -69,7 +69,7 @@ export function ratePlot(reportOf) {
 const curveOf = ({ details }) =>
   PERCENTILES.map((_, index) => summary(details.map(({ percentiles }) => percentiles[index])).median)
 
-/** Round values from 0 to `most` or just beyond. */
+/** Returns round axis ticks from 0 to the first one at or above `most`. */
 function ticksTo(most) {
   const decade = 10 ** Math.floor(Math.log10(most / 5))
   const step = [1, 2, 5, 10].map((times) => times * decade).find((each) => each * 5 >= most)

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const ONE = fileURLToPath(new URL('../one.mjs', import.meta.url))
-/** The time that a server gets to stop by itself. */
+/** How long a server may take to shut down before it is killed. */
 const GRACE_MS = 2_000
-const TOLD_CHARACTERS = 1_500
+const LOG_TAIL_CHARACTERS = 1_500
 
 function signalGroup({ pid }, signal) {
   try {
@@ -34,10 +34,10 @@ export async function runRow(args, { limitSeconds, parentFolder, signal }) {
   // PostgreSQL may run as another user.
   chmodSync(folder, 0o755)
   const child = spawn(process.execPath, [ONE, ...args, '--folder', folder, '--json'], { detached: true })
-  const heard = { stdout: '', stderr: '' }
-  for (const stream of Object.keys(heard)) {
+  const captured = { stdout: '', stderr: '' }
+  for (const stream of Object.keys(captured)) {
     child[stream].setEncoding('utf8').on('data', (text) => {
-      heard[stream] += text
+      captured[stream] += text
     })
   }
   let killer
@@ -56,8 +56,8 @@ export async function runRow(args, { limitSeconds, parentFolder, signal }) {
   signal.removeEventListener('abort', end)
   for (const timer of [limit, killer]) clearTimeout(timer)
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
-  const report = reportIn(heard.stdout)
+  const report = reportIn(captured.stdout)
   if (report !== null) return { report }
   const error = isLate ? `timed out after ${limitSeconds} s` : `exited with ${code ?? killedBy} and no result`
-  return { error, log: heard.stderr.slice(-TOLD_CHARACTERS) }
+  return { error, log: captured.stderr.slice(-LOG_TAIL_CHARACTERS) }
 }

@@ -29,7 +29,7 @@ const size = ['tiny', 'quick'].find((name) => values[name]) ?? 'full'
 const rowSeconds = Number(values.limit ?? ROW_SECONDS[size])
 const out = values.out ?? root
 checkAgainst(values)
-if (!(rowSeconds > 0 && rowSeconds <= 86_400)) usage('--limit is the time limit per row in seconds, at most 86400')
+if (!(rowSeconds > 0 && rowSeconds <= 86_400)) usage('--limit must be above 0 and at most 86400 (seconds per row)')
 if (values.tiny && values.out === undefined)
   usage('--tiny needs --out DIR, so that its figures do not replace real results')
 
@@ -69,8 +69,8 @@ async function measure(row, signal) {
 
 function lineOf(row, { report, error }) {
   if (report === undefined) return `FAILED: ${error}`
-  const beside = report.peer === undefined ? '' : `, ${figure(report.ratio)} × ${report.peer.name}`
-  return `${figure(report.ours.median)} ${report.unit}${beside}${isBelowTarget(row, report) ? ', below its target' : ''}`
+  const comparison = report.peer === undefined ? '' : `, ${figure(report.ratio)} × ${report.peer.name}`
+  return `${figure(report.ours.median)} ${report.unit}${comparison}${isBelowTarget(row, report) ? ', below its target' : ''}`
 }
 
 /** Returns the names of the rows that failed. */

@@ -82,7 +82,7 @@ try {
       least[`${store} ${way}`] = costs
     }
   }
-  console.log('µs of CPU a job')
+  console.log('µs of CPU per job')
   console.table(least)
 } finally {
   await postgres.stop()

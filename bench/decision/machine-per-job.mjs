@@ -41,7 +41,7 @@ for (let round = 0; round <= ROUNDS; round += 1) {
   for (const [name, value] of Object.entries({ tableUs, machineUs, tableJobs, machineJobs })) figures[name].push(value)
 }
 console.log(
-  `a job's machine alone: table ${median(figures.tableUs).toFixed(2)} µs, XState actor ${median(figures.machineUs).toFixed(2)} µs`,
+  `job lifecycle only: table ${median(figures.tableUs).toFixed(2)} µs, XState actor ${median(figures.machineUs).toFixed(2)} µs`,
 )
 console.log(
   `whole worker, 100 slots: table ${Math.round(median(figures.tableJobs))} jobs/s, XState actors ${Math.round(median(figures.machineJobs))} jobs/s`,

@@ -16,13 +16,13 @@ function copyWithLimit(folder, limit) {
   const file = join(dist, 'workers', 'sqlite-store.js')
   const text = readFileSync(file, 'utf8')
   const changed = text.replace(/const GROUP_MAX = \d+/, `const GROUP_MAX = ${limit}`)
-  if (!/const GROUP_MAX = \d+/.test(text)) throw new Error('the group limit is not where it was')
+  if (!/const GROUP_MAX = \d+/.test(text)) throw new Error('GROUP_MAX not found in workers/sqlite-store.js')
   writeFileSync(file, changed)
   return dist
 }
 
 async function rate(dist, path, inFlight) {
-  // The backend itself, so that nothing is merged before the thread.
+  // Call the backend directly, so that the client cannot batch enqueues before they reach the SQLite thread.
   const { SqliteBackend } = await import(`${dist}/src/backends/sqlite/backend.js`)
   const { systemClock } = await import(`${dist}/src/core/clock.js`)
   const { systemRandom, createUlidFactory } = await import(`${dist}/src/core/random.js`)
@@ -74,7 +74,7 @@ try {
         rates.get(limit).push(await rate(dists.get(limit), join(folder, `${inFlight}-${limit}-${round}.db`), inFlight))
     }
     for (const [limit, values] of rates)
-      console.log(`${inFlight} in flight, at most ${limit} a transaction: ${Math.round(median(values))} enqueues/s`)
+      console.log(`${inFlight} in flight, at most ${limit} per transaction: ${Math.round(median(values))} enqueues/s`)
   }
 } finally {
   rmSync(folder, { recursive: true, force: true })

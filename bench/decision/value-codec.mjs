@@ -5,7 +5,7 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 const [other, rounds = '40'] = process.argv.slice(2)
-if (other === undefined) throw new Error('give the dist folder of the build to compare with')
+if (other === undefined) throw new Error('pass the dist folder of the build to compare with')
 const codecOf = (dist) => import(new URL('src/backends/codec.js', `${pathToFileURL(resolve(dist)).href}/`))
 const builds = [await codecOf(new URL('../../dist', import.meta.url).pathname), await codecOf(other)]
 const LIMIT = 2 ** 24
@@ -21,7 +21,7 @@ const CASES = {
 }
 const quartile = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 4)]
 
-/** Microseconds a call. */
+/** Returns the mean time per call in microseconds. */
 function timed(times, call) {
   const startedAt = performance.now()
   for (let index = 0; index < times; index += 1) call()

@@ -10,7 +10,7 @@ export const version = JSON.parse(
   readFileSync(new URL('../../node_modules/better-sqlite3/package.json', import.meta.url), 'utf8'),
 ).version
 export const settings =
-  'better-sqlite3, WAL, synchronous=FULL, one INSERT a transaction, text id and JSON payload, one index'
+  'better-sqlite3, WAL, synchronous=FULL, one INSERT per transaction, text id and JSON payload, one index'
 
 export async function run(options) {
   const db = new Database(join(options.folder, 'bare.db'))

@@ -1,4 +1,4 @@
-// The other side of `threads-noop`.
+// The baseline for `threads-noop`: Piscina without Holdfast.
 import { runBare } from '../thread/bare.mjs'
 
 export { name, settings, version } from '../thread/bare.mjs'

@@ -1,4 +1,4 @@
-// The other side of `threads`.
+// The baseline for `threads`: Piscina without Holdfast.
 import { runBare } from '../thread/bare.mjs'
 
 export { name, settings, version } from '../thread/bare.mjs'

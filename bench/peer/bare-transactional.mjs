@@ -6,7 +6,7 @@ import { prove, timed } from '../scenario/shared.mjs'
 export const name = 'bare insert and commit'
 export const version = 'the driver of the store'
 export const settings =
-  'one row a transaction, a key, a unique id and a JSON body; SQLite in WAL mode with synchronous=FULL'
+  'one row per transaction, with a primary key, a unique id and a JSON body; SQLite in WAL mode with synchronous=FULL'
 
 export async function run(options) {
   const user = await transactions(options)

@@ -1,4 +1,4 @@
-// The scenarios driven through a queue of bench/queue, so that every peer does the same work as our side does.
+// Runs the scenarios on a peer through its adapter in bench/queue, so that every peer does the same work as Holdfast.
 import { backlog } from '../queue/backlog.mjs'
 import { fanOut } from '../queue/fan-out.mjs'
 import { flows } from '../queue/flows.mjs'
@@ -12,8 +12,8 @@ import { fill, settled, workUntil } from '../queue/work-until.mjs'
 import { enqueueUnique } from '../scenario/enqueue/enqueue-unique.mjs'
 import { inputOf, measured, perSecond, prove, timed } from '../scenario/shared.mjs'
 
-/** Those that open the queue themselves, in this process and in others. */
-const whole = {
+/** Scenarios that open their own queues, in this process or in child processes. */
+const standalone = {
   latency,
   backlog,
   flow: flows,
@@ -57,7 +57,7 @@ const scenarios = {
     const warm = completed(worker, concurrency * 50)
     await fill(queue, concurrency * 50, payloadBytes)
     worker.start()
-    // Its threads or processes are up now, one for each slot.
+    // After the warm-up, the sandbox has one thread or process running for each slot.
     await warm
     await worker.pause()
     await fill(queue, jobs, payloadBytes)
@@ -107,7 +107,7 @@ const scenarios = {
   },
 }
 
-/** A side of the benchmark that drives `queue` (a module of bench/queue) through a scenario. */
+/** Returns a benchmark side that runs `scenario` through `module`, an adapter from bench/queue. */
 export function sideOf(module, scenario) {
   return {
     name: module.name,
@@ -115,7 +115,7 @@ export function sideOf(module, scenario) {
     settings: module.settings,
     jobs: module.jobs,
     async run(options) {
-      if (whole[scenario] !== undefined) return whole[scenario](module, options)
+      if (standalone[scenario] !== undefined) return standalone[scenario](module, options)
       const queue = await module.open(options)
       try {
         return await scenarios[scenario](queue, options)

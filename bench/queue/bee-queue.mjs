@@ -1,18 +1,19 @@
-// Bee-Queue driven at its best, as its README advises:
-// - no events at all (`getEvents`, `sendEvents`): no PUBLISH a job and no subscription;
-// - `storeJobs: false`: the producer keeps no map of its jobs;
-// - `removeOnSuccess`, `removeOnFailure`: a finished job is deleted with the command that settles it;
-// - `isWorker: false` for the producer: no blocking connection; `saveAll` for bulk, which is one pipeline.
-// Its own node_redis 3 is used: it does not recognise clients of ioredis 5 and 6 and would go to its default address instead.
-// Tried: 2 or 4 workers in the process sharing the slots (slower), rarer checks for stalled jobs (the same),
-// single saves at once in place of `saveAll` (no faster).
+// Adapts Bee-Queue to the common queue interface, with the fastest settings that its README recommends:
+// - `getEvents` and `sendEvents` are off, so there is no PUBLISH per job and no subscription.
+// - `storeJobs` is off, so the producer keeps no map of its jobs.
+// - `removeOnSuccess` and `removeOnFailure` delete a finished job in the command that acknowledges it.
+// - The producer sets `isWorker: false`, so it has no blocking connection. Bulk enqueues use `saveAll` (one pipeline).
+// Bee-Queue uses its bundled node_redis 3. It does not recognise ioredis 5 or 6 clients, and would connect to its
+// default address instead.
+// Also tried: splitting the slots between 2 or 4 workers in one process (slower), less frequent checks for stalled jobs
+// (no change), and concurrent single saves instead of `saveAll` (no faster).
 import Queue from 'bee-queue'
 import { peerVersion } from '../setup.mjs'
 
 export const name = 'bee-queue'
 export const version = peerVersion('bee-queue')
 export const settings =
-  'its own node_redis 3, getEvents, sendEvents and storeJobs false, removeOnSuccess, removeOnFailure, saveAll for bulk, one worker with all slots'
+  'bundled node_redis 3, getEvents, sendEvents and storeJobs false, removeOnSuccess, removeOnFailure, saveAll for bulk, one worker with all slots'
 
 export async function open({ url }) {
   const { hostname, port } = new URL(url)

@@ -1,13 +1,18 @@
-// BullMQ driven at its best. Tried in turn on one server, at 100, 10 and 1 slots and for each way to enqueue:
-// - node-redis 5 as its client in place of ioredis 5 or 6 or node-redis 6: a third less Node CPU a job and more jobs a second, so it is used;
-// - `removeOnComplete` at the worker in place of in every job: the same speed, and smaller jobs, so it is used;
-// - auto-pipelining of ioredis: slower everywhere; ioredis 5 in place of 6: the same;
-// - 2 or 4 workers in the process sharing the slots, no lock renewal and no check for stalled jobs, a shorter event stream: the same;
-// - 1,000 single adds at once in place of `addBulk`: no faster.
-// `drainDelay` (how long an idle worker blocks) only matters to idle workers; the default of 5 s is the best of those that
-// keep the commands of idle workers few. There are no QueueEvents.
-// In `threads-noop` the processor is a file that BullMQ runs in its sandbox, in worker threads (`useWorkerThreads`) or, as
-// `bullmq-processes`, in child processes; one for each slot either way, all made before the clock starts.
+// Adapts BullMQ to the common queue interface, with the fastest settings found. These alternatives were compared on one
+// server, with 100, 10 and 1 slots and with each enqueue method:
+// - node-redis 5 as the client (used): a third less Node CPU per job and higher throughput than ioredis 5, ioredis 6 or
+//   node-redis 6.
+// - `removeOnComplete` on the worker instead of on every job (used): the same speed, and smaller jobs.
+// - ioredis auto-pipelining: slower in every case.
+// - ioredis 5 instead of 6: no change.
+// - Splitting the slots between 2 or 4 workers in one process, disabling lock renewal and stalled job checks, or
+//   shortening the event stream: no change.
+// - 1,000 concurrent single adds instead of `addBulk`: no faster.
+// `drainDelay` sets how long an idle worker blocks, and does not affect busy workers. Its default of 5 s is the best
+// value that keeps the command rate of idle workers low. QueueEvents is not used.
+// In `threads-noop`, BullMQ runs a processor file in its sandbox. The sandbox uses worker threads (`useWorkerThreads`),
+// or child processes for the peer `bullmq-processes`. Each slot has one thread or process, started before timing
+// begins.
 import { FlowProducer, Queue, Worker } from 'bullmq'
 import { createClient } from 'redis'
 import { peerVersion } from '../setup.mjs'
@@ -15,16 +20,19 @@ import { peerVersion } from '../setup.mjs'
 export const name = 'bullmq'
 export const version = peerVersion('bullmq')
 export const settings =
-  `node-redis ${peerVersion('redis')} as client, removeOnComplete and removeOnFail count 0 at the worker, skipVersionCheck, ` +
+  `node-redis ${peerVersion('redis')} as client, removeOnComplete and removeOnFail count 0 on the worker, skipVersionCheck, ` +
   'addBulk for bulk, no QueueEvents, one worker with all slots, defaults for the rest'
 
-/** For many queues and their workers: one connection for all but the blocking ones. On a busy machine it was as fast as one each, or faster. */
+/**
+ * A client that many queues and workers share for all non-blocking commands. On a busy machine, sharing was at least as
+ * fast as one client each.
+ */
 export const clientOf = ({ url }) => createClient({ url }).setMaxListeners(0)
 
-/** `client`: a shared one, which its owner closes. */
+/** `client` is an optional shared client. The caller must close it. */
 export async function open({ url, name: queueName = 'noop', client: given }) {
   const clients = []
-  // BullMQ leaves a client that it was given open, and makes its blocking connection from it.
+  // BullMQ does not close a client that is passed to it. It duplicates the client for its blocking connection.
   const connection = () => {
     if (given !== undefined) return given
     const client = createClient({ url })
@@ -48,7 +56,7 @@ export async function open({ url, name: queueName = 'noop', client: given }) {
   }
 }
 
-/** Jobs that wait for others: BullMQ calls those the children. */
+/** A producer of flows in which one job waits for `parts` other jobs. BullMQ calls these dependencies children. */
 export async function openFlows({ url, name: queueName }) {
   const client = createClient({ url })
   const producer = new FlowProducer({ connection: client, skipVersionCheck: true })

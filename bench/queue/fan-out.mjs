@@ -1,4 +1,4 @@
-// `invoke-many` through a peer: a flow of one parent and its children, in which the parent reads their return values.
+// Runs the `invoke-many` scenario on a peer, as a flow in which one parent reads the return values of its children.
 import { inputs } from '../scenario/shared.mjs'
 import { timeFanOuts } from '../scenario/subjobs/invoke-many.mjs'
 

@@ -5,7 +5,7 @@ import { inputs } from '../scenario/shared.mjs'
 const BATCH = 1_000
 const LOW = 5_000
 const TICK_MS = 50
-const LOOK_MS = 5
+const POLL_MS = 5
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 
@@ -38,11 +38,11 @@ export class Flow {
     return ages
   }
 
-  /** From now on there are always jobs waiting, about five thousand. */
+  /** Keeps about 5,000 jobs waiting, so that the worker is never idle. */
   saturate() {
     this.#produce(async () => {
       if (this.added - this.done < LOW) await this.#add(BATCH)
-      else await sleep(LOOK_MS)
+      else await sleep(POLL_MS)
     })
   }
 
@@ -71,17 +71,17 @@ export class Flow {
   async drain(deadlineMs) {
     await this.pause()
     const deadline = performance.now() + deadlineMs
-    while (this.done < this.added && performance.now() < deadline) await sleep(LOOK_MS)
+    while (this.done < this.added && performance.now() < deadline) await sleep(POLL_MS)
     await this.#worker.stop()
   }
 
   #produce(step) {
-    if (this.#producing !== null) throw new Error('this flow is producing already')
+    if (this.#producing !== null) throw new Error('this flow is already producing')
     this.#isProducing = true
     this.#producing = (async () => {
       while (this.#isProducing) await step()
     })()
-    // It is awaited when the flow pauses, and a run must not end before that.
+    // `pause` reports a failure. Until then, the rejection must not count as unhandled and end the process.
     this.#producing.catch(() => {})
   }
 

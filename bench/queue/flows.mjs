@@ -1,4 +1,4 @@
-// Flows of two levels through a peer: each job waits for three others, all of one queue.
+// Runs the `flow` scenario on a peer. In each flow, one job waits for three others in the same queue.
 import { BATCH, PARTS } from '../scenario/flow.mjs'
 import { inputOf, perSecond, prove } from '../scenario/shared.mjs'
 
@@ -19,7 +19,7 @@ export async function flows(module, options) {
   const all = new Promise((resolve) => {
     reached = resolve
   })
-  // The last one waits for the last but one, so the count tells the end.
+  // A dependent job runs after its dependencies, so the last handler call completes the last flow.
   const worker = await queue.work(concurrency, async () => {
     done += 1
     if (done === jobs * (PARTS + 1)) reached(performance.now())

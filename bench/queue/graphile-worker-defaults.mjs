@@ -5,9 +5,9 @@ export { driver } from './graphile.mjs'
 
 export const name = 'graphile-worker-defaults'
 export const version = installed
-export const settings = 'its defaults, concurrentJobs = slots, addJobs for bulk, logging off'
+export const settings = 'default settings, concurrentJobs = slots, addJobs for bulk, logging off'
 
-/** So few that a run ends within half a minute. */
+/** Lower job counts, so that a run finishes within 30 s. */
 export const jobs = { process: 10_000, backlog: 100_000, processes: 10_000 }
 
 export const open = graphile(() => ({}))

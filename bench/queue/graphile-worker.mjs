@@ -1,6 +1,8 @@
-// Graphile Worker driven at its best: the settings of its own benchmark, jobs fetched 500 at a time and completions written in batches.
-// Tried: completions gathered for 10 or 100 ms (slower), 1,000 at a time (the same), a pause after a short fetch (slower), a connection
-// for each slot (no faster; 100 slots would take every connection of a server with its defaults).
+// Graphile Worker with the fastest settings found, which are those of its own benchmark. It fetches 500 jobs at a time
+// and writes completions in batches.
+// Also tried: batching completions for 10 or 100 ms (slower), fetching 1,000 jobs at a time (no change), a delay after
+// a partial fetch (slower), and one connection per slot (no faster, and 100 slots would use every connection of a
+// default server).
 import { graphile, version as installed } from './graphile.mjs'
 
 export { driver } from './graphile.mjs'

@@ -10,7 +10,7 @@ export const driver = () => pg
 // By default it writes two lines to the console for each job.
 const logger = new Logger(() => () => {})
 
-/** An `open` whose worker runs with `settingsFor(concurrency)`. */
+/** Returns an `open` function whose worker uses the settings from `settingsFor(concurrency)`. */
 export function graphile(settingsFor) {
   return async ({ url, concurrency }) => {
     const worker = { connectionString: url, logger, ...settingsFor(concurrency) }

@@ -7,7 +7,7 @@ import { Flow } from './flow.mjs'
 import { ClaimTimes } from './statement-times.mjs'
 
 const WARM_UP_MS = 3_000
-const LOOK_MS = 1_000
+const POLL_MS = 1_000
 const DRAIN_MS = 120_000
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
@@ -58,8 +58,8 @@ export async function heldXmin(module, options) {
   const diedBefore = await sumOf(options.server, 'died')
   const parts = { flow, claims, server: options.server }
   const first = await windowOf(options.seconds * 1_000, parts)
-  // Some queues remove their dead rows themselves.
-  while ((await sumOf(options.server, 'died')) - diedBefore < options.dead) await sleep(LOOK_MS)
+  // Count all updated and deleted rows instead of current dead rows, because some queues remove dead rows themselves.
+  while ((await sumOf(options.server, 'died')) - diedBefore < options.dead) await sleep(POLL_MS)
   const last = await windowOf(options.seconds * 1_000, parts)
   const heldSeconds = (performance.now() - heldAt) / 1_000
   await holder.query('COMMIT')

@@ -5,7 +5,7 @@ import { open as connectTo, noop } from '../scenario/shared.mjs'
 
 export const name = 'holdfast'
 
-/** The driver that our build loads, which is another copy than that of the peers. */
+/** The `pg` module that the Holdfast build loads. The peers use a separate copy. */
 export const driver = () => createRequire(new URL('../../dist/src/index.js', import.meta.url))('pg')
 
 /** The same store with enqueue notifications disabled. */

@@ -9,7 +9,10 @@ const GAP_MS = 10
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Both ways to count: what clients sent (MONITOR, without the lines of scripts) and all calls (INFO commandstats). */
+/**
+ * Counts commands in two ways. `sent` counts client commands (from MONITOR). `all` also includes the commands that
+ * scripts run (from INFO commandstats).
+ */
 async function counter(server) {
   const monitor = await server.admin.monitor()
   let sent = 0

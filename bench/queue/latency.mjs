@@ -1,4 +1,5 @@
-// An idle worker here, a producer in another process: time from the start of one enqueue to the start of its handler.
+// Measures the latency from the start of an enqueue to the start of its handler. The worker is idle and runs in this
+// process. The producer runs in a child process.
 import { machineTime, prove } from '../scenario/shared.mjs'
 import { distribution } from '../summary.mjs'
 import { Child } from './processes.mjs'

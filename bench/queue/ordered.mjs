@@ -1,4 +1,4 @@
-// Strict order from queues alone: one for each partition, and one slot for each queue.
+// Runs the `ordered` scenario on a peer without topics. Each partition is a separate queue with a single-slot worker.
 import { ONE_OF } from '../scenario/ordered.mjs'
 import { perSecond, prove } from '../scenario/shared.mjs'
 import { fill, settled } from './work-until.mjs'

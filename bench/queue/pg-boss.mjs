@@ -1,6 +1,8 @@
-// pg-boss driven at its best: batches of 1,000 fetched by two loops without a pause while batches are full, settled a batch at a time.
-// It has no slots of its own within a batch, so the handler keeps as many jobs in flight as the other sides have slots. It only listens
-// for new jobs, and notifies, where latency is measured: both cost it throughput. A completed job stays in its table.
+// Adapts pg-boss to the common queue interface, with the fastest settings found. Two loops fetch batches of 1,000 jobs,
+// with no delay while the batches are full. Each batch is acknowledged as a whole.
+// pg-boss has no concurrency limit within a batch, so the handler runs as many jobs at once as the other sides have
+// slots. LISTEN and NOTIFY both reduce its throughput, so only the `latency` scenario enables them. Completed jobs are
+// retained in its table.
 import pg from 'pg'
 import { PgBoss } from 'pg-boss'
 import { peerVersion } from '../setup.mjs'
@@ -9,7 +11,7 @@ export const name = 'pg-boss'
 export const version = peerVersion('pg-boss')
 export const settings =
   'batchSize 1000, localConcurrency 2, burstWhenBatchFull, pollingIntervalSeconds 0.5, insert for bulk, LISTEN/NOTIFY for latency only, ' +
-  'no supervision, no schedules; completed jobs stay'
+  'no supervision, no schedules; completed jobs are retained'
 
 export const driver = () => pg
 
@@ -41,7 +43,7 @@ async function count(boss) {
   return rows[0].count
 }
 
-/** Runs the jobs of a batch with so many in flight. */
+/** Runs the jobs of a batch, at most `concurrency` at a time. */
 async function runBatch(jobs, concurrency, handler) {
   let next = 0
   const slot = async () => {

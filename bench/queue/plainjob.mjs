@@ -1,10 +1,10 @@
-// plainjob with `synchronous=FULL`, like our store. Its default is NORMAL, which loses acknowledged jobs in a power cut
-// (see plainjob-defaults.mjs). A completed job stays in its table.
+// plainjob with `synchronous=FULL`, like Holdfast. Its default is NORMAL, which can lose acknowledged jobs in a power
+// failure (see plainjob-defaults.mjs). Completed jobs are retained in its table.
 import { version as installed, plainjob } from './plainjob-queue.mjs'
 
 export const name = 'plainjob'
 export const version = installed
 export const settings =
-  'better-sqlite3 of the project, WAL, synchronous=FULL (its own: NORMAL), addMany for bulk, one loop a slot, logging off; completed jobs stay'
+  'same better-sqlite3 as Holdfast, WAL, synchronous=FULL (default: NORMAL), addMany for bulk, one loop per slot, logging off; completed jobs are retained'
 
 export const open = plainjob('FULL')

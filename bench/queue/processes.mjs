@@ -1,4 +1,4 @@
-// Starts processes of child.mjs and talks to them; a process that dies early fails the run.
+// Starts and controls child processes that run child.mjs. The run fails if a child exits early.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
@@ -14,7 +14,7 @@ export class Child {
     this.done = 0
     this.onReport = () => {}
     this.failed = once(process_, 'exit').then(([code]) => {
-      if (!this.stopping) throw new Error(`a process of the benchmark ended with ${code}`)
+      if (!this.stopping) throw new Error(`a benchmark child process exited unexpectedly with code ${code}`)
     })
     this.failed.catch(() => {})
     process_.on('message', (message) => {

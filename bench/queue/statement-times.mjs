@@ -10,7 +10,7 @@ export class ClaimTimes {
   #Client
   #original
 
-  /** `pg` is the very copy of the driver that the queue uses. */
+  /** `pg` must be the same module instance that the queue uses. */
   constructor(pg) {
     this.#Client = pg.Client
     this.#original = pg.Client.prototype.query

@@ -1,4 +1,4 @@
-// Fills a queue and runs a worker of this process up to a number of jobs, or until none is left.
+// Helpers that fill a queue, run a worker in this process for a number of jobs, and wait until the queue is empty.
 import { inputs } from '../scenario/shared.mjs'
 
 const BATCH = 1_000

@@ -1,5 +1,8 @@
-// The rate of `process` for the first 10,000 jobs of a long backlog (--jobs, default 500,000 in memory, 200,000 in SQLite).
-// On Redis and PostgreSQL the first 20,000 of a million (500,000), beside the rate with 10,000 waiting.
+// Measures throughput at the start of a long backlog of --jobs jobs.
+// - Memory and SQLite: times the first 10,000 jobs. The default backlog is 500,000 jobs in memory and 200,000 on
+//   SQLite.
+// - Redis and PostgreSQL: times the first 20,000 jobs, and compares the rate with that of a backlog of 10,000. The
+//   default backlog is 1,000,000 jobs on Redis and 500,000 on PostgreSQL.
 import { handle } from '../holdfast.mjs'
 import { backlog } from '../queue/backlog.mjs'
 import * as holdfast from '../queue/holdfast.mjs'
@@ -12,7 +15,7 @@ export const defaults = {
 }
 export const extra = {
   short: { name: 'jobs/s with 10,000 waiting', higherIsBetter: true },
-  ofShort: { name: 'rate, as a share of that with 10,000 waiting', higherIsBetter: true },
+  ofShort: { name: '× the throughput with 10,000 waiting', higherIsBetter: true },
 }
 const MEASURED = 10_000
 

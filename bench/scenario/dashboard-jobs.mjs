@@ -5,8 +5,8 @@ import Database from 'better-sqlite3'
 import { defineJob, handle, retry } from '../holdfast.mjs'
 import { inputs, prove } from './shared.mjs'
 
-const LANES = Array.from({ length: 20 }, (_, index) => `lane-${index}`)
-const TYPES = LANES.map((queue) => defineJob(`${queue}.task`, { queue, retry: retry.none() }))
+const QUEUES = Array.from({ length: 20 }, (_, index) => `lane-${index}`)
+const TYPES = QUEUES.map((queue) => defineJob(`${queue}.task`, { queue, retry: retry.none() }))
 const BATCH = 2_000
 
 async function enqueue(hf, count, payloadBytes, types = TYPES) {
@@ -64,15 +64,15 @@ const COPY = {
   },
 }
 
-async function fillByLanes(hf, { server: { admin }, jobs, payloadBytes }) {
-  const [each, types] = [jobs / LANES.length, TYPES.slice(0, 1)]
+async function fillByQueues(hf, { server: { admin }, jobs, payloadBytes }) {
+  const [each, types] = [jobs / QUEUES.length, TYPES.slice(0, 1)]
   await enqueue(hf, each, payloadBytes, types)
   await work(hf, each)
   await enqueue(hf, each, payloadBytes, types)
   // Registers the other queues. The copies replace these jobs.
-  await enqueue(hf, LANES.length - 1, payloadBytes, TYPES.slice(1))
-  for (const key of await admin.keys(`*:${LANES[0]}}:*`))
-    for (const lane of LANES.slice(1)) await admin.copy(key, key.replace(LANES[0], lane), 'REPLACE')
+  await enqueue(hf, QUEUES.length - 1, payloadBytes, TYPES.slice(1))
+  for (const key of await admin.keys(`*:${QUEUES[0]}}:*`))
+    for (const queue of QUEUES.slice(1)) await admin.copy(key, key.replace(QUEUES[0], queue), 'REPLACE')
 }
 
 async function fillByRows(hf, options) {
@@ -90,8 +90,8 @@ async function fillByRows(hf, options) {
 
 export async function fill(hf, options) {
   const { store, jobs } = options
-  await (store === 'redis' && jobs % LANES.length === 0 ? fillByLanes : fillByRows)(hf, options)
+  await (store === 'redis' && jobs % QUEUES.length === 0 ? fillByQueues : fillByRows)(hf, options)
   const { queued, completed, dlq } = (await hf.stats()).counts
   prove('waiting', queued, jobs)
-  prove('ended', completed + dlq, jobs)
+  prove('finished', completed + dlq, jobs)
 }

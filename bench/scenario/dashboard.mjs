@@ -32,13 +32,13 @@ const screensOf = ({ id, cause }) => ({
   ),
 })
 
-export const unit = { name: 'ms to the first data of the slowest screen', higherIsBetter: false }
+export const unit = { name: 'ms until the slowest screen shows data', higherIsBetter: false }
 export const defaults = {
   ...{ concurrency: 1, runs: 1, warmUp: false },
   jobs: 1_000_000,
 }
 export const extra = {
-  answer: { name: 'ms from the request for its data to the answer, of the slowest screen', higherIsBetter: false },
+  answer: { name: 'ms for the slowest data request of any screen', higherIsBetter: false },
   ...Object.fromEntries(Object.keys(screensOf({})).map((name) => [name, { name: 'ms', higherIsBetter: false }])),
 }
 
@@ -103,10 +103,13 @@ async function startHere(url) {
   }
 }
 
-/** A new window draws its own controls for half a second of CPU, which is not the page's time. Waits 5 s at most. */
-async function untilAtRest(browser) {
+/**
+ * Waits up to 5 s for the browser to become idle. A new window uses half a second of CPU to draw its own controls,
+ * which must not count as page load time.
+ */
+async function untilBrowserIdle(browser) {
   const session = await browser.newBrowserCDPSession()
-  for (let looks = 0, before = 0; looks < 25; looks += 1) {
+  for (let polls = 0, before = 0; polls < 25; polls += 1) {
     const { processInfo } = await session.send('SystemInfo.getProcessInfo')
     const seconds = processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
     if (Math.abs(seconds - before) < 0.025) break
@@ -123,7 +126,7 @@ async function timeScreen(browser, url, [place, route, selector]) {
     // Get the login cookie. This does not query the store.
     await page.request.get(link, { maxRedirects: 0 })
     await page.addInitScript(watch, { selector, route })
-    await untilAtRest(browser)
+    await untilBrowserIdle(browser)
     await page.goto(new URL(place, link).href, { waitUntil: 'commit' })
     return await page.evaluate('firstData')
   } finally {
@@ -132,7 +135,7 @@ async function timeScreen(browser, url, [place, route, selector]) {
   }
 }
 
-/** Runs in the page, so that the times are its own. */
+/** Runs in the page, so that times are measured from the start of its navigation. */
 function watch({ selector, route }) {
   globalThis.firstData = new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error(`no ${selector} at ${location.href}`)), 30_000)

@@ -11,16 +11,16 @@ export const defaults = {
 }
 export const extra = {
   added: { name: 'flows/s enqueued', higherIsBetter: true },
-  worked: { name: 'flows/s worked off', higherIsBetter: true },
-  startMs: { name: 'ms from the end of the last to the start', higherIsBetter: false },
-  ofEnqueue: { name: 'of the latency of a plain enqueue', higherIsBetter: false },
+  worked: { name: 'flows/s processed', higherIsBetter: true },
+  startMs: { name: 'ms from the last parent to the start of the child', higherIsBetter: false },
+  ofEnqueue: { name: '× the latency of a plain enqueue', higherIsBetter: false },
 }
 /** The number of parents in each flow. */
 export const PARTS = 3
 export const BATCH = 250
-const STARTS = 200
-/** A short run has fewer of them. */
-const FLOWS_A_START = 50
+const MAX_SAMPLES = 200
+/** A run takes one latency sample per this many flows, so short runs take fewer samples. */
+const FLOWS_PER_SAMPLE = 50
 
 const part = defineJob('part')
 const whole = defineJob('whole')
@@ -35,26 +35,26 @@ const flowOf = (index, payloadBytes) => {
 
 const median = (times) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)]
 
-/** One at a time, to an idle worker. */
+/** Measures start latency on an idle worker, alternating between one plain job and one flow. */
 async function startsOf(hf, { payloadBytes, concurrency, jobs }) {
-  const heard = { part: () => {}, whole: () => {} }
+  const onStart = { part: () => {}, whole: () => {} }
   let endedAt = 0
   const worker = await hf.worker({
     concurrency,
     handlers: [
       handle(part, async () => {
         endedAt = performance.now()
-        heard.part(endedAt)
+        onStart.part(endedAt)
       }),
-      handle(whole, async () => heard.whole(performance.now())),
+      handle(whole, async () => onStart.whole(performance.now())),
     ],
   })
   const next = (name) =>
     new Promise((resolve) => {
-      heard[name] = resolve
+      onStart[name] = resolve
     })
   const [plain, waited] = [[], []]
-  for (let index = 0; index < Math.min(STARTS, jobs / FLOWS_A_START); index += 1) {
+  for (let index = 0; index < Math.min(MAX_SAMPLES, jobs / FLOWS_PER_SAMPLE); index += 1) {
     const from = performance.now()
     const started = next('part')
     await hf.enqueue(part, inputOf(payloadBytes, index))

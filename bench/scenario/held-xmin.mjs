@@ -3,15 +3,15 @@
 import { heldXmin } from '../queue/held-xmin.mjs'
 import * as holdfast from '../queue/holdfast.mjs'
 
-export const unit = { name: 'of the first rate', higherIsBetter: true }
+export const unit = { name: '× the initial throughput', higherIsBetter: true }
 export const defaults = { concurrency: 100, seconds: 20, dead: 500_000, runs: 1, warmUp: false }
 export const extra = {
-  claimP99OfFirst: { name: 'claim p99, times the first', higherIsBetter: false },
-  claimP95OfFirst: { name: 'claim p95, times the first', higherIsBetter: false },
-  firstRate: { name: 'jobs/s at first', higherIsBetter: true },
-  lastRate: { name: 'jobs/s at last', higherIsBetter: true },
+  claimP99OfFirst: { name: '× the initial claim p99', higherIsBetter: false },
+  claimP95OfFirst: { name: '× the initial claim p95', higherIsBetter: false },
+  firstRate: { name: 'jobs/s in the first window', higherIsBetter: true },
+  lastRate: { name: 'jobs/s in the last window', higherIsBetter: true },
   dead: { name: 'dead rows at the end' },
-  deadPerJob: { name: 'dead rows a job', higherIsBetter: false },
+  deadPerJob: { name: 'dead rows/job', higherIsBetter: false },
   heldSeconds: { name: 'seconds that the transaction was open' },
 }
 

@@ -1,4 +1,5 @@
-// One worker on many queues, of which one has a limit and few have jobs. Measures throughput, latency and idle cost.
+// Measures throughput, latency and idle CPU of one worker that serves many queues. Only a few queues have jobs, and one
+// has a concurrency limit.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { handle } from '../holdfast.mjs'
 import { costs, inputs, measured, noop, open, prove, timed } from './shared.mjs'
@@ -12,7 +13,7 @@ export const extra = {
   idleCpu: { name: 'ms of CPU/s while idle, Node and server', higherIsBetter: false },
 }
 
-const BUSY_LANES = 10
+const BUSY_QUEUES = 10
 const SINGLE_JOBS = 15
 const PAUSE_MS = 50
 
@@ -21,14 +22,14 @@ export async function run(options) {
   const lanes = Array.from({ length: options.lanes }, (_, index) => `lane-${index}`)
   const spread = (index, count) => lanes[Math.floor(((index % count) * lanes.length) / count)]
   const hf = await open(options)
-  // Hints reach the worker through the store, where two clients can share one.
+  // Use a separate producer where two clients can share a store, so that wake-up notifications go through the store.
   const producer = options.store === 'memory' ? hf : await open(options)
   await hf.setPolicy(lanes.at(-1), { maxInFlight: 1 })
   await producer.enqueueMany(
     inputs(0, jobs, payloadBytes).map((input, at) => ({
       job: noop,
       input,
-      options: { queue: spread(at, BUSY_LANES) },
+      options: { queue: spread(at, BUSY_QUEUES) },
     })),
   )
   let done = 0

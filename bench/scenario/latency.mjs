@@ -1,5 +1,5 @@
-// An idle worker: time from the start of one enqueue to the start of its handler, one job at a time; the median of a run.
-// On a server the producer is another process than the worker.
+// Measures the median latency from the start of an enqueue to the start of its handler, one job at a time on an idle
+// worker. On Redis and PostgreSQL, the producer and the worker run in separate processes.
 import { handle } from '../holdfast.mjs'
 import * as holdfast from '../queue/holdfast.mjs'
 import { latency } from '../queue/latency.mjs'

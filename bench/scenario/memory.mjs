@@ -1,5 +1,5 @@
-// Heap that one waiting job costs the process (memory store), bytes on disk (SQLite, PostgreSQL) or bytes of
-// the server's memory (Redis).
+// Measures the size of one waiting job: heap for the memory store, disk space for SQLite and PostgreSQL, and server
+// memory for Redis.
 import { statSync } from 'node:fs'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'

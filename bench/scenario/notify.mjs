@@ -4,10 +4,10 @@ import pg from 'pg'
 import * as holdfast from '../queue/holdfast.mjs'
 import { inputOf, perSecond } from './shared.mjs'
 
-export const unit = { name: 'of the rate of plain inserts, without notifications', higherIsBetter: true }
+export const unit = { name: '× the rate of plain inserts, without notifications', higherIsBetter: true }
 export const defaults = { concurrency: 16, seconds: 30, runs: 1, warmUp: false }
 export const extra = {
-  ofPlainNotified: { name: 'of the rate of plain inserts, with notifications', higherIsBetter: true },
+  ofPlainNotified: { name: '× the rate of plain inserts, with notifications', higherIsBetter: true },
   plain: { name: 'plain inserts/s' },
   quiet: { name: 'enqueues/s without notifications', higherIsBetter: true },
   notified: { name: 'enqueues/s with notifications', higherIsBetter: true },

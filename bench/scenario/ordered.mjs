@@ -13,11 +13,11 @@ export const defaults = {
   runs: 3,
 }
 export const extra = {
-  one: { name: 'jobs/s of one partition', higherIsBetter: true },
-  ofUnordered: { name: 'rate, as a share of jobs without an order', higherIsBetter: true },
+  one: { name: 'jobs/s with one partition', higherIsBetter: true },
+  ofUnordered: { name: '× the throughput of unordered jobs', higherIsBetter: true },
 }
 const BATCH = 5_000
-/** A single partition is slower by this factor. */
+/** The single-partition run is slower, so its job count is divided by this number. */
 export const ONE_OF = 10
 
 /** A key for each partition. */
@@ -43,7 +43,7 @@ async function rateOf(partitions, { url, keepCompleted, payloadBytes, concurrenc
   let lastAt = 0
   const count = handle(noop, async () => {
     done += 1
-    // As a peer is measured: to the last handler.
+    // Timing ends at the last handler, as it does for peers.
     if (done === jobs) lastAt = performance.now()
   })
   const startedAt = performance.now()

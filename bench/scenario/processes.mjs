@@ -1,4 +1,4 @@
-// Two worker processes on one server, beside one (Redis, PostgreSQL).
+// Compares the throughput of two worker processes with that of one, on Redis or PostgreSQL.
 
 import * as holdfast from '../queue/holdfast.mjs'
 import { several } from '../queue/several.mjs'
@@ -12,8 +12,8 @@ export const defaults = {
   warmUp: false,
 }
 export const extra = {
-  one: { name: 'jobs/s of one process', higherIsBetter: true },
-  ofOne: { name: 'rate, as a share of one process', higherIsBetter: true },
+  one: { name: 'jobs/s with one process', higherIsBetter: true },
+  ofOne: { name: '× the throughput of one process', higherIsBetter: true },
 }
 
 export const run = (options) => several(holdfast, options)

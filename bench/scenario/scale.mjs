@@ -22,9 +22,12 @@ export const defaults = {
 }
 export const extra = {
   ...Object.fromEntries(
-    COUNTS.map((count) => [`cpu${count}`, { name: `µs of server CPU/job with ${count}`, higherIsBetter: false }]),
+    COUNTS.map((count) => [
+      `cpu${count}`,
+      { name: `µs of server CPU/job at process count ${count}`, higherIsBetter: false },
+    ]),
   ),
-  leastShare: { name: 'jobs of the least busy process, as a share of the mean', higherIsBetter: true },
+  leastShare: { name: '× the mean job count, for the least busy process', higherIsBetter: true },
   connections: { name: 'connections/process', higherIsBetter: false },
   deadlocks: { name: 'deadlocks' },
 }

@@ -7,18 +7,18 @@ import { defineJob, handle } from '../holdfast.mjs'
 import { perSecond, prove } from './shared.mjs'
 
 export const unit = { name: 'ms late p99', higherIsBetter: false }
-/** `jobs`: how many schedules. */
+/** In this scenario, `jobs` is the number of schedules. */
 const SCHEDULES = { memory: 10_000, sqlite: 10_000, redis: 10_000, postgres: 10_000 }
 export const defaults = { concurrency: 10, jobs: SCHEDULES, rate: 100, seconds: 20, runs: 1, warmUp: false }
 export const extra = {
   p50: { name: 'ms late p50', higherIsBetter: false },
-  idleCalls: { name: 'calls/s of a worker while none is due', higherIsBetter: false },
+  idleCalls: { name: 'store calls/s per worker while no schedule is due', higherIsBetter: false },
 }
 
 const AT_ONCE = 100
 /** The maximum time for which an idle worker is observed, and the margin around it. */
 const IDLE_MS = 10_000
-const ROOM_MS = 5_000
+const MARGIN_MS = 5_000
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, Math.max(0, ms)))
 const tick = defineJob('tick')
@@ -35,7 +35,7 @@ async function open({ url, keepCompleted }, onCall) {
   return connectWith({ ...platform, timers: systemTimers, backend, options: { keepCompleted } })
 }
 
-async function makeAll(hf, { jobs: count, rate }, firstAt, name = 's') {
+async function createAll(hf, { jobs: count, rate }, firstAt, name = 's') {
   const every = Math.round((count / rate) * 1_000)
   for (let from = 0; from < count; from += AT_ONCE) {
     const some = Array.from({ length: Math.min(AT_ONCE, count - from) }, (_, index) => from + index)
@@ -47,10 +47,10 @@ async function makeAll(hf, { jobs: count, rate }, firstAt, name = 's') {
 }
 
 /** Estimates the time to create all schedules from a few temporary ones. */
-async function makingMs(hf, options) {
+async function estimateCreationMs(hf, options) {
   const some = { ...options, jobs: Math.min(options.jobs, 2 * AT_ONCE) }
   const startedAt = performance.now()
-  await makeAll(hf, some, Date.now() + 3_600_000, 'probe')
+  await createAll(hf, some, Date.now() + 3_600_000, 'probe')
   const eachMs = (performance.now() - startedAt) / some.jobs
   await Promise.all(Array.from({ length: some.jobs }, (_, index) => hf.unschedule(`probe${index}`)))
   return eachMs * options.jobs
@@ -61,16 +61,16 @@ export async function run(options) {
   const hf = await open(options, () => {
     calls += 1
   })
-  const lookMs = Math.min(IDLE_MS, Math.max(1_000, options.seconds * 500))
-  const firstAt = Date.now() + 1.5 * (await makingMs(hf, options)) + lookMs + ROOM_MS
-  await makeAll(hf, options, firstAt)
+  const observeMs = Math.min(IDLE_MS, Math.max(1_000, options.seconds * 500))
+  const firstAt = Date.now() + 1.5 * (await estimateCreationMs(hf, options)) + observeMs + MARGIN_MS
+  await createAll(hf, options, firstAt)
   const late = []
   const worker = await hf.worker({
     handlers: [handle(tick, (_, { scheduledFor }) => void late.push(Date.now() - scheduledFor.getTime()))],
     concurrency: options.concurrency,
   })
-  const idleMs = Math.min(lookMs, firstAt - Date.now() - ROOM_MS / 2)
-  if (idleMs < 1_000) throw new Error('schedules: making them took longer than it may')
+  const idleMs = Math.min(observeMs, firstAt - Date.now() - MARGIN_MS / 2)
+  if (idleMs < 1_000) throw new Error('schedules: creation was too slow, leaving under 1 s to measure idle calls')
   await sleep(1_000)
   const before = calls
   await sleep(idleMs)

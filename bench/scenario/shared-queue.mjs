@@ -1,4 +1,4 @@
-// Two worker processes that each handle one of two interleaved job types, on one queue and on a queue each.
+// Two worker processes each handle one of two interleaved job types. Compares a shared queue with separate queues.
 import { defineJob } from '../holdfast.mjs'
 import { anyFailed, Child, onTotal } from '../queue/processes.mjs'
 import { costs, inputs, machineTime, open, perSecond, prove } from './shared.mjs'
@@ -8,11 +8,11 @@ export const defaults = { concurrency: 10, jobs: { redis: 100_000, postgres: 40_
 export const extra = {
   serverCpu: costs.serverCpu,
   separate: { name: 'jobs/s on separate queues', higherIsBetter: true },
-  ofSeparate: { name: 'of separate queues', higherIsBetter: true },
-  liveOfSeparate: { name: 'of separate queues with a live producer', higherIsBetter: true },
-  slowOfSeparate: { name: 'of separate queues next to a slow service', higherIsBetter: true },
-  stoppedOfSeparate: { name: 'of separate queues next to a stopped service', higherIsBetter: true },
-  smallOfSeparate: { name: 'of separate queues with small claims', higherIsBetter: true },
+  ofSeparate: { name: '× the throughput of separate queues', higherIsBetter: true },
+  liveOfSeparate: { name: '× separate queues, with a live producer', higherIsBetter: true },
+  slowOfSeparate: { name: '× separate queues, with a slow service', higherIsBetter: true },
+  stoppedOfSeparate: { name: '× separate queues, with a stopped service', higherIsBetter: true },
+  smallOfSeparate: { name: '× separate queues, with small claims', higherIsBetter: true },
 }
 
 const JOBS = [defineJob('first'), defineJob('second')]

@@ -29,7 +29,7 @@ export function prove(what, done, expected) {
   if (done !== expected) throw new Error(`${what}: ${done} of ${expected} jobs were done`)
 }
 
-/** Milliseconds of a clock that all processes of a machine share. */
+/** The time in milliseconds on a monotonic clock that all processes on the machine share. */
 export const machineTime = () => Number(process.hrtime.bigint()) / 1e6
 
 export const perSecond = (count, ms) => (count / ms) * 1_000
@@ -54,10 +54,10 @@ export async function timed(options, body) {
   return { value: perSecond(options.jobs, elapsed), extra }
 }
 
-/** The figures of `measured`; which of them there are depends on the store. */
+/** The units of the figures that `measured` returns. Each store reports only some of them. */
 export const costs = {
   nodeCpu: { name: 'µs of Node CPU/job', higherIsBetter: false },
   serverCpu: { name: 'µs of server CPU/job', higherIsBetter: false },
   walBytes: { name: 'bytes of write-ahead log/job', higherIsBetter: false },
-  slowScripts: { name: 'scripts over 5 ms a run' },
+  slowScripts: { name: 'scripts over 5 ms per run' },
 }

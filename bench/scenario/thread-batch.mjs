@@ -5,7 +5,7 @@ export const unit = { name: 'jobs/s in batches', higherIsBetter: true }
 export const defaults = { concurrency: 10, jobs: { memory: 30_000, sqlite: 30_000, redis: 30_000, postgres: 30_000 } }
 export const extra = {
   single: { name: 'jobs/s as single jobs', higherIsBetter: true },
-  speedup: { name: 'times the throughput of single jobs', higherIsBetter: true },
+  speedup: { name: '× the throughput of single jobs', higherIsBetter: true },
 }
 
 const module = new URL('../thread/noop.mjs', import.meta.url)

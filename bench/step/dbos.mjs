@@ -7,11 +7,11 @@ import { peerVersion } from '../setup.mjs'
 import { stepRate, wakeTimes } from './measure.mjs'
 
 const POOL = 20
-const LOOK_MS = 25
+const POLL_MS = 25
 
 export const name = 'dbos'
 export const version = peerVersion('@dbos-inc/dbos-sdk')
-export const settings = `workflows called directly, without a queue; a pool of ${POOL}, LISTEN/NOTIFY, no tracing, errors alone logged; finished workflows stay`
+export const settings = `workflows called directly, without a queue; a pool of ${POOL}, LISTEN/NOTIFY, no tracing, only errors logged; finished workflows are retained`
 
 async function launch({ url }, body) {
   const workflow = DBOS.registerWorkflow(body, { name: 'bench' })
@@ -44,10 +44,10 @@ const runSteps = (options) =>
     return { runAll, close: shutDown }
   })
 
-/** A workflow records the end of its timeout before it waits. */
+/** Waits until all workflows are waiting. Each workflow records its timeout deadline just before it waits. */
 async function untilWaiting({ server, jobs }) {
   const recorded = 'SELECT count(*)::int AS count FROM dbos.operation_outputs'
-  do await sleep(LOOK_MS)
+  do await sleep(POLL_MS)
   while ((await server.query(recorded))[0].count < jobs)
 }
 

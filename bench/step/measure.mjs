@@ -23,12 +23,12 @@ export async function stepRate(options, start) {
 
 /** Signals waiting jobs one at a time, and measures the time until each handler continues. */
 export async function wakeTimes({ jobs, payloadBytes }, start) {
-  let heard = () => {}
-  const side = await start((value) => heard({ value, at: performance.now() }))
+  let onWake = () => {}
+  const side = await start((value) => onWake({ value, at: performance.now() }))
   const times = []
   for (let index = 0; index < jobs; index += 1) {
     const woken = new Promise((resolve) => {
-      heard = resolve
+      onWake = resolve
     })
     const from = performance.now()
     await side.signal(index, inputOf(payloadBytes, index))

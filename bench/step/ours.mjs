@@ -1,14 +1,14 @@
-// Our side of the scenarios with steps.
+// The Holdfast side of the step scenarios.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { handle } from '../holdfast.mjs'
 import { inputOf, noop, open, prove } from '../scenario/shared.mjs'
 import { completed } from '../thread/ours.mjs'
 import { stepRate, wakeTimes } from './measure.mjs'
 
-const LOOK_MS = 25
+const POLL_MS = 25
 const ASLEEP_WITHIN_MS = 120_000
 
-/** A client and a worker for `handler`. No job fails here, so one that does ends the run. */
+/** Starts a client and a worker for `handler`. No job is expected to fail, so a failure ends the run. */
 export async function startWorker(options, handler) {
   const hf = await open(options)
   const worker = await hf.worker({ handlers: [handle(noop, handler)], concurrency: options.concurrency })
@@ -27,7 +27,7 @@ export async function startWorker(options, handler) {
 export async function areAsleep(hf, count, deadline) {
   while (Date.now() < deadline) {
     if ((await hf.stats()).counts.scheduled === count) return Date.now() < deadline
-    await sleep(LOOK_MS)
+    await sleep(POLL_MS)
   }
   return false
 }
@@ -44,7 +44,7 @@ export const runSteps = (options) =>
     return { runAll: (jobs, steps) => completed(worker, jobs, () => enqueue(hf, jobs, steps)), close }
   })
 
-/** Jobs take their steps, if any, and wait for a signal; none of the steps runs again after it. */
+/** Each job runs its steps, if any, and then waits for a signal. Checks that no step runs again after the signal. */
 export async function runSignals(options) {
   const { jobs, steps = 0, payloadBytes } = options
   let done = 0
@@ -54,7 +54,8 @@ export async function runSignals(options) {
       woke(await ctx.waitFor('go', { timeout: '1h' }))
     })
     const waiting = await enqueue(hf, jobs, steps)
-    if (!(await areAsleep(hf, jobs, Date.now() + ASLEEP_WITHIN_MS))) throw new Error('not all jobs came to their wait')
+    if (!(await areAsleep(hf, jobs, Date.now() + ASLEEP_WITHIN_MS)))
+      throw new Error('timed out waiting for all jobs to be suspended')
     return { signal: (index, value) => hf.signal(waiting[index].id, 'go', value), close }
   })
   prove(options.scenario, done, jobs * steps)

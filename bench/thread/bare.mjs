@@ -1,4 +1,5 @@
-// A bare piscina: the same module, the same number of threads and of tasks in flight, the same payload.
+// The baseline for the thread scenarios: Piscina without Holdfast. It uses the same handler module, thread count,
+// concurrency and payload.
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { Piscina } from 'piscina'
@@ -8,7 +9,7 @@ export const name = 'piscina'
 export const version = JSON.parse(
   readFileSync(new URL('../../node_modules/piscina/package.json', import.meta.url), 'utf8'),
 ).version
-export const settings = 'atomics disabled, one task a thread at a time, threads = concurrency'
+export const settings = 'atomics disabled, one task per thread at a time, threads = concurrency'
 
 export async function runBare(options, module) {
   const pool = new Piscina({

@@ -1,4 +1,4 @@
-// Our side of the scenarios with handler threads: the handler threads are up before the clock starts. Like the peer in
+// The Holdfast side of the thread scenarios. Handler threads start before timing begins. Like the peer in
 // ../peer/queue.mjs, the worker serves one queue, which is paused and filled after the warm-up.
 import { inThread } from '../holdfast.mjs'
 import { fill, noop, open, perSecond, prove } from '../scenario/shared.mjs'
@@ -22,7 +22,7 @@ export async function runInThreads(options, module, threadOptions = {}) {
   return perSecond(options.jobs, elapsed)
 }
 
-/** Calls `start` and waits until the ends of so many jobs are stored. */
+/** Calls `start` and waits until the worker has stored `count` completions. */
 export async function completed(worker, count, start) {
   let done = 0
   const all = new Promise((resolve) => {

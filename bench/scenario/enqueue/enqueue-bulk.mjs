@@ -1,4 +1,4 @@
-// enqueueMany in batches of 1000.
+// Measures the throughput of `enqueueMany` with batches of 1,000 jobs.
 import { costs, inputOf, noop, open, prove, timed } from '../shared.mjs'
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }

@@ -1,4 +1,4 @@
-// Many callers enqueue at once, each waiting for its own answer.
+// Measures enqueue throughput with many concurrent callers. Each caller awaits one enqueue at a time.
 import { costs, inputOf, noop, open, prove, timed } from '../shared.mjs'
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }

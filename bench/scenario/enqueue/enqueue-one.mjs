@@ -1,4 +1,4 @@
-// One awaited enqueue after another.
+// Measures enqueue throughput with a single caller that awaits each call.
 import { costs, inputOf, noop, open, prove, timed } from '../shared.mjs'
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }

@@ -1,5 +1,5 @@
-// Many callers enqueue unique jobs at once, each waiting for its own answer. Half of the calls have a new key and create
-// a job. The other half repeat the key of an earlier call and are dropped.
+// Many concurrent callers enqueue unique jobs, each awaiting one call at a time. Half of the calls have a new key and
+// create a job. The other half repeat the key of an earlier call and are dropped.
 import { costs, inputOf, noop, open, prove, timed } from '../shared.mjs'
 
 export { defaults, unit } from './enqueue-concurrent.mjs'

@@ -1,4 +1,4 @@
-// A table of the user's and a connection of the user's own, for transactions with one row each.
+// An application table and an application connection, for transactions that insert one row each.
 import { inputOf } from '../shared.mjs'
 
 async function onPostgres({ url, server, payloadBytes }) {
@@ -18,7 +18,7 @@ async function onPostgres({ url, server, payloadBytes }) {
   }
 }
 
-/** In the file of the jobs: SQLite has no transaction over two files in WAL mode. */
+/** Uses the same file as the jobs, because in WAL mode a transaction is not atomic across two files. */
 async function onSqlite({ url, payloadBytes }) {
   const { default: Database } = await import('better-sqlite3')
   const client = new Database(url.slice('sqlite:'.length))

@@ -9,7 +9,7 @@ const handler = handle(defineJob('tokens'), async ({ count, pad }, ctx) => {
   await ctx.emit({ index: -1 })
   await new Promise((resolve) => process.once('message', resolve))
   for (let index = 0; index < count; index += 1) {
-    // The interval varies, so that it cannot stay in step with a poll.
+    // The interval varies, so that it cannot synchronize with a polling interval.
     await setTimeout(10 + ((index * 7) % 21))
     await ctx.emit({ index, pad, at: machineTime() })
   }

@@ -1,4 +1,5 @@
-// Jobs wait for a signal and their worker is idle: time from `hf.signal` to the next line of the handler, one job at a time, in one process.
+// Measures the latency from `hf.signal` until the waiting handler continues. Jobs are signalled one at a time, from the
+// same process as the idle worker.
 export { runSignals as run } from '../../step/ours.mjs'
 export { extra, unit } from '../latency.mjs'
 

@@ -6,16 +6,16 @@ import { fill, perSecond, prove } from '../shared.mjs'
 export const unit = { name: 'jobs/s', higherIsBetter: true }
 export const defaults = { concurrency: 100, jobs: 100_000, runs: 3 }
 export const extra = {
-  asleep: { name: 'jobs/s enqueued and put to sleep', higherIsBetter: true },
-  firstMs: { name: 'ms until the first one goes on', higherIsBetter: false },
+  asleep: { name: 'jobs/s enqueued and suspended', higherIsBetter: true },
+  firstMs: { name: 'ms until the first job resumes', higherIsBetter: false },
 }
-const ROOM_MS = 300
+const MARGIN_MS = 300
 const TRIES = 6
 
 /** The wake-up time is chosen up front and must be after the last job is suspended. Each round adjusts it. */
 let msToSleep = 0.3
 
-/** Null when the instant came too soon. */
+/** Returns null if the wake-up time came before all jobs were suspended. */
 async function round(options) {
   const { jobs, payloadBytes } = options
   let dueAt
@@ -27,7 +27,7 @@ async function round(options) {
     done += 1
   })
   const startedAt = Date.now()
-  dueAt = startedAt + Math.ceil(1.3 * msToSleep * jobs) + ROOM_MS
+  dueAt = startedAt + Math.ceil(1.3 * msToSleep * jobs) + MARGIN_MS
   let wereAsleep = false
   await completed(worker, jobs, async () => {
     await fill(hf, jobs, payloadBytes)
@@ -45,5 +45,5 @@ export async function run(options) {
     const result = await round(options)
     if (result !== null) return result
   }
-  throw new Error('sleepers: they were never all asleep before they were due')
+  throw new Error('sleepers: in every attempt, the wake-up time came before all jobs were suspended')
 }

@@ -1,4 +1,4 @@
-// One job of 1,000 steps (--steps): each step has a call to the store to itself.
+// Measures one job with 1,000 steps (--steps). No other job runs, so every step needs its own store call.
 export { extra, run, unit } from './steps.mjs'
 
 export const defaults = { concurrency: 1, jobs: 1, steps: 1_000 }

@@ -1,4 +1,4 @@
-// 100 jobs at once, each of 100 steps (--steps) one after another, whose results have the size of --payload.
+// Measures 100 concurrent jobs with 100 sequential steps each (--steps). --payload sets the size of each step result.
 export { stepCosts as extra } from '../../step/measure.mjs'
 export { runSteps as run } from '../../step/ours.mjs'
 

@@ -106,5 +106,5 @@ async function onSqlite({ url }) {
 
 const BARE = { redis: onRedis, postgres: onPostgres, sqlite: onSqlite }
 
-/** null: the store has no commands of its own. */
+/** Returns null for the memory store, which has no native commands to compare with. */
 export const bareStream = async (options) => (await BARE[options.store]?.(options)) ?? null

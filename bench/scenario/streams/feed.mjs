@@ -3,7 +3,7 @@
 import { connect, handle } from '../../holdfast.mjs'
 import { fill, noop, prove, timed } from '../shared.mjs'
 
-export const unit = { name: 'jobs/s with the feed of ends', higherIsBetter: true }
+export const unit = { name: 'jobs/s with the feed of finished jobs', higherIsBetter: true }
 export const defaults = {
   concurrency: 100,
   jobs: { memory: 50_000, sqlite: 20_000, redis: 50_000, postgres: 20_000 },
@@ -11,12 +11,12 @@ export const defaults = {
 }
 export const extra = {
   off: { name: 'jobs/s without the feed', higherIsBetter: true },
-  endsOfOff: { name: 'with the ends, as a share of that', higherIsBetter: true },
-  allOfOff: { name: 'with all changes, as a share of that', higherIsBetter: true },
-  offCpu: { name: 'µs of CPU/job without, Node and server', higherIsBetter: false },
-  endsCpu: { name: 'µs of CPU/job with the ends, Node and server', higherIsBetter: false },
+  endsOfOff: { name: '× the throughput without the feed, for finished jobs only', higherIsBetter: true },
+  allOfOff: { name: '× the throughput without the feed, for all changes', higherIsBetter: true },
+  offCpu: { name: 'µs of CPU/job without the feed, Node and server', higherIsBetter: false },
+  endsCpu: { name: 'µs of CPU/job with the feed of finished jobs, Node and server', higherIsBetter: false },
 }
-const EVENTS_A_JOB = { off: 0, ends: 1, all: 3 }
+const EVENTS_PER_JOB = { off: 0, ends: 1, all: 3 }
 
 const eventsIn = async (hf) =>
   (await hf.streams()).flatMap(({ partitions }) => partitions).reduce((sum, { end }) => sum + end, 0)
@@ -33,7 +33,7 @@ async function processWith(changes, options) {
   const { value, extra } = await timed(options, async () => {
     await hf.runUntilEmpty({ handlers: [count], concurrency })
     // A job that is released and claimed again has more events.
-    const least = jobs * EVENTS_A_JOB[changes]
+    const least = jobs * EVENTS_PER_JOB[changes]
     prove('feed', Math.min(await eventsIn(hf), least), least)
   })
   prove('feed', done, jobs)

@@ -1,8 +1,9 @@
-// Reading, lag and pruning in a stream of 10,000 events, and in the same once it has `--jobs` more: the medians of 50 calls, and long over short.
+// Times `read`, `lag` and `prune` on a stream of 10,000 events, and again after --jobs more events are published. Each
+// time is the median of 50 calls. The result is the largest ratio of long stream to short stream.
 import { connect } from '../../holdfast.mjs'
 import { prove } from '../shared.mjs'
 
-export const unit = { name: 'times as long as with 10,000 events, the worst of three', higherIsBetter: false }
+export const unit = { name: '× the time with 10,000 events (worst of three operations)', higherIsBetter: false }
 const EVENTS = 1_000_000
 export const defaults = {
   concurrency: 1,
@@ -13,7 +14,7 @@ export const defaults = {
 const CALLS = ['read', 'lag', 'prune']
 export const extra = Object.fromEntries(
   CALLS.flatMap((call) =>
-    ['Short', 'Long'].map((size) => [call + size, { name: `ms a ${call}`, higherIsBetter: false }]),
+    ['Short', 'Long'].map((size) => [call + size, { name: `ms per ${call} call`, higherIsBetter: false }]),
   ),
 )
 const SHORT = 10_000

@@ -11,8 +11,8 @@ export const defaults = {
   jobs: { memory: 100_000, sqlite: 50_000, redis: 50_000, postgres: 50_000 },
   runs: 3,
 }
-const bareRate = (what) => ({ name: `${what}/s by bare commands` })
-const share = (what) => ({ name: `${what}, as a share of the rate of bare commands`, higherIsBetter: true })
+const bareRate = (what) => ({ name: `${what}/s with native commands` })
+const share = (what) => ({ name: `× the rate with native commands (${what})`, higherIsBetter: true })
 export const extra = {
   publishBare: bareRate('events published'),
   publishOfBare: share('published'),
@@ -47,11 +47,11 @@ async function rateOf(count, body) {
 
 async function inBatches({ jobs, payloadBytes }, publish) {
   let done = 0
-  for (let turn = 0; done < jobs; turn += 1) {
+  for (let batchIndex = 0; done < jobs; batchIndex += 1) {
     const values = Array.from({ length: Math.min(BATCH, jobs - done) }, (_, index) =>
       inputOf(payloadBytes, done + index),
     )
-    await publish(values, turn % PARTITIONS)
+    await publish(values, batchIndex % PARTITIONS)
     done += values.length
   }
   return done
@@ -70,7 +70,7 @@ async function readAll(read) {
   return done
 }
 
-/** Each action by Holdfast. */
+/** The measured actions, implemented with Holdfast. */
 function ours(hf, stream, options) {
   return {
     publish: () =>
@@ -104,7 +104,7 @@ function ours(hf, stream, options) {
   }
 }
 
-/** Each action by the commands of the store. */
+/** The same actions, implemented with native store commands. */
 const theirs = (bare, options) => ({
   publish: () => inBatches(options, (values, partition) => bare.publish(partition, values)),
   read: () => readAll(bare.read),

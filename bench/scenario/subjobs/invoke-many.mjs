@@ -1,5 +1,5 @@
-// One job fans out to 1,000 sub-jobs that return their index, and reads the results. The fan-outs run one after another,
-// and the time includes deleting all jobs.
+// One job fans out to 1,000 sub-jobs that return their index, and reads the results. The fan-outs run one after
+// another, and the time includes deleting all jobs.
 import { defineJob, handle } from '../../holdfast.mjs'
 import { inputs, open, perSecond, prove } from '../shared.mjs'
 
