@@ -104,6 +104,17 @@ it('a claim that gives up waiting takes no jobs from its later queues', async ()
   })
 })
 
+it('a claim that gives up waiting leaves the jobs of a later topic for the next claim', async () => {
+  const changes = [{ topic: 'orders', partitions: 1, kind: 'register' as const }]
+  await store.backend.call('topic.describe', { changes, backlogs: null })
+  const ids = await store.add(1, () => ({ queue: 'orders', keyHash: 0 }))
+  const request = { limit: LARGE, queues: ['default', 'orders'], partitions: { orders: [0] }, leaseMs: SHORT_LEASE_MS }
+  await whileLocked(async () => {
+    expect(await grantOf(store.backend, request)).toEqual({ jobs: [], more: true, dueInMs: null, deadlined: [] })
+  })
+  expect(idsOf(await claim(store.backend, request))).toEqual(ids)
+})
+
 it('counts the wait in the time until the next job is due', async () => {
   await store.add(1, () => ({ delayMs: 60_000 }))
   await whileLocked(async () => {

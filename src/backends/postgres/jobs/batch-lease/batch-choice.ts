@@ -6,15 +6,12 @@
  *   Other jobs can have large payloads, and concurrent claims do not compete for them.
  */
 import type { Claim, ClaimResult, Reply, Request } from '../../../protocol/index.ts'
-import { change, type Plan } from '../../../sql/plan.ts'
+import type { Plan } from '../../../sql/plan.ts'
+import { type LockingClaim, withLock } from './claim-lock.ts'
 import { batchMemberOf } from './token.ts'
 
 /** A claim that leases its plain jobs as a batch if it has at least `batchMin` of them. */
-export type BatchingClaim = Claim & {
-  readonly batchMin?: number
-  /** How long the claim waits for the claim lock. Without it, the claim takes no lock. */
-  readonly lockWaitMs?: number
-}
+export type BatchingClaim = LockingClaim & { readonly batchMin?: number }
 
 type AckAndClaim = (request: Request<'job.ackAndClaim'>) => Plan<Reply<'job.ackAndClaim'>>
 
@@ -27,9 +24,6 @@ type Finding = 'short' | 'unsuited'
 /** Limits the memory of a process that keeps using new queue names. */
 const QUEUES_MAX = 10_000
 const AVERAGE_PAYLOAD_BYTES_MAX = 2048
-const LOCK_WAIT_MS_MAX = 1000
-/** The lease starts before the wait. */
-const LOCK_WAIT_FRACTION_OF_LEASE = 0.25
 
 /** Adds `batchMin` to the claims of `ackAndClaim`. A `batchMin` of 1 applies to every claim, and null to none. */
 export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): AckAndClaim {
@@ -38,9 +32,7 @@ export function withBatches(ackAndClaim: AckAndClaim, batchMin: number | null): 
   const choose = (claim: Claim): BatchingClaim => {
     const found = claim.queues.map((queue) => findings.get(queue))
     if (found.every((finding) => finding === 'short')) return claim
-    if (found.includes('unsuited')) return { ...claim, batchMin }
-    const lockWaitMs = Math.min(LOCK_WAIT_MS_MAX, claim.leaseMs * LOCK_WAIT_FRACTION_OF_LEASE)
-    return { ...claim, batchMin, lockWaitMs }
+    return { ...(found.includes('unsuited') ? claim : withLock(claim)), batchMin }
   }
   return function* (request) {
     const reply = yield* ackAndClaim({ ...request, claims: request.claims.map(choose) })
@@ -67,7 +59,3 @@ function findingOf({ jobs, more }: ClaimResult, batchMin: number): Finding | nul
   const isLarge = bytes > jobs.length * AVERAGE_PAYLOAD_BYTES_MAX
   return isLarge || (jobs.length >= batchMin && members < jobs.length / 2) ? 'unsuited' : null
 }
-
-/** Waits for an earlier send of a resent claim, which may still be waiting for the claim lock. */
-export const awaitOriginal = ({ workerId, nonce }: Claim): Plan<number> =>
-  change('batch_await_original', [{ worker_id: workerId, nonce, wait_ms: 2 * LOCK_WAIT_MS_MAX }])

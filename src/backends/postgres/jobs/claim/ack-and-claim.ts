@@ -1,6 +1,6 @@
 /**
  * Adds topics to ack-and-claim: claims the head (the first job) of each topic partition as well as jobs from ordinary
- * queues. A request without topics goes straight to `claim.ts`.
+ * queues, which `claim.ts` handles.
  */
 
 import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
@@ -11,30 +11,23 @@ import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../
 import { ackAndClaimQueues, claimArgs, claimQueues, leasePicked } from './claim.ts'
 import { type AckAndClaimRow, readClaimResult } from './claim-result.ts'
 
-export const ackAndClaim = (request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> =>
-  request.claims.some(({ partitions }) => partitions !== undefined)
-    ? ackAndClaimWithTopics(request)
-    : ackAndClaimQueues(request)
-
-function* ackAndClaimWithTopics({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+export function* ackAndClaim({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
   // The acks commit before topics are claimed, so the next job of each partition is already its head.
   const queues = claims.map((claim) => (isTopicFirst(claim) ? { ...claim, limit: 0 } : claim))
-  const { claimResults, ...acked } = yield* ackAndClaimQueues({ acks, claims: queues, resend })
-  const resultsWithTopics: ClaimResult[] = []
-  for (const [index, queueResult] of claimResults.entries()) {
+  const { claimResults: outcomes, ...acked } = yield* ackAndClaimQueues({ acks, claims: queues, resend })
+  const claimResults: ClaimResult[] = []
+  for (const [index, { hasLockTimedOut, ...queueResult }] of outcomes.entries()) {
     const claim = claims[index]
     const isAlreadyLeased = resend && queueResult.jobs.length > 0
-    resultsWithTopics.push(
-      claim === undefined || isAlreadyLeased || 'hasLockTimedOut' in queueResult
-        ? queueResult
-        : yield* claimTopics(claim, queueResult),
-    )
+    const isComplete = claim?.partitions === undefined || isAlreadyLeased || hasLockTimedOut
+    claimResults.push(isComplete ? queueResult : yield* claimTopics(claim, queueResult))
   }
-  return { ...acked, claimResults: resultsWithTopics }
+  return { ...acked, claimResults }
 }
 
 /** Whether the claim lists a topic first and also has ordinary queues, which are then served after the topics. */
 function isTopicFirst(claim: Claim): boolean {
+  if (claim.partitions === undefined) return false
   const [isFirst, ...laterAreTopics] = claim.queues.map((queue) => requestedPartitions(claim, queue) !== null)
   return isFirst === true && laterAreTopics.includes(false)
 }

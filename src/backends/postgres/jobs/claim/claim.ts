@@ -5,7 +5,7 @@
  */
 
 import type { JobId } from '../../../../core/job.ts'
-import type { Claim, ClaimedJob, ClaimResult, Reply, Request, Throttle } from '../../../protocol/index.ts'
+import type { Claim, ClaimedJob, Reply, Request, Throttle } from '../../../protocol/index.ts'
 import { ByteLimit } from '../../../shared/claim-bytes.ts'
 import { finishedParentsField } from '../../../sql/dependencies/child.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
@@ -15,7 +15,8 @@ import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
 import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
 import { atomically, change, type Plan, type Row, read } from '../../../sql/plan.ts'
-import { awaitOriginal, type BatchingClaim } from '../batch-lease/batch-choice.ts'
+import type { BatchingClaim } from '../batch-lease/batch-choice.ts'
+import { awaitOriginal, withoutWait } from '../batch-lease/claim-lock.ts'
 import { spillHeldBy } from '../batch-lease/spill.ts'
 import { type Acknowledged, acknowledge } from './ack.ts'
 import { type AckAndClaimRow, type ClaimStatement, type QueueClaimOutcome, readClaimResult } from './claim-result.ts'
@@ -23,15 +24,15 @@ import { type AckAndClaimRow, type ClaimStatement, type QueueClaimOutcome, readC
 /** When to check again if the only due jobs are locked by another session. */
 const LOCKED_RECHECK_MS = 100
 
-export function* ackAndClaimQueues({
-  acks,
-  claims,
-  resend,
-}: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>> {
+interface QueuesReply extends Reply<'job.ackAndClaim'> {
+  readonly claimResults: readonly QueueClaimOutcome[]
+}
+
+export function* ackAndClaimQueues({ acks, claims, resend }: Request<'job.ackAndClaim'>): Plan<QueuesReply> {
   const [claim] = claims
   const sharesStatement = claim !== undefined && claims.length === 1 && !resend
   const acked = yield* acknowledge(acks, sharesStatement ? claimArgs(withoutWait(claim), claim.limit, false) : null)
-  const claimResults: ClaimResult[] = []
+  const claimResults: QueueClaimOutcome[] = []
   if (claim !== undefined && acked.claimRows !== null)
     claimResults.push(yield* continueClaim(claim, acked.claimRows, acked))
   else
@@ -40,19 +41,12 @@ export function* ackAndClaimQueues({
   return { ackResults: acked.ackResults, claimResults, ...finishedParentsField(acked.finishedParents) }
 }
 
-/**
- * A statement with acks does not wait for the claim lock, because the rows that it has locked would block the worker's
- * own lease renewals. If the lock is taken, the claim is repeated after the acks have committed.
- */
-const withoutWait = (claim: BatchingClaim): BatchingClaim =>
-  claim.lockWaitMs === undefined ? claim : { ...claim, lockWaitMs: 0 }
-
 /** Continues a claim whose first statement also finished jobs. */
 function* continueClaim(
   claim: Claim,
   rows: readonly AckAndClaimRow[],
   { hasReleasedAfterClaim }: Acknowledged,
-): Plan<ClaimResult> {
+): Plan<QueueClaimOutcome> {
   const first = yield* readClaimResult(rows)
   const { hasLockTimedOut, jobs } = first.result
   if (first.isBlocked || hasLockTimedOut || (hasReleasedAfterClaim && jobs.length === 0))
@@ -93,7 +87,7 @@ export const claimArgs = (
  * Runs one claim. `leased` lists the jobs that an earlier send of the same claim leased. If there are any, no more are
  * claimed.
  */
-export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<ClaimResult> {
+export function* claimQueues(claim: Claim, leased: readonly ClaimedJob[]): Plan<QueueClaimOutcome> {
   const limit = leased.length > 0 ? 0 : claim.limit
   const first = yield* claimOnce(claimArgs(claim, limit, false))
   if (!first.isBlocked) {
