@@ -200,7 +200,8 @@ export function runOptions(values, { defaults }, peer) {
   const runs = Number(values.runs ?? Math.min(defaults.runs ?? 5, values.quick ? 3 : Infinity))
   for (const [name, value] of [...Object.entries(options), ['runs', runs]]) {
     if (typeof value !== 'number' || name === 'keepCompleted') continue
-    if (!Number.isInteger(value) || value < 1) usage(`--${name} must be a whole number above 0`)
+    if (!Number.isInteger(value) || value < 1)
+      usage(`--${name === 'payloadBytes' ? 'payload' : name} must be a whole number above 0`)
   }
   return { options, runs, rounds: roundsOf(values) }
 }

@@ -42,16 +42,23 @@ async function startServer(options) {
 
 async function useServer(url) {
   const admin = new Redis(url)
-  if ((await admin.dbsize()) > 0) throw new Error('--url must name an empty server, because the benchmark flushes it')
-  return { url, admin, stop: async () => {} }
+  // FLUSHALL empties every database, not just the one that the URL selects.
+  const [database] = /^db\d+/m.exec(await admin.info('keyspace')) ?? []
+  if (database !== undefined) {
+    admin.disconnect()
+    throw new Error(`--url must name an empty server, because the benchmark flushes it, but ${database} has keys`)
+  }
+  const slowLogSettings = await admin.config('GET', 'slowlog-*')
+  return { url, admin, stop: async () => {}, restore: () => admin.config('SET', ...slowLogSettings) }
 }
 
 /** A Redis server, with the statistics that scenarios read before and after a measurement. */
 export class Server {
-  constructor({ url, admin, stop }, fsync) {
+  constructor({ url, admin, stop, restore }, fsync) {
     this.url = url
     this.admin = admin
     this.stopProcess = stop
+    this.restore = restore
     this.fsync = fsync
   }
 
@@ -113,6 +120,7 @@ export class Server {
   }
 
   async stop() {
+    await this.restore?.()
     this.admin.disconnect()
     await this.stopProcess()
   }

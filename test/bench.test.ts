@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { Redis } from 'ioredis'
 import { expect, onTestFinished, test } from 'vitest'
 import { BOUNDS } from '../bench/all/bounds.mjs'
 import { figure, isBelowTarget } from '../bench/all/figure.mjs'
@@ -11,6 +12,8 @@ import { filesOf, KEY_ROWS, RESULT } from '../bench/all/page.mjs'
 import { argumentsOf, PLAN } from '../bench/all/plan.mjs'
 import { readOptions, STORES } from '../bench/options.mjs'
 import { SCENARIO_FILES } from '../bench/scenarios.mjs'
+import { Server } from '../bench/server.mjs'
+import { RedisServer } from './support/servers/redis-server.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
@@ -44,6 +47,23 @@ test('a target is missed if any of its figures is out of range or absent', () =>
   expect(missed).toEqual([false, true, true, true, true])
   expect([100, 101].map((under) => isBelowTarget({ target: { under } }, report))).toEqual([true, false])
   expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.64', '4.82', '1 k', '108 k', '1.23 M'])
+})
+
+test('--url rejects a Redis server with keys in any database, and restores the settings of an empty one', async () => {
+  const redis = await RedisServer.start()
+  const other = new Redis(redis.url, { db: 3 })
+  onTestFinished(async () => {
+    other.disconnect()
+    await redis.stop()
+  })
+  const settings = await other.config('GET', 'slowlog-*')
+  const server = await Server.open({ url: redis.url })
+  await server.clear()
+  await server.stop()
+  expect(await other.config('GET', 'slowlog-*')).toEqual(settings)
+
+  await other.set('order', '1')
+  await expect(Server.open({ url: redis.url })).rejects.toThrow('db3 has keys')
 })
 
 test('failed rows are reported, do not affect other rows, and can be rerun', { timeout: 120_000 }, () => {

@@ -55,6 +55,7 @@ export async function heldXmin(module, options) {
   await sleep(WARM_UP_MS)
   const holder = await holdSnapshot(options.url)
   const heldAt = performance.now()
+  const doneBefore = flow.done
   const diedBefore = await sumOf(options.server, 'died')
   const parts = { flow, claims, server: options.server }
   const first = await windowOf(options.seconds * 1_000, parts)
@@ -62,6 +63,7 @@ export async function heldXmin(module, options) {
   while ((await sumOf(options.server, 'died')) - diedBefore < options.dead) await sleep(POLL_MS)
   const last = await windowOf(options.seconds * 1_000, parts)
   const heldSeconds = (performance.now() - heldAt) / 1_000
+  const doneWhileHeld = flow.done - doneBefore
   await holder.query('COMMIT')
   await holder.end()
   await flow.drain(DRAIN_MS)
@@ -76,7 +78,7 @@ export async function heldXmin(module, options) {
       firstRate: first.jobsPerSecond,
       lastRate: last.jobsPerSecond,
       dead: last.deadAfter,
-      deadPerJob: last.deadAfter / flow.done,
+      deadPerJob: last.deadAfter / doneWhileHeld,
       heldSeconds,
     },
     detail: { first, last },

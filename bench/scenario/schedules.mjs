@@ -28,9 +28,9 @@ async function open({ url, keepCompleted }, onCall) {
   const platform = { clock: systemClock, random: systemRandom, warn: () => {}, openDeadlineMs: 10_000 }
   const backend = await openBackend(url, { ...platform, namespace: 'default' })
   const { call } = backend
-  backend.call = (type, request) => {
+  backend.call = (...args) => {
     onCall()
-    return call.call(backend, type, request)
+    return call.apply(backend, args)
   }
   return connectWith({ ...platform, timers: systemTimers, backend, options: { keepCompleted } })
 }

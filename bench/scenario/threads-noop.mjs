@@ -5,5 +5,8 @@ import { runInThreads } from '../thread/ours.mjs'
 export const unit = { name: 'jobs/s', higherIsBetter: true }
 export const defaults = { concurrency: 10, jobs: { memory: 30_000, sqlite: 30_000, redis: 30_000, postgres: 30_000 } }
 
+/** Jobs per thread before timing starts. */
+export const WARM_UPS = 50
+
 export const run = (options) =>
-  runInThreads({ ...options, warmUps: 50 }, new URL('../thread/noop.mjs', import.meta.url))
+  runInThreads({ ...options, warmUps: WARM_UPS }, new URL('../thread/noop.mjs', import.meta.url))

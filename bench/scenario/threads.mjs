@@ -4,4 +4,8 @@ import { runInThreads } from '../thread/ours.mjs'
 export const unit = { name: 'jobs/s', higherIsBetter: true }
 export const defaults = { concurrency: 2, jobs: { memory: 200, sqlite: 200, redis: 200, postgres: 200 }, warmUp: false }
 
-export const run = (options) => runInThreads({ ...options, warmUps: 2 }, new URL('../thread/cpu.mjs', import.meta.url))
+/** Jobs per thread before timing starts. */
+export const WARM_UPS = 2
+
+export const run = (options) =>
+  runInThreads({ ...options, warmUps: WARM_UPS }, new URL('../thread/cpu.mjs', import.meta.url))

@@ -19,7 +19,7 @@ export async function runBare(options, module) {
     concurrentTasksPerWorker: 1,
     atomics: 'disabled',
   })
-  await Promise.all(Array.from({ length: options.concurrency * 2 }, () => pool.run(null)))
+  await Promise.all(Array.from({ length: options.concurrency * options.warmUps }, () => pool.run(null)))
   let next = 0
   let done = 0
   const caller = async () => {
