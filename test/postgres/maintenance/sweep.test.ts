@@ -3,7 +3,7 @@
  * measured in pages read. The sweep must remove them and change nothing else.
  */
 import type { Client } from 'pg'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { sessionSettings } from '#dist/src/backends/postgres/connection/own-pool.js'
@@ -228,17 +228,32 @@ it('a slow claim starts a sweep, at most once per interval', async () => {
   expect(await tell(50)).toBe(2)
 })
 
-it('does not measure a table if the server estimates far too many live rows for a sweep', async () => {
-  const measures = async (estimated_live: number): Promise<boolean> => {
-    let hasMeasured = false
-    const query = async () => ({ rows: [{ size: 2 ** 30, is_permitted: true, estimated_live }], count: 1 })
-    const transaction = async () => {
-      hasMeasured = true
-      return { size: 0, live: 0, bytes: 0 }
-    }
-    const facts = { defaultIsolation: 'read committed' }
-    await new Sweep({ query, transaction, facts } as never, 'holdfast', { monotonic: () => 0 }).run()
-    return hasMeasured
+it('checks again soon after a sweep, and less often with each check that does not sweep', async () => {
+  let now = 0
+  const checkedAt: number[] = []
+  const timed = new Sweep({} as never, 'holdfast', { monotonic: () => now })
+  timed.run = async () => {
+    checkedAt.push(now)
+    return now === 0 || now === 35_000
   }
-  expect([await measures(40_000), await measures(40_001)]).toEqual([true, false])
+  for (; now <= 38_000; now += 500) {
+    timed.recordClaimDuration(10)
+    await Promise.resolve()
+  }
+  expect(checkedAt.map((ms) => ms / 1_000)).toEqual([0, 1, 3, 7, 15, 25, 35, 36, 38])
 })
+
+it('does not measure a long backlog, but sweeps after it even if the statistics still show the backlog', async () => {
+  for (let n = 0; n < 9; n += 1) await add(10_000)
+  const transaction = vi.spyOn(db, 'transaction')
+  expect(await sweep().run()).toBe(false)
+  expect(transaction).not.toHaveBeenCalled()
+
+  await admin.query('ANALYZE holdfast.job')
+  await admin.query('SET track_counts = off; SET session_replication_role = replica; DELETE FROM holdfast.job')
+  await lookFor('statistics that show the backlog', async () => {
+    const { rowCount } = await admin.query("SELECT WHERE pg_stat_get_live_tuples('holdfast.job'::regclass) > 80000")
+    return rowCount === 1 || undefined
+  })
+  expect(await sweep().run()).toBe(true)
+}, 60_000)

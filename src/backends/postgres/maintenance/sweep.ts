@@ -11,9 +11,12 @@ import { resultOrError, SHORT_LOCK_TIMEOUT, unprepared } from './statements.ts'
 
 /** A claim this slow triggers a check. Without dead rows, a claim takes 1 to 2 ms. */
 const SLOW_CLAIM_MS = 10
-/** The delay before the next check: `DELAY_AFTER_SWEEP_MS` after a sweep, and `DELAY_AFTER_CHECK_MS` after a check that did not sweep. */
-const DELAY_AFTER_SWEEP_MS = 1_000
-const DELAY_AFTER_CHECK_MS = 10_000
+/**
+ * The delay between checks is shortest after a sweep, and doubles with each check that does not sweep. It grows
+ * gradually, because a busy table that is too small at one check needs a sweep a moment later.
+ */
+const CHECK_DELAY_MIN_MS = 1_000
+const CHECK_DELAY_MAX_MS = 10_000
 /** Smaller tables are never swept. This is about 12,000 dead rows. */
 const BYTES_MIN = 4 * 1024 * 1024
 /** The minimum ratio of table size to live data. */
@@ -21,15 +24,22 @@ const BLOAT_RATIO_MIN = 4
 /** The most live data to copy while the table is locked. */
 const LIVE_ROWS_MAX = 20_000
 const LIVE_BYTES_MAX = 16 * 1024 * 1024
-/** Above this estimate by the server, the table is not measured. It has a margin, because the estimate can lag. */
+/** Above this estimate, the table is not measured. It has a margin, because the estimate comes from a sample. */
 const ESTIMATED_LIVE_ROWS_MAX = 2 * LIVE_ROWS_MAX
+const SAMPLE_BYTES = 1024 * 1024
 
 /** The sweep reads the whole table, so a sequential scan is the right plan. */
 const ALLOW_SEQUENTIAL_SCAN = 'SET LOCAL enable_seqscan = on'
 
-const INSPECT = `SELECT pg_relation_size(oid) AS size, has_table_privilege(oid, 'TRUNCATE') AS is_permitted,
-  pg_stat_get_live_tuples(oid) AS estimated_live
-FROM pg_catalog.pg_class WHERE oid = 'holdfast.job'::regclass`
+/**
+ * Estimates the live rows from random pages. The server's own estimate (`n_live_tup`) is unusable here: it drifts
+ * upwards with each sweep, because other sessions report their inserts and deletes late.
+ */
+const INSPECT = `SELECT size, has_table_privilege('holdfast.job'::regclass, 'TRUNCATE') AS is_permitted,
+  CASE WHEN size < ${BYTES_MIN} THEN 0 ELSE (
+    SELECT count(*) * size / ${SAMPLE_BYTES} FROM holdfast.job TABLESAMPLE SYSTEM (100.0 * ${SAMPLE_BYTES} / size)
+  ) END AS estimated_live
+FROM pg_relation_size('holdfast.job'::regclass) AS size`
 /**
  * Measures stored sizes without reading TOASTed values. 200 bytes is the estimate for a row's other columns. The scan
  * stops once there are too many live rows for a sweep, because reading a large backlog would slow down the claims.
@@ -69,7 +79,8 @@ interface Measure {
 }
 
 export class Sweep {
-  private nextCheckAt = Number.NEGATIVE_INFINITY
+  private checkedAt = Number.NEGATIVE_INFINITY
+  private checkDelayMs = CHECK_DELAY_MAX_MS
 
   constructor(
     private readonly db: Database,
@@ -81,13 +92,14 @@ export class Sweep {
   recordClaimDuration(durationMs: number): void {
     if (durationMs < SLOW_CLAIM_MS) return
     const now = this.clock.monotonic()
-    if (now < this.nextCheckAt) return
-    this.nextCheckAt = now + DELAY_AFTER_CHECK_MS
+    if (now < this.checkedAt + this.checkDelayMs) return
+    this.checkedAt = now
+    this.checkDelayMs = Math.min(2 * this.checkDelayMs, CHECK_DELAY_MAX_MS)
     this.run().then(
       (hasSwept) => {
-        if (hasSwept) this.nextCheckAt = now + DELAY_AFTER_SWEEP_MS
+        if (hasSwept) this.checkDelayMs = CHECK_DELAY_MIN_MS
       },
-      () => {}, // A later slow claim retries after DELAY_AFTER_CHECK_MS.
+      () => {}, // A later slow claim retries.
     )
   }
 
