@@ -117,7 +117,9 @@ async function writeNames() {
     declarations: readFileSync(join(source, 'index.d.ts'), 'utf8'),
     help: async (...words) => execFileSync(process.execPath, [main, 'help', ...words, '--json'], { encoding: 'utf8' }),
   })
-  save('names.json', `${JSON.stringify(names, null, 2)}\n`)
+  save('names.json', JSON.stringify(names, null, 2))
+  // The lint test checks the format of this file.
+  execFileSync('npx', ['biome', 'format', '--write', join(folder, 'names.json')], { cwd: here })
 }
 
 const { ServerClock } = await load('clock/server-clock.ts')
