@@ -243,7 +243,7 @@ it('checks again soon after a sweep, and less often with each check that does no
   expect(checkedAt.map((ms) => ms / 1_000)).toEqual([0, 1, 3, 7, 15, 25, 35, 36, 38])
 })
 
-it('does not measure a long backlog, but sweeps after it even if the statistics still show the backlog', async () => {
+it('does not measure a long backlog, but sweeps its remainder even if the statistics still show the backlog', async () => {
   for (let n = 0; n < 9; n += 1) await add(10_000)
   const transaction = vi.spyOn(db, 'transaction')
   expect(await sweep().run()).toBe(false)
@@ -251,6 +251,7 @@ it('does not measure a long backlog, but sweeps after it even if the statistics 
 
   await admin.query('ANALYZE holdfast.job')
   await admin.query('SET track_counts = off; SET session_replication_role = replica; DELETE FROM holdfast.job')
+  await add(15_000)
   await lookFor('statistics that show the backlog', async () => {
     const { rowCount } = await admin.query("SELECT WHERE pg_stat_get_live_tuples('holdfast.job'::regclass) > 80000")
     return rowCount === 1 || undefined
