@@ -2,7 +2,7 @@
 // `npm run bench -- --all --page` copies the entries to docs/performance.md, so links are relative to that page.
 export const BOUNDS = {
   'redis/process/100':
-    'Node uses 1.6 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.4 to 7.2 between runs.',
+    'Node uses 1.6 to 1.9 times as much CPU as the Redis server, and both share two cores. The ratio to BullMQ varies from 5.4 to 7.2 between runs.',
   'redis/process/10':
     "Node's main thread is the bottleneck. It uses up to twice as much CPU as the Redis server. Holdfast's throughput is 8 to 12 times that of BullMQ, and the ratio is lowest in the shortest runs.",
   'redis/processes':
@@ -30,7 +30,7 @@ export const BOUNDS = {
   'redis/stream':
     'The Redis server is the bottleneck. In the same run, sending pipelined `XADD` commands without Holdfast is no faster.',
   'redis/feed':
-    "The feed raises the Redis server's work for a job with an empty handler by 60 to 70 %. Two thirds of the increase comes from relaying events to the `$jobs` stream, which takes one `XADD` per event. A script that only sends those commands costs almost three quarters as much as the relay script.",
+    "The feed raises the Redis server's work for a job with an empty handler by 60 to 70 %. Two thirds of the increase comes from relaying events to the `$jobs` stream, which takes one `XADD` per event. A script that only sends those commands costs almost three quarters as much as the relay script. The ratio varies from 0.57 to 0.73 between runs.",
   'redis/steps':
     "Node's main thread uses twice as much CPU as the Redis server. The main thread spends a third of its time on `ctx.step` calls and their promises. Async context hooks take 14 %, and hashing each step's idempotency key takes 4 %.",
   'redis/shared-queue':
@@ -50,7 +50,7 @@ export const BOUNDS = {
   'postgres/fair':
     'A fair queue uses no batch leases, and its claims also update the state of each key. A job costs the server four times as much CPU as in a plain queue.',
   'postgres/stream':
-    'Publishing reaches 0.55 times the rate of bare inserts. The figure varies from 28 k to 32 k between runs.',
+    'Publishing reaches about half the rate of bare inserts. The figure varies from 28 k to 32 k between runs.',
   'postgres/enqueue-concurrent':
     "Node and the server use the same CPU time per job. Holdfast combines concurrent enqueues into one statement, the same one as in postgres/enqueue-bulk. Index updates take 29 % of that statement's time, and the commit adds another eighth.",
   'postgres/enqueue-bulk':
@@ -61,6 +61,8 @@ export const BOUNDS = {
     'The one statement that inserts the job takes two thirds of the added time, and sending it through the driver without any Holdfast code reaches only 0.45 to 0.52 times the bare rate.',
   'postgres/latency':
     "Holdfast sends `NOTIFY` as a separate statement after the commit, so that enqueues never wait for the database-wide notification lock. That extra round trip takes a sixth of the latency. The claim takes 30 %, and is a third slower than Graphile Worker's.",
+  'postgres/held-xmin':
+    'This short run can end before the first [compaction](operations/postgres.md#vacuum-and-long-transactions), so claims skip more and more dead rows. The figure varies from 0.5 to 0.95 between runs. [Full-length runs](#long-runs-and-other-settings) keep their throughput.',
   'postgres/ordered': 'Each claim returns only one job per partition, and a topic uses no batch leases.',
   'postgres/steps':
     "Node uses 2.4 times as much CPU as the server. Node's main thread spends most of its time on `ctx.step` calls and their promises, and a ninth on sending data to the server.",

@@ -26,18 +26,6 @@ export const KEY_ROWS = {
   'postgres/steps': 'PostgreSQL: workflow steps, 100 jobs at once',
 }
 
-/** Maps unit labels that older runs stored in bench/result.json to their current wording. */
-const UNITS = {
-  'times as long as with 10,000 events, the worst of three':
-    '× the time with 10,000 events (worst of three operations)',
-  'jobs/s with the feed of ends': 'jobs/s with the feed of finished jobs',
-  'of the rate of plain inserts, without notifications': '× the rate of plain inserts, without notifications',
-  'of the first rate': '× the initial throughput',
-  'times the claim p99 of the first minute, in the worst minute':
-    '× the claim p99 of the first minute, in the worst minute',
-  'ms to the first data of the slowest screen': 'ms until the slowest screen shows data',
-}
-
 /** The extra figures that the table shows for each scenario. The value replaces the #. */
 const ALSO = {
   process: { nodeCpu: 'Node CPU # µs/job', serverCpu: 'server CPU # µs/job' },
@@ -126,7 +114,7 @@ function cellsOf(row, usual) {
   const unusual = Object.entries(conditionsOf(row)).filter(([key, text]) => text !== usual[key])
   return [
     id,
-    `**${figure(ours.median)}** ${UNITS[unit] ?? unit}`,
+    `**${figure(ours.median)}** ${unit}`,
     peer === undefined ? '' : `${row.isAgainst ? `commit ${peer.version}` : nameOf(peer.name)}: ${figure(peer.median)}`,
     peer === undefined ? '' : figure(ratio),
     targetOf(row),
