@@ -243,6 +243,21 @@ it('checks again soon after a sweep, and less often with each check that does no
   expect(checkedAt.map((ms) => ms / 1_000)).toEqual([0, 1, 3, 7, 15, 25, 35, 36, 38])
 })
 
+it('does not measure a table if the estimate of its live rows is above 40,000', async () => {
+  const measures = async (estimated_live: number): Promise<boolean> => {
+    let hasMeasured = false
+    const query = async () => ({ rows: [{ size: 2 ** 30, is_permitted: true, estimated_live }], count: 1 })
+    const transaction = async () => {
+      hasMeasured = true
+      return { size: 0, live: 0, bytes: 0 }
+    }
+    const facts = { defaultIsolation: 'read committed' }
+    await new Sweep({ query, transaction, facts } as never, 'holdfast', { monotonic: () => 0 }).run()
+    return hasMeasured
+  }
+  expect([await measures(40_000), await measures(40_001)]).toEqual([true, false])
+})
+
 it('does not measure a long backlog, but sweeps its remainder even if the statistics still show the backlog', async () => {
   for (let n = 0; n < 9; n += 1) await add(10_000)
   const transaction = vi.spyOn(db, 'transaction')
