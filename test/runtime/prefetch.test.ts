@@ -1,14 +1,15 @@
 /**
  * Tests prefetching: a worker claims extra jobs while handlers are fast, and releases them when handlers become slow.
  */
-import { connect, defineJob, type Holdfast, handle, type Worker } from 'holdfast'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
+import { beforeEach, describe, expect, it } from 'vitest'
 import type { JobActor } from '#dist/src/actors/attempt/job-actor.js'
 import { ClaimSizeLimiter } from '#dist/src/actors/dispatch/claim-request.js'
-import { Prefetch } from '#dist/src/actors/dispatch/prefetch.js'
+import { MAX_WAIT_MS, Prefetch } from '#dist/src/actors/dispatch/prefetch.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
-import { eventually, type Gate, gate } from '../support/event.ts'
-import { silent } from '../support/silent.ts'
+import type { World } from '../simulation/virtual-time.ts'
+import { type Gate, gate } from '../support/event.ts'
+import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
 const task = defineJob<string>('task')
 
@@ -106,108 +107,103 @@ describe('the prefetch buffer', () => {
 })
 
 describe('a worker whose handlers become slow', () => {
+  let world: World
   let hf: Holdfast
   let slow: Gate
-  let slowStarted: Gate
-  const ran: string[] = []
+  let ran: string[]
 
-  const handler = (name: string) =>
-    handle(task, async (input) => {
+  /** Advances virtual time until `work` settles. */
+  async function settled<T>(work: Promise<T>): Promise<T> {
+    await settledAt(world, work)
+    return work
+  }
+  const pass = (ms: number): Promise<void> => world.run(world.time + ms)
+  const counts = async () => (await settled(hf.stats())).counts
+
+  function start(name: string, prefetch?: number): Promise<Worker> {
+    const handler = handle(task, async (input) => {
       ran.push(`${name} ${input}`)
-      if (input !== 'slow') return
-      slowStarted.open()
-      await slow.passed
+      if (input === 'slow') await slow.passed
     })
-  const start = (name: string, prefetch?: number): Promise<Worker> =>
-    hf.worker({ id: name, handlers: [handler(name)], concurrency: 1, ...(prefetch === undefined ? {} : { prefetch }) })
-  const fill = (): Promise<readonly { readonly id: string }[]> => {
-    const inputs = [...Array(40).fill('fast'), 'slow', ...Array.from({ length: 10 }, (_, index) => `rest ${index}`)]
-    return hf.enqueueMany(inputs.map((input: string) => ({ job: task, input })))
+    return hf.worker({ id: name, handlers: [handler], concurrency: 1, ...(prefetch === undefined ? {} : { prefetch }) })
   }
 
-  beforeEach(async () => {
-    hf = await connect('memory:', { logger: silent })
+  /** Starts a worker, and stops virtual time at the moment when its slow job starts. */
+  async function runUntilSlow(prefetch?: number): Promise<Worker> {
+    const worker = start('first', prefetch)
+    await world.run(world.time + 1_000, () => ran.includes('first slow'))
+    expect(ran.at(-1)).toBe('first slow')
+    return worker
+  }
+
+  const enqueue = (inputs: readonly string[]) => settled(hf.enqueueMany(inputs.map((input) => ({ job: task, input }))))
+  const fill = () =>
+    enqueue([...Array(40).fill('fast'), 'slow', ...Array.from({ length: 10 }, (_, index) => `rest ${index}`)])
+
+  beforeEach(() => {
+    ;({ world, client: hf } = virtualClient(() => ({})))
     slow = gate()
-    slowStarted = gate()
-    ran.length = 0
-  })
-  afterEach(async () => {
-    slow.open()
-    await hf.close()
+    ran = []
   })
 
   it('releases prefetched jobs to another worker without using an attempt', async () => {
     const jobs = await fill()
-    await start('first')
-    await slowStarted.passed
-    expect((await hf.stats()).counts.running).toBeGreaterThan(1)
-    await eventually(async () => (await hf.stats()).counts.running === 1, 'the prefetched jobs are released')
-    await start('second')
-    await eventually(
-      () => ran.filter((entry) => entry.startsWith('second rest')).length === 10,
-      'the second runs the rest',
-    )
-    for (const { id } of jobs.slice(41)) {
-      await eventually(async () => (await hf.get(id))?.state === 'completed', 'it is completed')
-      expect(await hf.get(id)).toMatchObject({ attempts: 1 })
-    }
+    await runUntilSlow()
+    await pass(MAX_WAIT_MS - 1)
+    expect((await counts()).running).toBe(11)
+    await pass(2)
+    expect((await counts()).running).toBe(1)
+    await settled(start('second'))
+    await pass(1_000)
+    expect(ran.filter((entry) => entry.startsWith('second rest'))).toHaveLength(10)
+    for (const { id } of jobs.slice(41))
+      expect(await settled(hf.get(id))).toMatchObject({ state: 'completed', attempts: 1 })
   })
 
   it('does not reclaim released jobs while the slow job runs, however long the backlog is', async () => {
     await fill()
-    await hf.enqueueMany(Array.from({ length: 1_000 }, () => ({ job: task, input: 'later' })))
-    await start('first')
-    await slowStarted.passed
-    await eventually(async () => (await hf.stats()).counts.running === 1, 'the prefetched jobs are released')
-    const since = performance.now()
-    await eventually(async () => {
-      expect((await hf.stats()).counts.running).toBe(1)
-      return performance.now() - since > 200
-    }, 'four times as long as a job may stay prefetched')
+    await enqueue(Array(1_000).fill('later'))
+    await runUntilSlow()
+    await pass(MAX_WAIT_MS)
+    for (let ms = 0; ms < 4 * MAX_WAIT_MS; ms += 1) {
+      await pass(1)
+      expect((await counts()).running).toBe(1)
+    }
   })
 
   it('starts a prefetched job at once in an added slot', async () => {
     await fill()
-    const worker = await start('first')
-    await slowStarted.passed
+    const worker = await runUntilSlow()
     worker.addSlot()
-    await eventually(() => ran.includes('first rest 0'), 'the new slot runs a prefetched job')
+    await pass(0)
+    expect(ran).toContain('first rest 0')
   })
 
-  // A job stays prefetched for only 50 ms. If the machine stalls for longer, the job is released before the cancel, so
-  // the test is retried.
-  it('never runs a prefetched job that was cancelled', { retry: 3 }, async () => {
+  it('never runs a prefetched job that was cancelled', async () => {
     const jobs = await fill()
-    await start('first')
-    await slowStarted.passed
+    await runUntilSlow()
     const last = jobs.at(-1)?.id ?? ''
-    expect(await hf.cancel(last)).toBe('requested')
+    expect(await settled(hf.cancel(last))).toBe('requested')
     slow.open()
-    // Waiting for either final state makes each try fail at once if the job runs, and not at the deadline.
-    await eventually(async () => {
-      const { completed, cancelled } = (await hf.stats()).counts
-      return completed + cancelled === 51
-    }, 'all jobs are finished')
-    expect((await hf.stats()).counts.completed).toBe(50)
-    expect((await hf.get(last))?.state).toBe('cancelled')
+    await pass(1_000)
+    expect(await counts()).toMatchObject({ completed: 50, cancelled: 1 })
+    expect((await settled(hf.get(last)))?.state).toBe('cancelled')
     expect(ran).not.toContain('first rest 9')
   })
 
   it('prefetches nothing with prefetch: 0', async () => {
     await fill()
-    await start('first', 0)
-    await slowStarted.passed
-    expect((await hf.stats()).counts.running).toBe(1)
+    await runUntilSlow(0)
+    expect((await counts()).running).toBe(1)
   })
 
   it('releases prefetched jobs when it stops', async () => {
     await fill()
-    const worker = await start('first')
-    await slowStarted.passed
-    const stopped = worker.stop()
-    await eventually(async () => (await hf.stats()).counts.queued === 10, 'the prefetched jobs are queued again')
+    const stopped = (await runUntilSlow()).stop()
+    await pass(1)
+    expect((await counts()).queued).toBe(10)
     slow.open()
-    await stopped
-    expect((await hf.stats()).counts).toMatchObject({ running: 0, queued: 10, completed: 41 })
+    await settled(stopped)
+    expect(await counts()).toMatchObject({ running: 0, queued: 10, completed: 41 })
   })
 })

@@ -15,15 +15,13 @@ const store = new BatchStore()
 const LARGE = 300
 /** A claim waits for a quarter of the lease. */
 const SHORT_LEASE_MS = 200
+/** The lock's key changes with the server's clock, once in this period. */
+const KEY_PERIOD_MS = 3_000
 
-/** The lock's key changes every 3 s. A test that needs two claims to share the lock starts early in that period. */
-const untilKeyIsNew = () =>
-  lookFor('a new key', async () => {
-    const [row] = await store.server.query('SELECT (extract(epoch FROM now()) * 1000)::bigint % 3000 < 500 AS is_new')
-    return row?.is_new === true || undefined
-  })
-
-/** Runs `during` while a large claim holds the lock, and returns the result of that claim. */
+/**
+ * Runs `during` while a large claim holds the lock, and returns the result of that claim. The server's clock is frozen,
+ * so all claims use the same key.
+ */
 async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<void>): Promise<ClaimResult> {
   await store.server.query(PAUSE_CLAIMS)
   // The application's pool has no lock timeout that would end the pause.
@@ -33,7 +31,7 @@ async function whileLocked(during: (unlock: () => Promise<unknown>) => Promise<v
   const blocker = await store.server.connect()
   try {
     await blocker.query('SELECT pg_advisory_lock(1)')
-    await untilKeyIsNew()
+    store.clock.freeze(store.clock.now())
     const held = grantOf(paused, { workerId: 'holder', limit: LARGE })
     await store.untilWaiting(1)
     await during(() => blocker.query('SELECT pg_advisory_unlock_all()'))
@@ -76,6 +74,7 @@ it('a claim that gives up waiting applies its acks and reports more jobs, and a 
     expect(ackResults).toEqual(acks.map(() => 'applied'))
     expect(at(claimResults, 0)).toMatchObject({ jobs: [], more: true })
     // The holder never finishes, like a worker that has frozen while it receives its reply.
+    store.clock.advance(KEY_PERIOD_MS)
     expect(idsOf(await claimUntilServed(SHORT_LEASE_MS))).toEqual(ids.slice(40))
   })
 })
@@ -117,10 +116,13 @@ it('a claim that gives up waiting leaves the jobs of a later topic for the next 
 
 it('counts the wait in the time until the next job is due', async () => {
   await store.add(1, () => ({ delayMs: 60_000 }))
-  await whileLocked(async () => {
+  await whileLocked(async (unlock) => {
     const { dueInMs: before } = await grantOf(await store.open(), { limit: 0 })
-    const { dueInMs: after } = await grantOf(store.backend, { limit: LARGE, leaseMs: 2_000 })
-    expect(Number(before) - Number(after)).toBeGreaterThanOrEqual(500)
+    const waiting = grantOf(store.backend, { limit: LARGE })
+    await store.untilWaiting(2)
+    store.clock.advance(500)
+    await unlock()
+    expect(Number(before) - Number((await waiting).dueInMs)).toBe(500)
   })
 })
 

@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
+import { ServerClock } from '../../support/clock/server-clock.ts'
 import { lookFor } from '../../support/poll.ts'
 import { definition } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
@@ -20,16 +21,22 @@ BEGIN
 END $$`
 
 export class BatchStore {
+  clock!: ServerClock
   server!: PostgresServer
   backend!: PostgresBackend
   private opened: PostgresBackend[] = []
 
   constructor() {
     beforeAll(async () => {
-      this.server = await PostgresServer.start({ settings: { fsync: 'off', autovacuum: 'off' } })
+      this.clock = await ServerClock.make()
+      this.server = await PostgresServer.start({ settings: { fsync: 'off', autovacuum: 'off' }, env: this.clock.env })
     })
-    afterAll(() => this.server.stop())
+    afterAll(async () => {
+      await this.server.stop()
+      await this.clock.remove()
+    })
     beforeEach(async () => {
+      this.clock.set(0)
       await this.server.query('DROP SCHEMA IF EXISTS holdfast CASCADE')
       this.backend = await this.open()
     })
