@@ -169,7 +169,7 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     expect(await store.miscounts()).toEqual([])
   })
 
-  test('stays compatible with that release for a rolling deploy', async () => {
+  test('has no breaking migration, and encodes values as that release does', async () => {
     expect(await store.refusals()).toEqual([])
   })
 })

@@ -1,0 +1,140 @@
+/** Builds earlier releases from their commits, and runs each on one store together with the current build. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import * as current from 'holdfast'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { FIELDS } from '../chaos/fields.ts'
+import { readLedger, violations } from '../chaos/ledgers/ledger.ts'
+import type { Field } from '../chaos/processes.suite.ts'
+import { Child } from '../support/child.ts'
+import { lookFor } from '../support/poll.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
+import { silent } from '../support/silent.ts'
+import { buildRelease } from './build.ts'
+import { workflowHandlers } from './workflow-app.mjs'
+
+const RELEASES = [
+  { version: '0.2.0', commit: 'a62bca5' },
+  { version: '0.6.1', commit: '81c5d734' },
+]
+const BUILD_MS = 300_000
+const DEPLOY_MS = 120_000
+const NAMESPACE = 'deploy'
+const WORKER = { lease: 2_000, reap: 200, poll: 100, concurrency: 2, workMs: 20 }
+const PRODUCTION = { from: 0, to: 1_000_000, batch: 5, everyMs: 100 }
+
+/** Returns the names of the producers whose jobs the worker has finished. */
+function producersServedBy(worker: Child, ledger: string): readonly string[] {
+  const lines = readFileSync(ledger, 'utf8')
+    .split('\n')
+    .map((line) => line.split(' '))
+  const finished = new Set(
+    lines.filter(([what, , , , pid]) => what === 'end' && Number(pid) === worker.pid).map(([, id]) => id),
+  )
+  const names = lines.filter(([what, , , id]) => what === 'accepted' && finished.has(id)).map(([, name = '']) => name)
+  return [...new Set(names)]
+}
+
+describe.each(RELEASES)('release $version and the current build', ({ commit }) => {
+  let folder: ServerFolder
+  let oldDist: string
+
+  beforeAll(async () => {
+    folder = await ServerFolder.make('release')
+    oldDist = await buildRelease(commit, folder.path)
+  }, BUILD_MS)
+  afterAll(() => folder.remove())
+
+  describe.each(Object.entries(FIELDS))('on %s', (store, openStore) => {
+    let field: Field
+    const children: Child[] = []
+    const clients: current.Holdfast[] = []
+
+    beforeEach(async () => {
+      field = await openStore()
+    })
+    afterEach(async () => {
+      await Promise.all([
+        ...children.splice(0).map((child) => child.kill()),
+        ...clients.splice(0).map((hf) => hf.close()),
+      ])
+      await field.stop()
+    })
+
+    /** An earlier release rejects URL parameters that were added after it. */
+    const oldUrl = (): string => field.url.replace(/\?.*/, '')
+
+    async function connect(build: typeof current): Promise<current.Holdfast> {
+      const hf = await build.connect(build === current ? field.url : oldUrl(), { namespace: NAMESPACE, logger: silent })
+      clients.push(hf)
+      return hf
+    }
+
+    test("run each other's jobs during a rolling deploy, and lose none", { timeout: DEPLOY_MS }, async () => {
+      const ledger = join(folder.path, `${store}-ledger`)
+      writeFileSync(ledger, '')
+      const start = async (build: 'old' | 'new', script: string, ...args: string[]): Promise<Child> => {
+        const env = build === 'old' ? { HOLDFAST_DIST: oldDist } : {}
+        const child = new Child(script, [build === 'old' ? oldUrl() : field.url, NAMESPACE, ledger, ...args], env)
+        children.push(child)
+        await child.line('ready')
+        return child
+      }
+      const startWorker = (build: 'old' | 'new') => start(build, 'crew.mjs', JSON.stringify(WORKER))
+      const startProducer = (build: 'old' | 'new') => start(build, 'producer.mjs', build, JSON.stringify(PRODUCTION))
+      const untilServed = (worker: Child, producer: 'old' | 'new') =>
+        lookFor(`a finished job of the ${producer} producer`, async () => {
+          if (producersServedBy(worker, ledger).includes(producer)) return true
+          throw new Error(children.map(({ errors }) => errors).join(''))
+        })
+
+      // The old release creates the store, and the first new process migrates it under load.
+      const oldWorker = await startWorker('old')
+      const producers = [await startProducer('old')]
+      await untilServed(oldWorker, 'old')
+      const newWorker = await startWorker('new')
+      producers.push(await startProducer('new'))
+      await untilServed(oldWorker, 'new')
+      await untilServed(newWorker, 'old')
+
+      // An old process can also start on the migrated store, as it does after a crash during the deploy.
+      await oldWorker.kill()
+      const restartedWorker = await startWorker('old')
+      await untilServed(restartedWorker, 'new')
+      restartedWorker.tell('stop')
+      await restartedWorker.line('stopped')
+
+      for (const producer of producers) producer.tell('stop')
+      for (const producer of producers) await producer.line('done')
+      const hf = await connect(current)
+      await lookFor('all jobs have completed', async () => {
+        const { counts, total } = await hf.stats()
+        return counts.completed === total || undefined
+      })
+      expect(await violations(hf, readLedger(ledger), WORKER.lease)).toEqual([])
+      expect(await field.miscounts(NAMESPACE)).toEqual([])
+    })
+
+    test("resume each other's suspended jobs without repeating a step", async () => {
+      const oldBuild: typeof current = await import(join(oldDist, 'src/index.js'))
+      const effects: string[] = []
+      const open = async (build: typeof current) => {
+        const hf = await connect(build)
+        return { hf, work: () => hf.runUntilEmpty({ handlers: workflowHandlers(build, effects, false).slice(0, 1) }) }
+      }
+      const [before, after] = [await open(oldBuild), await open(current)]
+      for (const [input, first, second] of [
+        ['upgraded', before, after],
+        ['rolled back', after, before],
+      ] as const) {
+        const { id } = await first.hf.enqueue('order', input)
+        await first.work()
+        expect(effects.splice(0)).toEqual([`charge ${input}`])
+        await second.hf.signal(id, 'paid', 5)
+        await second.work()
+        expect(effects.splice(0)).toEqual([`ship ${input}`])
+        expect(await first.hf.result(id, { timeout: 0 })).toEqual({ charge: { name: 'charge', input }, received: 5 })
+      }
+    })
+  })
+})
