@@ -1,4 +1,4 @@
-// Runs each store for an hour under random faults. The regular suite runs the same test for one to three minutes.
+// Runs each store for an hour under random faults. The regular suite runs the same test for a minute.
 // npm run soak -- [--minutes 60] [--store memory|sqlite|postgres|redis] [--seed N]
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
@@ -14,7 +14,7 @@ if (!(seconds >= 60)) {
 }
 const env = { ...process.env, HOLDFAST_SOAK_SECONDS: String(seconds) }
 if (values.store !== undefined) env.HOLDFAST_SOAK_STORE = values.store
-if (values.seed !== undefined) env.HOLDFAST_CHAOS_SEED = values.seed
+if (values.seed !== undefined) env.HOLDFAST_SEED = values.seed
 const test = fileURLToPath(new URL('test.mjs', import.meta.url))
 const { status } = spawnSync(process.execPath, [test, 'test/chaos/soak.test.ts'], { stdio: 'inherit', env })
 process.exit(status ?? 1)

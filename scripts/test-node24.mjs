@@ -1,10 +1,9 @@
-// Runs all tests on Node 24. Copies the tracked files to .node24/, and installs Node 24 (from npm's `node` package) and
+// Runs `npm test` on Node 24. Copies the tracked files to .node24/, and installs Node 24 (from npm's `node` package) and
 // better-sqlite3 13, which ships binaries for Node 22 and later.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { sliceOfCommit } from './slice.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const home = join(root, '.node24')
@@ -38,14 +37,15 @@ writeFileSync(join(runtime, 'package.json'), '{"private":true}')
 run('npm', ['install', '--no-audit', '--no-fund', 'node@24'], { cwd: runtime })
 const bin = join(runtime, 'node_modules', 'node', 'bin')
 const env = {
-  // The copy has no commits.
-  HOLDFAST_SLICE: sliceOfCommit() ?? '',
   ...process.env,
   PATH: `${bin}:${process.env.PATH}`,
   npm_config_nodedir: join(runtime, 'node_modules', 'node'),
 }
 run('node', ['--version'], { cwd: project, env })
 run('git', ['init', '-q'], { cwd: project, env })
+// The rolling deploy test builds earlier releases from their commits.
+const objects = execFileSync('git', ['rev-parse', '--path-format=absolute', '--git-path', 'objects'], { cwd: root })
+writeFileSync(join(project, '.git/objects/info/alternates'), objects)
 run('git', ['add', '-A'], { cwd: project, env })
 run('npm', ['install', '--no-audit', '--no-fund'], { cwd: project, env })
 run('node', ['scripts/test.mjs', ...process.argv.slice(2)], { cwd: project, env })

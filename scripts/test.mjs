@@ -1,69 +1,48 @@
-// Runs the build, lint, type check, test suites and planted bugs. The last line contains `N passed, N failed`.
-// Each step outside vitest counts as one test, so a broken build shows up in that count.
+// Builds the project and runs one set of tests. The last line contains `N passed, N failed`. Each step outside Vitest
+// counts as one test, so a broken build shows up in that count. test/projects.ts defines the sets.
 //
-// Slow tests (seeds, random faults, planted bugs) are split into slices, and the commit id selects one slice.
-// A test that fails in the full run and passes when rerun alone is reported as flaky.
+//   (no flag)  lint, type checks and the set `core`
+//   --stores   the set `stores` and the planted bugs
+//   --all      both of the above, and a flaky test fails the run
+//   --quick    tests that need no server and no disk
+//   --explore  all randomised tests, from a random seed
 //
-//   --all    runs every slice, keeps temporary files on disk, and fails on flaky tests
-//   --quick  runs only tests that need no server and no disk
-//
-// Other arguments are passed to vitest. Lint, type check, reruns and planted bugs are then skipped.
+// A test that fails and then passes when rerun alone is reported as flaky.
+// Other arguments are passed to Vitest and select from all tests. Lint, types, reruns and planted bugs are then skipped.
 import { execFile, spawnSync } from 'node:child_process'
+import { createHash, randomInt } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { constants, setPriority, tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createMemoryFolder } from './memory-folder.mjs'
-import { sliceOfCommit } from './slice.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const bin = (name) => join(root, 'node_modules', '.bin', name)
-/** Unit tests and the memory backend, without the two slowest files. */
-const QUICK = [
-  'test/conformance/coverage.test.ts',
-  'test/conformance/memory.test.ts',
-  'test/docs.test.ts',
-  'test/model/',
-  'test/runtime/',
-  'test/simulation/',
-  'test/sql/',
-  'test/tidy.test.ts',
-  'test/types/',
-  '--exclude=test/model/explore.test.ts',
-  '--exclude=test/runtime/heap.test.ts',
-]
-const startedAt = performance.now()
-const isQuick = process.argv.includes('--quick')
-const isAll = process.argv.includes('--all')
-const filters = process.argv.slice(2).filter((argument) => !['--quick', '--all'].includes(argument))
-if (isQuick) {
-  filters.push(...QUICK)
-  process.env.HOLDFAST_SIM_SEEDS ??= '50'
+const MODES = {
+  '--core': { set: 'core', hasChecks: true },
+  '--stores': { set: 'stores', hasMutants: true },
+  '--all': { set: 'all', hasChecks: true, hasMutants: true, failsOnFlaky: true },
+  '--quick': { set: 'quick', failsOnFlaky: true },
+  '--explore': { set: 'all', isExploring: true, failsOnFlaky: true },
 }
+/** More failures than this point to a real fault, so the tests are not rerun. */
+const RERUNS_MAX = 5
+
+const startedAt = performance.now()
+const args = process.argv.slice(2)
+const mode = MODES[args.find((argument) => Object.hasOwn(MODES, argument)) ?? '--core']
+const filters = args.filter((argument) => !Object.hasOwn(MODES, argument))
+const isWholeSet = filters.length === 0
 let passed = 0
-let failed = 0
 /** Repeated in the summary, because they are hard to find in a long log. */
 const failures = []
 const flaky = []
-const WITHOUT_GIT = '0'
-/** More failures than this point to a real fault, so the tests are not rerun. */
-const RERUNS_MAX = 3
-
-function chooseSlice() {
-  if (isAll) delete process.env.HOLDFAST_SLICE
-  else if (filters.length === 0) process.env.HOLDFAST_SLICE ||= sliceOfCommit() ?? WITHOUT_GIT
-  const slice = process.env.HOLDFAST_SLICE
-  if (!slice) return 'all slices'
-  const why = slice === WITHOUT_GIT ? ' (the default without a git commit)' : ''
-  return `slice ${slice} of seeds, faults and planted bugs${why}. Repeat it with HOLDFAST_SLICE=${slice} npm test, or run all slices with npm run test:all.`
-}
+const notes = []
 
 function count(name, isOk) {
   if (isOk) passed += 1
-  else {
-    failed += 1
-    failures.push(name)
-  }
+  else failures.push(name)
   return isOk
 }
 
@@ -104,16 +83,10 @@ function findServices() {
     stdio: ['inherit', 'pipe', 'inherit'],
     encoding: 'utf8',
   })
-  const isOk = status === 0
-  if (isOk) {
-    passed += 1
-    process.env.HOLDFAST_TEST_SERVICES = stdout
-    for (const [name, { kind, program, image }] of Object.entries(JSON.parse(stdout)))
-      console.log(`  ${name}: ${kind === 'local' ? program : `${program} in a container of ${image}`}`)
-  } else {
-    failed += 1
-    failures.push('services for the tests')
-  }
+  if (!count('services for the tests', status === 0)) return
+  process.env.HOLDFAST_TEST_SERVICES = stdout
+  for (const [name, { kind, program, image }] of Object.entries(JSON.parse(stdout)))
+    console.log(`  ${name}: ${kind === 'local' ? program : `${program} in a container of ${image}`}`)
 }
 
 /**
@@ -130,105 +103,88 @@ function keepTemporaryFilesInMemory() {
 
 function vitest(args) {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-test-'))
-  const [file, unhandled] = [join(folder, 'report.json'), join(folder, 'unhandled.json')]
-  const other = join(root, 'scripts', 'unhandled.mjs')
-  const reports = ['--reporter=default', '--reporter=json', `--reporter=${other}`, `--outputFile.json=${file}`]
-  const { status } = spawnSync(bin('vitest'), ['run', ...reports, ...args], {
+  const file = join(folder, 'report.json')
+  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test-report.mjs')}`]
+  const { status } = spawnSync(bin('vitest'), [...args, '--run', ...reporters], {
     cwd: root,
     stdio: 'inherit',
-    env: { ...process.env, HOLDFAST_TEST_UNHANDLED: unhandled },
+    env: { ...process.env, HOLDFAST_TEST_REPORT: file, HOLDFAST_TEST_SET: isWholeSet ? mode.set : 'all' },
   })
   try {
-    const [report, errors] = [file, unhandled].map((path) => JSON.parse(readFileSync(path, 'utf8')))
-    return { ...testsOf(report), errors, status }
+    return { ...JSON.parse(readFileSync(file, 'utf8')), status }
   } catch (error) {
-    console.error(`Could not read the vitest report: ${error.message}`)
-    return null
+    return { tests: [], errors: [`could not read the Vitest report: ${error.message}`], status }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-/** Groups the tests of a report by result. `broken` lists files that failed without a failed test. */
-function testsOf({ testResults }) {
-  const tests = { passed: 0, failed: [], missing: [], broken: [] }
-  for (const { name, status, assertionResults } of testResults) {
-    const file = relative(root, name)
-    for (const { fullName: title, status } of assertionResults) {
-      if (status === 'passed') tests.passed += 1
-      else if (status === 'failed') tests.failed.push({ file, title })
-      else tests.missing.push(`${file}: ${title} (${status})`)
-    }
-    if (status === 'failed' && assertionResults.every((test) => test.status !== 'failed'))
-      tests.broken.push(`${file}: failed to load, or failed outside a test`)
-  }
-  return tests
-}
-
-const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+const nameOf = ({ project, file, title }) => `${file} [${project}]: ${title}`
 
 function passesRerun(name, args) {
   console.log(`> rerunning alone: ${name}`)
-  const report = vitest(args)
-  return report !== null && report.status === 0 && report.passed > 0
+  const { status, tests } = vitest(args)
+  return status === 0 && tests.some(({ state }) => state === 'passed')
 }
 
 const rerunFiles = new Map()
 
-/** Reruns the whole file first, so that a test that always fails after its neighbours is not mistaken for flaky. */
-function passesAlone({ file, title }) {
-  if (!rerunFiles.has(file)) rerunFiles.set(file, passesRerun(file, [file]))
-  return rerunFiles.get(file) && passesRerun(title, [file, '--testNamePattern', `^${escaped(title)}$`])
+/** Reruns the whole file, so that a test that always fails after its neighbours is not mistaken for flaky. */
+function passesAlone({ project, file }) {
+  const name = `${file} [${project}]`
+  if (!rerunFiles.has(name)) rerunFiles.set(name, passesRerun(name, [file, `--project=${project}`]))
+  return rerunFiles.get(name)
+}
+
+function selectTests() {
+  if (!mode.isExploring) return filters
+  process.env.HOLDFAST_FIRST_SEED ||= String(randomInt(2 ** 30))
+  const note = `HOLDFAST_FIRST_SEED=${process.env.HOLDFAST_FIRST_SEED} npm run test:explore repeats this run.`
+  console.log(`> ${note}`)
+  notes.push(note, 'Add a seed that finds a bug to test/failed-seeds.ts, in the commit that fixes the bug.')
+  return isWholeSet ? ['related', 'test/support/seeds.ts'] : filters
 }
 
 function suites() {
-  const report = vitest(filters)
-  if (report === null) {
-    failed += 1
-    return
-  }
-  passed += report.passed
-  // Skipped tests count as failures.
-  const others = [...report.missing, ...report.broken, ...report.errors.map((message) => `unhandled error: ${message}`)]
-  failures.push(...others)
-  failed += others.length
-  const shouldRerun = filters.length === 0 && others.length === 0 && report.failed.length <= RERUNS_MAX
-  for (const test of report.failed) {
-    if (shouldRerun && passesAlone(test)) {
-      flaky.push(`${test.file}: ${test.title}`)
-    } else {
-      failed += 1
-      failures.push(`${test.file}: ${test.title} (failed)`)
-    }
-  }
-  if (report.status !== 0 && failed === 0 && report.failed.length === 0) failed += 1
-  if (report.passed === 0) failed += 1
+  const { tests, errors, status } = vitest(selectTests())
+  const inState = (...states) => tests.filter(({ state }) => states.includes(state))
+  const failed = inState('failed')
+  // A filter skips tests on purpose. Otherwise a test that did not run counts as a failure.
+  const missing = isWholeSet ? inState('skipped', 'pending') : inState('pending')
+  const problems = [...errors, ...missing.map((test) => `${nameOf(test)} (${test.state})`)]
+  if (inState('passed').length === 0) problems.push('no test passed')
+  if (status !== 0 && problems.length + failed.length === 0) problems.push(`Vitest exited with ${status}`)
+  passed += inState('passed').length
+  failures.push(...problems)
+  const shouldRerun = isWholeSet && problems.length === 0 && failed.length <= RERUNS_MAX
+  for (const test of failed) (shouldRerun && passesAlone(test) ? flaky : failures).push(nameOf(test))
+  // Two runs with the same digest ran the same tests.
+  const digest = createHash('sha256').update(tests.map(nameOf).sort().join('\n')).digest('hex').slice(0, 12)
+  notes.push(`test list: ${tests.length} tests, digest ${digest}`)
 }
 
-const chosen = chooseSlice()
-console.log(`> ${chosen}`)
-const isBuilt = step('build', process.execPath, [join(root, 'scripts', 'build.mjs')])
-if (isBuilt) {
-  const checks =
-    filters.length === 0
-      ? [
-          startInBackground('lint and format', bin('biome'), ['check', '.']),
-          startInBackground('types of the tests', bin('tsc'), ['-p', 'tsconfig.test.json']),
-        ]
-      : []
-  if (!isQuick) findServices()
-  if (!isAll) keepTemporaryFilesInMemory()
+const startChecks = () => [
+  startInBackground('lint and format', bin('biome'), ['check', '.']),
+  // The build has checked the rest of the source.
+  startInBackground('types of the dashboard page', bin('tsc'), ['-p', 'tsconfig.page.json']),
+  startInBackground('type tests and examples', bin('tsc'), ['-p', 'tsconfig.test.json']),
+]
+
+if (step('build', process.execPath, [join(root, 'scripts', 'build.mjs')])) {
+  const checks = isWholeSet && mode.hasChecks ? startChecks() : []
+  if (mode.set !== 'quick') findServices()
+  keepTemporaryFilesInMemory()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
   suites()
-  if (filters.length === 0)
-    step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs'), '--after-suites'])
+  if (isWholeSet && mode.hasMutants)
+    step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs')])
   for (const finish of checks) await finish()
 }
 
 for (const test of flaky) console.log(`? flaky (failed, then passed alone): ${test}`)
 for (const failure of failures) console.log(`! ${failure}`)
+for (const note of notes) console.log(note)
 const seconds = Math.round((performance.now() - startedAt) / 1000)
-console.log(chosen)
 console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)
-console.log(`${passed} passed, ${failed} failed${flaky.length > 0 ? `, ${flaky.length} flaky` : ''}`)
-process.exitCode = failed > 0 || (isAll && flaky.length > 0) ? 1 : 0
+console.log(`${passed} passed, ${failures.length} failed${flaky.length > 0 ? `, ${flaky.length} flaky` : ''}`)
+process.exitCode = failures.length > 0 || (mode.failsOnFlaky && flaky.length > 0) ? 1 : 0

@@ -217,6 +217,21 @@ describe('conventions', () => {
     expect(wrong).toEqual([])
   })
 
+  test('no test is retried, because a retry hides a flaky test', () => {
+    expect(tests.filter((file) => /\bretry: (\d|\{ count)/.test(read(file)))).toEqual([])
+  })
+
+  test('tests take their randomness from the committed seeds', () => {
+    const unseeded = /from 'fast-check'|\bMath\.random\b|\brandomInt\b/
+    expect(tests.filter((file) => file !== 'test/tidy.test.ts' && unseeded.test(read(file)))).toEqual([
+      // These two test handlers that are nondeterministic on purpose.
+      'test/runtime/steps/rehearse-sub-jobs.test.ts',
+      'test/runtime/steps/rehearse.test.ts',
+      'test/support/fast-check.ts',
+      'test/support/servers/free-port.ts',
+    ])
+  })
+
   test('file and folder names are kebab-case and not generic', () => {
     const wrong = [...source, ...tests].filter(
       (file) =>

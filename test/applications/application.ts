@@ -1,6 +1,6 @@
 /** Generates applications from the features in `features/`, and prints them as pseudocode. */
 import { readdirSync } from 'node:fs'
-import fc from 'fast-check'
+import { fc } from '../support/fast-check.ts'
 import { type Feature, indented, type Setting, type Statement, type Trait } from './feature.ts'
 
 export interface Application {

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { connect } from '#dist/src/index.js'
-import { seedFrom } from '../../scripts/slice.mjs'
+import { seed as firstSeed, seeds } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { type Application, applications, loadFeatures } from './application.ts'
@@ -16,8 +16,8 @@ import { groupBy, logger, Run } from './run.ts'
 import { generate, report, shrink, simulate } from './search.ts'
 
 const DEFAULT_COUNT = 300
-const firstSeed = seedFrom('HOLDFAST_APP_SEED')
-const count = Number(process.env.HOLDFAST_APPS ?? DEFAULT_COUNT)
+const range = seeds(DEFAULT_COUNT)
+const count = range.length
 const featureNames = process.env.HOLDFAST_APP_FEATURES?.split(',')
 const arbitrary = applications(await loadFeatures(featureNames))
 const timeout = 300_000 + count * 500
@@ -42,12 +42,12 @@ const SITUATIONS = [
 ]
 
 test('generated applications behave as expected on the memory store in virtual time', { timeout }, async () => {
-  console.log(`HOLDFAST_APP_SEED=${firstSeed} HOLDFAST_APPS=${count}`)
+  console.log(`${count} applications from seed ${firstSeed}`)
   const failures: { seed: number; rule: string; run: Run }[] = []
   const reached = new Set<string>()
-  for (let seed = firstSeed; seed < firstSeed + count; seed++) {
+  for (const seed of range) {
     const run = await simulate(generate(arbitrary, seed), seed).catch((cause: unknown) => {
-      throw new Error(`the application with HOLDFAST_APP_SEED=${seed} could not run`, { cause })
+      throw new Error(`the application with HOLDFAST_SEED=${seed} could not run`, { cause })
     })
     for (const situation of run.reached) reached.add(situation)
     if (run.violations[0] !== undefined) failures.push({ seed, rule: run.violations[0].rule, run })

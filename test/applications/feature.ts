@@ -2,8 +2,9 @@
  * The interface between the test runner and a feature. Every file in `features/` exports one `Feature` as its default.
  * A feature contributes any of three building blocks, which the generator mixes with those of all other features.
  */
-import fc from 'fast-check'
+
 import type { ConnectOptions, ContractOptions, EnqueueOptions, Handler, JobContext } from '#dist/src/index.js'
+import { fc } from '../support/fast-check.ts'
 import type { Job } from './application.ts'
 import type { Execution, Run } from './run.ts'
 

@@ -1,6 +1,7 @@
 /** Turns a seed into an application, and a failed run into a report with the smallest application that still fails. */
-import fc from 'fast-check'
+
 import { SeededRandom } from '../simulation/random.ts'
+import { fc } from '../support/fast-check.ts'
 import { type Application, describeApplication } from './application.ts'
 import { virtualEnvironment } from './environment.ts'
 import { Run } from './run.ts'
@@ -35,7 +36,7 @@ export function report(seed: number, { application, violations, history }: Run):
   return [
     `Broken rule: ${violations[0]?.rule}`,
     violations[0]?.detail,
-    `Reproduce with HOLDFAST_APP_SEED=${seed} HOLDFAST_APPS=1`,
+    `Reproduce with HOLDFAST_SEED=${seed}`,
     '',
     describeApplication(application),
     '',

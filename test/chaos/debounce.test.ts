@@ -2,17 +2,17 @@
  * Four processes send debounced enqueues over shared keys while worker processes are killed at random. For every key
  * the last input must run, no two jobs may overlap, and no key may be left in the store.
  *
- * A test slice covers one store. HOLDFAST_CHAOS_FULL=1 sends 100,000 enqueues over 500 keys. HOLDFAST_CHAOS_SEED
- * reproduces the keys and the victims, but not the timing.
+ * HOLDFAST_CHAOS_FULL=1 sends 100,000 enqueues over 500 keys. HOLDFAST_SEED reproduces the keys and the victims, but
+ * not the timing.
  */
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
-import { seedFrom, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member } from './crew.ts'
 import { FIELDS } from './fields.ts'
@@ -27,9 +27,8 @@ const PRODUCERS = ['p1', 'p2', 'p3', 'p4']
 const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 16 }
 /** Average interval between kills. */
 const PACE_MS = 300
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
-it.each(someOf(Object.entries(FIELDS), 1))(
+it.each(Object.entries(FIELDS))(
   `%s: the last of ${enqueues} debounced inputs runs for each of ${keys} keys while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)

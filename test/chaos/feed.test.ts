@@ -2,13 +2,11 @@
  * A consumer of the job event feed disconnects while workers run jobs with zero retention. After reconnecting, it must
  * receive the outcome of every job.
  *
- * A test slice covers one store. HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_AWAY_MS sets the period
- * over which they are enqueued.
+ * HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_AWAY_MS sets the period over which they are enqueued.
  */
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
-import { someOf } from '../../scripts/slice.mjs'
 import { lookFor } from '../support/poll.ts'
 import { FIELDS } from './fields.ts'
 
@@ -53,7 +51,7 @@ async function play(url: string): Promise<void> {
   expect(heard.sort()).toEqual(expected.sort())
 }
 
-for (const [store, make] of someOf(Object.entries(FIELDS), 1))
+for (const [store, make] of Object.entries(FIELDS))
   it(
     `${store}: a feed consumer that reconnects receives the outcome of all ${EACH * ROUNDS} jobs`,
     async () => {

@@ -3,17 +3,16 @@
  * frozen. Each job must end in the state that its failure policy and its parents' outcomes imply. No job may start
  * before its parents finish, or keep waiting without a reason.
  *
- * A test slice covers one store and a few hundred jobs. HOLDFAST_CHAOS_SEED reproduces the graph and the victims.
- * HOLDFAST_CHAOS_JOBS sets the number of jobs.
+ * HOLDFAST_SEED reproduces the graph and the victims. HOLDFAST_CHAOS_JOBS sets the number of jobs.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect, type Holdfast, type JobRecord } from 'holdfast'
 import { expect, it } from 'vitest'
-import { seedFrom, slice, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
 import { FIELDS } from './fields.ts'
@@ -26,7 +25,7 @@ const LEASE_MS = 1_000
 /** Time allowed for a process to start on a busy machine. */
 const START_MS = 60_000
 const NAMESPACE = 'graph'
-const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 5_000 : 400))
+const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 1_500)
 /** Number of kills, and of freezes. The faults last about as long as the producers run. */
 const FAULTS = Math.ceil(JOBS / 250)
 /**
@@ -36,9 +35,8 @@ const FAULT_EVERY_MS = { least: 1_000, most: 4_000 }
 const FAMILY_EVERY_MS = 400
 const MAKING_MS = START_MS + 30 * JOBS
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
-it.each(someOf(Object.entries(FIELDS), 1))(
+it.each(Object.entries(FIELDS))(
   `%s: ${JOBS} dependent jobs reach their expected states under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const field = await make()

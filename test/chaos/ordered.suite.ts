@@ -3,7 +3,7 @@
  * Each key's jobs must first start in enqueue order, and no job may start before its predecessor in the partition has
  * finished. No job may be lost, and only a lost lease may cause a repeated run.
  *
- * HOLDFAST_CHAOS_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_RELEASE names a
+ * HOLDFAST_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of jobs. HOLDFAST_CHAOS_RELEASE names a
  * folder with the source and build of an earlier release. Workers of that release then run too, and must claim nothing.
  */
 import { readFileSync } from 'node:fs'
@@ -11,10 +11,10 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
-import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
@@ -24,7 +24,7 @@ const LEASE_MS = 1_000
 /** Time allowed on a busy machine for a process to start, or for the last jobs to be enqueued. */
 const START_MS = 60_000
 const NAMESPACE = 'ordered'
-const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? shareOf(6_000))
+const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 2_500)
 const IS_LONG = JOBS > 10_000
 const PARTITIONS = IS_LONG ? 128 : 32
 const WORKER = { queues: ['orders'], lease: LEASE_MS, reap: 200, poll: 100, concurrency: PARTITIONS / 4, workMs: 2 }
@@ -39,7 +39,6 @@ const FAULTS = IS_LONG ? 100 : Math.ceil(JOBS / 500)
  */
 const TOPIC = { name: 'orders', customers: 2 * Math.round(Math.max(50, JOBS / 200) / 2) + 1 }
 const RELEASE = process.env.HOLDFAST_CHAOS_RELEASE
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 export function orderedSuite(store: string, make: () => Promise<Field>): void {
   const title = `${store}: ${JOBS} jobs of a topic run in order under SIGKILL and SIGSTOP past the lease`

@@ -5,7 +5,6 @@ import { postgresOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 
 outageSuite({
-  seconds: 120,
   ground: async () => {
     const server = await PostgresServer.start()
     return {

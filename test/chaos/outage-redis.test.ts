@@ -1,11 +1,10 @@
-/** Runs repeated outages against one Redis server for three minutes. */
+/** Runs repeated outages against one Redis server. */
 import { miscounts } from '../redis/stage.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { redisOutages } from './faults.ts'
 import { outageSuite } from './outage.suite.ts'
 
 outageSuite({
-  seconds: 180,
   ground: async () => {
     const server = await RedisServer.start({ appendOnly: true, appendFsync: 'always' })
     return {

@@ -1,22 +1,23 @@
 /**
- * One server is repeatedly disconnected, black-holed, delayed, frozen and restarted under load, for
- * HOLDFAST_OUTAGE_SECONDS. After each fault, both workers must claim again within five seconds and `health()` must be
- * accurate. No job may be lost.
+ * One server is disconnected, black-holed, delayed, frozen and restarted under load. After each fault, both workers must
+ * claim again within five seconds and `health()` must be accurate. No job may be lost.
+ *
+ * Each kind of fault occurs once. HOLDFAST_OUTAGE_SECONDS repeats the faults for that long.
  */
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { seedFrom, shareOf, slice } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { type Member, producer, workerMember } from './crew.ts'
 import type { Outage } from './faults.ts'
 import { duplicatesOf, LedgerTail, readLedger, violations } from './ledgers/ledger.ts'
 
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
+const SECONDS = Number(process.env.HOLDFAST_OUTAGE_SECONDS ?? 0)
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4, workMs: 30 }
 const RESUMES_MS = 5_000
 /** Time allowed for `health()` to recover after a fault, including slack for a busy machine. */
@@ -37,8 +38,6 @@ export interface Ground {
 }
 
 export interface Outages {
-  /** Duration of a full run. HOLDFAST_OUTAGE_SECONDS overrides it. */
-  readonly seconds: number
   readonly ground: () => Promise<Ground>
 }
 
@@ -47,8 +46,7 @@ let proxy: FaultProxy
 let folder: ServerFolder
 const children: { kill(): Promise<void> }[] = []
 
-export function outageSuite({ seconds: wanted, ground: make }: Outages): void {
-  const seconds = Number(process.env.HOLDFAST_OUTAGE_SECONDS ?? shareOf(wanted))
+export function outageSuite({ ground: make }: Outages): void {
   beforeAll(async () => {
     ground = await make()
     proxy = await FaultProxy.start({ upstream: ground.port, seed })
@@ -61,11 +59,7 @@ export function outageSuite({ seconds: wanted, ground: make }: Outages): void {
     await folder?.remove()
   })
 
-  it(
-    'workers resume claiming after each outage, and no job is lost or starts early',
-    () => play(seconds),
-    seconds * 1_000 + 120_000,
-  )
+  it('workers resume claiming after each outage, and no job is lost or starts early', play, SECONDS * 1_000 + 300_000)
 }
 
 interface Scene {
@@ -101,7 +95,7 @@ async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Pro
   return resumedMs
 }
 
-async function play(seconds: number): Promise<void> {
+async function play(): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
   const place = { url: ground.urlBehind(proxy), namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
@@ -114,11 +108,10 @@ async function play(seconds: number): Promise<void> {
   await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready')))
   const scene = { hf, tail, workers, random }
   const kinds = ground.outages(proxy)
-  const until = performance.now() + seconds * 1_000
+  const until = performance.now() + SECONDS * 1_000
   const resumed: [string, number][] = []
-  // A test slice has time for only some of the faults, so each slice starts with a different one.
-  for (let turn = slice ?? 0; performance.now() < until; turn += 1) {
-    const outage = kinds[turn % kinds.length] as Outage
+  for (let index = 0; index < kinds.length || performance.now() < until; index += 1) {
+    const outage = kinds[index % kinds.length] as Outage
     resumed.push([outage.name, await suffer(outage, scene)])
     // Let the workers make progress between faults.
     await setTimeout(500 + 1_000 * random.next())

@@ -1,13 +1,13 @@
 /**
  * Four worker and two producer processes are killed and frozen at random while they process thousands of jobs on a
- * shared store. The test prints its seed. HOLDFAST_CHAOS_SEED reproduces the choice of victims, but not the timing.
+ * shared store. The test prints its seed. HOLDFAST_SEED reproduces the choice of victims, but not the timing.
  */
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { seedFrom, shareOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { duplicatesOf, nextNumber, readLedger, violations } from './ledgers/ledger.ts'
@@ -20,7 +20,6 @@ const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 
 const DRAIN_MS = 15_000
 /** Minimum number of kills, and of freezes. */
 const FAULTS_MIN = 3
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 const NAMESPACE = 'chaos'
 
@@ -33,7 +32,6 @@ export interface Field {
 }
 
 export interface Chaos {
-  /** Number of jobs in a full run. */
   readonly jobs: number
   readonly field: () => Promise<Field>
 }
@@ -54,8 +52,7 @@ function startMembers(place: Place, jobsEach: number): readonly Member[] {
   return members
 }
 
-export function processesSuite({ jobs: wanted, field: make }: Chaos): void {
-  const jobs = shareOf(wanted)
+export function processesSuite({ jobs, field: make }: Chaos): void {
   beforeAll(async () => {
     field = await make()
     folder = await ServerFolder.make('chaos')

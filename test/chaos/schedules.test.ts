@@ -2,15 +2,15 @@
  * Three processes declare the same schedules on every start and are killed at random. Each tick must create exactly one
  * job, unless it was counted as missed.
  *
- * A test slice covers one store. HOLDFAST_CHAOS_SECONDS sets the duration. HOLDFAST_CHAOS_SEED reproduces the victims.
+ * HOLDFAST_CHAOS_SECONDS sets the duration. HOLDFAST_SEED reproduces the victims.
  */
 import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
-import { seedFrom, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { Member } from './crew.ts'
 import { FIELDS } from './fields.ts'
 import { everyJob } from './ledgers/ledger.ts'
@@ -20,9 +20,8 @@ const SECONDS = Number(process.env.HOLDFAST_CHAOS_SECONDS ?? 8)
 const NAMESPACE = 'schedules'
 /** Average interval between kills. */
 const PACE_MS = 1_200
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
-it.each(someOf(Object.entries(FIELDS), 1))(
+it.each(Object.entries(FIELDS))(
   `%s: each tick creates one job while processes are killed for ${SECONDS} s`,
   async (_store, make) => {
     const field = await make()

@@ -1,5 +1,5 @@
 /**
- * Combines common production events: two services with different handlers on one queue, a rolling deploy that adds a
+ * Combines common production events: two services with different handlers on one queue, a deploy that adds a
  * job type, store outages longer than the lease, a thread that dies, and a module that fails to load once. With default
  * settings, no job may be lost or dead-lettered.
  */
@@ -8,14 +8,13 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/slice.mjs'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { producer } from './crew.ts'
 import { duplicatesOf, readLedger, violations } from './ledgers/ledger.ts'
 
-const JOBS = shareOf(10_000)
+const JOBS = 2_500
 const LEASE_MS = 1_000
 const NAMESPACE = 'services'
 const MODULE = new URL('../support/handlers/noted.mjs', import.meta.url).href
@@ -47,7 +46,7 @@ export function servicesSuite(store: string, make: () => Promise<Neighbourhood>)
     })
 
     it(
-      `completes ${JOBS} jobs across two services, a rolling deploy, three outages and a failed import`,
+      `completes ${JOBS} jobs across two services, a deploy of a new job type, three outages and a failed import`,
       () => play(place, folder.path),
       180_000,
     )

@@ -1,6 +1,5 @@
-/** Runs the two-service scenario on every shared store. A test slice covers one store. */
+/** Runs the two-service scenario on every shared store. */
 import Database from 'better-sqlite3'
-import { someOf } from '../../scripts/slice.mjs'
 import { MIXED_LEASES } from '../postgres/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -58,4 +57,4 @@ const PLACES: Readonly<Record<string, () => Promise<Neighbourhood>>> = {
   },
 }
 
-for (const [store, make] of someOf(Object.entries(PLACES), 1)) servicesSuite(store, make)
+for (const [store, make] of Object.entries(PLACES)) servicesSuite(store, make)

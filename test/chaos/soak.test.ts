@@ -1,26 +1,25 @@
 /**
- * Runs each store under random faults for minutes. One process survives the whole run while another is killed
+ * Runs each store under random faults for a minute. One process survives the whole run while another is killed
  * repeatedly. No job may be lost or end in the wrong state. Memory, open files, timers, sockets and server connections
  * must stay at their level after warm-up.
  *
- * A test slice covers one store. HOLDFAST_SOAK_SECONDS sets the duration, and `npm run soak` runs for an hour.
+ * HOLDFAST_SOAK_SECONDS sets the duration, and `npm run soak` runs for an hour.
  */
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { seedFrom, slice } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { type Member, workerMember } from './crew.ts'
 import { readLedger, violations } from './ledgers/ledger.ts'
 import { type SoakStage, STAGES } from './soak-stages.ts'
 
-const SECONDS = Number(process.env.HOLDFAST_SOAK_SECONDS ?? (slice === null ? 180 : 60))
-const ONLY = process.env.HOLDFAST_SOAK_STORE ?? (slice === null ? undefined : STAGES[slice % STAGES.length]?.name)
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
+const SECONDS = Number(process.env.HOLDFAST_SOAK_SECONDS ?? 60)
+const ONLY = process.env.HOLDFAST_SOAK_STORE
 /** Time for caches, pools and threads to reach a steady state. */
 const WARM_UP_MS = 25_000
 const WORKER = { lease: 2_000, reap: 500, poll: 500, concurrency: 4 }
@@ -121,14 +120,16 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
   '$name',
   ({ name, open }) => {
     it(
-      `loses no jobs and leaks no resources during minutes of faults on ${name}`,
+      `loses no jobs and leaks no resources under faults on ${name}`,
       async () => {
         const random = new SeededRandom(seed)
         const folder = await ServerFolder.make(`soak-${name}`)
         const stage = await open(folder.path, seed)
         const ledger = join(folder.path, 'ledger')
         const options = { ...WORKER, everyMs: 100, ...(stage.isShared ? {} : { keepCompleted: '2s' }) }
-        const soaker = new Child('soaker.mjs', [stage.url, NAMESPACE, ledger, JSON.stringify(options)])
+        // The default allocator settings keep the process's RSS meaningful.
+        const env = { GLIBC_TUNABLES: '' }
+        const soaker = new Child('soaker.mjs', [stage.url, NAMESPACE, ledger, JSON.stringify(options)], env)
         const victim = stage.isShared
           ? workerMember('w2', { url: stage.url, namespace: NAMESPACE, ledger }, { ...WORKER, workMs: 10 })
           : null

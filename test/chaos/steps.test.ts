@@ -3,25 +3,25 @@
  * the store, and some jobs sleep or wait for a signal halfway. No checkpointed step may run again, and no step may be
  * skipped.
  *
- * A test slice covers one store for a few seconds. HOLDFAST_CHAOS_SEED reproduces the victims. HOLDFAST_CHAOS_JOBS sets
- * the number of jobs, which arrive at a steady 2,000 per 3 minutes.
+ * HOLDFAST_SEED reproduces the victims. HOLDFAST_CHAOS_JOBS sets the number of jobs, which arrive at a steady 2,000 per
+ * 3 minutes.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
-import { seedFrom, slice, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, trouble } from './crew.ts'
 import { FIELDS } from './fields.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
 
 const NAMESPACE = 'steps'
-const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? (slice === null ? 400 : 80))
+const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 150)
 const STEPS = 20
 const JOB_EVERY_MS = 90
 const LEASE_MS = 1_000
@@ -37,12 +37,11 @@ const FAULT_EVERY_MS = { least: 1_500, most: 4_000 }
  */
 const SIGNAL_LAG = 40
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 32 }
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 const task = defineJob<{ steps: number; workMs: number; sleepMs: number; awaits: boolean }>('task')
 const awaitsSignal = (number: number): boolean => number % 5 === 1
 
-it.each(someOf(Object.entries(FIELDS), 1))(
+it.each(Object.entries(FIELDS))(
   `%s: ${JOBS} jobs neither repeat a checkpointed step nor skip a step under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const field = await make()

@@ -2,17 +2,16 @@
  * Two producer and four consumer processes of a stream are killed and frozen at random. Every group must receive every
  * event in order and without gaps. Only a lost lease may cause a redelivery.
  *
- * A test slice covers one store. HOLDFAST_CHAOS_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of
- * events.
+ * HOLDFAST_SEED chooses the victims. HOLDFAST_CHAOS_JOBS sets the number of events.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
-import { seedFrom, shareOf, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, type Place, trouble } from './crew.ts'
 import { FIELDS } from './fields.ts'
@@ -23,7 +22,7 @@ const LEASE_MS = 1_000
 /** Time allowed on a busy machine for a process to start, or for the last events to be published. */
 const START_MS = 60_000
 const NAMESPACE = 'streams'
-const EVENTS = 2 * Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? shareOf(10_000)) / 2)
+const EVENTS = 2 * Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? 4_000) / 2)
 const IS_LONG = EVENTS > 10_000
 const STREAM = 'orders'
 const PARTITIONS = 8
@@ -33,9 +32,8 @@ const CUSTOMERS = 101
 /** Number of kills, and of freezes. Long runs hit only consumers, once a second. */
 const FAULTS = IS_LONG ? 40 : Math.ceil(EVENTS / 1_000)
 const PRODUCTION = IS_LONG ? { batch: 200, everyMs: 100 } : { batch: 20, everyMs: 40 }
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
-for (const [store, make] of someOf(Object.entries(FIELDS), 1)) {
+for (const [store, make] of Object.entries(FIELDS)) {
   const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), 180_000 + 10 * EVENTS)
 }

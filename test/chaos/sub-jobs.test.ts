@@ -2,17 +2,17 @@
  * Callers fan out with `ctx.invokeMany` on four slots while their worker processes are killed at random. Completed jobs
  * are deleted immediately. Every sub-job must be created once, every sum must be right, and no job data may remain.
  *
- * A test slice covers one store. HOLDFAST_CHAOS_FULL=1 runs 200 callers with 50 sub-jobs each. HOLDFAST_CHAOS_SEED
- * reproduces how each process is killed, but not the timing.
+ * HOLDFAST_CHAOS_FULL=1 runs 200 callers with 50 sub-jobs each. HOLDFAST_SEED reproduces how each process is killed,
+ * but not the timing.
  */
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
-import { seedFrom, someOf } from '../../scripts/slice.mjs'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
+import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { clusterField, FIELDS } from './fields.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
@@ -30,7 +30,6 @@ const INVOKE_OPTIONS = [{}, { concurrency: 3 }, { settle: true }]
 const FATAL_CALLS = ['job.enqueue', 'dependency.create', 'dependency.notify', 'job.signal']
 /** The average number of handler runs before a kill. Unlike a time, it spreads the kills over the run at any speed. */
 const RUNS_PER_KILL = Math.ceil((callers * (count + 2)) / (PROCESSES * killsPerProcess))
-const seed = seedFrom('HOLDFAST_CHAOS_SEED')
 
 /** When a worker kills itself: a delay after a number of handler runs, or at a store call, whichever comes first. */
 interface KillPlan {
@@ -39,7 +38,7 @@ interface KillPlan {
   readonly fatalCall?: { readonly type: string; readonly number: number; readonly isAfterReply: boolean }
 }
 
-it.each(someOf(Object.entries({ ...FIELDS, cluster: clusterField }), 1))(
+it.each(Object.entries({ ...FIELDS, cluster: clusterField }))(
   `%s: ${callers} callers create each of their ${count} sub-jobs once while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)

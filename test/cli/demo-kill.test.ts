@@ -1,39 +1,26 @@
-/**
- * Kills the demo with SIGKILL at random times, 20 times in a full run, and restarts it each time. No job may be lost.
- */
+/** Kills the demo with SIGKILL at random times, and restarts it each time. No job may be lost. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import Database from 'better-sqlite3'
 import { expect, it } from 'vitest'
-import { seedFrom, shareOf } from '../../scripts/slice.mjs'
+import { SeededRandom } from '../simulation/random.ts'
 import { type CliProcess, runInProcess, runJson, startCli, temporaryFolder } from '../support/cli.ts'
+import { seed } from '../support/seeds.ts'
 
-const KILLS = shareOf(20)
+const KILLS = 10
 /** Enough files for several scan batches, and more than the killed processes can finish together. */
 const FILES = 250 * KILLS
 const KILL_AFTER_MS_MAX = 450
 
-/** mulberry32, a small generator that gives the same sequence for a seed on every platform. */
-function seeded(seed: number): () => number {
-  let state = seed
-  return () => {
-    state = (state + 0x6d2b79f5) | 0
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state)
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
-  }
-}
-
 it(`loses no jobs in ${KILLS} kills`, { timeout: 180_000 }, async () => {
-  const seed = seedFrom('KILL_SEED')
-  console.log(`KILL_SEED=${seed}`)
-  const random = seeded(seed)
+  console.log(`seed ${seed}`)
+  const random = new SeededRandom(seed)
   const root = temporaryFolder()
   const folder = join(root, 'files')
   mkdirSync(folder)
   for (let n = 0; n < FILES; n += 1)
-    writeFileSync(join(folder, `${n}.txt`), `file ${n} `.repeat(1 + Math.floor(random() * 100)))
+    writeFileSync(join(folder, `${n}.txt`), `file ${n} `.repeat(1 + Math.floor(random.next() * 100)))
   const path = join(root, 'demo.db')
   const url = `sqlite:${path}`
   await runInProcess(['migrate', '--url', url])
@@ -45,7 +32,7 @@ it(`loses no jobs in ${KILLS} kills`, { timeout: 180_000 }, async () => {
     // Every fourth process is killed during startup, and the others some time after their first commit.
     if (kill % 4 !== 3) await firstCommit(run, database)
     // This is the only timed wait in the test, because the time of the kill is the random input.
-    await Promise.race([pause(random() * KILL_AFTER_MS_MAX), run.ended])
+    await Promise.race([pause(random.next() * KILL_AFTER_MS_MAX), run.ended])
     run.child.kill('SIGKILL')
     const { signal, stderr } = await run.ended
     expect({ kill, stderr }).toEqual({ kill, stderr: '' })

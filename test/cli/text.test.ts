@@ -1,4 +1,3 @@
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   hasPassword,
@@ -10,8 +9,9 @@ import {
   showSpan,
 } from '#dist/src/cli/output/text.js'
 import { toJson } from '#dist/src/core/values/json-value.js'
+import { fc } from '../support/fast-check.ts'
+import { seed } from '../support/seeds.ts'
 
-const seed = Number(process.env.FC_SEED ?? Date.now() % 2 ** 31)
 const check = <T>(property: fc.IProperty<T>): void => fc.assert(property, { seed, numRuns: 500 })
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: this is what must never reach a terminal

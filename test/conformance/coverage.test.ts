@@ -1,37 +1,98 @@
-/** Checks that every conformance suite runs on every backend. */
+/** Asks Vitest which files and tests it would run, and checks that no store or test set leaves any out. */
+import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { basename, dirname, join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { FAILED_SEEDS } from '../failed-seeds.ts'
+import { STORES, type StoreName } from '../projects.ts'
 
-const read = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8')
-const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' }).sort()
-const suites = files.filter((name) => name.endsWith('.suite.ts'))
+const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const LIST_MS = 300_000
+const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) => join('test', path))
+
+const NEEDS_TRANSACTIONS = /transaction|enqueueTx|after a rollback/
+const NEEDS_STORED_DATA = /restart|database size/
+const NEEDS_PROCESSES =
+  /process|killed|SIGSTOP|loop is blocked|lost before its ack|\/(crash|lease-keeper|poison)\.suite/
+
+interface Listed {
+  readonly file: string
+  readonly projectName: string
+  readonly name: string
+}
+
+async function list(set: string, ...args: string[]): Promise<readonly Listed[]> {
+  const { stdout } = await promisify(execFile)(join(ROOT, 'node_modules/.bin/vitest'), ['list', ...args, '--json'], {
+    cwd: ROOT,
+    env: { ...process.env, HOLDFAST_TEST_SET: set },
+    maxBuffer: 2 ** 28,
+  })
+  return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: relative(ROOT, each.file) }))
+}
+
+it(
+  'npm test and npm run test:stores together run each test file once in each of its projects',
+  async () => {
+    const listed = [...(await list('core', '--filesOnly')), ...(await list('stores', '--filesOnly'))]
+    const isFeature = (file: string): boolean => dirname(dirname(file)) === 'test/conformance'
+    const expected = files
+      .filter((file) => file.endsWith('.test.ts'))
+      .flatMap((file) => (isFeature(file) ? STORES : ['general']).map((project) => `${project} ${file}`))
+    const isReplay = ({ projectName }: Listed): boolean => projectName.startsWith('seed-')
+    const regular = listed.filter((each) => !isReplay(each))
+    expect(regular.map(({ projectName, file }) => `${projectName} ${file}`).sort()).toEqual(expected.sort())
+    const replays = listed.filter(isReplay)
+    expect(replays.map(({ file }) => file).sort()).toEqual(FAILED_SEEDS.map(({ file }) => file).sort())
+  },
+  LIST_MS,
+)
 
 describe('conformance suites', () => {
-  it('the harness runs every suite', () => {
-    const harness = read('harness.ts')
-    const registered = /const SUITES = \[(.*?)\]/s.exec(harness)?.[1] ?? ''
-    for (const file of suites) {
-      const exported = /export function (\w+Suite)\(/.exec(read(file))?.[1] ?? `nothing of ${file}`
-      expect(harness).toContain(`import { ${exported} } from './${file}'`)
-      expect(registered).toMatch(new RegExp(`\\b${exported},`))
+  /** For each store, its tests as `feature/name.suite > title`. */
+  const testsOn = new Map<string, readonly string[]>()
+  const suiteOf = (test: string): string => test.split(' > ')[0] ?? ''
+
+  beforeAll(async () => {
+    const tests = await list('all', '--no-isolate', '--maxWorkers=1', ...STORES.map((store) => `--project=${store}`))
+    for (const store of STORES) {
+      const own = tests.filter(({ projectName }) => projectName === store)
+      testsOn.set(
+        store,
+        own.map(({ file, name }) => `${basename(dirname(file))}/${name}`),
+      )
     }
+  }, LIST_MS)
+
+  const suites = files.filter((file) => file.startsWith('test/conformance/') && file.endsWith('.suite.ts'))
+  /** SQLite has every capability, so it runs every test that needs one. */
+  const missingOn = (store: StoreName): readonly string[] => {
+    const own = new Set(testsOn.get(store))
+    return (testsOn.get('sqlite') ?? []).filter((test) => !own.has(test))
+  }
+
+  it('every suite file registers tests', () => {
+    const registered = new Set(testsOn.get('sqlite')?.map((test) => `test/conformance/${suiteOf(test)}.ts`))
+    expect([...registered].sort()).toEqual(suites.toSorted())
   })
 
-  it('no suite checks which store it runs on', () => {
-    const telling = /['"`](memory|sqlite|postgres|redis)['"`]|Memory(Backend|Store)|Sqlite/
-    expect(suites.filter((file) => telling.test(read(file)))).toEqual([])
+  it.each(['postgres', 'postgres-batch-lease'] as const)('%s runs the same tests as SQLite', (store) => {
+    expect(testsOn.get(store)?.toSorted()).toEqual(testsOn.get('sqlite')?.toSorted())
   })
 
-  it('every backend test file uses the harness', () => {
-    const runners = files.filter((name) => name.endsWith('.test.ts') && name !== 'coverage.test.ts')
-    expect(runners).toEqual([
-      'memory.test.ts',
-      'postgres-batch-lease.test.ts',
-      'postgres.test.ts',
-      'redis-cluster.test.ts',
-      'redis.test.ts',
-      'sqlite.test.ts',
-    ])
-    for (const runner of runners) expect(read(runner)).toMatch(/^describeBackend\(\{/m)
+  it.each(['redis', 'redis-cluster'] as const)('%s omits only the tests of transactions', (store) => {
+    expect(missingOn(store).filter((test) => !NEEDS_TRANSACTIONS.test(test))).toEqual([])
+  })
+
+  it('memory omits only the tests of transactions, stored data and other processes', () => {
+    const reasons = [NEEDS_TRANSACTIONS, NEEDS_STORED_DATA, NEEDS_PROCESSES]
+    expect(missingOn('memory').filter((test) => !reasons.some((reason) => reason.test(test)))).toEqual([])
+  })
+
+  // The lists above cannot show a branch inside a test.
+  it('no suite names a store', () => {
+    const storeName = /['"`](memory|sqlite|postgres|redis)['"`]|Memory(Backend|Store)|Sqlite/
+    expect(suites.filter((file) => storeName.test(readFileSync(join(ROOT, file), 'utf8')))).toEqual([])
   })
 })

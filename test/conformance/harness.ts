@@ -1,12 +1,10 @@
 /**
- * The conformance harness, which every store must pass. It registers all suites and gives them clients, raw protocol
- * access, an adjustable clock, restarts and child processes. Suites may distinguish stores only by capability flags.
+ * The conformance harness, which every store must pass. It gives the suites clients, raw protocol access, an
+ * adjustable clock, restarts and child processes. Suites may distinguish stores only by capability flags.
  *
  * Tests must not rely on the completion order, fairness or exact start times of parallel workers. They assert lower
  * bounds and final states, and wait for events or conditions with a deadline.
  */
-import { resolve } from 'node:path'
-import { afterEach, beforeEach, describe } from 'vitest'
 import type { Backend, BackendOptions } from '#dist/src/backends/backend.js'
 import type { Capabilities } from '#dist/src/backends/capabilities.js'
 import { type Holdfast, openClient } from '#dist/src/client/client.js'
@@ -16,221 +14,11 @@ import { systemRandom } from '#dist/src/core/random.js'
 import type { AppContext } from '#dist/src/definitions/app-context.js'
 import type { Transaction } from '#dist/src/transactions/caller-transaction.js'
 import type { NeedsContext, Worker, WorkerOptions } from '#dist/src/worker/worker.js'
-import { hasOuterTurn } from '../../scripts/slice.mjs'
-import { dashboardSuite } from '../dashboard/backends.suite.ts'
-import { casesSuite } from '../hostile/cases.suite.ts'
-import { hostileCodeSuite } from '../hostile/code.suite.ts'
-import { contextSuite } from '../hostile/context.suite.ts'
-import { poisonSuite } from '../hostile/poison.suite.ts'
-import { shutdownSuite } from '../hostile/shutdown.suite.ts'
-import { slotsSuite } from '../hostile/slots.suite.ts'
-import { startsSuite } from '../hostile/starts.suite.ts'
-import { typeLeaseSuite } from '../hostile/type-lease.suite.ts'
-import { metricsSuite } from '../observe/backends.suite.ts'
-import { logSuite } from '../results/log.suite.ts'
-import { outputSuite } from '../results/output.suite.ts'
-import { payloadSuite } from '../results/payload.suite.ts'
-import { progressSuite } from '../results/progress.suite.ts'
-import { resultSuite } from '../results/result.suite.ts'
-import { snapshotSuite } from '../results/snapshot.suite.ts'
 import { Child } from '../support/child.ts'
 import { withoutHints } from '../support/faulty-backend.ts'
 import { silent } from '../support/silent.ts'
-import { codecSuite } from './codec/codec.suite.ts'
-import { debounceSuite } from './deduplication/debounce.suite.ts'
-import { deduplicationClientSuite } from './deduplication/deduplication-client.suite.ts'
-import { uniqueSuite } from './deduplication/unique.suite.ts'
-import { dependenciesSuite } from './dependencies/dependencies.suite.ts'
-import { graphSuite } from './dependencies/graph.suite.ts'
-import { parentRetentionSuite } from './dependencies/parent-retention.suite.ts'
-import { replayJoinSuite } from './dependencies/replay-join.suite.ts'
-import { triggerSuite } from './dependencies/trigger.suite.ts'
-import { hookCausesSuite } from './hooks/causes.suite.ts'
-import { hookDeliverySuite } from './hooks/delivery.suite.ts'
-import { hookEnqueueSuite } from './hooks/enqueue.suite.ts'
-import { cancelSuite } from './jobs/cancel.suite.ts'
-import { deadLetterSuite } from './jobs/dead-letter.suite.ts'
-import { explainSuite } from './jobs/explain.suite.ts'
-import { failureSuite } from './jobs/failure.suite.ts'
-import { idempotencySuite } from './jobs/idempotency.suite.ts'
-import { jobClaimSuite } from './jobs/job-claim.suite.ts'
-import { jobEnqueueSuite } from './jobs/job-enqueue.suite.ts'
-import { lifecycleSuite } from './jobs/lifecycle.suite.ts'
-import { limitSuite } from './jobs/limit.suite.ts'
-import { listSuite } from './jobs/list.suite.ts'
-import { removeSuite } from './jobs/remove.suite.ts'
-import { retrySuite } from './jobs/retry.suite.ts'
-import { retryPolicySuite } from './jobs/retry-policy.suite.ts'
-import { snoozeSuite } from './jobs/snooze.suite.ts'
-import { updateSuite } from './jobs/update.suite.ts'
-import { fairSuite } from './limits/fair.suite.ts'
-import { keyClientSuite } from './limits/key-client.suite.ts'
-import { keyLimitsSuite } from './limits/key-limits.suite.ts'
-import { policySuite } from './limits/policy.suite.ts'
-import { policyWorkerSuite } from './limits/policy-worker.suite.ts'
-import { outputHintSuite } from './live-output/output-hint.suite.ts'
-import { outputProtocolSuite } from './live-output/output-protocol.suite.ts'
-import { watchSuite } from './live-output/watch.suite.ts'
-import { monitoringSuite } from './monitoring.suite.ts'
-import { restartSuite } from './restart.suite.ts'
-import { scheduleSuite } from './schedules/schedule.suite.ts'
-import { scheduleClientSuite } from './schedules/schedule-client.suite.ts'
-import { scheduleFireSuite } from './schedules/schedule-fire.suite.ts'
-import { resumeSignalSuite } from './steps/resume-signal.suite.ts'
-import { stepSuite } from './steps/step.suite.ts'
-import { stepTransactionSuite } from './steps/step-transaction.suite.ts'
-import { stepWaitSuite } from './steps/step-wait.suite.ts'
-import { stepWorkerSuite } from './steps/step-worker.suite.ts'
-import { storeSuite } from './store.suite.ts'
-import { consumeSuite } from './streams/consume.suite.ts'
-import { consumerProtectionSuite } from './streams/consumer-protection.suite.ts'
-import { feedSuite } from './streams/feed.suite.ts'
-import { feedMovesSuite } from './streams/feed-moves.suite.ts'
-import { streamSuite } from './streams/stream.suite.ts'
-import { streamClientSuite } from './streams/stream-client.suite.ts'
-import { streamDeleteSuite } from './streams/stream-delete.suite.ts'
-import { streamTraceSuite } from './streams/stream-trace.suite.ts'
-import { subJobExplainSuite } from './subjobs/explain.suite.ts'
-import { invokeSuite } from './subjobs/invoke.suite.ts'
-import { subJobLifetimeSuite } from './subjobs/lifetime.suite.ts'
-import { topicReplaySuite } from './topics/replay.suite.ts'
-import { topicSuite } from './topics/topic.suite.ts'
-import { batchSuite } from './worker/batch.suite.ts'
-import { crashSuite } from './worker/crash.suite.ts'
-import { leaseSuite } from './worker/lease.suite.ts'
-import { leaseKeeperSuite } from './worker/lease-keeper.suite.ts'
-import { leaseLossSuite } from './worker/lease-loss.suite.ts'
-import { middlewareSuite } from './worker/middleware.suite.ts'
-import { stopSuite } from './worker/stop.suite.ts'
-import { unknownTypeSuite } from './worker/unknown-type.suite.ts'
-import { workerSuite } from './worker/worker.suite.ts'
-import { workerListSuite } from './worker/worker-list.suite.ts'
 
-const SUITES = [
-  jobEnqueueSuite,
-  lifecycleSuite,
-  jobClaimSuite,
-  leaseSuite,
-  leaseLossSuite,
-  leaseKeeperSuite,
-  crashSuite,
-  restartSuite,
-  failureSuite,
-  limitSuite,
-  retrySuite,
-  retryPolicySuite,
-  deadLetterSuite,
-  cancelSuite,
-  idempotencySuite,
-  workerSuite,
-  stopSuite,
-  workerListSuite,
-  monitoringSuite,
-  listSuite,
-  shutdownSuite,
-  hostileCodeSuite,
-  logSuite,
-  snapshotSuite,
-  outputSuite,
-  payloadSuite,
-  resultSuite,
-  progressSuite,
-  storeSuite,
-  removeSuite,
-  policySuite,
-  policyWorkerSuite,
-  fairSuite,
-  keyLimitsSuite,
-  keyClientSuite,
-  batchSuite,
-  unknownTypeSuite,
-  topicSuite,
-  topicReplaySuite,
-  streamSuite,
-  streamClientSuite,
-  consumeSuite,
-  consumerProtectionSuite,
-  streamDeleteSuite,
-  streamTraceSuite,
-  feedSuite,
-  feedMovesSuite,
-  stepSuite,
-  stepWorkerSuite,
-  resumeSignalSuite,
-  stepWaitSuite,
-  stepTransactionSuite,
-  invokeSuite,
-  subJobLifetimeSuite,
-  subJobExplainSuite,
-  outputProtocolSuite,
-  watchSuite,
-  outputHintSuite,
-  scheduleSuite,
-  scheduleFireSuite,
-  dependenciesSuite,
-  scheduleClientSuite,
-  graphSuite,
-  replayJoinSuite,
-  parentRetentionSuite,
-  triggerSuite,
-  explainSuite,
-  dashboardSuite,
-  metricsSuite,
-  casesSuite,
-  contextSuite,
-  poisonSuite,
-  slotsSuite,
-  startsSuite,
-  typeLeaseSuite,
-  uniqueSuite,
-  debounceSuite,
-  updateSuite,
-  deduplicationClientSuite,
-  snoozeSuite,
-  hookCausesSuite,
-  hookEnqueueSuite,
-  hookDeliverySuite,
-  middlewareSuite,
-  codecSuite,
-] as const
-
-/** HOLDFAST_SUITE limits the run to one suite file, given by its path from the repository root. */
-const suiteFile = process.env.HOLDFAST_SUITE
-const selected: unknown[] | null = suiteFile ? Object.values(await import(resolve(suiteFile))) : null
-
-/**
- * These suites test the worker against misbehaving handlers. The worker is the same on every store, so a test slice
- * runs each suite on only some stores.
- */
-const OF_WORKERS: ReadonlySet<(typeof SUITES)[number]> = new Set([
-  hostileCodeSuite,
-  casesSuite,
-  poisonSuite,
-  shutdownSuite,
-  slotsSuite,
-  typeLeaseSuite,
-])
-const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis cluster']
-const PARTS = 4
-
-/**
- * A slice runs a quarter of the suites on SQLite, a quarter on Redis and an eighth on PostgreSQL. Redis Cluster and
- * batch leases share most of their code with those stores, so they get smaller shares. The memory store is fast, so it
- * runs a quarter of `OF_WORKERS` and all other suites.
- */
-function isInSlice(suite: (typeof SUITES)[number], store: string): boolean {
-  const isBatched = store === 'postgres batch lease'
-  const turn = STORES.indexOf(isBatched ? 'postgres' : store) + SUITES.indexOf(suite)
-  if (isBatched) return hasOuterTurn(turn + PARTS, 4 * PARTS)
-  if (store === 'postgres') return hasOuterTurn(turn, 2 * PARTS)
-  if (store === 'redis cluster') return hasOuterTurn(turn, 3 * PARTS)
-  return hasOuterTurn(turn, PARTS) || (store === 'memory' && !OF_WORKERS.has(suite))
-}
-
-/** The optional monitoring data that a store can record. */
-export type SeeingPart = 'pauses' | 'series' | 'waits'
-
-/** A fresh store, opened by the backend's test file. */
+/** A fresh store for one test. */
 export interface OpenedStore {
   /** The URL for other processes, or null if they cannot reach the store. */
   readonly url: string | null
@@ -249,13 +37,10 @@ export interface OpenedStore {
 }
 
 export interface StoreUnderTest {
-  readonly name: string
-  /** The store's column in docs/reference/backends.md, if it differs from `name`. */
-  readonly column?: string
+  /** The store's column in docs/reference/backends.md. */
+  readonly column: string
   /** The capabilities that the store must declare. Suites select their tests by these flags. */
   readonly capabilities: Capabilities
-  /** The optional monitoring data that this store records. */
-  readonly sees?: readonly SeeingPart[]
   open(): Promise<OpenedStore>
 }
 
@@ -378,29 +163,9 @@ export interface SuiteContext {
   /** The store's column in docs/reference/backends.md. */
   readonly column: string
   readonly capabilities: Capabilities
-  readonly sees: readonly SeeingPart[]
   harness(): Harness
 }
 
 /** True when other processes can open the store and find what this one wrote. */
 export const isSharedByProcesses = ({ capabilities }: SuiteContext): boolean =>
   capabilities.durableJobs && (capabilities.sameHostProcesses || capabilities.distributedWorkers)
-
-export function describeBackend({ name, column = name, capabilities, sees = [], open }: StoreUnderTest): void {
-  describe(name, () => {
-    let current: Harness | null = null
-    beforeEach(async () => {
-      current = new Harness(await open())
-    })
-    afterEach(async () => {
-      await current?.close()
-      current = null
-    })
-    const harness = (): Harness => {
-      if (current === null) throw new Error('the harness is there inside tests only')
-      return current
-    }
-    for (const suite of SUITES)
-      if (selected?.includes(suite) ?? isInSlice(suite, name)) suite({ column, capabilities, sees, harness })
-  })
-}

@@ -1,10 +1,9 @@
 /** Runs the scripts on corrupted data. Each must either fail without writing, or reply as usual. */
 import { Buffer } from 'node:buffer'
-import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { SCRIPT_NAMES, type ScriptName } from '#dist/src/lua/catalog.js'
-import { shareOf, someOf } from '../../scripts/slice.mjs'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { fc } from '../support/fast-check.ts'
 import { callOf, Queue } from './queue.ts'
 
 let queue: Queue
@@ -164,7 +163,7 @@ async function expectAtomic(name: ScriptName, damages: readonly Damage[]): Promi
 
 describe('with random corruption', () => {
   test.each(SCRIPT_NAMES)('%s writes all or nothing', async (name) => {
-    const runs = queue.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? shareOf(150)) : 30
+    const runs = queue.scripts[name].isWriting ? Number(process.env.HOLDFAST_FUZZ_RUNS ?? 60) : 30
     await fc.assert(
       fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 3 }), (damages) => expectAtomic(name, damages)),
       { numRuns: runs },
@@ -204,7 +203,7 @@ describe('with records that are corrupt at one offset', () => {
   ] as const)(
     '%s writes all or nothing for every offset',
     async (name) => {
-      for (const [what, insert, cut] of someOf(CORRUPTIONS, 1)) {
+      for (const [what, insert, cut] of CORRUPTIONS) {
         for (const [role, at] of places) {
           await restore()
           await corrupt(role, at, insert, cut)

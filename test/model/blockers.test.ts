@@ -1,5 +1,5 @@
 /** The blockers of a job. Their text depends only on the given data, and unknown data produces no blocker. */
-import fc from 'fast-check'
+
 import type { JobRecord, JobState } from 'holdfast'
 import { JOB_STATES } from 'holdfast'
 import { describe, expect, test } from 'vitest'
@@ -7,6 +7,7 @@ import { type Blocker, blockersOf, type ExplainContext, type QueueLimits } from 
 import { explainJob } from '#dist/src/explain/explain.js'
 import { formatDuration } from '#dist/src/explain/wording.js'
 import type { WorkerInfo } from '#dist/src/worker/worker-list.js'
+import { fc } from '../support/fast-check.ts'
 
 const NOW = 1_700_000_000_000
 

@@ -3,12 +3,11 @@
  */
 import { execFile } from 'node:child_process'
 import { isDeepStrictEqual, promisify } from 'node:util'
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { decodeValue, encodeValue } from '#dist/src/backends/codec.js'
 import { OBJECT_KEYS_MAX, VALUE_DEPTH_MAX } from '#dist/src/backends/value/inspection.js'
 import { type HoldfastError, isHoldfastError } from '#dist/src/core/errors.js'
-import { shareOf } from '../../scripts/slice.mjs'
+import { fc } from '../support/fast-check.ts'
 
 const LONE = fc.constantFrom('\ud800', 'a\udfff', '\udc00\ud800', 'x\ud83d')
 const text = fc.oneof(
@@ -61,7 +60,7 @@ describe('round trip', () => {
         // Vitest's own strict equality is misled by a key named `constructor`.
         expect(isDeepStrictEqual(roundTrip(given), given)).toBe(true)
       }),
-      { numRuns: shareOf(5_000) },
+      { numRuns: 5_000 },
     )
   }, 120_000)
 
@@ -243,7 +242,7 @@ describe('corrupt data', () => {
         flipped[index] = (flipped[index] ?? 0) ^ (1 << bit)
         survives(typeof payload === 'string' ? Buffer.from(flipped).toString() : flipped)
       }),
-      { numRuns: shareOf(1_000) },
+      { numRuns: 1_000 },
     )
   })
 

@@ -1,6 +1,5 @@
 /** User input is either parsed completely or rejected with one error that names the field. */
 import { runInNewContext } from 'node:vm'
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { withForeignCalls } from '#dist/src/client/foreign-calls.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
@@ -16,6 +15,7 @@ import {
 } from '#dist/src/core/options/config.js'
 import { parseDuration } from '#dist/src/core/time/duration.js'
 import { parseInstant } from '#dist/src/core/time/instant.js'
+import { fc } from '../support/fast-check.ts'
 
 const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
 const anything = fc.anything({ withBigInt: true, withDate: true, withNullPrototype: true, withSparseArray: true })

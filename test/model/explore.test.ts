@@ -8,7 +8,6 @@ import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { Ack, BackendMessage, Reply } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { hasTurn } from '../../scripts/slice.mjs'
 import * as spec from './lease-spec.ts'
 
 interface Bounds {
@@ -326,17 +325,15 @@ function explore(bounds: Bounds): Exploration {
   return exploration
 }
 
-// This test takes three times as long as the other two together.
-if (hasTurn(0, 4))
-  test(
-    'no stale write is accepted: one job, two claims, two messages in flight, all orders',
-    () => {
-      const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
-      expect(isCut).toBe(false)
-      expect(states).toBeGreaterThan(40_000)
-    },
-    SLOW,
-  )
+test(
+  'no stale write is accepted: one job, two claims, two messages in flight, all orders',
+  () => {
+    const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
+    expect(isCut).toBe(false)
+    expect(states).toBeGreaterThan(40_000)
+  },
+  SLOW,
+)
 
 test(
   'no stale write is accepted: one job, three claims, one message in flight',

@@ -1,11 +1,12 @@
 /** Any thrown value is converted to bounded plain data without running its code. */
-import fc from 'fast-check'
+
 import { RetryAfter } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { serializeLogLine } from '#dist/src/actors/attempt/log-line.js'
 import { failureOf } from '#dist/src/actors/attempt/user-values.js'
 import { toFailure } from '#dist/src/core/failure.js'
 import { boundedBytes, toPlain } from '#dist/src/core/values/plain-data.js'
+import { fc } from '../support/fast-check.ts'
 
 const bytes = (text: string | undefined): number => Buffer.byteLength(text ?? '')
 

@@ -1,10 +1,11 @@
 /** Tests what `ctx.log` passes to the logger, and that no value or logger makes it throw. */
-import fc from 'fast-check'
+
 import { pino } from 'pino'
 import { expect, it } from 'vitest'
 import { createJobLog, lowestEnabledLevel, type OnLine } from '#dist/src/actors/attempt/job-log.js'
 import type { Logger } from '#dist/src/core/telemetry.js'
 import { loggedLine } from '#dist/src/core/values/log-fields.js'
+import { fc } from '../support/fast-check.ts'
 
 type WithChildren = ReturnType<typeof createJobLog> & { child(fields: unknown): WithChildren }
 

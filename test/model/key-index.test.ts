@@ -1,11 +1,11 @@
 /** Tests the memory store's index of concurrency keys: its order against a naive model, and the removal of its state. */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import type { Queue } from '#dist/src/backends/memory/jobs/queue.js'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { seedFrom } from '../../scripts/slice.mjs'
+import { fc } from '../support/fast-check.ts'
 import { HOUR, pauseFor, perHour, QUEUE } from '../support/keys.ts'
 import { claimOf, complete, definition } from '../support/protocol.ts'
 
@@ -98,5 +98,5 @@ test('a claim takes every job that may start, in order within its key, and in qu
       else handlers['store.maintain']({ limit: 100, deadRetentionMs: null })
     }
   })
-  fc.assert(property, { numRuns: 200, seed: seedFrom('HOLDFAST_SEED') })
+  fc.assert(property, { numRuns: 200 })
 })

@@ -1,7 +1,8 @@
 /** Tests the lease table that the main thread shares with the renewal thread. */
-import fc from 'fast-check'
+
 import { describe, expect, test } from 'vitest'
 import { LeasePage, LeaseTable } from '#dist/src/backends/lease/lease-table.js'
+import { fc } from '../support/fast-check.ts'
 
 interface Sides {
   readonly board: LeaseTable

@@ -1,10 +1,11 @@
 /** The lifecycle machine has exactly the documented transitions, and its table agrees with an XState actor. */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import { createActor } from 'xstate'
 import { isTerminal, JOB_STATES } from '#dist/src/core/job.js'
 import { jobMachine, nextState, TRANSITIONS } from '#dist/src/core/job-machine.js'
 import type { JobEventType, MachineState } from '#dist/src/core/machine-shape.js'
+import { fc } from '../support/fast-check.ts'
 
 const EVENTS: readonly JobEventType[] = [
   'hold',

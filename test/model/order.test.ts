@@ -2,11 +2,12 @@
  * Compares the claim order of the memory store with a model that sorts the due jobs and takes the first.
  * Jobs are delayed, promoted, cancelled, retried and released in between, to exercise incremental index updates.
  */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type { Ack, Reply } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition, JobId } from '#dist/src/core/job.js'
+import { fc } from '../support/fast-check.ts'
 
 interface Plain {
   readonly id: JobId

@@ -1,9 +1,10 @@
 /** Tests key hashing, partition ownership, and the dependencies between partitions after a resize. */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import { PartitionOwners } from '#dist/src/partitions/owners.js'
 import { hashOfKey, PARTITIONS_MAX, partitionOf, partitionsBefore } from '#dist/src/partitions/partition.js'
 import { chooseBySha256, loadRendezvous } from '#dist/src/partitions/rendezvous.js'
+import { fc } from '../support/fast-check.ts'
 
 const workers = (count: number, concurrency = 6) =>
   Array.from({ length: count }, (_, index) => ({ id: `host-${index}-4711`, concurrency }))

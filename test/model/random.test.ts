@@ -1,8 +1,9 @@
 /** Ids sort in the order they were made, whatever the clock does, and nonces do not repeat. */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import { createUlidFactory, nonce, systemRandom } from '#dist/src/core/random.js'
 import { SeededRandom } from '../simulation/random.ts'
+import { fc } from '../support/fast-check.ts'
 
 const ULID = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/
 const clockOf = (at: { ms: number }) => ({ now: () => at.ms, monotonic: () => at.ms })

@@ -1,5 +1,5 @@
 /** Tests the rules for retries, failures and lease tokens. */
-import fc from 'fast-check'
+
 import { describe, expect, test } from 'vitest'
 import {
   decideExpiry,
@@ -12,6 +12,7 @@ import {
 import { FAILURE_CLASSES, failureClass, JOB_STATES, parseJobState, type RetryPolicy } from '#dist/src/core/job.js'
 import { retry } from '#dist/src/definitions/retry-policy.js'
 import { SeededRandom } from '../simulation/random.ts'
+import { fc } from '../support/fast-check.ts'
 
 const BUDGET = { attempt: 1, maxAttempts: 7, crashes: 0, maxCrashes: 3 }
 const POLICY = retry.exponential()

@@ -1,12 +1,12 @@
 /** Tests stored value formats: compatibility with version 0.1, types added later, and arbitrary bytes. */
 import { isDeepStrictEqual, types } from 'node:util'
-import fc from 'fast-check'
 import { addExtension } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
 import { decodeValue, encodeValue } from '#dist/src/backends/codec.js'
 import { isHoldfastError } from '#dist/src/core/errors.js'
+import { fc } from '../support/fast-check.ts'
+import { seed } from '../support/seeds.ts'
 
-const seed = Number(process.env.FC_SEED ?? Date.now() % 2 ** 31)
 const hex = (payload: string | Uint8Array): string =>
   typeof payload === 'string' ? payload : Buffer.from(payload).toString('hex')
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'hex'))

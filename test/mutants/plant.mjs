@@ -8,7 +8,7 @@
  * - `true` and `false` force a condition. In Lua this is the condition of the `if`. In TypeScript it is the first
  *   conditional expression (`a ? b : c`) in the statement, else the condition of the `if`, else the returned value.
  *
- * @typedef {{ guard: string, change: 'drop' | 'true' | 'false', test: string, suite?: string }} Mutant
+ * @typedef {{ guard: string, change: 'drop' | 'true' | 'false', file: string, store?: string, test: string }} Mutant
  */
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -80,8 +80,8 @@ export function copyBuild(folder) {
 }
 
 /** Plants a bug in the copy of the build in `folder`. */
-export function plant(mutant, folder) {
-  const { file } = findMarkers().find(({ guard }) => guard === mutant.guard)
+export function plant(mutant, folder, markers) {
+  const { file } = markers.find(({ guard }) => guard === mutant.guard)
   const text = mutate(mutant, file)
   if (file.endsWith('.ts')) writeFileSync(join(folder, file.replace(/\.ts$/, '.js')), text)
   else writeTexts(root, folder, { [file]: text })
@@ -100,11 +100,11 @@ export function findProblems(mutants) {
     if (count !== 1) problems.push(`${guard}: expected one mutant for the marker in ${file}, found ${count}`)
   }
   for (const mutant of mutants) {
-    const { guard, test, suite = test } = mutant
+    const { guard, file } = mutant
     try {
       const found = markers.filter((marker) => marker.guard === guard)
       if (found.length !== 1) throw new Error(`expected one marker in the source, found ${found.length}`)
-      for (const path of [test, suite]) if (!existsSync(join(root, path))) throw new Error(`${path} does not exist`)
+      if (!existsSync(join(root, file))) throw new Error(`${file} does not exist`)
       mutate(mutant, found[0].file)
     } catch (error) {
       problems.push(`${guard}: ${error.message}`)

@@ -1,78 +1,39 @@
 /**
- * Plants each bug of catalog.mjs in a copy of the build and checks that its test fails. Exits with 1 if a bug survives.
+ * Plants each bug of catalog.mjs in a copy of the build. A bug is caught if its named test fails with the bug, and passes
+ * without it. Exits with 1 unless every bug is caught.
  *
- * Usage, after a build: node test/mutants/run.mjs [--after-suites] [GUARD ...]
- *
- * Without names it runs all mutants, or about 12 if HOLDFAST_SLICE is set. The same tests must also pass on an
- * unchanged copy. Pass --after-suites if they have just passed on the build: then one test file checks the copy.
+ * Usage, after a build: node test/mutants/run.mjs [GUARD ...]
  */
-import { spawn } from 'node:child_process'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import '../../scripts/certificates.mjs'
-import { someOf } from '../../scripts/slice.mjs'
 import { MUTANTS } from './catalog.mjs'
-import { copyBuild, findProblems, plant, root } from './plant.mjs'
+import { openRunner } from './named-test.mjs'
+import { findMarkers, findProblems, root } from './plant.mjs'
 
-const MUTANTS_PER_SLICE = 12
-const CONCURRENCY = 4
-/** Fixed seeds and run counts, so that the randomized tests catch the same bugs in every run. */
-const FIXED_SEEDS = {
-  HOLDFAST_SLICE: '',
-  HOLDFAST_SIM_SEEDS: '500',
-  HOLDFAST_SIM_FROM: '1',
-  HOLDFAST_SCENARIOS: '150',
-  HOLDFAST_SEED: '1',
-}
-const QUICK_CONTROL = { test: 'test/conformance/memory.test.ts', suite: 'test/conformance/worker/lease.suite.ts' }
+const CONCURRENCY = 3
 const work = join(root, '.mutants')
-let runs = 0
-
-/** Runs one test file against a copy of the build, with the bug planted if `run` is a mutant. */
-async function runTest(run) {
-  runs += 1
-  const folder = join(work, String(runs))
-  const [dist, report] = [join(folder, 'dist'), join(folder, 'report.json')]
-  copyBuild(dist)
-  if (run.guard !== undefined) plant(run, dist)
-  const options = ['--bail=1', '--maxWorkers=1', '--experimental.fsModuleCache', '--reporter=json']
-  const child = spawn(join(root, 'node_modules/.bin/vitest'), ['run', run.test, ...options, `--outputFile=${report}`], {
-    cwd: root,
-    env: { ...process.env, ...FIXED_SEEDS, HOLDFAST_DIST: dist, HOLDFAST_SUITE: run.suite ?? '' },
-    stdio: 'ignore',
-  })
-  const status = await new Promise((resolve) => child.on('close', resolve))
-  const files = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')).testResults : []
-  rmSync(folder, { recursive: true, force: true })
-  const tests = files.flatMap(({ assertionResults }) => assertionResults)
-  const failed = tests.find((test) => test.status === 'failed')
-  return {
-    hasPassed: status === 0 && tests.some((test) => test.status === 'passed'),
-    failure: failed && `${failed.fullName.slice(0, 120)}: ${failed.failureMessages[0]?.split('\n')[0].slice(0, 120)}`,
-    status,
-  }
-}
-
-/** Prints the result of a mutant, or of a control run without a bug. Returns true if it is the expected result. */
-async function check(run) {
-  const startedAt = performance.now()
-  const { hasPassed, failure, status } = await runTest(run)
-  const isControl = run.guard === undefined
-  const isExpected = isControl ? hasPassed : failure !== undefined
-  const [expected, unexpected] = isControl ? ['passed', 'FAILED'] : ['caught', 'SURVIVED']
-  const name = run.guard ?? `unchanged copy, ${run.test} ${run.suite ?? ''}`
-  const detail = failure ?? (hasPassed ? '' : `vitest exited with ${status} and reported no failed test`)
-  console.log(`${isExpected ? expected : unexpected}  ${name}  (${secondsSince(startedAt)} s)  ${detail}`)
-  return isExpected
-}
-
 const secondsSince = (time) => ((performance.now() - time) / 1000).toFixed(1)
 
-const { values, positionals: names } = parseArgs({
-  options: { 'after-suites': { type: 'boolean' } },
-  allowPositionals: true,
-})
+/** The result of each named test without a bug. Several mutants can name the same test. */
+const controls = new Map()
+
+function runControl(runner, mutant) {
+  const key = [mutant.file, mutant.store, mutant.test].join()
+  if (!controls.has(key)) controls.set(key, runner.run(mutant, { isPlanted: false }))
+  return controls.get(key)
+}
+
+async function check(runner, mutant) {
+  const { outcome, detail, isOnlyTest } = await runner.run(mutant, { isPlanted: true })
+  if (outcome !== 'failed') return { result: outcome === 'passed' ? 'SURVIVED' : 'INVALID', detail }
+  // A test may fail only because the other tests of its file did not run. The test suites cover a file's only test.
+  const control = isOnlyTest ? null : await runControl(runner, mutant)
+  if (control === null || control.outcome === 'passed') return { result: 'caught', detail }
+  return { result: 'INVALID', detail: `the test also fails without the bug: ${control.detail}` }
+}
+
+const names = process.argv.slice(2)
 const unknown = names.filter((name) => !MUTANTS.some(({ guard }) => guard === name))
 const problems = [...findProblems(MUTANTS), ...unknown.map((name) => `${name}: no mutant has this name`)]
 if (problems.length > 0) {
@@ -80,21 +41,30 @@ if (problems.length > 0) {
   process.exit(1)
 }
 
-const mutants =
-  names.length === 0 ? someOf(MUTANTS, MUTANTS_PER_SLICE) : MUTANTS.filter(({ guard }) => names.includes(guard))
-const controls = values['after-suites']
-  ? [QUICK_CONTROL]
-  : new Map(mutants.map(({ test, suite }) => [`${test} ${suite}`, { test, suite }])).values()
-const pending = [...controls, ...mutants]
-const unexpected = []
+// The catalog names tests that catch each bug with the committed seeds.
+for (const variable of ['HOLDFAST_SEED', 'HOLDFAST_FIRST_SEED', 'HOLDFAST_SEEDS', 'HOLDFAST_TEST_SET'])
+  delete process.env[variable]
+
+const mutants = MUTANTS.filter(({ guard }) => names.length === 0 || names.includes(guard))
+const pending = [...mutants]
 const startedAt = performance.now()
-rmSync(work, { recursive: true, force: true })
+const markers = findMarkers()
+const runners = []
+while (runners.length < Math.min(CONCURRENCY, mutants.length))
+  runners.push(await openRunner(join(work, String(runners.length)), markers))
+let caught = 0
 await Promise.all(
-  Array.from({ length: CONCURRENCY }, async () => {
-    for (let run = pending.shift(); run !== undefined; run = pending.shift())
-      if (!(await check(run))) unexpected.push(run)
+  runners.map(async (runner) => {
+    for (let mutant = pending.shift(); mutant !== undefined; mutant = pending.shift()) {
+      const checkedAt = performance.now()
+      const { result, detail } = await check(runner, mutant)
+      if (result === 'caught') caught += 1
+      console.log(`${result}  ${mutant.guard}  (${secondsSince(checkedAt)} s)  ${detail}`)
+    }
+    await runner.close()
   }),
 )
-const caught = mutants.filter((mutant) => !unexpected.includes(mutant)).length
-console.log(`${caught}/${mutants.length} mutants caught in ${secondsSince(startedAt)} s`)
-process.exitCode = unexpected.length === 0 ? 0 : 1
+rmSync(work, { recursive: true, force: true })
+console.log(`${caught}/${mutants.length} planted bugs caught in ${secondsSince(startedAt)} s`)
+// Vitest sets the exit code when a test fails, which is the expected result here.
+process.exit(caught === mutants.length ? 0 : 1)

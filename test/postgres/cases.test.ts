@@ -4,10 +4,12 @@ import { defineJob, type Holdfast, handle, isHoldfastError } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { channelOf, markOf } from '#dist/src/backends/postgres/notify/channel.js'
 import { systemClock, systemTimers, type Timers } from '#dist/src/core/clock.js'
+import { SeededRandom } from '../simulation/random.ts'
 import { eventsOf, rejection } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
 import { lookFor } from '../support/poll.ts'
 import { claimOne, history, put, release, settle } from '../support/protocol.ts'
+import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { miscounts } from './dump.ts'
 import { PostgresStage } from './stage.ts'
@@ -167,9 +169,10 @@ describe('maintenance, operators and workers on the same rows', () => {
       }
     }
     const keys = Array.from({ length: 40 }, (_, n) => `k${n}`)
+    const random = new SeededRandom(seed)
     const shuffled = (): string[] =>
       keys
-        .map((key) => [Math.random(), key] as const)
+        .map((key) => [random.next(), key] as const)
         .sort(([a], [b]) => a - b)
         .map(([, key]) => key)
     const enqueue = async (): Promise<void> => {

@@ -2,10 +2,11 @@
  * Tests that the enqueue fast path, for jobs that differ only in id and payload, behaves like the general statement.
  * fast-check prints the seed when a case fails.
  */
-import fc from 'fast-check'
+
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
+import { fc } from '../support/fast-check.ts'
 import { claimOne, complete, definition, settle, stored, ulid } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'

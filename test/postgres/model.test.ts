@@ -1,12 +1,13 @@
 /**
  * Compares PostgreSQL with the memory backend. The same commands must return the same replies and leave the same jobs.
  */
-import fc from 'fast-check'
+
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
 import { excuseSameTime, Pair, type Subject } from '../model/store/store-pair.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { fc } from '../support/fast-check.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { batchSubject } from './batch-lease/model-adapter.ts'
 import { openBackend } from './support.ts'

@@ -50,7 +50,7 @@ interface LookRow {
 export class PostgresScenarioStore implements ScenarioStore {
   readonly clock: ServerClock
   /** Restarts are rare, because each takes more than a second. */
-  readonly restartChance = 0.03
+  readonly restartChance = 0.1
   private readonly server: PostgresServer
   private readonly proxy: FaultProxy
   private readonly backends: PostgresBackend[] = []

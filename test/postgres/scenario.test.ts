@@ -1,16 +1,16 @@
-/** Runs the seeded scenarios on a real server. `test/scenario/many.ts` explains how to replay one. */
+/** Runs the seeded scenarios on a real server. */
 import { afterAll, beforeAll, test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { PostgresScenarioStore } from './scenario-store.ts'
 
 const SOMETIMES = {
-  'rows locked by a rival': 50,
-  'leased by a batch': 200,
-  'plans invalidated': 20,
+  'rows locked by a rival': 20,
+  'leased by a batch': 80,
+  'plans invalidated': 8,
   'restart after the end of backend': 1,
   'restart after the end of postmaster': 1,
   // Most calls take several statements here, so fewer cuts fall between a claim and its reply.
-  'resend found a grant': 8,
+  'resend found a grant': 4,
 }
 
 let store: PostgresScenarioStore

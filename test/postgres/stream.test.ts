@@ -10,6 +10,7 @@ import { type NewEvent, streamHint } from '#dist/src/backends/protocol/index.js'
 import { awaitSteps, type TransactionalEvent } from '#dist/src/backends/transactional.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { eventually } from '../support/event.ts'
+import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -67,8 +68,6 @@ async function follow(raw: PostgresBackend, count: () => number): Promise<readon
   }, 'all events')
   return seen
 }
-
-const seed = Number(process.env.HOLDFAST_SEED ?? randomBytes(4).readUInt32BE())
 
 it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, async () => {
   const random = new SeededRandom(seed)

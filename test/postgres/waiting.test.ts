@@ -11,6 +11,7 @@ import { SeededRandom } from '../simulation/random.ts'
 import { due, newsFrom, note, putAfter, tell, tellAll } from '../support/dependencies.ts'
 import { eventually } from '../support/event.ts'
 import { claim, claimOne, complete, definition, put } from '../support/protocol.ts'
+import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
 
@@ -71,7 +72,6 @@ it('a child committed late does not block its parent, and polls for the outcome'
 })
 
 it('registering, finishing, notifying and confirming in different orders never deadlocks', async () => {
-  const seed = Math.floor(Math.random() * 2 ** 31)
   const random = new SeededRandom(seed)
   const shuffled = <T>(all: readonly T[]): readonly T[] =>
     all

@@ -3,7 +3,7 @@
  * graphs cover dependencies stored both in job records and in separate sets. Both stores use the same clock and must
  * have the same job states after each step.
  */
-import fc from 'fast-check'
+
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
 import type {
@@ -18,6 +18,7 @@ import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '#
 import { MODEL_OPTIONS, MODEL_TIMEOUT_MS } from '../model/store/store-commands.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { LOST_AFTER_MS, newsFrom, newsOf } from '../support/dependencies.ts'
+import { fc } from '../support/fast-check.ts'
 import { claimOf, definition } from '../support/protocol.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'

@@ -3,8 +3,8 @@ import { Redis } from 'ioredis'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { ClaimedJob, KeyChange, PolicyChange } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { seedFrom } from '../../scripts/slice.mjs'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { seed } from '../support/seeds.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openSubject, type RedisSubject } from './model-subject.ts'
@@ -165,10 +165,8 @@ function randomSteps(model: Model, below: (count: number) => number): readonly (
   ]
 }
 
-const SEED = seedFrom('HOLDFAST_SEED')
-
-test(`claims agree with a model while policies change, seed ${SEED}`, async () => {
-  let state = SEED % 2_147_483_647 || 1 // The generator never leaves the state 0.
+test(`claims agree with a model while policies change, seed ${seed}`, async () => {
+  let state = seed % 2_147_483_647 || 1 // The generator never leaves the state 0.
   const below = (count: number): number => {
     state = (state * 48_271) % 2_147_483_647
     return Math.floor((state / 2_147_483_647) * count)

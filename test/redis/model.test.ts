@@ -2,11 +2,12 @@
  * Compares the Redis store with the memory store. The same commands must give the same replies and leave the same jobs,
  * and the keys are recounted after each run. Both stores use the same clock, to the millisecond.
  */
-import fc from 'fast-check'
+
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
 import { Pair } from '../model/store/store-pair.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { fc } from '../support/fast-check.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { Dumper } from './dump.ts'
 import { openSubject } from './model-subject.ts'

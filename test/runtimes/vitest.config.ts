@@ -1,6 +1,6 @@
 /** The configuration of `npm run test:runtimes`. Its suite is not named `*.test.ts`, so `npm test` does not run it. */
 import { defineConfig } from 'vitest/config'
-import base from '../../vitest.config.ts'
+import { base } from '../../vitest.config.ts'
 
 export default defineConfig({
   ...base,

@@ -1,7 +1,4 @@
-/**
- * Simulates debounced enqueues with crashes, pauses and a network that delays, loses and duplicates requests.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/debounce.test.ts` replays one seed.
- */
+/** Simulates debounced enqueues with crashes, pauses and a network that delays, loses and duplicates requests. */
 import { expect, test } from 'vitest'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
@@ -9,15 +6,13 @@ import { isTerminal } from '#dist/src/core/job.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { retry } from '#dist/src/definitions/retry-policy.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
-const ALL = 8
-const ASKED = process.env.HOLDFAST_SIM_SEED
 const FAULTY_MS = 120_000
 const KEYS = ['a', 'b', 'c']
 
@@ -122,6 +117,4 @@ async function check(seed: number): Promise<void> {
   for (const key of KEYS) expect(store.startedAfter.get(key), key).toBeGreaterThanOrEqual(lastAccepted.get(key) ?? 1)
 }
 
-const seeds = ASKED === undefined ? Array.from({ length: shareOf(ALL) }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('no trigger is lost, no jobs overlap and no key is left: seed %i', check)
+test.each(seeds(8))('no trigger is lost, no jobs overlap and no key is left: seed %i', check)

@@ -1,8 +1,4 @@
-/**
- * Simulates a fair queue with a backlog, with crashes, pauses, store outages and a faulty network.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/fair.test.ts` replays one seed.
- * `HOLDFAST_SIM_FAIR_SEEDS=n` sets the number of seeds.
- */
+/** Simulates a fair queue with a backlog, with crashes, pauses, store outages and a faulty network. */
 import { expect, test } from 'vitest'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
@@ -11,15 +7,13 @@ import type { JobDefinition, JobState } from '#dist/src/core/job.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { retry } from '#dist/src/definitions/retry-policy.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
-const ALL = 4
-const { HOLDFAST_SIM_SEED: ASKED, HOLDFAST_SIM_FAIR_SEEDS: COUNT } = process.env
 const FAULTY_MS = 30_000
 const WEIGHTS = new Map<string | null, number>([['heavy', 3]])
 /** Most jobs belong to `busy`. Null stands for the jobs without a key. */
@@ -112,7 +106,4 @@ async function check(seed: number): Promise<void> {
   expect(store.counts.get('contested claim')).toBeGreaterThan(0)
 }
 
-const count = COUNT === undefined ? shareOf(ALL) : Number(COUNT)
-const seeds = ASKED === undefined ? Array.from({ length: count }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('each key is served within one round, in the order of its priorities: seed %i', check)
+test.each(seeds(4))('each key is served within one round, in the order of its priorities: seed %i', check)

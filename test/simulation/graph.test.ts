@@ -1,7 +1,6 @@
 /**
  * Simulates job dependencies with crashes, pauses, store outages and a faulty network. No job may start before its
  * parents finish, or keep waiting afterwards.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/graph.test.ts` replays one seed.
  */
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
@@ -12,14 +11,12 @@ import { originOf } from '#dist/src/core/origin.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { retry } from '#dist/src/definitions/retry-policy.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
-const ALL = 40
-const ASKED = process.env.HOLDFAST_SIM_SEED
 const FAULTY_MS = 60_000
 /** A child polls its parents with a backoff that at most doubles. */
 const CALM_MS = 150_000
@@ -134,6 +131,4 @@ async function check(seed: number): Promise<void> {
   expect(withParents.length).toBeGreaterThan(20)
 }
 
-const seeds = ASKED === undefined ? Array.from({ length: shareOf(ALL) }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('no job keeps waiting after all its parents have finished: seed %i', check)
+test.each(seeds(40))('no job keeps waiting after all its parents have finished: seed %i', check)

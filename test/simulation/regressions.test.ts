@@ -10,6 +10,7 @@ import { connectWith } from '#dist/src/client/client.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
+import { settledAt, virtualClient } from '../support/virtual-client.ts'
 import { SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
@@ -89,6 +90,25 @@ test('an ack-and-claim is marked as a resend only after a try with an unknown ou
     outcome: 'ok',
     resends: [false, false, true, true],
   })
+})
+
+test("a worker marks a claim as a resend only after a lost reply, and then runs that claim's job", async () => {
+  const resends: boolean[] = []
+  const { world, client } = virtualClient((store) => ({
+    call: async (type, request) => {
+      const reply = await store.call(type, request)
+      if (type !== 'job.ackAndClaim') return reply
+      resends.push((request as Request<'job.ackAndClaim'>).resend)
+      if (resends.length > 1) return reply
+      throw new HoldfastError('STORE_UNAVAILABLE', 'the reply was lost', { details: { outcome: 'unknown' } })
+    },
+  }))
+  await settledAt(world, client.enqueue(TASK, 1))
+  const attempts: number[] = []
+  void client.worker({ lease: '1h', handlers: [handle(TASK, (_input, { attempt }) => attempts.push(attempt))] })
+  await world.run(world.time + 5_000)
+  expect(attempts).toEqual([1])
+  expect(resends.slice(0, 3)).toEqual([false, true, false])
 })
 
 /** A store whose latency the test sets for each call. */

@@ -1,7 +1,6 @@
 /**
  * Simulates schedules with crashes, pauses, clock skew, store clock jumps and a faulty network. Each tick must create
  * exactly one job, and never early.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/schedules.test.ts` replays one seed.
  */
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
@@ -12,14 +11,12 @@ import { originOf } from '#dist/src/core/origin.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import type { ScheduleOptions } from '#dist/src/schedules/options.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { type Crowd, type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { World } from './virtual-time.ts'
 
-const ALL = 12
-const ASKED = process.env.HOLDFAST_SIM_SEED
 const FAULTY_MS = 240_000
 const CALM_MS = 120_000
 const EVERY_MS = 7_000
@@ -130,6 +127,4 @@ async function check(seed: number): Promise<void> {
   }
 }
 
-const seeds = ASKED === undefined ? Array.from({ length: shareOf(ALL) }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('each tick creates exactly one job, never early: seed %i', check)
+test.each(seeds(12))('each tick creates exactly one job, never early: seed %i', check)

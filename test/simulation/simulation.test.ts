@@ -1,19 +1,12 @@
-/**
- * Simulates real clients and workers in virtual time, with a faulty network, crashes, pauses and clock jumps. By
- * default every run uses the same seeds, or those of one slice, so a failure points to a code change.
- * `HOLDFAST_SIM_SEED=0x… npx vitest run test/simulation` replays one seed.
- * `HOLDFAST_SIM_FROM=random HOLDFAST_SIM_SEEDS=n` tries new ones.
- */
+/** Simulates real clients and workers in virtual time, with a faulty network, crashes, pauses and clock jumps. */
 import { expect, test } from 'vitest'
-import { firstOf, leastOf, shareOf } from '../../scripts/slice.mjs'
+import { expectReached } from '../support/minimums.ts'
+import { isReplay, seeds } from '../support/seeds.ts'
 import { reachedBy } from './reached.ts'
 import { planScenario } from './scenario.ts'
 import { type Outcome, System } from './system.ts'
 
-const ALL = 2_000
-const SEEDS = Number(process.env.HOLDFAST_SIM_SEEDS ?? shareOf(ALL))
-const ASKED = process.env.HOLDFAST_SIM_SEED
-const FROM = process.env.HOLDFAST_SIM_FROM ?? firstOf(ALL)
+const SEEDS = 2_000
 const RUN_TWICE_EVERY = 100
 
 /** The minimum count of each rare event in 2,000 seeds. */
@@ -63,7 +56,6 @@ const SOMETIMES: Readonly<Record<string, number>> = {
   'postponed queue': 100,
 }
 
-const name = (seed: number): string => `0x${seed.toString(16)}`
 const simulate = (seed: number): Promise<Outcome> => new System(planScenario(seed)).run()
 
 async function check(seed: number): Promise<Outcome> {
@@ -71,21 +63,22 @@ async function check(seed: number): Promise<Outcome> {
     const outcome = await simulate(seed)
     const shown = outcome.violations.map((each) => `${each.invariant} ${each.job} at ${each.at}: ${each.message}`)
     expect(shown.slice(0, 5)).toEqual([])
-    if (seed % RUN_TWICE_EVERY === 0) expect((await simulate(seed)).hash).toBe(outcome.hash)
+    if (isReplay || seed % RUN_TWICE_EVERY === 0) expect((await simulate(seed)).hash).toBe(outcome.hash)
     return outcome
   } catch (error) {
-    console.error(`replay with HOLDFAST_SIM_SEED=${name(seed)} npx vitest run test/simulation`)
+    console.error(`replay with HOLDFAST_SEED=${seed} npx vitest run test/simulation/simulation.test.ts`)
     throw error
   }
 }
 
-async function many(first: number): Promise<void> {
-  console.info(`${SEEDS} seeds from ${name(first)}`)
+test('systems are always safe, live after the last fault, and deterministic for a seed', async () => {
+  const range = seeds(SEEDS)
+  console.info(`${range.length} seeds from ${range[0]}`)
   const startedAt = performance.now()
   const counts = new Map<string, number>()
   let events = 0
   let virtualMs = 0
-  for (let seed = first; seed < first + SEEDS; seed += 1) {
+  for (const seed of range) {
     const outcome = await check(seed)
     events += outcome.events
     virtualMs += outcome.virtualMs
@@ -94,23 +87,5 @@ async function many(first: number): Promise<void> {
   }
   const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
   console.info(`${events} events, ${Math.round(virtualMs / 1000)} s of virtual time, in ${seconds} s`)
-  console.info(
-    [...counts]
-      .sort()
-      .map(([what, count]) => `${what} ${count}`)
-      .join(', '),
-  )
-  for (const [what, least] of Object.entries(SOMETIMES)) {
-    expect(counts.get(what) ?? 0, what).toBeGreaterThanOrEqual(leastOf(least, { runs: SEEDS, total: ALL }))
-  }
-}
-
-test('systems are always safe, live after the last fault, and deterministic for a seed', async () => {
-  if (ASKED === undefined) {
-    await many(FROM === 'random' ? Math.floor(Math.random() * 2 ** 48) : Number(FROM))
-    return
-  }
-  const { run, events, hash } = await check(Number(ASKED))
-  console.info(`${name(Number(ASKED))}: ${run.facts.length} facts, ${events} events, ${hash}`)
-  expect((await simulate(Number(ASKED))).hash).toBe(hash)
-}, 600_000)
+  expectReached(counts, SOMETIMES)
+}, 3_600_000)

@@ -1,8 +1,4 @@
-/**
- * Simulates steps, sleeps and signals with crashes, pauses, clock jumps, store outages and a faulty network.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/steps.test.ts` replays one seed.
- * `HOLDFAST_SIM_STEP_SEEDS=n` sets the number of seeds.
- */
+/** Simulates steps, sleeps and signals with crashes, pauses, clock jumps, store outages and a faulty network. */
 import { expect, test } from 'vitest'
 import { decodeValue } from '#dist/src/backends/codec.js'
 import { connectWith } from '#dist/src/client/client.js'
@@ -12,7 +8,7 @@ import type { JobContext } from '#dist/src/definitions/job-context.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { retry } from '#dist/src/definitions/retry-policy.js'
 import { toRecords } from '#dist/src/steps/checkpoint.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import type { Faults } from './faulty-backend.ts'
@@ -20,8 +16,6 @@ import { SeededRandom } from './random.ts'
 import { StepStore } from './step-store.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
 
-const ALL = 12
-const { HOLDFAST_SIM_SEED: ASKED, HOLDFAST_SIM_STEP_SEEDS: COUNT } = process.env
 const FAULTY_MS = 60_000
 const CALM_MS = 200_000
 /** By this time every lost call has timed out. */
@@ -124,10 +118,7 @@ function checkJob(store: StepStore, id: string): void {
   expect(store.stepsOf(id)).toBeNull()
 }
 
-const count = COUNT === undefined ? shareOf(ALL) : Number(COUNT)
-const seeds = ASKED === undefined ? Array.from({ length: count }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('no stored step runs again and no signal is lost: seed %i', async (seed) => {
+test.each(seeds(12))('no stored step runs again and no signal is lost: seed %i', async (seed) => {
   const store = await simulate(seed)
   expect([...store.failures, ...store.violations]).toEqual([])
   for (const id of store.ids) checkJob(store, id)

@@ -1,8 +1,6 @@
 /**
  * Simulates trees of sub-jobs that have failure hooks and live output, with crashes, pauses, store outages and a faulty
  * network. An operator cancels, removes and replays jobs meanwhile.
- * `HOLDFAST_SIM_SEED=n npx vitest run test/simulation/sub-jobs.test.ts` replays one seed.
- * `HOLDFAST_SIM_SUB_JOB_SEEDS=n` sets the number of seeds.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { expect, test } from 'vitest'
@@ -10,7 +8,7 @@ import { connectWith, type Holdfast } from '#dist/src/client/client.js'
 import { delay } from '#dist/src/core/clock.js'
 import { isHoldfastError, PermanentError } from '#dist/src/core/errors.js'
 import { defineJob, type HookInput, handle, type JobContext, type Keep, retry } from '#dist/src/index.js'
-import { firstOf, shareOf } from '../../scripts/slice.mjs'
+import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Faults, FaultyBackend, NO_FAULTS } from './faulty-backend.ts'
@@ -18,8 +16,6 @@ import { SeededRandom } from './random.ts'
 import { BARE_TYPE, type Emitted, HOOK_TYPES, hasEnded, SubJobStore, type TrackedJob } from './sub-job-store.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
 
-const ALL = 12
-const { HOLDFAST_SIM_SEED: ASKED, HOLDFAST_SIM_SUB_JOB_SEEDS: COUNT } = process.env
 const FAULTY_MS = 45_000
 /** All jobs must finish within five minutes after the faults have ended. */
 const FINISHING = { rounds: 60, jumpMs: 0 }
@@ -291,7 +287,4 @@ async function check(seed: number): Promise<void> {
   expect(store.counts.get('sub-job')).toBeGreaterThan(0)
 }
 
-const count = COUNT === undefined ? shareOf(ALL) : Number(COUNT)
-const seeds = ASKED === undefined ? Array.from({ length: count }, (_, n) => firstOf(ALL) + n) : [Number(ASKED)]
-
-test.each(seeds)('sub-jobs and hook jobs are created once, and viewers get every value: seed %i', check)
+test.each(seeds(12))('sub-jobs and hook jobs are created once, and viewers get every value: seed %i', check)

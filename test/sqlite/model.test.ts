@@ -1,11 +1,12 @@
 /**
  * Compares the SQLite store with the memory store: the same commands must produce the same replies and the same jobs.
  */
-import fc from 'fast-check'
+
 import { expect, test } from 'vitest'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
 import { excuseSameTime, Pair, type Subject } from '../model/store/store-pair.ts'
+import { fc } from '../support/fast-check.ts'
 import { integrityOf } from './integrity.ts'
 import { ManualClock, openStore } from './support.ts'
 

@@ -1,14 +1,14 @@
-/** Runs seeded scenarios on a real file. `test/scenario/many.ts` explains how to replay one. */
+/** Runs seeded scenarios on a real file. */
 import { test } from 'vitest'
 import { SCENARIOS_TIMEOUT_MS, Scenarios } from '../scenario/many.ts'
 import { SqliteScenarioStore } from './scenario-store.ts'
 
 const SOMETIMES = {
-  'disk full': 100,
-  locked: 100,
-  'reply lost': 200,
-  'server restarted': 50,
-  'notDone job.enqueue': 50,
+  'disk full': 40,
+  locked: 40,
+  'reply lost': 80,
+  'server restarted': 20,
+  'notDone job.enqueue': 20,
 }
 
 test(

@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { within } from './event.ts'
+import { OPTIMISE_LESS } from './tuning.ts'
 
 const SCRIPTS = new URL('./children/', import.meta.url)
 
@@ -16,7 +17,7 @@ export class Child {
 
   constructor(script: string, args: readonly string[], env: Readonly<Record<string, string>> = {}) {
     const path = fileURLToPath(new URL(script, SCRIPTS))
-    this.#process = spawn(process.execPath, [path, ...args], {
+    this.#process = spawn(process.execPath, [...OPTIMISE_LESS, path, ...args], {
       stdio: ['pipe', 'pipe', 'pipe'],
       env: { ...process.env, ...env },
     })

@@ -289,8 +289,10 @@ export class BackendActor {
 }
 
 /** Tells the store to check for duplicates if an earlier try may have been applied. */
-const markResend = <Q extends object>(request: Q, mayBeDone: boolean): Q =>
-  mayBeDone ? { ...request, resend: true } : request
+function markResend<Q extends object>(request: Q, mayBeDone: boolean): Q {
+  // @guard unknown-outcome-marks-resend
+  return mayBeDone ? { ...request, resend: true } : request
+}
 
 const isKeyed = (job: JobDefinition): boolean => job.idempotencyKey !== null || job.deduplication !== undefined
 const isDebounced = (job: JobDefinition): boolean => job.deduplication?.kind === 'debounce'

@@ -2,8 +2,9 @@
  * Imports a few rows with a batch handler, next to the application's other jobs. An invalid row fails by itself, and a
  * poison row makes its whole batch throw. The handler runs in a thread where the environment allows it.
  */
-import fc from 'fast-check'
+
 import { defineJob, handle, handleBatch, inThread, retry } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import importRows, { type Row, receiptJob } from '../batch-handler.mjs'
 import { type Feature, perRun, type Setting, sometimes } from '../feature.ts'
 import type { Run } from '../run.ts'

@@ -1,5 +1,5 @@
 /** Cancels a job at a random time, whether it is waiting, running, suspended or finished. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
 import { nullIfNotFound, type Run } from '../run.ts'

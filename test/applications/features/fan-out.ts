@@ -1,6 +1,7 @@
 /** A step that enqueues one job per item and can fail halfway. Its retry may see the items in a different list. */
-import fc from 'fast-check'
+
 import { defineJob, handle } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import { groupBy, jobIdsOf, type WorkerProcess } from '../run.ts'
 

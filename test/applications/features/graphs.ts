@@ -1,6 +1,7 @@
 /** Jobs that wait for up to three earlier jobs, with each `onParentFailure` policy. */
-import fc from 'fast-check'
+
 import { isHoldfastError, type ParentJob, type ParentPolicy } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Trait } from '../feature.ts'
 import { jobIdsOf, nullIfNotFound, type Run } from '../run.ts'

@@ -1,5 +1,5 @@
 /** Runs two blocks concurrently. It adds no rule: the rules of the nested statements must hold next to each other. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import { executeBlock, type Feature, indented, type Statement } from '../feature.ts'
 
 export default {

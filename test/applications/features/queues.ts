@@ -1,5 +1,5 @@
 /** Puts a job into another queue, or into a topic where jobs with the same key run one at a time and in order. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Trait } from '../feature.ts'
 import { groupBy } from '../run.ts'

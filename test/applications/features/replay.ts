@@ -1,6 +1,7 @@
 /** A step that dead-letters its job, and an operator who replays each dead letter with or without `resume` and `children`. */
-import fc from 'fast-check'
+
 import { isHoldfastError, PermanentError } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Setting, type Statement } from '../feature.ts'
 import type { Execution, Run } from '../run.ts'

@@ -1,6 +1,7 @@
 /** Short retention, including none at all. It adds no rule: the rules of all other features must hold in spite of it. */
-import fc from 'fast-check'
+
 import type { Keep } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Feature, Setting } from '../feature.ts'
 
 const keep = fc.constantFrom<Keep[]>(0, 1, '2s', { count: 1 })

@@ -1,6 +1,7 @@
 /** Also runs a job's handler on a schedule, for three ticks. The schedule is registered twice, as two processes would. */
-import fc from 'fast-check'
+
 import type { Overlap, ScheduleOptions } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
 import { groupBy, POLL_MS, type Run } from '../run.ts'

@@ -2,7 +2,7 @@
  * A loop that races a signal against a rival in each round, like a reminder that repeats until a customer answers.
  * After the last round the handler waits for the remaining signals. It must receive every signal once and in order.
  */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import { executeBlock, type Feature, indented, perRun, type Scope, type Statement } from '../feature.ts'
 import { nullIfNotFound, POLL_MS, type Run } from '../run.ts'
 

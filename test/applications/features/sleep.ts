@@ -1,5 +1,5 @@
 /** Durable sleeps: a short one keeps its worker slot, and a long one suspends the job. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 
 const firstStarts = perRun(() => new Map<string, number>())

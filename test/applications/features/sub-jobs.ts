@@ -1,6 +1,7 @@
 /** Calls of `ctx.invokeMany`. A sub-job may fail, may invoke another job, or may lose a race against a sleep. */
-import fc from 'fast-check'
+
 import { defineJob, handle, isHoldfastError, type JobContext, PermanentError, retry } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import { type Feature, perRun, type Scope, type Statement } from '../feature.ts'
 import type { Run } from '../run.ts'
 

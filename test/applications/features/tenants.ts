@@ -1,5 +1,5 @@
 /** Gives jobs a concurrency key, makes the queues fair, limits the keys, and pauses one of them for a while. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Setting, sometimes, type Trait } from '../feature.ts'
 import type { Run } from '../run.ts'

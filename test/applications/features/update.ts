@@ -1,6 +1,7 @@
 /** Changes the input and the delay of a job at a random time. The update applies completely, or not at all. */
-import fc from 'fast-check'
+
 import { isHoldfastError } from '#dist/src/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
 

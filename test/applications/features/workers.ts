@@ -1,5 +1,5 @@
 /** The number of workers, their concurrency, and restarts: a graceful shutdown or a kill, followed by a new process. */
-import fc from 'fast-check'
+import { fc } from '../../support/fast-check.ts'
 import type { Feature, Setting } from '../feature.ts'
 import type { Run, WorkerProcess } from '../run.ts'
 

@@ -34,6 +34,7 @@ import {
   retryIn,
   stored,
 } from '../../support/protocol.ts'
+import { seed } from '../../support/seeds.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const HOUR = 3_600_000
@@ -54,9 +55,9 @@ const maintain = (raw: Backend, overrides: Partial<Request<'store.maintain'>> = 
 const dependenciesDue = async (raw: Backend): Promise<boolean> =>
   (await raw.call('lease.reap', { decisions: [], limit: 10 })).dependenciesDue === true
 
-export function dependenciesSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.continuations) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
 
+export function dependenciesSuite({ capabilities, harness }: SuiteContext): void {
   describe('dependency protocol', () => {
     it('neither claims nor promotes a waiting job, and lists its open parents', async () => {
       const raw = await harness().raw()
@@ -500,7 +501,6 @@ export function dependenciesSuite({ capabilities, harness }: SuiteContext): void
 
     for (const isLossy of [false, true]) {
       it(`leaves none of 1,000 children waiting for a finished parent${isLossy ? ', even if messages are lost' : ''}`, async () => {
-        const seed = Math.floor(Math.random() * 2 ** 31)
         const random = new SeededRandom(seed)
         const isLost = (): boolean => isLossy && random.chance(0.5)
         const [worker, client] = [await harness().raw(), await harness().raw()]

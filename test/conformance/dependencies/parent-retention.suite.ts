@@ -14,9 +14,9 @@ const SETTINGS: Readonly<Record<string, readonly [ConnectOptions, EnqueueOptions
   'a retention count': [{ retention: { completed: { count: 1 } } }, {}],
 }
 
-export function parentRetentionSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.continuations) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
 
+export function parentRetentionSuite({ harness }: SuiteContext): void {
   describe('parent retention', () => {
     for (const [name, [settings, options]] of Object.entries(SETTINGS))
       it(`every attempt of a child reads its parents' outputs with ${name}`, async () => {

@@ -60,9 +60,9 @@ class Graph {
   }
 }
 
-export function replayJoinSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.continuations) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
 
+export function replayJoinSuite({ harness }: SuiteContext): void {
   async function failed(shape: Shape, down: readonly string[], options: ConnectOptions = {}): Promise<Graph> {
     const graph = new Graph(await harness().connect(options), down)
     await graph.enqueue(shape)

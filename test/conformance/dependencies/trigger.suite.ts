@@ -174,9 +174,9 @@ async function checkFinish(scene: Scene, job: JobDefinition, { state, isRemoval,
 const triggersOnCancel = async (raw: Backend, id: JobId) =>
   sorted((await cancel(raw, id, true)).finishedParents).flatMap(({ children }) => children)
 
-export function triggerSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.continuations) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.continuations
 
+export function triggerSuite({ capabilities, harness }: SuiteContext): void {
   describe('triggers', () => {
     for (const isTopic of capabilities.partitions ? [false, true] : [false])
       it(`reports triggers and pins their job however it finishes in a ${isTopic ? 'topic' : 'queue'}`, async () => {

@@ -1,10 +1,11 @@
 /** Tests how failed attempts are handled: failure codes and classes, crashes, and retry decisions. */
-import fc from 'fast-check'
+
 import { defineJob, type Handler, type Holdfast, handle, inThread, PermanentError, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { decideFailure } from '#dist/src/backends/rules.js'
 import { FAILURE_CLASSES, failureClass } from '#dist/src/core/job.js'
+import { fc } from '../../support/fast-check.ts'
 import { put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 

@@ -1,9 +1,10 @@
 /** Tests when a failed job runs again. */
-import fc from 'fast-check'
+
 import { defineJob, handle, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { retryDelayMs } from '#dist/src/backends/rules.js'
 import { systemRandom } from '#dist/src/core/random.js'
+import { fc } from '../../support/fast-check.ts'
 import { claim, claimOne, complete, put, renew, retryIn, settle, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 

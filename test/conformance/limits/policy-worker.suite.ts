@@ -10,9 +10,10 @@ import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<number, number>('task')
 
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.rateLimits
+
 export function policyWorkerSuite(context: SuiteContext): void {
-  const { harness, capabilities } = context
-  if (!capabilities.rateLimits) return
+  const { harness } = context
   describe('queue limits with workers', () => {
     it('enforces maxInFlight and maxPerKey across workers and completes all jobs', async () => {
       const clients = await Promise.all([harness().connect(), harness().connect(), harness().connect()])

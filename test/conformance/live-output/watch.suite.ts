@@ -15,6 +15,7 @@ import {
   sceneHandler,
   WORKFLOW_OUTPUT,
 } from '../../support/live-output.ts'
+import { seed } from '../../support/seeds.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 export function watchSuite(context: SuiteContext): void {
@@ -96,7 +97,6 @@ function viewerTests({ harness }: SuiteContext): void {
 
 /** Disconnects after a random number of values, and continues from the last cursor. */
 async function expectCompleteDespiteDisconnects(viewer: Holdfast, id: string, count: number): Promise<void> {
-  const seed = Number(process.env.HOLDFAST_SEED ?? Math.floor(Math.random() * 2 ** 31))
   const random = new SeededRandom(seed)
   const values: unknown[] = []
   let after: string | undefined

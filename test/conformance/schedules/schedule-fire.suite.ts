@@ -16,9 +16,9 @@ const countOf = async (raw: Backend): Promise<number> => {
   return queues.reduce((sum, { counts }) => sum + (counts.queued ?? 0), 0)
 }
 
-export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.schedules) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.schedules
 
+export function scheduleFireSuite({ capabilities, harness }: SuiteContext): void {
   it('creates 1,000 jobs when two clients fire the same 1,000 ticks', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws

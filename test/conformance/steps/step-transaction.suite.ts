@@ -3,7 +3,6 @@ import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
-import { hasTurn } from '../../../scripts/slice.mjs'
 import { rejection, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { release, settle } from '../../support/protocol.ts'
@@ -81,7 +80,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         const hf = await harness().connect()
         await rowsOf('')
         await harness().worker(hf, booking(where))
-        const kills = where === 'process' ? KILLS.filter((_, index) => hasTurn(index, 4)) : []
+        const kills = where === 'process' ? KILLS : []
         for (const [mishap, isFirst, runs = 2] of [...MISHAPS, ...kills]) {
           const job = await hf.enqueue(task, { url: harness().store.url, mishap })
           expect(await job.result(), mishap).toEqual({ isFirst, at: new Date(5) })
@@ -91,7 +90,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       })
     }
 
-    for (const [mishap, isFirst] of KILLS.filter((_, index) => hasTurn(index + 2, 4))) {
+    for (const [mishap, isFirst] of KILLS) {
       it(`writes the row exactly once when the worker is ${mishap}`, async () => {
         const hf = await harness().connect()
         await rowsOf('')

@@ -8,9 +8,9 @@ const DAY = 86_400_000
 const task = defineJob<unknown>('task', { retry: retry.immediate(50) })
 type Run = (context: JobContext) => unknown
 
-export function stepWaitSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.steps) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.steps
 
+export function stepWaitSuite({ harness }: SuiteContext): void {
   describe('handler sleeps and signal waits', () => {
     const connect = (): Promise<Holdfast> => harness().connect()
     const runAll = async (hf: Holdfast, run: Run): Promise<void> => {

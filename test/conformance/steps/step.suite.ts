@@ -65,9 +65,9 @@ const signalTo = async (raw: Backend, id: string, signal: Partial<NewSignal> = {
   return (await raw.call('job.signal', { signals })).outcomes[0]
 }
 
-export function stepSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.steps) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.steps
 
+export function stepSuite({ harness }: SuiteContext): void {
   describe('step protocol', () => {
     const claimed = async (more: Parameters<typeof put>[1] = {}): Promise<{ raw: Backend; job: ClaimedJob }> => {
       const raw = await harness().raw()

@@ -23,9 +23,10 @@ const next = <E extends keyof ConsumerEvents>(consumer: Consumer, event: E): Pro
     `event ${event}`,
   )
 
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
+
 export function consumeSuite(context: SuiteContext): void {
-  const { capabilities, harness } = context
-  if (!capabilities.streams) return
+  const { harness } = context
 
   it("delivers existing and new events in order, and resumes from the group's offset", async () => {
     const orders = ordersOf(await harness().connect())

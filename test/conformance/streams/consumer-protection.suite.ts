@@ -7,9 +7,10 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { codeOf, eventually, gate } from '../../support/event.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
+
 export function consumerProtectionSuite(context: SuiteContext): void {
-  const { capabilities, harness } = context
-  if (!capabilities.streams) return
+  const { harness } = context
 
   async function ordersWith(...values: readonly string[]) {
     const hf = await harness().connect()

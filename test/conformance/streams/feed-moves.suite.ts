@@ -28,9 +28,9 @@ async function ways(hf: Holdfast): Promise<Record<string, string>> {
   return found
 }
 
-export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.streams) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
+export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
   for (const [where, job] of [
     ['a queue', task],
     ['a queue with limits', task],

@@ -25,9 +25,9 @@ async function news(hf: Holdfast, group = 'audit') {
   }
 }
 
-export function feedSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.streams) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
+export function feedSuite({ harness }: SuiteContext): void {
   for (const keep of ['forever', 0] as const)
     it(`writes each way of finishing a job to the feed once, with ${keep === 0 ? 'zero' : 'unlimited'} retention`, async () => {
       const kept = { keepCompleted: keep, keepCancelled: keep, keepDead: keep }

@@ -57,9 +57,9 @@ const upTo = (last: number, from = 1): readonly number[] =>
   Array.from({ length: last + 1 - from }, (_, index) => from + index)
 const offsetsOf = (events: readonly StoredEvent[]): readonly number[] => events.map(({ offset }) => offset)
 
-export function streamSuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.streams) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean => capabilities.streams
 
+export function streamSuite({ capabilities, harness }: SuiteContext): void {
   it('numbers the events of each partition consecutively, and never reuses pruned offsets', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws

@@ -3,6 +3,7 @@ import { defineJob, type EnqueueOptions, type Holdfast, handle, type JobId } fro
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { hashOfKey } from '#dist/src/partitions/partition.js'
+import { eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { claim, complete, settle } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -37,9 +38,10 @@ async function starts(hf: Holdfast): Promise<readonly string[]> {
   return started
 }
 
-export function topicReplaySuite({ capabilities, harness }: SuiteContext): void {
-  if (!capabilities.partitions || !capabilities.continuations) return
+export const appliesTo = ({ capabilities }: SuiteContext): boolean =>
+  capabilities.partitions && capabilities.continuations
 
+export function topicReplaySuite({ harness }: SuiteContext): void {
   /** Returns a client that runs `interrupt` once, after it has read the jobs and before it stores their replays. */
   function interruptedClient(interrupt: (backend: Backend) => Promise<void>): Promise<Holdfast> {
     const pending = [interrupt]
@@ -368,7 +370,9 @@ export function topicReplaySuite({ capabilities, harness }: SuiteContext): void 
       const hf = await harness().connect({ topics })
       const [first = ''] = await cancelledChain(hf, { first: {} })
       const [second = ''] = await cancelledChain(hf, { second: { unique } })
-      await put(hf, 'join', { after: [first, second] })
+      const join = await put(hf, 'join', { after: [first, second] })
+      // The client notices the cancelled parents after the enqueue. Until then, the join blocks the partition.
+      await eventually(async () => (await hf.get(join))?.state === 'cancelled', 'the cancellation of the join')
       const id = await put(hf, 'holder', { unique })
       const running = await claim(await harness().raw(), { queues: ['orders'], partitions: { orders: [0] }, limit: 1 })
       expect(running).toMatchObject([{ id }])

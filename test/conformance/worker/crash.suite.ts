@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { SeededRandom } from '../../simulation/random.ts'
 import { eventually, within } from '../../support/event.ts'
+import { seed } from '../../support/seeds.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -27,12 +29,15 @@ function effectFile(): { path: string; lines(): string[] } {
   }
 }
 
-/** Picks random points at which to kill a process. They differ between runs and appear in failure messages. */
-const moments = (count: number, spread: number): number[] =>
-  Array.from({ length: count }, () => Math.floor(Math.random() * spread))
+/** Picks the points at which to kill a process. They follow from the seed, and appear in failure messages. */
+function moments(count: number, spread: number): number[] {
+  const random = new SeededRandom(seed)
+  return Array.from({ length: count }, () => random.integer(0, spread - 1))
+}
+
+export const appliesTo = isSharedByProcesses
 
 export function crashSuite(context: SuiteContext): void {
-  if (!isSharedByProcesses(context)) return
   const { harness } = context
 
   describe('crash', () => {

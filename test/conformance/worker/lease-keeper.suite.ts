@@ -31,8 +31,9 @@ interface SceneOptions {
   readonly job?: EnqueueOptions
 }
 
+export const appliesTo = isSharedByProcesses
+
 export function leaseKeeperSuite(context: SuiteContext): void {
-  if (!isSharedByProcesses(context)) return
   const { harness } = context
 
   /** Starts a child that holds the only job, and a worker in this process that would claim it. */
@@ -102,19 +103,14 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
     })
 
-    // In about 1 run of 150, SIGSTOP lands between the clock check and the next call. The retry separates that from a
-    // real bug.
-    it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', {
-      retry: 1,
-    }, async () => {
+    it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', async () => {
       const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
-      child.signal('SIGSTOP')
+      child.tell('freeze')
       expect(await job.result()).toBe('of the second')
       const before = await hf.get(job.id)
-      const heard = child.lines.length
       child.signal('SIGCONT')
       expect(await child.line('signal')).toBe('signal LEASE_LOST')
-      expect(child.lines.slice(heard).find((line) => line.startsWith('call'))).toBe('call lease.renew')
+      expect(child.lines[child.lines.indexOf('resumed') + 1]).toBe('call lease.renew')
       child.tell('write')
       expect(await child.line('progress')).toBe('progress LEASE_LOST')
       expect(await child.line('enqueue')).toBe('enqueue LEASE_LOST')

@@ -1,10 +1,11 @@
 /** Evaluating a schedule handles each tick exactly once, regardless of when it is evaluated. */
-import fc from 'fast-check'
+
 import { describe, expect, it } from 'vitest'
 import { CATCH_UP_MAX, evaluate, progressAfterFiring } from '#dist/src/schedules/evaluate.js'
 import { occurrenceOf } from '#dist/src/schedules/occurrence.js'
 import { INITIAL_PROGRESS, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
 import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'
+import { fc } from '../../support/fast-check.ts'
 import { definition } from '../../support/protocol.ts'
 
 const START = Date.parse('2025-03-29T23:30:00Z')
@@ -72,7 +73,7 @@ describe('schedule evaluation', () => {
         const passed = progress.nextAt === first ? 0 : countTicks(full, [first, progress.nextAt ?? 0], 5_000) - 1
         expect(ticks.length + progress.skipped + progress.missed).toBe(passed)
       }),
-      { numRuns: 60, seed: 20_261_222 },
+      { numRuns: 60 },
     )
   })
 

@@ -1,6 +1,7 @@
 /** Generated stream commands: publish, read, prune and consumer group changes. */
-import fc from 'fast-check'
+
 import type { GroupChange, NewEvent, Request } from '#dist/src/backends/protocol/index.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Pair } from './store-pair.ts'
 
 type Command = (pair: Pair) => Promise<void>

@@ -1,7 +1,8 @@
 /** Generated topic commands. They do nothing on stores without topics. */
-import fc from 'fast-check'
+
 import type { Ack, Claim } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition } from '#dist/src/core/job.js'
+import { fc } from '../../support/fast-check.ts'
 import type { Pair } from './store-pair.ts'
 
 type Command = (pair: Pair) => Promise<void>

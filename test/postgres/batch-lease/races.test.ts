@@ -5,14 +5,13 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
-import { seedFrom } from '../../../scripts/slice.mjs'
 import { SeededRandom } from '../../simulation/random.ts'
 import { claim, claimOf, complete, grantOf, progress, release, settle, stored } from '../../support/protocol.ts'
+import { seed } from '../../support/seeds.ts'
 import { storeOptions } from '../../support/store-options.ts'
 import { at, BatchStore, idsOf, PAUSE_CLAIMS } from './support.ts'
 
 const store = new BatchStore()
-const seed = seedFrom('HOLDFAST_SEED')
 
 it.each(['read committed', 'repeatable read'])(
   'does not take the members of a batch that commits during the claim, with the default isolation %s',

@@ -1,9 +1,10 @@
 /** Tests that array parameters and result columns survive a round trip through the server. */
-import fc from 'fast-check'
+
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { arrayLiteral } from '#dist/src/backends/postgres/connection/array-literal.js'
 import { COLUMN_TYPES } from '#dist/src/backends/postgres/connection/decode.js'
+import { fc } from '../../support/fast-check.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 
 let server: PostgresServer

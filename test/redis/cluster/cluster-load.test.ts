@@ -5,7 +5,6 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
-import { hasTurn } from '../../../scripts/slice.mjs'
 import { producer } from '../../chaos/crew.ts'
 import { disorders, everyJob, parseLedger, violations } from '../../chaos/ledgers/ledger.ts'
 import { lookFor } from '../../support/poll.ts'
@@ -61,13 +60,6 @@ async function bringBack(...nodes: readonly RedisServer[]): Promise<void> {
   })
 }
 
-let scenes = 0
-/** Registers a test. Each takes about 15 s, so a test slice runs only some of them. */
-function play(title: string, options: { readonly timeout: number }, run: () => Promise<void>): void {
-  if (hasTurn(scenes, 3)) it(title, options, run)
-  scenes += 1
-}
-
 /** Timings in milliseconds, printed if HOLDFAST_FIGURES is set. */
 const figures: Record<string, number> = {}
 afterAll(() => {
@@ -91,7 +83,7 @@ async function endsWell(at: ClusterScene, what: string): Promise<void> {
   expect(wakeMs).toBeLessThan(WAKE_MS)
 }
 
-play('keeps working while a busy queue migrates back and forth', { timeout: TEST_MS }, async () => {
+it('keeps working while a busy queue migrates back and forth', { timeout: TEST_MS }, async () => {
   const at = await start()
   const [queue = ''] = at.queues
   const slot = at.slotOf(queue)
@@ -116,52 +108,48 @@ play('keeps working while a busy queue migrates back and forth', { timeout: TEST
   await endsWell(at, 'moves')
 })
 
-play(
-  'keeps every key in order while the slot of a topic migrates back and forth',
-  {
-    timeout: TEST_MS,
-  },
-  async () => {
-    const stage = new RedisStage()
-    try {
-      const [url, ledger] = [`${cluster.url}?waitReplicas=1`, await stage.file('ledger')]
-      const topic = { name: 'orders', customers: 20 }
-      const hf = await stage.client(url, { topics: { orders: { partitions: 8 } } })
-      const options = JSON.stringify({ queues: ['orders'], lease: 2_000, reap: 200, concurrency: 4, workMs: 2 })
-      for (let n = 0; n < 2; n += 1) await stage.child('crew.mjs', url, ledger, options).line('ready')
-      const production = { from: 0, to: 100_000, batch: 4, everyMs: 40, topic }
-      const making = producer('p', { url, namespace: stage.namespace, ledger }, production)
-      stage.defer(() => making.kill())
-      const slot = slotOf(new QueueKeys(stage.namespace, 'orders', true).key('defs'))
-      for (let round = 0; round < 2; round += 1) {
-        const from = await cluster.masterOf(slot)
-        const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
-        const keys = Number(await from.command('CLUSTER', 'COUNTKEYSINSLOT', slot))
-        await migration.moveKeys(Math.ceil(keys / 2))
-        await isTold(from, 'TRYAGAIN')
-        await migration.moveKeys()
-        await isTold(from, 'ASK')
-        await migration.finish()
-        const { completed } = (await hf.stats()).counts
-        const workResumes = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
-        await lookFor('work resumes', workResumes)
-      }
-      making.tell('stop')
-      await making.line('done')
-      await lookFor('all jobs are done', async () => {
-        const { counts, total } = await hf.stats()
-        return counts.completed === total ? true : undefined
-      })
-      const text = readFileSync(ledger, 'utf8')
-      expect(disorders(text, await everyJob(hf))).toEqual([])
-      expect(await violations(hf, parseLedger(text), 2_000)).toEqual([])
-    } finally {
-      await stage.clear()
+it('keeps every key in order while the slot of a topic migrates back and forth', {
+  timeout: TEST_MS,
+}, async () => {
+  const stage = new RedisStage()
+  try {
+    const [url, ledger] = [`${cluster.url}?waitReplicas=1`, await stage.file('ledger')]
+    const topic = { name: 'orders', customers: 20 }
+    const hf = await stage.client(url, { topics: { orders: { partitions: 8 } } })
+    const options = JSON.stringify({ queues: ['orders'], lease: 2_000, reap: 200, concurrency: 4, workMs: 2 })
+    for (let n = 0; n < 2; n += 1) await stage.child('crew.mjs', url, ledger, options).line('ready')
+    const production = { from: 0, to: 100_000, batch: 4, everyMs: 40, topic }
+    const making = producer('p', { url, namespace: stage.namespace, ledger }, production)
+    stage.defer(() => making.kill())
+    const slot = slotOf(new QueueKeys(stage.namespace, 'orders', true).key('defs'))
+    for (let round = 0; round < 2; round += 1) {
+      const from = await cluster.masterOf(slot)
+      const migration = await cluster.migrate(slot, await cluster.otherMaster(from))
+      const keys = Number(await from.command('CLUSTER', 'COUNTKEYSINSLOT', slot))
+      await migration.moveKeys(Math.ceil(keys / 2))
+      await isTold(from, 'TRYAGAIN')
+      await migration.moveKeys()
+      await isTold(from, 'ASK')
+      await migration.finish()
+      const { completed } = (await hf.stats()).counts
+      const workResumes = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
+      await lookFor('work resumes', workResumes)
     }
-  },
-)
+    making.tell('stop')
+    await making.line('done')
+    await lookFor('all jobs are done', async () => {
+      const { counts, total } = await hf.stats()
+      return counts.completed === total ? true : undefined
+    })
+    const text = readFileSync(ledger, 'utf8')
+    expect(disorders(text, await everyJob(hf))).toEqual([])
+    expect(await violations(hf, parseLedger(text), 2_000)).toEqual([])
+  } finally {
+    await stage.clear()
+  }
+})
 
-play('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }, async () => {
+it('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }, async () => {
   const at = await start()
   const [queue = ''] = at.queues
   for (const round of [1, 2]) {
@@ -174,7 +162,7 @@ play('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }
   await endsWell(at, 'failovers')
 })
 
-play('keeps serving the queues of other primaries while one primary is down', { timeout: TEST_MS }, async () => {
+it('keeps serving the queues of other primaries while one primary is down', { timeout: TEST_MS }, async () => {
   const at = await start(true)
   const [queue = ''] = at.queues
   const sick = await cluster.masterOf(at.slotOf(queue))
@@ -194,21 +182,17 @@ play('keeps serving the queues of other primaries while one primary is down', { 
   await endsWell(at, 'split crew')
 })
 
-play(
-  'recovers from CLUSTERDOWN after two of three primaries restart',
-  {
-    timeout: TEST_MS,
-  },
-  async () => {
-    const at = await start()
-    const survivor = await cluster.masterOf(at.slotOf(at.queues[0] ?? ''))
-    const roles = await Promise.all(cluster.nodes.map((node) => node.command('ROLE') as Promise<readonly unknown[]>))
-    const killed = cluster.nodes.filter((node, index) => node !== survivor && roles[index]?.[0] === 'master')
-    expect(killed).toHaveLength(2)
-    await Promise.all(killed.map((node) => node.kill()))
-    await isTold(survivor, 'CLUSTERDOWN')
-    await bringBack(...killed)
-    await workResumes(at, at.queues, 'cluster down')
-    await endsWell(at, 'cluster down')
-  },
-)
+it('recovers from CLUSTERDOWN after two of three primaries restart', {
+  timeout: TEST_MS,
+}, async () => {
+  const at = await start()
+  const survivor = await cluster.masterOf(at.slotOf(at.queues[0] ?? ''))
+  const roles = await Promise.all(cluster.nodes.map((node) => node.command('ROLE') as Promise<readonly unknown[]>))
+  const killed = cluster.nodes.filter((node, index) => node !== survivor && roles[index]?.[0] === 'master')
+  expect(killed).toHaveLength(2)
+  await Promise.all(killed.map((node) => node.kill()))
+  await isTold(survivor, 'CLUSTERDOWN')
+  await bringBack(...killed)
+  await workResumes(at, at.queues, 'cluster down')
+  await endsWell(at, 'cluster down')
+})

@@ -1,7 +1,7 @@
 // A worker whose handler blocks the event loop on command: `spin` for a duration, or `spinUntil` a file exists. `wait`
 // waits for a line and then tries to write, and `held` waits for the command to block.
 // The last argument is the optional lease of the job type. Prints every store call of the main thread, and the events
-// of the worker and the abort signal.
+// of the worker and the abort signal. The line `freeze` stops the process until it receives SIGCONT.
 import { existsSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { block, blockUntil } from '../block.mjs'
@@ -31,7 +31,23 @@ const ways = {
   },
 }
 
-const hf = await connect((type) => say('call', type))
+let callsInFlight = 0
+const hf = await connect((type) => {
+  say('call', type)
+  callsInFlight += 1
+  return () => {
+    callsInFlight -= 1
+  }
+})
+
+// A SIGSTOP from outside can land between a clock check and the call that follows it, which no check can prevent. It can
+// also land in a write that locks the store. So the process freezes itself, when no call is in flight or about to start.
+void told('freeze').then(async () => {
+  while (callsInFlight > 0 || process.getActiveResourcesInfo().includes('Immediate')) await setTimeout(1)
+  process.kill(process.pid, 'SIGSTOP')
+  say('resumed')
+})
+
 const handler = handle(defineJob('task', lease === undefined ? {} : { lease: Number(lease) }), async (_input, ctx) => {
   say('started', ctx.jobId)
   if (isHeld === 'held') await told('block')

@@ -1,0 +1,58 @@
+/** Describes a private PostgreSQL server with an adjustable clock to the conformance harness. */
+import { randomBytes } from 'node:crypto'
+import { afterAll, beforeAll } from 'vitest'
+import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
+import { makeTables } from '../../postgres/support.ts'
+import { ServerClock } from '../../support/clock/server-clock.ts'
+import { PostgresServer } from '../../support/servers/postgres-server.ts'
+import type { StoreUnderTest } from '../harness.ts'
+
+/** Starts the server for the calling test file. `parameters` are added to the store's URL. */
+export function postgresStore(parameters: Readonly<Record<string, string>> = {}): StoreUnderTest {
+  let clock: ServerClock
+  let server: PostgresServer
+
+  beforeAll(async () => {
+    clock = await ServerClock.make()
+    server = await PostgresServer.start({ env: clock.env })
+    await makeTables(server)
+  })
+  afterAll(async () => {
+    await server.stop()
+    await clock.remove()
+  })
+
+  return {
+    column: 'postgres',
+    capabilities: POSTGRES_CAPABILITIES,
+    open: async () => {
+      const namespace = `test-${randomBytes(6).toString('hex')}`
+      clock.set(0)
+      const url = server.urlOf({ parameters })
+      return {
+        url,
+        namespace,
+        backend: (options) => PostgresBackend.open({ ...options, location: parsePostgresUrl(url) }),
+        reopen: () => server.restart(),
+        advance: async (ms) => clock.advance(ms),
+        damageState: async (jobId, state) => {
+          await server.query('ALTER TABLE holdfast.job DROP CONSTRAINT IF EXISTS job_state_check')
+          await server.query('UPDATE holdfast.job SET state = $1 WHERE id = $2', [state, jobId])
+        },
+        transact: async (work) => {
+          const client = await server.connect()
+          try {
+            await client.query('BEGIN')
+            await work(client)
+            await client.query('COMMIT')
+          } finally {
+            // Closing the connection rolls back an open transaction.
+            await client.end()
+          }
+        },
+        remove: async () => {},
+      }
+    },
+  }
+}

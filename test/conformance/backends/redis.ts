@@ -1,0 +1,45 @@
+/** Describes a private Redis server with an adjustable clock to the conformance harness. */
+import { randomBytes } from 'node:crypto'
+import { afterAll, beforeAll } from 'vitest'
+import { REDIS_CAPABILITIES, RedisBackend } from '#dist/src/backends/redis/backend.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
+import { ServerClock } from '../../support/clock/server-clock.ts'
+import { RedisServer } from '../../support/servers/redis-server.ts'
+import type { StoreUnderTest } from '../harness.ts'
+
+/** Starts the server for the calling test file. */
+export function redisStore(): StoreUnderTest {
+  let clock: ServerClock
+  let server: RedisServer
+
+  beforeAll(async () => {
+    clock = await ServerClock.make()
+    server = await RedisServer.start({ appendOnly: true, appendFsync: 'always', env: clock.env })
+  })
+  afterAll(async () => {
+    await server.stop()
+    await clock.remove()
+  })
+
+  return {
+    column: 'redis',
+    capabilities: { ...REDIS_CAPABILITIES, durability: 'always' },
+    open: async () => {
+      const namespace = `test-${randomBytes(6).toString('hex')}`
+      clock.set(0)
+      return {
+        url: server.url,
+        namespace,
+        backend: (options) => RedisBackend.open({ ...options, location: parseRedisUrl(server.url) }),
+        reopen: () => server.restart(),
+        advance: async (ms) => clock.advance(ms),
+        damageState: async (jobId, state) => {
+          const [queue = '', id = ''] = jobId.split('/')
+          await server.command('HSET', new QueueKeys(namespace, queue).key('defs'), id, state)
+        },
+        remove: async () => {},
+      }
+    },
+  }
+}
