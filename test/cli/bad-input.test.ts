@@ -91,7 +91,6 @@ describe('bad values', () => {
   it.each<[string[], RegExp]>([
     [['enqueue', 'a', '{not json'], /JSON: not valid JSON.*put the JSON in a file and pass @FILE/],
     [['enqueue', 'a', 'Ada'], /JSON: not valid JSON.*'"Ada"'/],
-    [['enqueue', 'a', at('empty.mjs')], /not valid JSON; use @.*empty\.mjs to read the file/],
     [['enqueue', 'a', '@missing.json'], /missing\.json: the file cannot be read/],
     [['enqueue', 'a', '1', '--input', '2'], /either as an argument or with --input/],
     [['enqueue', 'a', PRINTED], /input\.url: contains \*\*\*/],
@@ -109,8 +108,13 @@ describe('bad values', () => {
     [['retry', 'x'], /JOB_NOT_FOUND/],
     [['pause', 'a b'], /queue: .*INVALID_NAME/],
     [['demo', './missing'], /\.\/missing: no such folder/],
-    [['demo', at('fine.mjs')], /expected a folder/],
   ])('%j', (args, message) => expectRejection([...args, ...MEMORY], message))
+
+  it('rejects the path of a file as an input, and suggests @', () =>
+    expectRejection(['enqueue', 'a', at('empty.mjs'), ...MEMORY], /not valid JSON; use @.*empty\.mjs to read the file/))
+
+  it('rejects a file as the folder of the demo', () =>
+    expectRejection(['demo', at('fine.mjs'), ...MEMORY], /expected a folder/))
 
   it('rejects an input over the size limit from standard input', async () => {
     const input = JSON.stringify('x'.repeat(1_048_577))

@@ -119,7 +119,7 @@ describe('durations', () => {
     10n,
     [],
     {},
-    new Date(),
+    new Date(0),
   ])('rejects the value %s', (given) => {
     expect(read(() => parseDuration(given, 'field'))).toBe('INVALID_DURATION')
   })
