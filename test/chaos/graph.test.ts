@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { connect, type Holdfast, type JobRecord } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -22,8 +22,6 @@ import type { Field } from './processes.suite.ts'
 import { Promises } from './promises.ts'
 
 const LEASE_MS = 1_000
-/** Time allowed for a process to start on a busy machine. */
-const START_MS = 60_000
 const NAMESPACE = 'graph'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 1_500)
 /** Number of kills, and of freezes. The faults last about as long as the producers run. */

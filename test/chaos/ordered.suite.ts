@@ -12,7 +12,7 @@ import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -21,8 +21,6 @@ import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger,
 import type { Field } from './processes.suite.ts'
 
 const LEASE_MS = 1_000
-/** Time allowed on a busy machine for a process to start, or for the last jobs to be enqueued. */
-const START_MS = 60_000
 const NAMESPACE = 'ordered'
 const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 2_500)
 const IS_LONG = JOBS > 10_000

@@ -9,6 +9,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
+import { START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
@@ -105,7 +106,7 @@ async function play(): Promise<void> {
   const workers = ['w1', 'w2'].map((name) => workerMember(name, place, WORKER))
   const source = producer('p1', place, { from: 0, to: 1_000_000, batch: 5, everyMs: 100 })
   children.push(source, ...workers.map(({ child }) => child))
-  await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready')))
+  await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready', START_MS)))
   const scene = { hf, tail, workers, random }
   const kinds = ground.outages(proxy)
   const until = performance.now() + SECONDS * 1_000

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
+import { START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -72,7 +73,7 @@ async function play(total: number): Promise<void> {
   const place = { url: field.url, namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
   const hf = await connect(field.url, { namespace: NAMESPACE })
   const crew = startMembers(place, total / 2)
-  await Promise.all(crew.map(({ child }) => child.line('ready')))
+  await Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
   const completed = async (): Promise<number> => (await hf.stats()).counts.completed
   const isEnough = async (): Promise<boolean> => (await completed()) >= 0.8 * total
   const { kills, freezes } = await trouble(crew, { random, leaseMs: LEASE_MS, least: FAULTS_MIN, isEnough })

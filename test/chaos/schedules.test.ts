@@ -8,7 +8,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { Member } from './crew.ts'
@@ -42,7 +42,7 @@ it.each(Object.entries(FIELDS))(
 async function play(hf: Holdfast, field: Field, crew: readonly Member[]): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
-  const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready')))
+  const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
   await allReady()
   let kills = 0
   for (const until = performance.now() + SECONDS * 1_000; performance.now() < until; kills += 1) {

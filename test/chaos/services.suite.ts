@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { producer } from './crew.ts'
@@ -61,7 +61,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
     const worker = { lease: LEASE_MS, reap: 200, concurrency: 2, module: MODULE, ...options }
     const child = new Child('service.mjs', [place.url, NAMESPACE, ledger, JSON.stringify(worker)], env)
     children.push(child)
-    await child.line('ready')
+    await child.line('ready', START_MS)
     return child
   }
   const produce = (name: string, to: number, types: readonly string[]): Child => {
@@ -90,7 +90,7 @@ async function play(place: Neighbourhood, folder: string): Promise<void> {
 
   // Jobs of the new type arrive before any process has a handler for them.
   const second = produce('p2', JOBS / 2 - 1, ['report.build', 'mail.send'])
-  await second.line('ready')
+  await second.line('ready', START_MS)
   for (const old of mailers) {
     await service({ types: ['mail.send', 'report.build'] })
     old.tell('stop')

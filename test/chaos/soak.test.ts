@@ -10,7 +10,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -134,7 +134,7 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           ? workerMember('w2', { url: stage.url, namespace: NAMESPACE, ledger }, { ...WORKER, workMs: 10 })
           : null
         try {
-          await soaker.line('ready')
+          await soaker.line('ready', START_MS)
           await setTimeout(WARM_UP_MS)
           const first = await measured(soaker, 1)
           const connections = await stage.connections()

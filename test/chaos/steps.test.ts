@@ -12,7 +12,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -25,8 +25,6 @@ const JOBS = Number(process.env.HOLDFAST_CHAOS_JOBS ?? 150)
 const STEPS = 20
 const JOB_EVERY_MS = 90
 const LEASE_MS = 1_000
-/** Time allowed for a process to start on a busy machine. */
-const START_MS = 60_000
 /**
  * Bounds for the interval between faults. The interval follows process startup time, so that replacements get to work.
  */

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -19,8 +19,6 @@ import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledge
 import type { Field } from './processes.suite.ts'
 
 const LEASE_MS = 1_000
-/** Time allowed on a busy machine for a process to start, or for the last events to be published. */
-const START_MS = 60_000
 const NAMESPACE = 'streams'
 const EVENTS = 2 * Math.ceil(Number(process.env.HOLDFAST_CHAOS_JOBS ?? 4_000) / 2)
 const IS_LONG = EVENTS > 10_000

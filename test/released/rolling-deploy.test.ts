@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { FIELDS } from '../chaos/fields.ts'
 import { readLedger, violations } from '../chaos/ledgers/ledger.ts'
 import type { Field } from '../chaos/processes.suite.ts'
-import { Child } from '../support/child.ts'
+import { Child, START_MS } from '../support/child.ts'
 import { lookFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
@@ -77,7 +77,7 @@ describe.each(RELEASES)('release $version and the current build', ({ commit }) =
         const env = build === 'old' ? { HOLDFAST_DIST: oldDist } : {}
         const child = new Child(script, [build === 'old' ? oldUrl() : field.url, NAMESPACE, ledger, ...args], env)
         children.push(child)
-        await child.line('ready')
+        await child.line('ready', START_MS)
         return child
       }
       const startWorker = (build: 'old' | 'new') => start(build, 'crew.mjs', JSON.stringify(WORKER))

@@ -6,6 +6,8 @@ import { within } from './event.ts'
 import { OPTIMISE_LESS } from './tuning.ts'
 
 const SCRIPTS = new URL('./children/', import.meta.url)
+/** Time allowed for a process to start while many others start too. */
+export const START_MS = 60_000
 
 export class Child {
   readonly exited: Promise<void>
