@@ -57,13 +57,14 @@ function rejectRoleOption({ role }: MigrateRequest): void {
 }
 
 async function migratePostgres(request: MigrateRequest, isDryRun: boolean): Promise<MigrationReport> {
-  const [{ parsePostgresUrl }, { openDatabase }, { migrate, planMigration, resolveSchema }] = await withPg(
-    Promise.all([
-      import('./postgres/connection/url.ts'),
-      import('./postgres/connection/connect.ts'),
-      import('./postgres/migrate.ts'),
-    ]),
-  )
+  const [{ parsePostgresUrl }, { openDatabase }, { buildDeferredIndexes, migrate, planMigration, resolveSchema }] =
+    await withPg(
+      Promise.all([
+        import('./postgres/connection/url.ts'),
+        import('./postgres/connection/connect.ts'),
+        import('./postgres/migrate.ts'),
+      ]),
+    )
   // An explicit request to migrate overrides a URL that disables migrations for workers.
   const postgresOptions = { ...parsePostgresUrl(request.url), isMigrating: true }
   const db = await openDatabase(postgresOptions, request)
@@ -72,6 +73,7 @@ async function migratePostgres(request: MigrateRequest, isDryRun: boolean): Prom
     const { version, applied, sql } = isDryRun
       ? await planMigration(db, options)
       : { ...(await migrate(db, options)), sql: null }
+    if (!isDryRun) await buildDeferredIndexes(db, options)
     return { store: 'postgres', schemaVersion: version, migrations: titles(applied), sql }
   } finally {
     await db.close()

@@ -371,6 +371,18 @@ export const MUTANTS = [
     test: 'does not duplicate an existing unfinished or finished job',
   },
   {
+    guard: 'postgres-migration-waits-for-readers',
+    change: 'drop',
+    file: 'test/postgres/maintenance/migration-locks.test.ts',
+    test: 'a migration that times out behind a reader names its session',
+  },
+  {
+    guard: 'postgres-migration-retries-lock',
+    change: 'true',
+    file: 'test/postgres/maintenance/migration-locks.test.ts',
+    test: 'a migration gives up any other lock request quickly, and tries again',
+  },
+  {
     guard: 'postgres-detects-rolled-back-commit',
     change: 'false',
     file: 'test/postgres/connection/database.test.ts',

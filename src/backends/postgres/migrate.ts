@@ -13,10 +13,13 @@ import {
   missingMigrations,
   type StoreLabel,
 } from '../sql/migration.ts'
-import { type OpenOptions, openDatabase } from './connection/connect.ts'
+import { type OpenOptions, openDatabase, wiringOf } from './connection/connect.ts'
 import type { Database, PostgresDatabase, Prepared } from './connection/database.ts'
 import { sqlStateOf } from './connection/errors.ts'
 import type { PostgresLocation } from './connection/location.ts'
+import { completeArchiveKey, listUnkeyedPartitions } from './maintenance/archive-key.ts'
+import { lockTimeout, SchemaChange, type SchemaChangeOptions, TABLE_LOCK_MS } from './maintenance/schema-change.ts'
+import { NO_TRANSACTION_TIMEOUT } from './maintenance/statements.ts'
 import { inSchema, quoted } from './statement.ts'
 import { TEXTS } from './texts.js'
 
@@ -60,28 +63,49 @@ interface Target {
  * locks for too long.
  */
 export async function migrate(db: PostgresDatabase, options: MigrateOptions): Promise<Migrated> {
-  const { location, timeoutMs = options.openDeadlineMs } = options
+  const { location } = options
   const target = toTarget(db, options)
   const ledger = await readLedger((statement, values) => db.query(statement, values), target)
   const missing = missingMigrations(target.migrations, ledger, target.label)
   const version = lastVersion(target.migrations, ledger)
   if (missing.length === 0 && target.role === undefined) return { version, applied: [] }
   if (missing.length > 0 && !location.isMigrating) throw notMigrated(target, { ledger, reason: 'migrate=off' })
-  const limits = { statementMs: timeoutMs, lockMs: timeoutMs, idleMs: timeoutMs, repeatMs: timeoutMs }
-  const singleConnection = location.kind === 'url' ? { ...location, connections: 1 } : location
-  // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
-  const overrides = { warn: () => {}, limits: { ...limits, answerMs: timeoutMs + CLIENT_GRACE_MS } }
-  const migrationDb = await openDatabase(singleConnection, { ...options, ...overrides })
   try {
-    const applied = await migrationDb.transaction((query) => apply(query, target, timeoutMs))
+    const applied = await withLongTimeouts(options, 1, (changeOptions) => {
+      const change = new SchemaChange(changeOptions)
+      return change.run((query) => apply(query, target, change))
+    })
     return { version, applied }
   } catch (error) {
     if (sqlStateOf(error) === INSUFFICIENT_PRIVILEGE)
       throw notMigrated(target, { ledger, reason: 'this role may not change it', error })
     if (sqlStateOf(error) === UNDEFINED_OBJECT) throw invalidArgument('role', `there is no role '${target.role}'`)
     throw error
+  }
+}
+
+/** Builds the indexes that migrations leave out on a large store. This can take minutes, so `connect()` skips it. */
+export async function buildDeferredIndexes(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
+  const partitions = await listUnkeyedPartitions(db, options.location.schema)
+  if (partitions.length > 0) await withLongTimeouts(options, 2, completeArchiveKey)
+}
+
+/** Runs `work` on separate connections. Their timeouts override those of a pooler, the role or the database. */
+async function withLongTimeouts<T>(
+  options: MigrateOptions,
+  connections: number,
+  work: (options: SchemaChangeOptions) => Promise<T>,
+): Promise<T> {
+  const { location } = options
+  const timeoutMs = Math.ceil(options.timeoutMs ?? options.openDeadlineMs)
+  // The server must time out before the client does. Warnings are dropped, because the first connection reported them.
+  const limits = { statementMs: timeoutMs, lockMs: timeoutMs, answerMs: timeoutMs + CLIENT_GRACE_MS }
+  const openOptions = { ...options, warn: () => {}, limits }
+  const db = await openDatabase(location.kind === 'url' ? { ...location, connections } : location, openOptions)
+  try {
+    return await work({ db, wiring: wiringOf(openOptions), schema: location.schema, timeoutMs })
   } finally {
-    await migrationDb.close()
+    await db.close()
   }
 }
 
@@ -112,8 +136,8 @@ export async function planMigration(
     ...applied.flatMap((migration) => [migrationSql(migration, schema), ledgerEntrySql(migration, schema)]),
     ...(target.role === undefined ? [] : [grantsFor(target.schema, target.role)]),
   ]
-  const transaction =
-    applied.length === 0 && target.role === undefined ? [] : ['BEGIN;', lockSql(target), ...steps, 'COMMIT;']
+  const start = ['BEGIN;', `${NO_TRANSACTION_TIMEOUT};`, lockSql(target), `${lockTimeout(TABLE_LOCK_MS)};`]
+  const transaction = applied.length === 0 && target.role === undefined ? [] : [...start, ...steps, 'COMMIT;']
   const advice = target.role === undefined ? [grantAdvice(target.schema)] : []
   return { version: lastVersion(ledger), applied, sql: `${[...transaction, ...advice].join('\n\n')}\n` }
 }
@@ -146,12 +170,9 @@ function notMigrated(
   })
 }
 
-async function apply(query: Database['query'], target: Target, timeoutMs: number): Promise<readonly Migration[]> {
+async function apply(query: Database['query'], target: Target, change: SchemaChange): Promise<readonly Migration[]> {
   const { schema, migrations, role, label } = target
   const run = (name: string, text: string) => query(unprepared(name, text), [])
-  // Override any timeouts set by a pooler, the role or the database.
-  const timeouts = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
-  await run('timeouts', timeouts.map((name) => `SET LOCAL ${name} = ${Math.ceil(timeoutMs)};`).join(' '))
   await run('lock', lockSql(target))
   const { hasSchema, hasLedger } = await inspectSchema(query, target)
   // `IF NOT EXISTS` would require the CREATE privilege even if the object exists.
@@ -159,6 +180,7 @@ async function apply(query: Database['query'], target: Target, timeoutMs: number
   if (!hasLedger) await run('ledger', createLedger(schema))
   // Another process may have migrated while this one waited for the lock.
   const missing = missingMigrations(migrations, await readLedger(query, target), label)
+  await change.lock(query, missing.flatMap(tablesChangedBy))
   for (const migration of missing) {
     await run(migration.name, migrationSql(migration, schema))
     await run('record', ledgerEntrySql(migration, schema))
@@ -166,6 +188,10 @@ async function apply(query: Database['query'], target: Target, timeoutMs: number
   if (role !== undefined) await run('grants', grantsFor(schema, role))
   return missing
 }
+
+/** The tables that a migration alters, or on which it creates an index or a trigger. */
+const tablesChangedBy = ({ text }: Migration): readonly string[] =>
+  text.match(/(?<=\b(?:ALTER TABLE|ONLY|ON) holdfast\.)\w+/g) ?? []
 
 /** Builds the SQL that takes the schema's advisory lock. */
 function lockSql({ schema }: Target): string {

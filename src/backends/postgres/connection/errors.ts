@@ -69,6 +69,7 @@ const RULES_BY_SQLSTATE: Readonly<Record<string, StateRule>> = {
     'is read-only: it is a standby, or default_transaction_read_only is on',
   ),
   '25P03': rule('STORE_UNAVAILABLE', 'disconnect', 'terminated a transaction that was idle for too long'),
+  '25P04': rule('STORE_UNAVAILABLE', 'disconnect', 'terminated a transaction because of transaction_timeout'),
   '26000': rule('STORE_BUSY', 'conflict', 'could not find a prepared statement'),
   '28': rule('STORE_DENIED', 'rolledBack', DENIED),
   '3D000': rule('INVALID_URL', 'rolledBack', 'has no such database'),

@@ -5,6 +5,12 @@ import { inSchema } from '../statement.ts'
 
 /** A session that waits for a table lock blocks all sessions behind it, so the wait must be short. */
 export const SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '100ms'"
+/**
+ * Turns off a `transaction_timeout` of the role or database for this transaction. The setting exists since
+ * PostgreSQL 17, and ends the whole session.
+ */
+export const NO_TRANSACTION_TIMEOUT =
+  "SELECT set_config(name, '0', true) FROM pg_catalog.pg_settings WHERE name = 'transaction_timeout'"
 /** Forces each batch to use the id index, regardless of the planner's estimates. */
 export const USE_INDEXES = 'SET LOCAL enable_seqscan = off; SET LOCAL enable_sort = off'
 

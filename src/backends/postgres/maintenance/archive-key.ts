@@ -1,0 +1,65 @@
+/**
+ * Completes the primary key of a large archive, whose existing partitions the migration `replica-identity` did not
+ * index. The indexes are built concurrently, so workers keep running. An interrupted run can be repeated.
+ */
+import type { Database } from '../connection/database.ts'
+import { quoted } from '../statement.ts'
+import { SchemaChange, type SchemaChangeOptions } from './schema-change.ts'
+import { NO_TRANSACTION_TIMEOUT, unprepared } from './statements.ts'
+
+/**
+ * The partitions that have no primary key, if the archive has one. The archive's key becomes valid with the last of
+ * them, so the last must be one that retention never drops.
+ */
+const UNKEYED = `SELECT child.relname AS name FROM pg_catalog.pg_inherits AS part
+JOIN pg_catalog.pg_class AS child ON child.oid = part.inhrelid
+WHERE part.inhparent = to_regclass('holdfast.archive')
+  AND EXISTS (SELECT FROM pg_catalog.pg_index WHERE indrelid = part.inhparent AND indisprimary)
+  AND NOT EXISTS (SELECT FROM pg_catalog.pg_index WHERE indrelid = child.oid AND indisprimary)
+  AND pg_has_role(child.relowner, 'USAGE')
+ORDER BY child.relname = 'archive_rest', child.relname`
+
+/** The transaction that holds this lock is idle while the indexes are built. */
+const TRY_LOCK = `SELECT pg_try_advisory_xact_lock('holdfast.archive'::regclass::oid::integer, 0) AS "isLocked",
+  set_config('idle_in_transaction_session_timeout', '0', true)`
+
+const NO_SESSION_TIMEOUTS = `SELECT set_config(name, '0', false) FROM pg_catalog.pg_settings
+WHERE name IN ('transaction_timeout', 'idle_session_timeout')`
+
+export async function listUnkeyedPartitions(db: Database, schema: string): Promise<readonly string[]> {
+  const { rows } = await db.query(unprepared(UNKEYED, schema), [])
+  return (rows as readonly { readonly name: string }[]).map(({ name }) => name)
+}
+
+/** Needs a pool of exactly two connections that Holdfast owns. Does nothing while another process is doing the work. */
+export async function completeArchiveKey(options: SchemaChangeOptions): Promise<void> {
+  const { db, schema } = options
+  const work = async (query: Database['query']): Promise<void> => {
+    await query(unprepared(NO_TRANSACTION_TIMEOUT), [])
+    const [lock] = (await query(unprepared(TRY_LOCK, schema), [])).rows as readonly { readonly isLocked: boolean }[]
+    if (lock?.isLocked !== true) return
+    // A concurrent build cannot run in a transaction. A transaction pooler would pass the settings on to other clients.
+    if (!db.facts.isPooled) await db.query(unprepared(NO_SESSION_TIMEOUTS), [])
+    const partitions = await listUnkeyedPartitions(db, schema)
+    for (const name of partitions) await addKey(options, name, name === partitions.at(-1))
+  }
+  await db.transaction(work, { isRepeated: false })
+}
+
+async function addKey(options: SchemaChangeOptions, partition: string, isLast: boolean): Promise<void> {
+  const { db, schema } = options
+  const [table, index] = [`holdfast.${quoted(partition)}`, quoted(`${partition}_pkey`)]
+  // An interrupted build leaves an invalid index.
+  await db.query(unprepared(`DROP INDEX CONCURRENTLY IF EXISTS holdfast.${index}`, schema), [])
+  await db.query(unprepared(`CREATE UNIQUE INDEX CONCURRENTLY ${index} ON ${table} (id, seq, expiry_day)`, schema), [])
+  const statements = [
+    `ALTER TABLE ${table} ADD PRIMARY KEY USING INDEX ${index}, REPLICA IDENTITY DEFAULT`,
+    `ALTER INDEX holdfast.archive_pkey ATTACH PARTITION holdfast.${index}`,
+    ...(isLast ? ['DROP INDEX IF EXISTS holdfast.archive_by_id'] : []),
+  ]
+  const change = new SchemaChange(options)
+  await change.run(async (query) => {
+    await change.lock(query, ['archive'])
+    await query(unprepared(statements.join('; '), schema), [])
+  })
+}
