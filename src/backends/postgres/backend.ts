@@ -33,6 +33,7 @@ import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
+import { archiveKeyStatus } from './maintenance/archive-key.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
 import { Sweep } from './maintenance/sweep.ts'
 import { checkLedger, migrate, resolveSchema } from './migrate.ts'
@@ -227,7 +228,11 @@ export class PostgresBackend implements Backend {
     const [row] = rows as readonly { readonly now: number }[]
     const { version, isPooled, repeats } = db.facts
     const setup = rights
-      ? { missingRights: await missingRights(db, schema), batchLeaseTriggers: await batchLeaseTriggers(db, schema) }
+      ? {
+          missingRights: await missingRights(db, schema),
+          batchLeaseTriggers: await batchLeaseTriggers(db, schema),
+          archiveKey: await archiveKeyStatus(db, schema),
+        }
       : {}
     const [measured] = size ? ((await db.query(SIZE, [schema])).rows as readonly { readonly bytes: number }[]) : []
     return { nowMs: row?.now ?? 0, details: { version, schemaVersion, isPooled, repeats, ...setup, ...measured } }

@@ -140,6 +140,12 @@ function checkDetails({
         text,
         "running jobs can be claimed again or deleted: run ALTER TABLE … ENABLE TRIGGER USER on Holdfast's tables job and lane",
       )
+    if (name === 'archiveKey' && lowerCase !== 'complete')
+      return note(
+        name,
+        text,
+        'a logical subscriber cannot apply changes to finished jobs: run holdfast migrate as the owner',
+      )
     return ok(name, text)
   })
 }

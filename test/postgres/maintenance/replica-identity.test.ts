@@ -3,6 +3,7 @@ import { defineJob, handle, migrate } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { migrate as applyMigrations, readMigrations } from '#dist/src/backends/postgres/migrate.js'
+import { MAIN, startNode } from '../../support/cli.ts'
 import { lookFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
@@ -93,6 +94,16 @@ describe('a large archive', () => {
     const hf = await stage.client(url)
     await query("DELETE FROM holdfast.archive WHERE id = 'old/1'")
     expect(await hf.get('old/1')).toBeNull()
+  })
+
+  it('is reported by doctor until migrate() has indexed it', async () => {
+    const check = async () => {
+      const { stdout } = await startNode([MAIN, 'doctor', '--json', '--url', url]).ended
+      return JSON.parse(stdout).checks.find(({ name }: { name: string }) => name === 'archiveKey')
+    }
+    expect(await check()).toMatchObject({ status: 'note', advice: expect.stringContaining('holdfast migrate') })
+    await migrate(url)
+    expect(await check()).toMatchObject({ status: 'ok' })
   })
 
   it('is indexed by migrate() while jobs run, also after an interrupted build', async () => {

@@ -26,6 +26,15 @@ const TRY_LOCK = `SELECT pg_try_advisory_xact_lock('holdfast.archive'::regclass:
 const NO_SESSION_TIMEOUTS = `SELECT set_config(name, '0', false) FROM pg_catalog.pg_settings
 WHERE name IN ('transaction_timeout', 'idle_session_timeout')`
 
+const VALID_KEY = `SELECT FROM pg_catalog.pg_index
+WHERE indrelid = to_regclass('holdfast.archive') AND indisprimary AND indisvalid`
+
+/** The key is complete once every partition has it. Any role may check this. */
+export async function archiveKeyStatus(db: Database, schema: string): Promise<'complete' | 'incomplete'> {
+  const { rows } = await db.query(unprepared(VALID_KEY, schema), [])
+  return rows.length > 0 ? 'complete' : 'incomplete'
+}
+
 export async function listUnkeyedPartitions(db: Database, schema: string): Promise<readonly string[]> {
   const { rows } = await db.query(unprepared(UNKEYED, schema), [])
   return (rows as readonly { readonly name: string }[]).map(({ name }) => name)
