@@ -439,4 +439,5 @@ export const MODEL_OPTIONS = {
   endOnFailure: process.env.HOLDFAST_DIST !== undefined,
 }
 
-export const MODEL_TIMEOUT_MS = 30_000 + MODEL_OPTIONS.numRuns * 1_000
+/** A run takes about 0.4 s on PostgreSQL, and several times as long next to the chaos tests. */
+export const MODEL_TIMEOUT_MS = 30_000 + MODEL_OPTIONS.numRuns * 3_000
