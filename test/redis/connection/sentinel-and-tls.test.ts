@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { freePort } from '../../support/servers/free-port.ts'
+import { SHORT_TILT } from '../../support/servers/redis-sentinel.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { INCREMENT, open } from '../opening.ts'
 
@@ -55,6 +56,7 @@ describe('a primary behind Sentinels', () => {
       expect(await store.run(INCREMENT, ['n'], [])).toBe(1)
       await eventually(async () => (await replica.command('GET', 'n')) === '1', 'the copy')
       await knowsReplica(sentinel.port)
+      await ask(sentinel.port, 'DEBUG', ...SHORT_TILT.map(String))
       await primary.kill()
       // The store detects the change without any call being made.
       await eventually(() => changes === 1, 'the change', 15_000)

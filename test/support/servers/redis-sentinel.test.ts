@@ -1,5 +1,5 @@
 /** The private Sentinels replace a killed or frozen master, which rejoins as a replica. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { RedisSentinels } from './redis-sentinel.ts'
 
 let set: RedisSentinels
@@ -7,6 +7,7 @@ beforeAll(async () => {
   set = await RedisSentinels.start()
 })
 afterAll(() => set.stop())
+beforeEach(({ onTestFailed }) => onTestFailed(async () => console.error(await set.log())))
 
 describe('private Sentinels', () => {
   it('know the master and its replica', async () => {

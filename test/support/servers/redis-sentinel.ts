@@ -18,6 +18,11 @@ const NAME = 'holdfast'
  * The ping period is unchanged, because a replica that misses five pings cannot be promoted.
  */
 const HASTE = ['INFO-PERIOD', 250, 'PUBLISH-PERIOD', 200, 'ASK-PERIOD', 200] as const
+/**
+ * A Sentinel that is stalled for 2 s, or sees its clock go back, enters TILT mode and starts no failover for 30 s. That
+ * can happen on a busy test machine, and is as long as a test may take.
+ */
+export const SHORT_TILT = ['TILT-PERIOD', 500] as const
 
 export class RedisSentinels {
   /** The name that Sentinels know the master by. */
@@ -47,7 +52,7 @@ export class RedisSentinels {
       const followers = await all(replicas, () => start({ ...each, replicaOf: master }))
       const watch = watching({ port: master.port, password: server.password, sentinels, downAfterMs })
       const guards = await all(sentinels, () => start({ config: watch, args: ['--sentinel'] }))
-      for (const guard of guards) await guard.command('SENTINEL', 'DEBUG', ...HASTE)
+      for (const guard of guards) await guard.command('SENTINEL', 'DEBUG', ...HASTE, ...SHORT_TILT)
       const made = new RedisSentinels([master, ...followers], guards)
       await made.#ready()
       return made
@@ -59,6 +64,11 @@ export class RedisSentinels {
 
   async stop(): Promise<void> {
     await Promise.all([...this.sentinels, ...this.servers].map((each) => each.stop()))
+  }
+
+  /** The logs of the Sentinels, which explain a failover that did not happen. */
+  async log(): Promise<string> {
+    return (await Promise.all(this.sentinels.map((each) => each.log()))).join('\n')
   }
 
   /** The master according to a majority of the running Sentinels. */
