@@ -32,6 +32,13 @@ export function mayPrefetch(job: AttemptCounts, mode: PrefetchMode): boolean {
 
 export const markNonce = (nonce: string, mode: PrefetchMode): string => nonce + MARKS[mode]
 
+/** Marks the claims of a worker with batch handlers, so that the reaper reads the logs of only their jobs. */
+const BATCH_MARK = '~b'
+
+export const markBatchNonce = (nonce: string): string => nonce + BATCH_MARK
+
+export const isBatchClaim = (token: LeaseToken): boolean => token.includes(BATCH_MARK)
+
 /** Returns null unless a claim that prefetches issued the token. A worker id cannot contain a `~`. */
 export function prefetchModeOf(token: LeaseToken): PrefetchMode | null {
   if (token.includes(MARKS.safe)) return 'safe'

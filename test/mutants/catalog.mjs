@@ -977,6 +977,12 @@ export const MUTANTS = [
     test: 'gathering holds a bounded number of jobs on their last attempt when every job has its own key',
   },
   {
+    guard: 'last-attempts-log-their-wait',
+    change: 'false',
+    file: 'test/runtime/lease/prefetch-crash.test.ts',
+    test: 'a batch that is still filling survives a crash',
+  },
+  {
     guard: 'batch-error-is-never-permanent',
     change: 'true',
     file: 'test/pool/batches.test.ts',

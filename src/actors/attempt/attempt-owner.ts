@@ -19,7 +19,7 @@ export interface AttemptOwner {
 }
 
 /** A lease token starts with `<epoch>:`. The epoch grows with every claim of the job. */
-export function leaseEpochOf(job: ClaimedJob): number {
+export function leaseEpochOf(job: Pick<ClaimedJob, 'token'>): number {
   return Number(job.token.slice(0, job.token.indexOf(':')))
 }
 

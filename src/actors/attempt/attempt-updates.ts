@@ -177,11 +177,15 @@ export class AttemptUpdates {
   /** Buffers a log line. Only the newest `maxLogLines` lines are retained. */
   log(text: string): void {
     if (this.leaseLostError !== null || this.hasEnded) return
-    this.lastLineNumber += 1
-    this.lines.push({ number: this.lastLineNumber, text })
+    this.lines.push({ number: this.nextLineNumber(), text })
     // Trimming copies the array, so it is not done for every line.
     if (this.lines.length >= this.owner.maxLogLines * 2) this.trimLines()
     this.owner.onBufferChanged(this)
+  }
+
+  nextLineNumber(): number {
+    this.lastLineNumber += 1
+    return this.lastLineNumber
   }
 
   private trimLines(): void {

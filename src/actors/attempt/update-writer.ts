@@ -16,7 +16,7 @@ import { AttemptUpdates, STEP_BYTES_MAX, type UpdateOwner } from './attempt-upda
  */
 const INTERVAL_MS = 250
 /** The maximum number of updates in one store call. */
-const UPDATES_MAX = 100
+export const UPDATES_MAX = 100
 
 export interface UpdateWriterOptions {
   readonly backend: BackendActor

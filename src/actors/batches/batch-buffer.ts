@@ -4,7 +4,7 @@
  * Jobs share a batch if they have the same type, queue, timeout and attempt number, so retries never run with first
  * attempts. The buffer holds a bounded number of jobs, so that one worker cannot take a whole backlog.
  */
-import { mayPrefetch } from '../../backends/prefetch-rules.ts'
+import { isLastChance, mayPrefetch } from '../../backends/prefetch-rules.ts'
 import type { BatchSettings } from '../../definitions/batch-options.ts'
 import { type AttemptEnvironment, crashCountsOf } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
@@ -30,6 +30,8 @@ export class BatchBuffer {
   private readyBatches: OpenBatch[] = []
   /** The total load of the open and ready batches. */
   private load = 0
+  /** False if no job on its last attempt was added since the buffer was last empty. */
+  hasLastAttempts = false
 
   get isEmpty(): boolean {
     return this.open.size === 0 && this.readyBatches.length === 0
@@ -38,6 +40,10 @@ export class BatchBuffer {
   /** In the order in which they will start. */
   get ready(): readonly OpenBatch[] {
     return this.readyBatches
+  }
+
+  get opened(): Iterable<OpenBatch> {
+    return this.open.values()
   }
 
   get readyCount(): number {
@@ -52,6 +58,7 @@ export class BatchBuffer {
   /** Adds a job to its batch. Returns the fraction of a slot that the job needs. */
   add(actor: JobActor, { size, maxWaitMs, byKey }: BatchSettings, now: number, capacity: number): number {
     const { job, env } = actor
+    if (this.isEmpty) this.hasLastAttempts = false
     const { type, queue, attempt, crashes, maxCrashes, timeoutMs, concurrencyKey = '' } = job
     // A job whose first attempt crashed has no stored retry policy yet. Another crash would apply the job's stored
     // limit, and a thrown error the handler's limit, so the lower one counts.
@@ -66,10 +73,12 @@ export class BatchBuffer {
       this.open.set(key, batch)
     }
     const { weight: weightBefore, load: loadBefore } = batch
-    // A crash uses an attempt of every waiting job. Jobs that it would dead-letter or quarantine get no extra room.
+    // A crash would quarantine some waiting jobs, and a last attempt needs two writes. Neither gets extra room.
     // @guard last-attempts-get-no-extra-batch-room
     if (!mayPrefetch(crashCounts, 'safe')) batch.jobsPerLoad = null
-    batch.add(actor, now)
+    const isLastAttempt = isLastChance(crashCounts)
+    this.hasLastAttempts ||= isLastAttempt
+    batch.add(actor, now, isLastAttempt)
     const { weight } = batch
     this.load += batch.load - loadBefore
     if (weight === 1) this.close(key, batch, now)

@@ -16,6 +16,7 @@ import { BatchRun } from './batch-run.ts'
 import { PauseCheck } from './pause-check.ts'
 import { QueueDemand } from './queue-demand.ts'
 import { SurplusBatches } from './surplus-batches.ts'
+import { WaitingLog } from './waiting-log.ts'
 
 /** A worker may gather one batch per slot, and at least this many, so that few slots can serve several types or keys. */
 const OPEN_BATCHES_MIN = 8
@@ -54,6 +55,7 @@ export class Batcher {
   private timer: TimerHandle = null
   private readonly pauseCheck: PauseCheck
   private readonly surplus: SurplusBatches
+  private readonly waitingLog: WaitingLog
 
   /** Returns null if the worker has no batch handler. */
   static for(options: BatcherOptions): Batcher | null {
@@ -68,6 +70,7 @@ export class Batcher {
     }
     this.pauseCheck = new PauseCheck(access)
     this.surplus = new SurplusBatches(access)
+    this.waitingLog = new WaitingLog(access)
   }
 
   /** True if no job waits for its batch to start, and the dispatcher has taken all finished attempts. */
@@ -159,9 +162,14 @@ export class Batcher {
     return limit - surplus
   }
 
-  /** Returns true if the next ready batch may start now. Otherwise `onChange` is called after a check for pauses. */
-  mayStartReady(now: number): boolean {
-    return this.pauseCheck.allowsNext(now)
+  /** Returns true if the next ready batch may start now. Otherwise `onChange` is called after a call to the store. */
+  mayStartReady(now: number, freeSlots: number): boolean {
+    return this.pauseCheck.allowsNext(now) && this.waitingLog.allowsNext(freeSlots)
+  }
+
+  /** Must be called after the batches that could start have started. */
+  logWaiting(freeSlots: number): void {
+    this.waitingLog.update(freeSlots)
   }
 
   /** Starts the next ready batch, and returns its number of jobs. */

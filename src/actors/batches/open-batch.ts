@@ -21,6 +21,12 @@ export class OpenBatch {
    * sets it for `byKey`.
    */
   jobsPerLoad: number | null = null
+  /** The last attempts whose log says, or may soon say, that they are waiting. See `WaitingLog`. */
+  readonly loggedAsWaiting = new Set<JobActor>()
+  /** The other last attempts. The reaper would assume that they have started. */
+  private readonly assumedStarted = new Set<JobActor>()
+  /** True once the logs of this batch and of the batches that were waiting with it are stored. */
+  isClearedToStart = false
   private bytes = 0
   /** The monotonic time at which the oldest job has waited `maxWait`. */
   private dueAt = Number.POSITIVE_INFINITY
@@ -34,7 +40,8 @@ export class OpenBatch {
     private readonly maxWaitMs: number,
   ) {}
 
-  add(actor: JobActor, now: number): void {
+  add(actor: JobActor, now: number, isLastAttempt: boolean): void {
+    if (isLastAttempt) this.assumedStarted.add(actor)
     const { payload, waitedMs = 0, deadlineInMs } = actor.job
     // Leave the handler at least half of the time until the job's deadline.
     const waitMaxMs = deadlineInMs === null ? Number.POSITIVE_INFINITY : deadlineInMs / 2
@@ -70,7 +77,26 @@ export class OpenBatch {
     const taken = this.actors.filter(matches)
     if (taken.length === 0) return taken
     this.actors = this.actors.filter((actor) => !matches(actor))
-    for (const { job } of taken) this.bytes -= job.payload.length
+    for (const actor of taken) {
+      this.bytes -= actor.job.payload.length
+      this.loggedAsWaiting.delete(actor)
+      this.assumedStarted.delete(actor)
+    }
     return taken
+  }
+
+  /** Returns the last attempts that need a waiting line, and counts them as logged. */
+  markWaiting(): readonly JobActor[] {
+    const actors = [...this.assumedStarted]
+    for (const actor of actors) this.loggedAsWaiting.add(actor)
+    this.assumedStarted.clear()
+    this.isClearedToStart = false
+    return actors
+  }
+
+  clearToStart(): void {
+    for (const actor of this.loggedAsWaiting) this.assumedStarted.add(actor)
+    this.loggedAsWaiting.clear()
+    this.isClearedToStart = true
   }
 }

@@ -5,7 +5,7 @@
  * is off for a number of claims. Otherwise the worker would release and reclaim the job for as long as other jobs
  * occupy all slots.
  */
-import { isLastChance, markNonce, mayPrefetch } from '../../backends/prefetch-rules.ts'
+import { isLastChance, markBatchNonce, markNonce, mayPrefetch } from '../../backends/prefetch-rules.ts'
 import type { Claim, ClaimedJob, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { nonce } from '../../core/random.ts'
@@ -93,6 +93,11 @@ export class ClaimRequests {
 
   /** Builds the next claim of a worker with batch handlers. A batch needs many jobs for each of the free `slots`. */
   nextWithBatches(batcher: Batcher, requested: number, slots: number): Claim {
+    const claim = this.sizedForBatches(batcher, requested, slots)
+    return { ...claim, nonce: markBatchNonce(claim.nonce) }
+  }
+
+  private sizedForBatches(batcher: Batcher, requested: number, slots: number): Claim {
     const { queues } = this.options
     const [onlyQueue = ''] = queues
     if (slots <= 0) return this.next(requested)

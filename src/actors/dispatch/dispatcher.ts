@@ -429,10 +429,11 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private startBatches(batcher: Batcher): void {
     while (this.usedSlots < this.concurrency && batcher.readyCount > 0 && this.batchSlice.mayStart()) {
       const now = this.options.env.clock.monotonic()
-      if (this.isCatchingUp(now) || !batcher.mayStartReady(now)) return
+      if (this.isCatchingUp(now) || !batcher.mayStartReady(now, this.concurrency - this.usedSlots)) break
       this.running += 1
       this.counts.started += batcher.startReady(now)
     }
+    batcher.logWaiting(this.concurrency - this.usedSlots)
   }
 
   /**

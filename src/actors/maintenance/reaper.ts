@@ -16,6 +16,7 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
+import { findWaiting } from '../batches/waiting-log.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
@@ -136,7 +137,11 @@ export async function reapExpired(
       return recoveredCount
     }
     const detector = await loadCrashDetector(backend, clock, leaseMs)
-    decisions = expired.map((lease) => ({ lease, ack: decideLease(lease, detector.hasDied(lease), retention) }))
+    const waiting = await findWaiting(backend, expired)
+    decisions = expired.map((lease) => {
+      const started = !isProvenUnstarted(lease) && !waiting.has(lease.id)
+      return { lease, ack: decideLease(lease, started, detector.hasDied(lease), retention) }
+    })
   }
 }
 
@@ -153,9 +158,8 @@ function asApplied(reaped: Reaped, ackResult: AckResult | undefined): readonly R
   return [{ lease, ack: { kind: 'cancel', id, token, durationMs, failure, retentionMs } }]
 }
 
-function decideLease(lease: ExpiredLease, hasDied: boolean, retention: Retention): ReapDecision {
+function decideLease(lease: ExpiredLease, started: boolean, hasDied: boolean, retention: Retention): ReapDecision {
   const { id, token, cancelRequested, workerId } = lease
-  const started = !isProvenUnstarted(lease)
   const decision = decideExpiry(lease, cancelRequested, hasDied && started)
   const base = { id, token, durationMs: 0, failure: expiryFailure(workerId) }
   const { deadMs, cancelledMs } = retentionIn(retention, queueOf(id))

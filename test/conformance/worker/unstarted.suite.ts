@@ -1,7 +1,10 @@
 /** Tests how the jobs of a dead worker are recovered, depending on whether they may have started. */
-import { defineJob, handle, type RetryPolicy, retry } from 'holdfast'
+import { defineJob, handle, handleBatch, type RetryPolicy, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { Backend } from '#dist/src/backends/backend.js'
 import { markNonce } from '#dist/src/backends/prefetch-rules.js'
+import { eventually, gate } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
 import { claim, claimOf, history, put, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -23,6 +26,44 @@ export function unstartedSuite({ harness }: SuiteContext): void {
       expect(await stored(raw, retryable.id)).toMatchObject({ state: 'queued', attempts: 1, crashes: 1 })
       expect(await stored(raw, refused.id)).toMatchObject({ state: 'queued', attempts: 0, crashes: 0 })
       expect(await history(raw, refused.id)).toEqual([])
+    })
+
+    it.each([0, 100])('uses no last attempt that waited for its batch, with a keepLogs of %i', async (keepLogs) => {
+      const testEnded = gate()
+      let isCutOff = false
+      const wrap = (backend: Backend) =>
+        over(backend, {
+          call: async (type, request) => {
+            if (isCutOff) await testEnded.passed
+            return backend.call(type, request)
+          },
+        })
+      const [hf, ofWorker] = [await harness().connect(), await harness().connect({ wrap })]
+      const task = defineJob<null>('task', { retry: retry.none() })
+      let hasStarted = false
+      const run = () => {
+        hasStarted = true
+        return testEnded.passed
+      }
+      const enqueueAndWait = async () => {
+        const job = await hf.enqueue(task, null)
+        await eventually(async () => (await hf.logs(job.id)).at(-1)?.fields.code === 'BATCH_WAITING', 'the wait')
+        return job
+      }
+      const handlers = [handleBatch(task, run, { size: 2, maxWait: '1h' })]
+      await harness().worker(ofWorker, { handlers, concurrency: 2, lease: LEASE_MS, keepLogs })
+      try {
+        const started = [await enqueueAndWait(), await hf.enqueue(task, null)]
+        await eventually(() => hasStarted, 'the full batch')
+        const waiting = await enqueueAndWait()
+        isCutOff = true
+        await harness().advance(LEASE_MS + 1)
+        expect((await hf.maintain()).reaped).toBe(3)
+        for (const { id } of started) expect(await hf.get(id)).toMatchObject({ state: 'dlq' })
+        expect(await hf.get(waiting.id)).toMatchObject({ state: 'queued', attempts: 0 })
+      } finally {
+        testEnded.open()
+      }
     })
 
     it('is not followed by another run if the job inherits retry.none()', async () => {

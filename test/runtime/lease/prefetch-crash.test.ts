@@ -1,5 +1,13 @@
 /** Tests what the crash of a worker with fast handlers costs the jobs that it has not started. Runs in virtual time. */
-import { defineJob, type EnqueueOptions, handle, retry, type WorkerOptions } from 'holdfast'
+import {
+  type BatchOptions,
+  defineJob,
+  type EnqueueOptions,
+  handle,
+  handleBatch,
+  retry,
+  type WorkerOptions,
+} from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { isSuspect } from '#dist/src/actors/dispatch/quarantine.js'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -17,12 +25,13 @@ interface Input {
 }
 
 const task = defineJob<Input>('task')
+const single = defineJob<Input>('single')
 const SLOTS = 4
 const RESTART_MS = 3_000
 const ONE_ATTEMPT = { maxAttempts: 1 }
 
 /** A worker whose process dies at each poison job, and restarts after its leases have expired. */
-function supervised(overlapsAcks: boolean, options: Partial<WorkerOptions> = {}) {
+function supervised(overlapsAcks: boolean, options: Partial<WorkerOptions> = {}, batch?: BatchOptions) {
   const { world, store, client } = virtualClient(() => ({}))
   const started: number[] = []
   const claimLimits: number[] = []
@@ -42,17 +51,21 @@ function supervised(overlapsAcks: boolean, options: Partial<WorkerOptions> = {})
       await new Promise<void>((resolve) => process.set(resolve, 1))
       return reply
     }
-    const handler = handle(task, ({ n, isPoison }) => {
+    const work = ({ n, isPoison }: Input) => {
       if (process.isKilled) return
       started.push(n)
       if (!isPoison) return
       process.kill()
       world.after(RESTART_MS, boot)
-    })
+    }
+    const handlers =
+      batch === undefined
+        ? [handle(task, work)]
+        : [handle(single, work), handleBatch(task, (jobs) => void jobs.map(({ input }) => work(input)), batch)]
     const backend = over(store, { overlapsAcks, call })
     const platform = { clock: process, timers: process, random: new SeededRandom(boots) }
     const hf = connectWith({ ...platform, backend, options: { logger: silent } })
-    void hf.worker({ handlers: [handler], concurrency: SLOTS, lease: 1_000, reap: 200, ...options })
+    void hf.worker({ handlers, concurrency: SLOTS, lease: 1_000, reap: 200, ...options })
   }
 
   const add = (count: number, jobOptions: EnqueueOptions = {}, isPoison = false) =>
@@ -153,6 +166,29 @@ it('a crash costs nothing to the unstarted jobs that inherit retry.none()', asyn
   await add(2 * SLOTS, { maxAttempts: 7 })
   await add(100)
   expect(await run()).toMatchObject({ completed: 200 + 2 * SLOTS, dlq: 1 })
+})
+
+it('a batch that is still filling survives a crash', async () => {
+  const { client, started, add, run } = supervised(false, {}, { size: 100, maxWait: 2_000 })
+  const waiting = await add(20, ONE_ATTEMPT)
+  await client.enqueue(single, { n: -1, isPoison: true }, { ...ONE_ATTEMPT, delay: 500 })
+  expect(await run()).toMatchObject({ completed: 20, dlq: 1 })
+  expect(started).toHaveLength(21)
+  for (const { id } of waiting) expect(await client.attempts(id)).toMatchObject([{ attempt: 1, outcome: 'succeeded' }])
+})
+
+it.each([
+  ['their own attempt limit', {}, ONE_ATTEMPT],
+  ["the worker's retry.none()", { retry: retry.none() }, {}],
+  ['a maxCrashes of 1', {}, { maxCrashes: 1 }],
+])('a poison batch dead-letters no waiting batch of jobs with %s', async (_name, options, jobOptions) => {
+  const batch = { size: 5, maxWait: 200, byKey: true }
+  const { started, add, run } = supervised(false, { ...options, concurrency: 1 }, batch)
+  for (let round = 0; round < 3; round += 1)
+    for (let key = 0; key < 10; key += 1) await add(1, { ...jobOptions, concurrencyKey: `k${key}` }, key + round === 0)
+  expect(await run()).toMatchObject({ completed: 27, dlq: 3 })
+  expect(started).toHaveLength(28)
+  expect(new Set(started).size).toBe(28)
 })
 
 it('a worker resumes prefetching after the last attempts', async () => {
