@@ -188,3 +188,24 @@ it('a blocked tick also waits for all jobs chained after the previous run', asyn
   await world.run(13 * MINUTE)
   expect(runs).toHaveLength(2)
 })
+
+it('warns once when ticks were missed, and not for ticks that catch up', async () => {
+  const virtual = virtualClient(() => ({}))
+  const { world, client, warnings } = virtual
+  await done(virtual, client.schedule('last', task, 1, { every: '1m' }))
+  await done(virtual, client.schedule('all', task, 1, { every: '1m', catchUp: 'all' }))
+  await world.run(5.5 * MINUTE)
+  await done(virtual, client.maintain())
+  await world.run(6.1 * MINUTE)
+  await done(virtual, client.maintain())
+  expect(warnings).toMatchObject([{ code: 'SCHEDULE_MISSED', schedule_id: 'last', missed: 4 }])
+})
+
+it('warns when a backlog hides earlier jobs from a new overlap rule', async () => {
+  const virtual = virtualClient(() => ({}))
+  const { client, warnings } = virtual
+  await done(virtual, client.schedule('a', task, 1, { every: '1m', overlap: 'skip' }))
+  await done(virtual, client.enqueueMany(Array.from({ length: 1_100 }, () => ({ job: task, input: 1 }))))
+  await done(virtual, client.schedule('b', task, 1, { every: '1m', overlap: 'skip' }))
+  expect(warnings).toMatchObject([{ code: 'SCHEDULE_OVERLAP_UNCHECKED', schedule_id: 'b' }])
+})

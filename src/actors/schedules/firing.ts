@@ -9,7 +9,7 @@ import { toFailure } from '../../core/failure.ts'
 import type { JobId } from '../../core/job.ts'
 import { nonce, type Random } from '../../core/random.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
-import { evaluate, isDue, progressAfterFiring } from '../../schedules/evaluate.ts'
+import { CATCH_UP_MAX, evaluate, isDue, progressAfterFiring } from '../../schedules/evaluate.ts'
 import { occurrenceOf } from '../../schedules/occurrence.ts'
 import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
 import { type ActorServices, type BackendActor, weightOf } from '../kernel/backend-actor.ts'
@@ -108,7 +108,8 @@ async function fire(
   schedules: readonly DueSchedule[],
   firing: FiringState,
 ): Promise<{ readonly created: number; readonly refused: readonly DueSchedule[] }> {
-  const changes = schedules.flatMap((due) => buildChange(context, due, firing))
+  const missedTicks = new Map<string, number>()
+  const changes = schedules.flatMap((due) => buildChange({ ...context, missedTicks }, due, firing))
   const refused = new Set<string>()
   let created = 0
   const weigh = ({ jobs = [] }: ScheduleChange): number => 1 + jobs.reduce((sum, job) => sum + weightOf(job), 0)
@@ -116,13 +117,28 @@ async function fire(
     const { outcomes } = await context.backend.ask('schedule.change', { changes: batch })
     batch.forEach(({ id, jobs = [] }, index) => {
       if (outcomes[index] === 'applied') created += jobs.length
+      if (outcomes[index] === 'applied') warnOfMissedTicks(context, id, missedTicks.get(id) ?? 0)
       if (outcomes[index] === 'refused') refused.add(id)
     })
   }
   return { created, refused: schedules.filter(({ id }) => refused.has(id)) }
 }
 
-function buildChange({ random, warn }: FiringContext, due: DueSchedule, firing: FiringState): ScheduleChange[] {
+function warnOfMissedTicks({ warn }: FiringContext, id: string, missed: number): void {
+  if (missed > 0)
+    warn(
+      { code: 'SCHEDULE_MISSED', schedule_id: id, missed },
+      `a schedule was fired late, and at least ${missed} of its ticks got no job. Keep a worker running, or set catchUp: 'all' to run up to ${CATCH_UP_MAX} missed ticks`,
+    )
+}
+
+interface ChangeContext extends FiringContext {
+  /** Receives the number of ticks that each schedule loses if its change is applied. */
+  readonly missedTicks: Map<string, number>
+}
+
+function buildChange(context: ChangeContext, due: DueSchedule, firing: FiringState): ScheduleChange[] {
+  const { random, warn, missedTicks } = context
   const { id, revision: from, plan, hasUnfinishedJobs } = due
   const { now, nowMs, ticksMax } = firing
   if (ticksMax === 0)
@@ -137,6 +153,9 @@ function buildChange({ random, warn }: FiringContext, due: DueSchedule, firing: 
   const ids: readonly JobId[] = jobs.map((job) => job.id)
   const progress =
     lastTick === undefined ? evaluation.progress : progressAfterFiring(plan, evaluation.progress, { at: lastTick, ids })
+  // With `overlap: 'queue'`, the application has asked to merge or drop the ticks that pass during a long run.
+  const isIntended = plan.overlap === 'queue' && plan.catchUp !== 'all' && due.progress.isHeld
+  if (!isIntended) missedTicks.set(id, progress.missed - due.progress.missed)
   const to = toRecord({ plan, progress }, nonce(random), nowMs)
   const skipped = { queue: plan.job.queue, type: plan.job.type, count: progress.skipped - due.progress.skipped }
   return [{ id, from, to, jobs, ...(plan.overlap === 'skip' && { skipped }) }]

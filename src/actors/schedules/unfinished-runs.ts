@@ -3,7 +3,7 @@ import type { Reply } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES, type JobId, type JobState } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import type { Schedule } from '../../schedules/schedule.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { ActorServices, BackendActor } from '../kernel/backend-actor.ts'
 import { childrenOf } from '../kernel/store-reads.ts'
 
 /** The maximum chain depth to follow. A longer chain counts as finished if it has finished up to this depth. */
@@ -41,9 +41,10 @@ async function childrenByParent(
   return new Map(await Promise.all(existingJobs.map(async (job) => [job.id, await childrenOf(job, backend)] as const)))
 }
 
+const UNFINISHED_STATES = JOB_STATES.filter((state) => !isTerminal(state))
 /** In the order in which jobs move, so that a job that moves between two searches is still found. */
 const SEARCHES: readonly { readonly states: readonly JobState[]; readonly pages: number }[] = [
-  { states: JOB_STATES.filter((state) => !isTerminal(state)), pages: 10 },
+  { states: UNFINISHED_STATES, pages: 10 },
   // A deep backlog can fill the first search.
   { states: ['running'], pages: 10 },
   // Their descendants may be unfinished.
@@ -56,7 +57,7 @@ const PAGE = { limit: 100, timeLimitMs: 200 }
  * this search provides the first list. It is bounded, because it delays `hf.schedule()`.
  */
 export async function searchUnfinished(
-  backend: BackendActor,
+  { backend, warn }: Pick<ActorServices, 'backend' | 'warn'>,
   scheduleId: string,
   { plan, progress }: Schedule,
 ): Promise<readonly JobId[]> {
@@ -74,6 +75,11 @@ export async function searchUnfinished(
       }
       cursor = reply.cursor
     }
+    if (cursor !== null && states === UNFINISHED_STATES)
+      warn(
+        { code: 'SCHEDULE_OVERLAP_UNCHECKED', schedule_id: scheduleId, queue, type },
+        'the queue has too many unfinished jobs to search them all, so jobs that this schedule enqueued earlier may overlap its next runs. If it has such jobs, pause the schedule until they have finished',
+      )
   }
   return findUnfinishedJobs(backend, ids)
 }

@@ -121,7 +121,7 @@ export class ScheduleOperations {
   async #withUntrackedJobs(id: string, current: ScheduleWithRevision | null, schedule: Schedule): Promise<Schedule> {
     const { plan, progress } = schedule
     if (plan.overlap === 'allow' || (current !== null && current.schedule.plan.overlap !== 'allow')) return schedule
-    const running = await searchUnfinished(this.#context.backend, id, current?.schedule ?? schedule)
+    const running = await searchUnfinished(this.#context, id, current?.schedule ?? schedule)
     return { plan, progress: { ...progress, running } }
   }
 
