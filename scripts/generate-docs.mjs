@@ -132,7 +132,7 @@ ${failures.join('\n')}
 
 | Class | What happens to the job |
 |---|---|
-| retryable, timeout, system | Retried while attempts remain, then dead-lettered with \`MAX_ATTEMPTS_EXCEEDED\` |
+| retryable, timeout, system | Retried while attempts remain, then dead-lettered with \`MAX_ATTEMPTS_EXCEEDED\`. With \`retry.onCrash()\`, dead-lettered immediately |
 | panic | Retried in the same way, but dead-lettered after \`maxCrashes\` consecutive crashes even if attempts remain |
 | permanent, deadline | Dead-lettered immediately |
 | cancelled | Cancelled |

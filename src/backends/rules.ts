@@ -21,7 +21,7 @@ export type FailureDecision =
  * is on by default.
  */
 export function retryDelayMs(policy: RetryPolicy, failures: number, random: Random): number {
-  if (policy.kind === 'immediate' || policy.kind === 'none') return 0
+  if (policy.kind === 'immediate' || policy.kind === 'none' || policy.kind === 'onCrash') return 0
   // 2 ** 1024 is Infinity, which would make a base of 0 NaN.
   const exponent = Math.min(failures - 1, 1023)
   const backoffMs = policy.kind === 'fixed' ? policy.baseMs : Math.min(policy.capMs, policy.baseMs * 2 ** exponent)
@@ -39,7 +39,8 @@ export function decideFailure(
 ): FailureDecision {
   const kind = failure.permanent === true ? 'permanent' : failureClass(failure.code)
   if (kind === 'cancelled') return { next: 'cancel', crashes: 0 }
-  if (kind === 'permanent' || kind === 'deadline') return { next: 'dead', code: failure.code.toUpperCase(), crashes: 0 }
+  const isFinal = kind === 'permanent' || kind === 'deadline' || (policy.kind === 'onCrash' && kind !== 'panic')
+  if (isFinal) return { next: 'dead', code: failure.code.toUpperCase(), crashes: 0 }
   const crashes = kind === 'panic' ? counts.crashes + 1 : 0
   if (crashes > 0 && crashes >= counts.maxCrashes) return { next: 'dead', code: 'PANIC', crashes }
   // @guard retry-checks-max-attempts

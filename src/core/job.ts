@@ -158,8 +158,8 @@ export interface AttemptRecord {
  * fraction of the delay.
  */
 export interface RetryPolicy {
-  /** How the backoff changes from one attempt to the next. */
-  readonly kind: 'exponential' | 'fixed' | 'immediate' | 'none'
+  /** How the backoff changes from one attempt to the next. `onCrash` retries only after a crash, without a delay. */
+  readonly kind: 'exponential' | 'fixed' | 'immediate' | 'none' | 'onCrash'
   /** The maximum number of attempts, including the first. */
   readonly attempts: number
   /** The delay before the first retry. */

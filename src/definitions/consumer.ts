@@ -5,7 +5,7 @@ import type { RetryPolicy } from '../core/job.ts'
 import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown, show } from '../core/options/config.ts'
 import { type Duration, parseDuration, parseLease, parseTimeout } from '../core/time/duration.ts'
 import type { JobLogger } from './job-context.ts'
-import { DEFAULT_RETRY, parseRetryPolicy } from './retry-policy.ts'
+import { DEFAULT_RETRY, parseErrorRetryPolicy } from './retry-policy.ts'
 import type { StreamEvent } from './stream.ts'
 
 /** Options of `consume()`. */
@@ -143,7 +143,7 @@ export function parseConsume(options: ConsumeOptions): ConsumeSettings {
     maxWaitMs: maxWait === undefined ? 0 : parseDuration(maxWait, 'maxWait'),
     from,
     concurrency: parseInteger(concurrency, 'concurrency', 1, LIMITS.concurrency),
-    retry: retry === undefined ? DEFAULT_RETRY : parseRetryPolicy(retry, 'retry'),
+    retry: retry === undefined ? DEFAULT_RETRY : parseErrorRetryPolicy(retry, 'retry'),
     skipsPoison: onPoison === 'skip',
     timeoutMs: timeout === undefined ? null : parseTimeout(timeout, 'timeout'),
     maxCrashes: parseInteger(maxCrashes, 'maxCrashes', MAX_CRASHES_MIN, LIMITS.attempts),

@@ -36,7 +36,7 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   readonly attempt: number
   /**
    * Maximum number of attempts. The value can change after the first failure, because Holdfast chooses the job's retry
-   * policy at that point.
+   * policy at that point. With `retry.onCrash()` it equals `attempt`, because an error is not retried.
    */
   readonly maxAttempts: number
   /** True if the job will not be retried when this attempt fails. */

@@ -58,6 +58,11 @@ export const retry = {
   immediate: (attempts: number): RetryPolicy => createPolicy('immediate', attempts, 0, 0, 0),
   /** Runs the job once and never retries it. */
   none: (): RetryPolicy => createPolicy('none', 1, 0, 0, 0),
+  /**
+   * Runs the job again if its worker, thread or process dies, but dead-letters it after an error or a timeout.
+   * `attempts` defaults to 3, so the job survives two crashes.
+   */
+  onCrash: (attempts: number = DEFAULTS.maxCrashes): RetryPolicy => createPolicy('onCrash', attempts, 0, 0, 0),
 } as const
 
 function createPolicy(
@@ -76,7 +81,7 @@ function createPolicy(
   })
 }
 
-const POLICY_KINDS = new Set<unknown>(['exponential', 'fixed', 'immediate', 'none'])
+const POLICY_KINDS = new Set<unknown>(['exponential', 'fixed', 'immediate', 'none', 'onCrash'])
 
 /**
  * Validates a policy from user code, which may not have been built with `retry`. Throws INVALID_ARGUMENT naming
@@ -84,10 +89,16 @@ const POLICY_KINDS = new Set<unknown>(['exponential', 'fixed', 'immediate', 'non
  */
 export function parseRetryPolicy(value: unknown, field: string): RetryPolicy {
   if (typeof value !== 'object' || value === null || !('kind' in value) || !POLICY_KINDS.has(value.kind)) {
-    throw invalidArgument(field, 'expected a policy made by retry.exponential, fixed, immediate or none')
+    throw invalidArgument(field, 'expected a policy made by retry.exponential, fixed, immediate, onCrash or none')
   }
   const { kind, attempts, baseMs, capMs, jitter } = value as RetryPolicy
   return createPolicy(kind, attempts, baseMs, capMs, jitter)
+}
+
+/** For steps and stream consumers. A crash never uses their attempts, so `onCrash` means the same as `none`. */
+export function parseErrorRetryPolicy(value: unknown, field: string): RetryPolicy {
+  const policy = parseRetryPolicy(value, field)
+  return policy.kind === 'onCrash' ? retry.none() : policy
 }
 
 /** The policy that applies if the job, its definition, the queue and the worker do not set one. */

@@ -6,7 +6,7 @@ import type { RetryPolicy } from '../core/job.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import { parseDuration, parseSpan } from '../core/time/duration.ts'
 import { parseInstant } from '../core/time/instant.ts'
-import { parseRetryPolicy } from '../definitions/retry-policy.ts'
+import { parseErrorRetryPolicy } from '../definitions/retry-policy.ts'
 import type { StepOptions, WaitForOptions } from '../definitions/step.ts'
 import { badStep } from './errors.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from './sub-jobs.ts'
@@ -39,7 +39,7 @@ const STEP_OPTIONS = new Set(['retry', 'timeout'])
 
 export function parseStepOptions(name: string, options: StepOptions): StepSettings {
   refuseUnknown(options, STEP_OPTIONS, 'options')
-  const retry = options.retry === undefined ? null : parseRetryPolicy(options.retry, 'retry')
+  const retry = options.retry === undefined ? null : parseErrorRetryPolicy(options.retry, 'retry')
   if (retry !== null && longestDelay(retry) > RETRY_DELAY_MS_MAX) {
     const problem =
       'the backoff of a step must not exceed 2 minutes; for longer delays let the job retry, which skips completed steps'

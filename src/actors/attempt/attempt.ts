@@ -93,6 +93,17 @@ export function expectedAttempts(env: AttemptEnvironment, job: ClaimedJob): numb
   return inherited === null || typeof inherited === 'function' ? job.maxAttempts : inherited.attempts
 }
 
+/** A job that sets `maxAttempts` asks for retries, so an inherited `onCrash` policy only provides its delay of zero. */
+const applyOwnAttempts = (policy: RetryPolicy, job: ClaimedJob): RetryPolicy =>
+  policy.kind === 'onCrash' && job.retry === null && job.maxAttemptsFixed ? { ...policy, kind: 'immediate' } : policy
+
+/** Returns the attempt limit that applies if the handler throws. Under `onCrash`, that is the current attempt. */
+export function attemptsAfterError(env: AttemptEnvironment, job: ClaimedJob): number {
+  const policy = job.retry ?? inheritedRetry(env, job)
+  const isFinal = policy !== null && typeof policy !== 'function' && applyOwnAttempts(policy, job).kind === 'onCrash'
+  return isFinal ? job.attempt : expectedAttempts(env, job)
+}
+
 /**
  * Returns the counts that decide whether the job survives a crash. The reaper applies the stored limit, and the next
  * worker applies the limit of the inherited policy, so the lower one counts.
@@ -265,7 +276,7 @@ export async function ackFailure(
     return await ackSnooze(env, job, { scope, delayMs: retryAfterMs, durationMs })
   const isCancelled = failureClass(attempt.failure.code) === 'cancelled'
   const resolved = isCancelled ? { policy: DEFAULT_RETRY } : await resolvePolicy(env, job, attempt.failure)
-  const { policy } = resolved
+  const policy = applyOwnAttempts(resolved.policy, job)
   const failure =
     resolved.policyError === undefined ? attempt.failure : { ...attempt.failure, policyError: resolved.policyError }
   const maxAttempts = job.retry !== null || job.maxAttemptsFixed ? job.maxAttempts : policy.attempts

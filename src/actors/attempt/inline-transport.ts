@@ -15,7 +15,7 @@ import type { JobInfo } from '../pool/run-message.ts'
 import { enqueueFrom, isInsideStep, runInStep } from '../steps/step-call.ts'
 import { StepRun } from '../steps/step-run.ts'
 import { prepareNow } from '../steps/sub-job-call.ts'
-import { expectedAttempts, storedLogLevel } from './attempt.ts'
+import { attemptsAfterError, storedLogLevel } from './attempt.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { ContextTransport, StepTransport } from './handler-context.ts'
@@ -116,7 +116,7 @@ export function jobInfoOf({ env, job }: AttemptOwner): JobInfo {
     type: job.type,
     queue: job.queue,
     attempt: job.attempt,
-    maxAttempts: expectedAttempts(env, job),
+    maxAttempts: attemptsAfterError(env, job),
     leaseEpoch: leaseEpochOf(job),
     workerId: env.workerId,
     deadlineAt: job.deadlineAt,

@@ -148,7 +148,7 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   [['handler', 'processor', 'run'], 'pass handlers to a worker: hf.worker({ handlers: [handle(job, handler)] })'],
   [
     ['limiter', 'rateLimit'],
-    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } }). For a limit per group or groupKey, use ratePerKey with a concurrencyKey',
+    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } }). Add burst: 1, or up to twice the limit can start in one period. For a limit per group or groupKey, use ratePerKey with a concurrencyKey',
   ],
   [
     ['group', 'groupId', 'groupKey', 'groupConcurrency', 'fairnessKey'],
@@ -168,6 +168,7 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
     ['onDead', 'onCancelled', 'onFailure', 'onCancel', 'deadLetter', 'deadLetterQueue'],
     'set failure hooks in the job definition: defineJob(name, { onDead, onCancelled })',
   ],
+  [['maxStalledCount'], 'use retry: retry.onCrash(attempts) to run a job again after a crash, but not after an error'],
   [['lifo'], 'Holdfast has no last-in, first-out order. A job with a higher priority runs first'],
   [['defaultJobOptions'], 'set the defaults of a job type in defineJob(name, options)'],
   [

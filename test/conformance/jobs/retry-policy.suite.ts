@@ -1,6 +1,7 @@
 /** Tests which retry policy applies to a job, and for how long. */
-import { type AttemptRecord, defineJob, handle, type RetryOption, type RetryPolicy, retry } from 'holdfast'
+import { type AttemptRecord, defineJob, handle, inThread, type RetryOption, type RetryPolicy, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { claim } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const failing = (options: { readonly retry?: RetryOption } = {}) =>
@@ -131,6 +132,65 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
       const job = await hf.get(id)
       expect(job).toMatchObject({ state: 'retry_wait', maxAttempts: 9 })
       expect(job?.lastFailure?.policyError).toBeUndefined()
+    })
+  })
+
+  describe('retry.onCrash()', () => {
+    const LEASE_MS = 60_000
+    const onCrash = { retry: retry.onCrash() }
+
+    it.each([
+      ['its own policy', onCrash, {}],
+      ['an inherited policy', {}, onCrash],
+    ])('with %s, runs a job again after two crashes but not after an error', async (_, own, inherited) => {
+      const [hf, raw] = [await harness().connect(), await harness().raw()]
+      const ids: string[] = []
+      // The jobs crash three times, twice, once and never.
+      for (let crashes = 3; crashes >= 0; crashes -= 1) {
+        ids.push((await hf.enqueue('task', null, own)).id)
+        if (crashes === 0) break
+        await claim(raw, { leaseMs: LEASE_MS, limit: 3 })
+        await harness().advance(LEASE_MS + 1)
+        await hf.maintain()
+      }
+      const runs: unknown[] = []
+      const handler = handle(defineJob('task'), (_input, { jobId, attempt, isLastAttempt }) => {
+        runs[ids.indexOf(jobId)] = [attempt, isLastAttempt]
+        throw new Error('as always')
+      })
+      await hf.runUntilEmpty({ handlers: [handler], ...inherited })
+      expect(runs).toEqual([undefined, [3, true], [2, true], [1, true]])
+      expect(await Promise.all(ids.map((id) => hf.get(id)))).toMatchObject([
+        { state: 'dlq', lastFailure: { code: 'LEASE_EXPIRED' } },
+        ...[3, 2, 1].map((attempts) => ({ state: 'dlq', dlqCode: 'HANDLER_ERROR', attempts })),
+      ])
+    })
+
+    it("retries the death of a handler's thread", async () => {
+      const hf = await harness().connect()
+      const { id } = await hf.enqueue('thread', { act: 'exit' })
+      const module = new URL('../../support/handlers/conformance.mjs', import.meta.url)
+      await hf.runUntilEmpty({ handlers: [inThread(defineJob('thread', { retry: retry.onCrash(2) }), module)] })
+      expect((await hf.attempts(id)).map(({ outcome }) => outcome)).toEqual(['crashed', 'crashed'])
+    })
+
+    it('retries the errors of a job that sets maxAttempts and only inherits the policy', async () => {
+      const hf = await harness().connect()
+      const inheriting = await hf.enqueue('task', null, { maxAttempts: 4 })
+      const own = await hf.enqueue('task', null, { maxAttempts: 4, ...onCrash })
+      await hf.runUntilEmpty({ handlers: [failing(onCrash)] })
+      expect([(await hf.get(inheriting.id))?.attempts, (await hf.get(own.id))?.attempts]).toEqual([4, 1])
+    })
+
+    it('gives a step a single try', async () => {
+      const hf = await harness().connect()
+      const job = await hf.enqueue('task', null)
+      let tries = 0
+      const handler = handle(defineJob('task'), (_input, ctx) =>
+        ctx.step('call', () => Promise.reject(new Error(`try ${++tries}`)), onCrash).catch(() => tries),
+      )
+      await hf.runUntilEmpty({ handlers: [handler] })
+      expect(await job.result()).toBe(1)
     })
   })
 }
