@@ -1,4 +1,4 @@
-/** Loads the application's own `bullmq` package, and declares the parts of it that versions 5 and 6 share. */
+/** Loads the cron parser and Redis client of the application's `bullmq` package, and declares BullMQ's job options. */
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Redis } from 'ioredis'
@@ -21,31 +21,26 @@ export interface BullJobOptions {
   readonly attempts?: number
   readonly backoff?: number | { readonly type: string; readonly delay?: number; readonly jitter?: number }
   readonly repeat?: BullRepeatOptions
-  readonly deduplication?: object
-  readonly debounce?: object
+  readonly removeOnComplete?: boolean | number | { readonly count?: number }
+  /** The stored name of the options `deduplication` and `debounce`. */
+  readonly de?: object
 }
 
+/** The fields of a job that the importer uses. */
 export interface BullJob {
   readonly id: string
-  readonly name?: string
-  readonly data: unknown
-  readonly opts: BullJobOptions
-  /** The current priority, which `changePriority` updates. Early releases of BullMQ 5 do not return it. */
-  readonly priority?: number
+  readonly name: string | undefined
+  /** JSON text. Parsed data can take many times more memory, so it is parsed one job at a time. */
+  readonly data: string
+  /** JSON text of the job's `BullJobOptions`. */
+  readonly opts: string
+  /** The current priority, which `changePriority` updates. */
+  readonly priority: number | undefined
   readonly attemptsMade: number
   readonly timestamp: number
-  readonly parentKey?: string
-  readonly repeatJobKey?: string
-  readonly failedReason?: string
-  readonly stacktrace?: readonly string[] | null
-}
-
-/** BullMQ's `QueueGetters`. Unlike `Queue`, it does not write the queue's meta key when it is constructed. */
-export interface BullQueue {
-  getJob(id: string): Promise<BullJob | undefined>
-  getWorkers(): Promise<readonly { readonly addr?: string }[]>
-  on(event: 'error', listener: () => void): void
-  close(): Promise<void>
+  /** The start of the last error's message and stack. Both are empty unless the job is in the state `failed`. */
+  readonly failedReason: string
+  readonly stack: string
 }
 
 export interface BullCron {
@@ -57,7 +52,6 @@ type ParseCron = (pattern: string, options: { readonly tz: string; readonly curr
 
 export interface BullmqPackage {
   readonly version: string
-  readonly QueueGetters: new (name: string, options: { connection: Redis; prefix: string }) => BullQueue
   readonly Redis: typeof Redis
   /** The cron parser that this version of BullMQ uses. */
   readonly parseCron: ParseCron
@@ -78,7 +72,6 @@ export async function loadBullmq(folder: string): Promise<BullmqPackage> {
   const driver = resolveFrom(manifest, 'ioredis') === null ? await import('ioredis') : load('ioredis')
   return {
     version,
-    QueueGetters: (load('bullmq') as Pick<BullmqPackage, 'QueueGetters'>).QueueGetters,
     Redis: (driver as { readonly Redis: typeof Redis }).Redis,
     parseCron: (pattern, options) =>
       parser.CronExpressionParser?.parse(pattern, options) ?? parser.parseExpression(pattern, options),

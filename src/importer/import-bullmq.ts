@@ -12,8 +12,8 @@ import { type Finding, QueueFindings, type QueueReport, SKIP_REASONS } from './i
 import { importSchedules } from './import-schedules.ts'
 import type { QueueImport } from './queue-import.ts'
 import { SourceQueue, type SourceState } from './source-queue.ts'
-import { connectSource, findQueues } from './source-server.ts'
-import { toQueueName } from './translate-job.ts'
+import { connectSource, type FoundQueues, findQueues } from './source-server.ts'
+import { type JobIdOption, toQueueName } from './translate-job.ts'
 
 export interface ImportOptions {
   /** The URL of BullMQ's Redis. */
@@ -24,6 +24,8 @@ export interface ImportOptions {
   /** Undefined selects all queues. */
   readonly queues: readonly string[] | undefined
   readonly timeZone: string
+  /** Null lets each job's `removeOnComplete` decide. */
+  readonly jobIdAs: JobIdOption | null
   readonly includesFailed: boolean
   readonly ignoresPause: boolean
   readonly isMove: boolean
@@ -40,10 +42,9 @@ export interface ImportResult {
   readonly warnings: readonly Finding[]
 }
 
-interface Source {
+interface Source extends FoundQueues {
   readonly bullmq: BullmqPackage
   readonly redis: Redis
-  readonly names: readonly string[]
 }
 
 /** The first four states are in the order in which BullMQ runs their jobs. The last two are only reported. */
@@ -54,10 +55,10 @@ export async function importBullmq(options: ImportOptions): Promise<ImportResult
   const bullmq = await loadBullmq(options.folder)
   const redis = await connectSource(options.from, bullmq)
   try {
-    const names = await findQueues(redis, options.prefix, options.queues)
-    requireDistinctQueues(names)
+    const found = await findQueues(redis, options.prefix, options.queues)
+    requireDistinctQueues(found.names)
     return await options.withStore((store) =>
-      importQueues({ bullmq, redis, names }, store, options).catch((cause: unknown) => {
+      importQueues({ bullmq, redis, ...found }, store, options).catch((cause: unknown) => {
         if (isHoldfastError(cause)) throw cause
         const message = `the import from BullMQ stopped: ${toFailure(cause).message}. It is safe to run it again`
         throw new HoldfastError('STORE_UNAVAILABLE', message, { cause })
@@ -69,38 +70,40 @@ export async function importBullmq(options: ImportOptions): Promise<ImportResult
 }
 
 async function importQueues(
-  { bullmq, redis, names }: Source,
+  { bullmq, redis, names, ambiguousNames }: Source,
   store: Holdfast,
   options: ImportOptions,
 ): Promise<ImportResult> {
-  const { prefix, timeZone, isDryRun } = options
+  const { prefix, timeZone, jobIdAs, isDryRun } = options
   if (!isDryRun) requireDurableStore(store)
   await requireOrdinaryQueues(store, names)
   const states: readonly SourceState[] = options.includesFailed ? [...STATES, 'failed'] : STATES
   let total = 0
   let done = 0
-  for (const name of names)
-    for (const state of states) total += await SourceQueue.count(redis, `${prefix}:${name}:`, state)
-  const scheduleStarts = new Map((await store.schedules({ next: 0 })).map(({ id, startAt }) => [id, startAt]))
-  const shared = { bullmq, store, internals: clientInternals(store), scheduleStarts, timeZone, isDryRun }
+  for (const name of names) total += await new SourceQueue(redis, prefix, name).count(states)
+  const shared = { bullmq, store, internals: clientInternals(store), timeZone, jobIdAs, isDryRun }
   const queues: QueueReport[] = []
   const allFindings: Finding[] = []
   for (const name of names) {
     const counts = { imported: 0, deadLetters: 0, alreadyImported: 0, skipped: 0, removed: 0 }
     const report: QueueReport = { source: name, queue: toQueueName(name), ...counts, schedules: [] }
     const findings = new QueueFindings(report)
-    const source = new SourceQueue(redis, bullmq, prefix, name)
+    const source = new SourceQueue(redis, prefix, name)
     const onRead = (count: number): void => {
       done += count
       options.onProgress({ done, total: Math.max(done, total), note: name })
     }
     const context = { ...shared, source, report, findings, onRead, removes: options.isMove && !isDryRun }
     await importSettings(context, options)
-    const excludedIds = await importSchedules(context)
-    for (const state of states) await importJobs(state, excludedIds, context)
-    await source.close()
+    const dueRunIds = await importSchedules(context)
+    for (const state of states) await importJobs(state, dueRunIds, context)
     queues.push(report)
     allFindings.push(...findings.list())
+  }
+  for (const queue of ambiguousNames) {
+    const count = await new SourceQueue(redis, prefix, queue).count(states)
+    const message = SKIP_REASONS.ambiguousQueue
+    if (count > 0) allFindings.push({ queue, reason: 'ambiguousQueue', message, name: null, count, ids: [] })
   }
   return {
     bullmqVersion: bullmq.version,
@@ -112,9 +115,14 @@ async function importQueues(
 
 /** Runs before the first job is stored, so that no job of a paused queue can start. */
 async function importSettings({ source, store, report, findings }: QueueImport, options: ImportOptions): Promise<void> {
-  const { paused, concurrency, max } = await source.settings()
+  const { paused, concurrency, max, duration } = await source.settings()
   if (report.queue !== source.name) findings.add('renamed', { detail: `the queue is ${report.queue}` })
-  if (concurrency !== undefined || max !== undefined) findings.add('queueLimits')
+  // With the default burst, nearly twice BullMQ's limit could start in one period.
+  const rateFlag = max === undefined ? '' : ` --rate ${max}/${duration}ms/1`
+  const limitFlags = rateFlag + (concurrency === undefined ? '' : ` --max-in-flight ${concurrency}`)
+  if (limitFlags !== '') findings.add('queueLimits', { detail: `holdfast limit ${report.queue}${limitFlags}` })
+  const { fair, maxPerKey, ratePerKey } = await store.policy(report.queue)
+  if (fair || maxPerKey || ratePerKey) findings.add('concurrencyKey')
   if (paused === undefined && (await source.hasWorkers())) findings.add('liveWorkers')
   if (paused === undefined || options.ignoresPause) return
   await store.pause(report.queue)

@@ -1,14 +1,18 @@
 /** Collects what an import did. Problems are grouped, so that the report stays small however many jobs there are. */
+import { LIMITS } from '../core/options/config.ts'
+import { boundedBytes } from '../core/values/plain-data.ts'
 
 /** Why a job or a repeatable job stays in BullMQ. */
 export const SKIP_REASONS = {
   active: 'a BullMQ worker is running it; import again after it has finished',
   flow: 'it is part of a flow; let BullMQ finish it',
-  tooLarge: 'its data is larger than the payload limit',
+  tooLarge: 'its data or options are larger than the payload limit',
   unreadable: 'its stored data is not valid JSON',
   invalid: 'Holdfast rejected it',
-  idTaken: 'another Holdfast job has its id as idempotency key',
+  idTaken: 'another Holdfast job has its id as idempotency key or unique key',
   schedule: 'this repeatable job cannot be translated; register it with hf.schedule()',
+  ambiguousQueue:
+    'the name has a colon, so the queue may belong to another prefix; to import it, select it with --queue',
 } as const
 
 /** How something that was imported differs from the original. */
@@ -17,7 +21,10 @@ export const WARNING_REASONS = {
   deduplication: 'its deduplication id is not carried over',
   renamed: 'the name is not valid in Holdfast',
   paused: 'the queue is paused in BullMQ, and therefore in Holdfast; start it with holdfast resume',
-  queueLimits: 'the global concurrency and rate limit are not carried over; set them with holdfast limit',
+  queueLimits: 'the global concurrency and rate limit are not carried over; set them again',
+  concurrencyKey: 'the queue has fairness or limits per key, but imported jobs have no concurrency key',
+  ended: 'the repeatable job has no next run, so it gets no schedule; it has ended, or its pending job was removed',
+  runLimit: 'the limit of the repeatable job becomes an end time, so skipped or missed ticks reduce its runs',
   timeZone: 'the repeatable job has no time zone, so --time-zone applies',
   liveWorkers: 'BullMQ workers are connected, so jobs may run in both systems',
   takenByWorker: 'a BullMQ worker took the job while it was being moved, so it runs in both systems',
@@ -59,6 +66,8 @@ const IDS_MAX = 10
 /** The number of job names that are listed for each queue and reason. */
 const NAMES_MAX = 50
 
+const shorten = (text: string): string => boundedBytes(text, LIMITS.idempotencyKeyChars)
+
 export class QueueFindings {
   readonly #report: QueueReport
   readonly #byReason = new Map<Reason, Map<string | null, Finding>>()
@@ -67,7 +76,8 @@ export class QueueFindings {
     this.#report = report
   }
 
-  add(reason: Reason, { id, name: jobName = null, detail }: FindingSubject = {}): void {
+  add(reason: Reason, { id, name: fullName, detail }: FindingSubject = {}): void {
+    const jobName = typeof fullName === 'string' ? shorten(fullName) : null
     if (reason in SKIP_REASONS) this.#report.skipped += 1
     const byName = this.#byReason.get(reason) ?? new Map<string | null, Finding>()
     this.#byReason.set(reason, byName)
@@ -80,7 +90,7 @@ export class QueueFindings {
       byName.set(name, finding)
     }
     finding.count += 1
-    if (id !== undefined && finding.ids.length < IDS_MAX) finding.ids.push(id)
+    if (id !== undefined && finding.ids.length < IDS_MAX) finding.ids.push(shorten(id))
   }
 
   list(): readonly Finding[] {

@@ -1,81 +1,105 @@
 /** Imports the job schedulers and repeatable jobs of one queue as schedules. */
+import { readSchedule } from '../actors/schedules/read-schedule.ts'
 import { isHoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import { LIMITS } from '../core/options/config.ts'
 import type { BullJobOptions } from './bullmq-package.ts'
 import type { QueueImport } from './queue-import.ts'
-import type { Repeatable, SourceEntry } from './source-queue.ts'
+import { isTooLarge, type JobSummary } from './source-queue.ts'
 import { toText, translateTemplate } from './translate-job.ts'
-import { type TranslatedTiming, translateTiming } from './translate-schedule.ts'
+import { type SourceTiming, type TranslatedTiming, translateTiming } from './translate-schedule.ts'
 
-/** Returns the ids of the pending jobs that belong to a schedule, and must therefore not be imported as jobs. */
+/** A job scheduler, or a job that was added with the `repeat` option. */
+interface Repeatable extends SourceTiming {
+  readonly key: string
+  readonly name: string | undefined
+  /** JSON text. */
+  readonly data: string
+  readonly opts: BullJobOptions
+}
+
+class Untranslatable extends Error {}
+
+/** Returns the ids of the pending jobs that no schedule replaces, and that must therefore be imported as jobs. */
 export async function importSchedules(context: QueueImport): Promise<ReadonlySet<string>> {
   const { source, findings } = context
-  const excludedIds = new Set<string>()
-  // Read all entries first, because a BullMQ worker changes the score of an entry at each run.
-  const entries = new Map<string, SourceEntry>()
-  for (let page = await source.page('repeat', null); page.length > 0; ) {
-    for (const entry of page) entries.set(entry.id, entry)
-    page = await source.page('repeat', page.at(-1) ?? null)
-  }
-  for (const entry of entries.values()) {
-    let repeatable: Repeatable | undefined
+  const dueRunIds = new Set<string>()
+  // Read all keys first, because a BullMQ worker changes the score of a key at each run.
+  const keys = new Set<string>()
+  for await (const page of source.pages('repeat')) for (const { id } of page) keys.add(id)
+  for (const key of keys) {
+    const pending = await source.pendingJob(key)
     try {
-      repeatable = await source.repeatable(entry)
-      const pendingId = await importSchedule(repeatable, context)
-      if (pendingId !== null) excludedIds.add(pendingId)
+      const isReplaced = await importSchedule(key, pending, context)
+      if (pending !== null && !isReplaced) dueRunIds.add(pending.id)
     } catch (error) {
       const isUntranslatable =
         error instanceof Untranslatable ||
         error instanceof SyntaxError ||
         (isHoldfastError(error) && error.category === 'caller')
       if (!isUntranslatable) throw error
-      const name = repeatable?.fields.name ?? repeatable?.pending?.name
-      findings.add('schedule', { id: entry.id, name, detail: toFailure(error).message })
-      // The pending job stays too, because BullMQ creates the following run when that job starts.
-      if (repeatable?.pending) excludedIds.add(repeatable.pending.id)
+      findings.add('schedule', { id: key, name: pending?.name, detail: toFailure(error).message })
     }
   }
-  return excludedIds
+  return dueRunIds
 }
 
-class Untranslatable extends Error {}
-
-/** Returns the id of the pending job if the schedule replaces it. */
-async function importSchedule(repeatable: Repeatable, context: QueueImport): Promise<string | null> {
-  const { source, report, scheduleStarts } = context
-  const { key, pending, nextAt } = repeatable
+/** Returns true if the schedule replaces the pending job. */
+async function importSchedule(key: string, pending: JobSummary | null, context: QueueImport): Promise<boolean> {
+  const { source, report, findings, internals } = context
   const id = toText(`${source.name}:${key}`, LIMITS.nameChars)
-  const exists = scheduleStarts.has(id)
-  if (!exists) await createSchedule(id, repeatable, context)
-  const startAt = scheduleStarts.get(id)
-  if (startAt !== undefined) report.schedules.push({ key, id, outcome: exists ? 'exists' : 'created' })
+  const existing = (await readSchedule(internals.engine.backend, id)).found?.schedule.plan
+  // The key `b:c` of the queue `a` has the same id as the key `c` of the queue `a:b`.
+  if (existing !== undefined && existing.job.queue !== report.queue)
+    throw new Untranslatable(`the id ${id} belongs to a schedule of the queue ${existing.job.queue}`)
+  const repeatable = pending === null ? null : await readRepeatable(key, pending, context)
+  // BullMQ creates each run when the previous one starts, and keeps the key of a repeatable job that has ended.
+  if (existing === undefined && repeatable === null) {
+    findings.add('ended', { id: key, name: key })
+    return false
+  }
+  const isNew = existing === undefined && repeatable !== null
+  const startAt = isNew ? await createSchedule(id, repeatable, context) : (existing?.startAt ?? 0)
+  if (startAt !== null) report.schedules.push({ key, id, outcome: isNew ? 'created' : 'exists' })
   // The stored start decides, not the current time, so that a later import reaches the same decision.
-  const replacedId = pending !== null && startAt !== undefined && (startAt ?? 0) <= nextAt ? pending.id : null
-  if (context.removes) await source.removeRepeatable(key, replacedId)
-  return replacedId
+  const isReplaced = repeatable !== null && startAt !== null && startAt <= repeatable.nextAt
+  if (context.removes) await source.removeRepeatable(key, isReplaced ? (pending?.id ?? null) : null)
+  return isReplaced
 }
 
-async function createSchedule(id: string, repeatable: Repeatable, context: QueueImport): Promise<void> {
-  const { key, fields, pending } = repeatable
+async function readRepeatable(key: string, pending: JobSummary, context: QueueImport): Promise<Repeatable> {
+  const { source, internals } = context
+  const limit = internals.definition.payloadBytesMax
+  // The hash of a job scheduler names its large fields as a job does.
+  if ([pending, ...(await source.summaries([`repeat:${key}`]))].some((summary) => isTooLarge(summary, limit)))
+    throw new Untranslatable(`its data or options are larger than ${limit} bytes`)
+  const [job] = await source.jobs('delayed', [pending.id])
+  if (job === undefined) throw new Untranslatable('a BullMQ worker has just run it; import again')
+  const fields = await source.repeatableFields(key)
+  const repeat = { ...(JSON.parse(job.opts) as BullJobOptions).repeat, ...fields }
+  const slot = Number(job.id.slice(job.id.lastIndexOf(':') + 1))
+  // The first delay includes the offset of an interval, which the time in the id may omit. A later delay is a backoff.
+  const delayedUntil = repeat.every && job.attemptsMade === 0 ? await source.delayedUntil(job.id) : null
+  // Only a job scheduler has an iteration count and a template. A repeatable job keeps its data in the pending job.
+  const hasTemplate = fields.ic !== undefined || fields.data !== undefined || fields.opts !== undefined
+  const { name, data = '{}', opts = '{}' } = hasTemplate ? fields : job
+  return { key, name, data, opts: JSON.parse(opts), repeat, nextAt: Math.max(slot, delayedUntil ?? 0) }
+}
+
+/** Returns the time of the first tick, or null if the pending job is the last run. */
+async function createSchedule(id: string, repeatable: Repeatable, context: QueueImport): Promise<number | null> {
+  const { key, name, data, opts, repeat } = repeatable
   const { store, report, findings } = context
   const timing = readTiming(repeatable, context)
-  if (timing === null) return
-  // Only a job scheduler has an iteration count and a template. A repeatable job keeps its data in the pending job.
-  const template =
-    fields.ic === undefined && fields.data === undefined && fields.opts === undefined
-      ? pending
-      : {
-          name: fields.name,
-          data: JSON.parse(fields.data ?? '{}') as unknown,
-          opts: JSON.parse(fields.opts ?? '{}') as BullJobOptions,
-        }
-  if (template === null) throw new Untranslatable('its data is lost, because it has no pending job')
-  const { name, data, opts } = template
+  if (timing === null) return null
   const { type, options } = translateTemplate({ id: key, name, opts, attemptsMade: 0 }, report.queue, findings)
-  await store.schedule(id, type, data, { ...options, ...timing.options })
-  context.scheduleStarts.set(id, timing.options.startAt)
+  // BullMQ has at most one waiting run, however long its queue is paused or busy.
+  await store.schedule(id, type, JSON.parse(data), { ...options, ...timing.options, overlap: 'skip' })
+  // The store of a dry run is in memory, and would retain the data of every schedule.
+  if (context.isDryRun) await store.unschedule(id)
   if (timing.usesDefaultZone) findings.add('timeZone', { id: key, name, detail: context.timeZone })
+  if (repeat.limit) findings.add('runLimit', { id: key, name })
+  return timing.options.startAt
 }
 
 /** BullMQ's cron parser throws plain errors, which must not be mistaken for a lost connection. */

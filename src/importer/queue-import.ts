@@ -4,6 +4,7 @@ import type { ClientInternals } from '../client/client-internals.ts'
 import type { BullmqPackage } from './bullmq-package.ts'
 import type { QueueFindings, QueueReport } from './import-report.ts'
 import type { SourceQueue } from './source-queue.ts'
+import type { JobIdOption } from './translate-job.ts'
 
 export interface QueueImport {
   readonly bullmq: BullmqPackage
@@ -12,8 +13,8 @@ export interface QueueImport {
   readonly internals: ClientInternals
   readonly report: QueueReport
   readonly findings: QueueFindings
-  /** The `startAt` of each schedule in the store, by id. */
-  readonly scheduleStarts: Map<string, number | null>
+  /** Null lets each job's `removeOnComplete` decide. */
+  readonly jobIdAs: JobIdOption | null
   readonly timeZone: string
   readonly isDryRun: boolean
   /** Whether imported jobs are removed from BullMQ. */

@@ -1,8 +1,14 @@
 /** Reads one BullMQ queue in pages. Only the two `remove` methods write to it. */
-import { createHash } from 'node:crypto'
 import type { Redis } from 'ioredis'
-import type { BullJob, BullmqPackage, BullQueue } from './bullmq-package.ts'
-import { JOB_SUMMARIES, LIST_PAGE, REMOVE_JOBS, REMOVE_REPEATABLE, SORTED_SET_PAGE } from './source-scripts.ts'
+import type { BullJob } from './bullmq-package.ts'
+import {
+  JOB_SUMMARIES,
+  LIST_PAGE,
+  READ_JOBS,
+  REMOVE_JOBS,
+  REMOVE_REPEATABLE,
+  SORTED_SET_PAGE,
+} from './source-scripts.ts'
 
 /** The lists and sorted sets that contain a queue's job ids, by the names of their keys. */
 export type SourceState = 'paused' | 'wait' | 'prioritized' | 'delayed' | 'failed' | 'active' | 'waiting-children'
@@ -13,57 +19,70 @@ export interface SourceEntry {
   readonly position: string
 }
 
-export interface JobSummary extends SourceEntry {
-  /** Null if the id has no job, such as a marker of an early BullMQ 5 release. */
+/** What the importer knows about a job before it reads the job's large fields. */
+export interface JobSummary {
+  readonly id: string
+  /** The start of the name. Null if the id has no job, such as a marker of an early BullMQ 5 release. */
   readonly name: string | null
   readonly dataBytes: number
-  readonly hasChildren: boolean
+  /** The size of the name and the options. */
+  readonly optionBytes: number
+  readonly errorBytes: number
+  readonly isInFlow: boolean
+  /** The key of the repeatable job whose next run this job is, or null. */
+  readonly pendingOf: string | null
 }
 
-/** A job scheduler, or a repeatable job that was added with the `repeat` option. */
-export interface Repeatable {
-  readonly key: string
-  /** Empty for a repeatable job of an early BullMQ 5 release, which encodes its options in the key. */
-  readonly fields: Readonly<Record<string, string>>
-  /** The job that BullMQ created for the next run, or null if it has started or was removed. */
-  readonly pending: BullJob | null
-  readonly nextAt: number
-}
+type SummaryReply = [
+  name: string | null,
+  dataBytes: number,
+  optionBytes: number,
+  errorBytes: number,
+  flowMarks: number,
+  pendingOf: string | null,
+]
 
+/** The states of unfinished jobs, in the order in which a job passes through them. */
+const UNFINISHED_STATES: readonly SourceState[] = ['delayed', 'prioritized', 'paused', 'wait', 'active']
 const PAGE_SIZE = 250
 /** The score of a delayed job is its due time, followed by 12 bits that order the jobs of one millisecond. */
 export const dueTime = (score: string): number => Math.floor(Number(score) / 0x1000)
 
+export const isTooLarge = ({ dataBytes, optionBytes }: JobSummary, limit: number): boolean =>
+  Math.max(dataBytes, optionBytes) > limit
+
 export const isList = (state: string): boolean => state === 'paused' || state === 'wait' || state === 'active'
-const md5 = (text: string): string => createHash('md5').update(text).digest('hex')
 
 export class SourceQueue {
   readonly name: string
   /** The prefix of the queue's keys, such as `bull:mail:`. */
   readonly base: string
   readonly #redis: Redis
-  readonly #queue: BullQueue
+  readonly #workerName: string
+  #pendingIds: Promise<ReadonlyMap<string, string>> | null = null
 
-  constructor(redis: Redis, { QueueGetters }: BullmqPackage, prefix: string, name: string) {
+  constructor(redis: Redis, prefix: string, name: string) {
     this.name = name
     this.base = `${prefix}:${name}:`
     this.#redis = redis
-    this.#queue = new QueueGetters(name, { connection: redis, prefix })
-    // A connection error also rejects the command that is waiting for it.
-    this.#queue.on('error', () => {})
+    this.#workerName = `${prefix}:${Buffer.from(name).toString('base64')}`
   }
 
-  static count(redis: Redis, base: string, state: SourceState): Promise<number> {
-    return isList(state) ? redis.llen(base + state) : redis.zcard(base + state)
+  async count(states: readonly (SourceState | 'repeat')[]): Promise<number> {
+    const counts = await Promise.all(
+      states.map((state) => this.#redis[isList(state) ? 'llen' : 'zcard'](this.base + state)),
+    )
+    return counts.reduce((sum, count) => sum + count, 0)
   }
 
   settings(): Promise<Readonly<Record<string, string>>> {
     return this.#redis.hgetall(`${this.base}meta`)
   }
 
-  /** Returns false if the server does not allow CLIENT LIST, for which BullMQ may return a placeholder. */
+  /** Returns false if the server does not allow CLIENT LIST. */
   async hasWorkers(): Promise<boolean> {
-    return (await this.#queue.getWorkers().catch(() => [])).some(({ addr }) => addr !== undefined)
+    const clients = String(await this.#redis.client('LIST').catch(() => ''))
+    return [' ', ':w:'].some((suffix) => clients.includes(` name=${this.#workerName}${suffix}`))
   }
 
   /** Returns the next entries in the order in which BullMQ would run them. */
@@ -74,34 +93,71 @@ export class SourceQueue {
     return reply.flatMap((id, index) => (index % 2 === 0 ? { id, position: reply[index + 1] as string } : []))
   }
 
-  async summaries(entries: readonly SourceEntry[]): Promise<readonly JobSummary[]> {
-    const keys = entries.map(({ id }) => this.base + id)
-    const reply = (await this.#redis.eval(JOB_SUMMARIES, keys.length, ...keys)) as [string | null, number, number][]
-    return reply.map(([name, dataBytes, childKeys], index) => ({
-      ...(entries[index] as SourceEntry),
-      ...{ name, dataBytes, hasChildren: childKeys > 0 },
+  /** Reads a state that the caller does not change. */
+  async *pages(state: SourceState | 'repeat'): AsyncGenerator<readonly SourceEntry[]> {
+    for (let page = await this.page(state, null); page.length > 0; page = await this.page(state, page.at(-1) ?? null))
+      yield page
+  }
+
+  async summaries(ids: readonly string[]): Promise<readonly JobSummary[]> {
+    const reply = (await this.#redis.eval(JOB_SUMMARIES, 1, this.base, ...ids)) as SummaryReply[]
+    return reply.map(([name, dataBytes, optionBytes, errorBytes, flowMarks, pendingOf], index) => ({
+      id: ids[index] as string,
+      ...{ name, dataBytes, optionBytes, errorBytes, isInFlow: flowMarks > 0, pendingOf },
     }))
   }
 
-  /** Rejects with a SyntaxError if the job's data is not JSON. */
-  job(id: string): Promise<BullJob | undefined> {
-    return this.#queue.getJob(id)
+  /** Leaves out the jobs that no longer exist. Check the sizes in their summaries first. */
+  async jobs(state: SourceState, ids: readonly string[]): Promise<readonly BullJob[]> {
+    const reply = (await this.#redis.eval(READ_JOBS, 1, this.base, state, ...ids)) as ((string | null)[] | null)[]
+    return reply.flatMap((fields, index) => {
+      if (fields === null) return []
+      const [name, data, opts, priority, legacyAttemptsMade, attemptsMade, timestamp, failedReason, stack] = fields
+      return {
+        id: ids[index] as string,
+        name: name ?? undefined,
+        data: data || '{}',
+        opts: opts || '{}',
+        priority: priority ? Number(priority) : undefined,
+        attemptsMade: Number(legacyAttemptsMade || attemptsMade) || 0,
+        timestamp: Math.trunc(Number(timestamp)) || 0,
+        failedReason: failedReason ?? '',
+        stack: stack ?? '',
+      }
+    })
   }
 
-  async repeatable({ id: key, position }: SourceEntry): Promise<Repeatable> {
-    const fields = await this.#redis.hgetall(`${this.base}repeat:${key}`)
-    const [name = '', jobId = ''] = key.split(':')
-    // Early releases of BullMQ 5 derive the id of the pending job from a hash of the key.
-    for (const checksum of [key, md5(name + jobId + md5(key)), md5(name + md5(key))]) {
-      const id = `repeat:${checksum}:${position}`
-      const job = await this.job(id)
-      if (job === undefined) continue
-      const score = await this.#redis.zscore(`${this.base}delayed`, id)
-      // The delay includes the offset of an interval, which the score of the repeatable job may omit.
-      const nextAt = score === null ? Number(position) : Math.max(Number(position), dueTime(score))
-      return { key, fields, pending: job, nextAt: job.opts.repeat?.every ? nextAt : Number(position) }
-    }
-    return { key, fields, pending: null, nextAt: Number(position) }
+  /** Returns the unfinished job that BullMQ created for the next run of a repeatable job, or null if there is none. */
+  async pendingJob(key: string): Promise<JobSummary | null> {
+    const nextAt = await this.#redis.zscore(`${this.base}repeat`, key)
+    const [usual] = await this.summaries([`repeat:${key}:${nextAt}`])
+    if (usual?.pendingOf === key) return usual
+    // Early releases of BullMQ 5 derive the id from a hash of values that the key does not determine.
+    this.#pendingIds ??= this.#findPendingIds()
+    const id = (await this.#pendingIds).get(key)
+    const [found] = id === undefined ? [] : await this.summaries([id])
+    return found?.pendingOf === key ? found : null
+  }
+
+  async #findPendingIds(): Promise<ReadonlyMap<string, string>> {
+    const idsByKey = new Map<string, string>()
+    for (const state of UNFINISHED_STATES)
+      for await (const page of this.pages(state)) {
+        const ids = page.flatMap(({ id }) => (id.startsWith('repeat:') ? id : []))
+        for (const { id, pendingOf } of await this.summaries(ids)) if (pendingOf !== null) idsByKey.set(pendingOf, id)
+      }
+    return idsByKey
+  }
+
+  /** Empty for a repeatable job of an early BullMQ 5 release, which has its options only in its pending job. */
+  repeatableFields(key: string): Promise<Readonly<Record<string, string>>> {
+    return this.#redis.hgetall(`${this.base}repeat:${key}`)
+  }
+
+  /** Returns null if the job is not delayed. */
+  async delayedUntil(id: string): Promise<number | null> {
+    const score = await this.#redis.zscore(`${this.base}delayed`, id)
+    return score === null ? null : dueTime(score)
   }
 
   /** Returns the ids that were not removed, because a BullMQ worker took those jobs first. */
@@ -111,9 +167,5 @@ export class SourceQueue {
 
   async removeRepeatable(key: string, pendingId: string | null): Promise<void> {
     await this.#redis.eval(REMOVE_REPEATABLE, 1, this.base, key, pendingId ?? '')
-  }
-
-  close(): Promise<void> {
-    return this.#queue.close()
   }
 }

@@ -42,39 +42,57 @@ export async function connectSource(from: string, { Redis }: BullmqPackage): Pro
   return redis
 }
 
-/** Returns the names of the queues to import. Throws if there are none, or if a requested queue does not exist. */
+export interface FoundQueues {
+  readonly names: readonly string[]
+  /**
+   * Names with a colon that were not requested. The keys `bull:a:b:*` can also belong to the queue `b` of another
+   * application with the prefix `bull:a`, so these queues are imported only on request.
+   */
+  readonly ambiguousNames: readonly string[]
+}
+
+/** Returns the queues to import. Throws if there are none, or if a requested queue does not exist. */
 export async function findQueues(
   redis: Redis,
   prefix: string,
   requested: readonly string[] | undefined,
-): Promise<readonly string[]> {
-  const namesByPrefix = await scanQueues(redis)
-  const names = [...(namesByPrefix.get(prefix) ?? [])].sort()
-  if (names.length === 0) {
-    const prefixes = [...namesByPrefix.keys()].filter((each) => !HOLDFAST_PREFIX.test(each))
-    const others = prefixes.slice(0, 10).join(', ')
+): Promise<FoundQueues> {
+  const qualifiedNames = await scanQueues(redis)
+  const all = qualifiedNames.flatMap((name) => (name.startsWith(`${prefix}:`) ? name.slice(prefix.length + 1) : []))
+  const names = requested === undefined ? all.filter((name) => !name.includes(':')) : [...new Set(requested)]
+  if (all.length === 0 || names.length === 0) {
+    const prefixes = new Set(qualifiedNames.map((name) => name.slice(0, name.lastIndexOf(':'))))
+    const others = [...prefixes]
+      .filter((each) => !HOLDFAST_PREFIX.test(each))
+      .slice(0, 10)
+      .join(', ')
     const fix = others === '' ? 'Check the database number in --from' : `Other prefixes on this server: ${others}`
-    throw invalidArgument('--prefix', `found no BullMQ queue with the prefix '${prefix}'. ${fix}`)
+    const colonFix = all.length === 0 ? '' : `. Select a queue whose name has a colon with --queue '${all[0]}'`
+    throw invalidArgument('--prefix', `found no BullMQ queue with the prefix '${prefix}'. ${fix}${colonFix}`)
   }
-  const missing = requested?.find((name) => !names.includes(name))
+  const missing = names.find((name) => !all.includes(name))
   if (missing !== undefined)
-    throw invalidArgument('--queue', `BullMQ has no queue '${missing}'. Its queues are: ${names.join(', ')}`)
-  return requested === undefined ? names : [...new Set(requested)]
+    throw invalidArgument('--queue', `BullMQ has no queue '${missing}'. Its queues are: ${all.join(', ')}`)
+  const ambiguousNames: string[] = []
+  for (const name of requested === undefined ? all.filter((each) => each.includes(':')) : [])
+    if (mayHaveColon(await redis.hget(`${prefix}:${name}${META_SUFFIX}`, 'version'))) ambiguousNames.push(name)
+  return { names, ambiguousNames }
 }
 
-/** Every queue has a hash `PREFIX:NAME:meta`. A prefix can contain colons, but a name cannot. */
-async function scanQueues(redis: Redis): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
-  const namesByPrefix = new Map<string, Set<string>>()
+/** `version` names the release that last opened a queue, as in `bullmq:5.34.10`. That release rejects colons in names. */
+function mayHaveColon(version: string | null): boolean {
+  const [, major = 0, minor = 0] = (/^bullmq:(\d+)\.(\d+)/.exec(version ?? '') ?? []).map(Number)
+  return major < 5 || (major === 5 && minor < 34)
+}
+
+/** Returns `PREFIX:NAME` for each queue, in sorted order. Every queue has a hash `PREFIX:NAME:meta`. */
+async function scanQueues(redis: Redis): Promise<readonly string[]> {
+  const names = new Set<string>()
   let cursor = '0'
   do {
-    const [next, keys] = await redis.scan(cursor, 'MATCH', `*:*${META_SUFFIX}`, 'COUNT', 5_000)
+    const [next, keys] = await redis.scan(cursor, 'MATCH', `*:*${META_SUFFIX}`, 'COUNT', 5_000, 'TYPE', 'hash')
     cursor = next
-    for (const key of keys) {
-      const qualifiedName = key.slice(0, -META_SUFFIX.length)
-      const colon = qualifiedName.lastIndexOf(':')
-      const prefix = qualifiedName.slice(0, colon)
-      namesByPrefix.set(prefix, (namesByPrefix.get(prefix) ?? new Set<string>()).add(qualifiedName.slice(colon + 1)))
-    }
+    for (const key of keys) names.add(key.slice(0, -META_SUFFIX.length))
   } while (cursor !== '0')
-  return namesByPrefix
+  return [...names].sort()
 }

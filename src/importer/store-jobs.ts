@@ -12,6 +12,8 @@ import type { QueueImport } from './queue-import.ts'
 export interface PreparedJob {
   readonly job: BullJob
   readonly definition: JobDefinition
+  /** True if every import gives the job the same id. */
+  readonly hasDerivedId: boolean
   /** Null unless the job becomes a dead letter. */
   readonly failure: Failure | null
 }
@@ -27,13 +29,10 @@ interface Origin {
 export async function storeJobs(jobs: readonly PreparedJob[], context: QueueImport): Promise<readonly BullJob[]> {
   const { source, report, findings } = context
   const { backend, retention } = context.internals.engine
-  const results = await enqueueInOrder(
-    jobs.map(({ definition }) => definition),
-    context,
-  )
+  const results = await enqueueInOrder(jobs, context)
   const duplicateIds = results.flatMap(({ outcome, id }, index) => {
-    const { definition, failure } = jobs[index] as PreparedJob
-    return outcome === 'deduplicated' && (definition.idempotencyKey !== null || failure !== null) ? id : []
+    const { hasDerivedId, failure } = jobs[index] as PreparedJob
+    return outcome === 'deduplicated' && (hasDerivedId || failure !== null) ? id : []
   })
   const origins = await readOrigins(duplicateIds, context)
   const stored: BullJob[] = []
@@ -62,16 +61,36 @@ export async function storeJobs(jobs: readonly PreparedJob[], context: QueueImpo
   return stored
 }
 
+/** Returns a result for each job with a derived id that an earlier import has stored. */
+async function findImported(
+  jobs: readonly PreparedJob[],
+  { internals }: QueueImport,
+): Promise<Map<JobId, AcceptedResult>> {
+  const ids = jobs.flatMap(({ hasDerivedId, definition }) => (hasDerivedId ? definition.id : []))
+  const results = new Map<JobId, AcceptedResult>()
+  if (ids.length === 0) return results
+  const { states } = await internals.engine.backend.ask('job.states', { ids })
+  for (const [index, id] of ids.entries()) {
+    const state = states[index] ?? null
+    if (state !== null) results.set(id, { outcome: 'deduplicated', id, state })
+  }
+  return results
+}
+
 /** Waits whenever the queue's enqueue rate limit rejects jobs. */
 async function enqueueInOrder(
-  definitions: readonly JobDefinition[],
-  { internals }: QueueImport,
+  prepared: readonly PreparedJob[],
+  context: QueueImport,
 ): Promise<readonly AcceptedResult[]> {
-  const { backend } = internals.engine
-  const resultsById = new Map<JobId, AcceptedResult>()
-  for (let jobs of chunksOf(definitions, weightOf, { size: backend.backend.limits.enqueueJobs })) {
+  const { backend } = context.internals.engine
+  const resultsById = await findImported(prepared, context)
+  // A concurrent import may store a derived id first.
+  const resend = prepared.some(({ hasDerivedId }) => hasDerivedId)
+  const definitions = prepared.map(({ definition }) => definition)
+  const newJobs = definitions.filter(({ id }) => !resultsById.has(id))
+  for (let jobs of chunksOf(newJobs, weightOf, { size: backend.backend.limits.enqueueJobs })) {
     while (jobs.length > 0) {
-      const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
+      const { results } = await backend.ask('job.enqueue', { jobs, resend })
       for (const [index, { id }] of jobs.entries()) {
         const result = results[index] as EnqueueResult
         if (result.outcome !== 'refused') resultsById.set(id, accepted(result))
@@ -89,9 +108,10 @@ async function readOrigins(
   ids: readonly JobId[],
   { internals }: QueueImport,
 ): Promise<ReadonlyMap<JobId, Origin | null>> {
-  if (ids.length === 0) return new Map()
-  const { jobs } = await internals.engine.backend.ask('job.get', { ids })
-  return new Map(
-    jobs.flatMap((job) => (job === null ? [] : [[job.id, (job.metadata?.bullmq ?? null) as Origin | null]])),
-  )
+  const origins = new Map<JobId, Origin | null>()
+  // The store returns whole jobs, and each can have a large output.
+  for (const group of chunksOf(ids, () => 1, { size: 16 }))
+    for (const job of (await internals.engine.backend.ask('job.get', { ids: group })).jobs)
+      if (job !== null) origins.set(job.id, (job.metadata?.bullmq ?? null) as Origin | null)
+  return origins
 }

@@ -2,9 +2,10 @@
 import { createHash } from 'node:crypto'
 import type { RetryPolicy } from '../core/job.ts'
 import { isText, LIMITS } from '../core/options/config.ts'
+import { ulidOf } from '../core/random.ts'
 import type { EnqueueOptions } from '../definitions/job-definition.ts'
 import { retry } from '../definitions/retry-policy.ts'
-import type { BullJob, BullJobOptions } from './bullmq-package.ts'
+import type { BullJobOptions } from './bullmq-package.ts'
 import type { QueueFindings } from './import-report.ts'
 
 /** How long the store remembers an imported job, even if retention has deleted the job. */
@@ -32,7 +33,7 @@ export interface JobTemplate {
   readonly id: string
   readonly name?: string | undefined
   readonly opts: BullJobOptions
-  readonly priority?: number
+  readonly priority?: number | undefined
   readonly attemptsMade: number
 }
 
@@ -44,7 +45,7 @@ export function translateTemplate(
 ): { readonly type: string; readonly options: Pick<EnqueueOptions, 'queue' | 'priority' | 'retry' | 'maxAttempts'> } {
   const type = name ? toText(name, LIMITS.nameChars) : queue
   if (type !== name) findings.add('renamed', { id, name: name ?? '', detail: `the job type is ${type}` })
-  if (opts.deduplication ?? opts.debounce) findings.add('deduplication', { id, name })
+  if (opts.de) findings.add('deduplication', { id, name })
   const attempts = Math.min(LIMITS.attempts, Math.max(1, Math.ceil(opts.attempts ?? 1) - attemptsMade))
   const policy = toRetryPolicy(opts.backoff, attempts, attemptsMade)
   if (policy === null) findings.add('customBackoff', { id, name })
@@ -56,7 +57,8 @@ export function translateTemplate(
 
 /** Returns null for a custom strategy, which is a function in the BullMQ worker. */
 function toRetryPolicy(backoff: BullJobOptions['backoff'], attempts: number, attemptsMade: number): RetryPolicy | null {
-  if (attempts === 1) return retry.none()
+  // BullMQ runs a job again after a crash, even on its last attempt.
+  if (attempts === 1) return retry.onCrash()
   if (!backoff) return retry.immediate(attempts)
   const { type, delay = 0, jitter = 0 } = typeof backoff === 'number' ? { type: 'fixed', delay: backoff } : backoff
   if (type !== 'fixed' && type !== 'exponential') return null
@@ -69,14 +71,33 @@ function toRetryPolicy(backoff: BullJobOptions['backoff'], attempts: number, att
   return { kind: type, attempts, baseMs: Math.round(longestMs * middle), capMs, jitter: jitter / 2 / middle }
 }
 
-/**
- * Returns the key that makes a second import of the job a duplicate. A custom id becomes the idempotency key, so that it
- * also deduplicates the application's later enqueues. BullMQ reuses generated ids after `obliterate`, so their key
- * includes the creation time.
- */
-export function importKey({ id, opts, repeatJobKey, timestamp }: BullJob, base: string): EnqueueOptions {
-  const limit = LIMITS.idempotencyKeyChars
-  const hasCustomId = Boolean(opts.jobId) && repeatJobKey === undefined && opts.repeat === undefined
-  if (hasCustomId) return { idempotencyKey: toText(id, limit) }
-  return { unique: { key: toText(`${base}${id}:${timestamp}`, limit), for: REMEMBER_FOR } }
+/** The enqueue option that a custom `jobId` becomes. */
+export type JobIdOption = 'idempotencyKey' | 'unique'
+
+export interface JobIdentity {
+  readonly key: Pick<EnqueueOptions, 'idempotencyKey' | 'unique'>
+  /** The end of the job's id, or null for a random id. */
+  readonly ulid: string | null
 }
+
+/**
+ * Returns what makes a second import of the job a duplicate. BullMQ reuses ids, so that includes the creation time.
+ *
+ * A job can have only one key. A custom id takes it, so that the application's later enqueues are deduplicated. Such a
+ * job is recognized by an id that is the same in every import, because a `unique` key is freed when its job finishes.
+ */
+export function identify(
+  { id, opts, timestamp }: JobTemplate & { readonly timestamp: number },
+  base: string,
+  jobIdAs: JobIdOption | null,
+): JobIdentity {
+  const limit = LIMITS.idempotencyKeyChars
+  const origin = `${base}${id}:${timestamp}`
+  const hasCustomId = Boolean(opts.jobId) && opts.repeat === undefined
+  if (!hasCustomId) return { key: { unique: { key: toText(origin, limit), for: REMEMBER_FOR } }, ulid: null }
+  const option = jobIdAs ?? (freesIdOnCompletion(opts) ? 'unique' : 'idempotencyKey')
+  return { key: { [option]: toText(id, limit) }, ulid: ulidOf(timestamp, createHash('sha256').update(origin).digest()) }
+}
+
+const freesIdOnCompletion = ({ removeOnComplete: remove }: BullJobOptions): boolean =>
+  remove === true || remove === 0 || (typeof remove === 'object' && remove?.count === 0)

@@ -4,7 +4,6 @@ import { parseCron } from '../schedules/cron.ts'
 import { parseTiming, type ScheduleOptions } from '../schedules/options.ts'
 import { type Timing, tickAfter } from '../schedules/tick.ts'
 import type { BullmqPackage, BullRepeatOptions } from './bullmq-package.ts'
-import type { Repeatable } from './source-queue.ts'
 
 /** The number of upcoming runs for which a translated cron expression must agree with BullMQ's parser. */
 const COMPARED_RUNS = 40
@@ -18,6 +17,12 @@ export interface TimingContext {
   readonly now: number
 }
 
+/** The timing of a job scheduler, or of a job that was added with the `repeat` option. */
+export interface SourceTiming {
+  readonly repeat: BullRepeatOptions
+  readonly nextAt: number
+}
+
 export interface TranslatedTiming {
   readonly options: Pick<ScheduleOptions, 'cron' | 'timeZone' | 'every' | 'endAt'> & { readonly startAt: number }
   readonly usesDefaultZone: boolean
@@ -27,9 +32,7 @@ export interface TranslatedTiming {
  * The schedule starts at BullMQ's next run. If that run is already due, the schedule starts after it, and the run is
  * imported as an ordinary job. Returns null if no runs remain. Throws if the timing cannot be translated.
  */
-export function translateTiming(repeatable: Repeatable, context: TimingContext): TranslatedTiming | null {
-  const { nextAt, fields, pending } = repeatable
-  const repeat: BullRepeatOptions = { ...pending?.opts.repeat, ...fields }
+export function translateTiming({ repeat, nextAt }: SourceTiming, context: TimingContext): TranslatedTiming | null {
   const zone = repeat.tz || (repeat.utc === true ? 'UTC' : null)
   const rule = repeat.every
     ? { every: Number(repeat.every) }
@@ -43,7 +46,7 @@ export function translateTiming(repeatable: Repeatable, context: TimingContext):
     throw invalidArgument('cron', `${problem} in ${zone ?? context.timeZone}; ${fix}`)
   }
   if (startAt === null) return null
-  const nextRunNumber = Number(pending?.opts.repeat?.count ?? fields.ic ?? 1)
+  const nextRunNumber = Number(repeat.count ?? 1)
   const runs = repeat.limit ? Number(repeat.limit) - nextRunNumber + (isDue ? 0 : 1) : null
   if (runs !== null && runs < 1) return null
   const endAt = Math.min(

@@ -1,16 +1,19 @@
 /** An application folder with a real BullMQ package, which writes the jobs that the importer reads. */
-import { execFile } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, symlinkSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { promisify } from 'node:util'
 import type * as Bullmq from 'bullmq'
+import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 
 export const isFullRun = process.env.HOLDFAST_IMPORT_FULL === '1'
-/** Version 6 is a development dependency. Version 5 comes from the registry, so only the full run uses it. */
-export const VERSIONS = isFullRun ? [5, 6] : [6]
+/** The development dependency that has each tested release. `5` is the last release of BullMQ 5. */
+const PACKAGES = { '5.7': 'bullmq-5.7', '5.34': 'bullmq-5.34', 5: 'bullmq-5', 6: 'bullmq' } as const
+
+export const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
+export const summarize = (findings: ImportResult['skipped']): string[] =>
+  findings.map(({ reason, name, count }) => `${reason} ${name} ${count}`).sort()
 
 export class BullmqApp {
   readonly folder: string
@@ -24,11 +27,10 @@ export class BullmqApp {
     this.#connection = { host: '127.0.0.1', port: server.port, password: new URL(server.url).password }
   }
 
-  static async create(version: number, server: RedisServer, emptyFolder: string): Promise<BullmqApp> {
-    if (version === 6) return new BullmqApp(fileURLToPath(new URL('../..', import.meta.url)), server)
-    writeFileSync(join(emptyFolder, 'package.json'), '{ "private": true }')
-    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline', `bullmq@${version}`]
-    await promisify(execFile)('npm', args, { cwd: emptyFolder })
+  static create(version: keyof typeof PACKAGES, server: RedisServer, emptyFolder: string): BullmqApp {
+    const installed = fileURLToPath(new URL(`../../node_modules/${PACKAGES[version]}`, import.meta.url))
+    mkdirSync(join(emptyFolder, 'node_modules'))
+    symlinkSync(installed, join(emptyFolder, 'node_modules', 'bullmq'), 'junction')
     return new BullmqApp(emptyFolder, server)
   }
 

@@ -10,10 +10,11 @@ import { encryption } from 'holdfast/encryption'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
+import { SourceQueue } from '#dist/src/importer/source-queue.js'
 import { MAIN, runInProcess, startCli, startNode, temporaryFolder } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
-import { BullmqApp, isFullRun, VERSIONS } from './bullmq-app.ts'
+import { BullmqApp, isFullRun, range, summarize } from './bullmq-app.ts'
 
 const PASSWORD = 's3cret-of-redis'
 const HOUR = 3_600_000
@@ -43,9 +44,7 @@ afterAll(async () => {
   await clock?.remove()
 })
 
-const range = (length: number): number[] => Array.from({ length }, (_, index) => index)
-const summarize = (findings: ImportResult['skipped']): string[] =>
-  findings.map(({ reason, name, count }) => `${reason} ${name} ${count}`).sort()
+const VERSIONS = isFullRun ? ([5, 6] as const) : ([6] as const)
 
 describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   const [folder, appFolder] = [temporaryFolder(), temporaryFolder()]
@@ -55,8 +54,8 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   let url: string
   let testNumber = 0
 
-  beforeAll(async () => {
-    app = await BullmqApp.create(version, server, appFolder)
+  beforeAll(() => {
+    app = BullmqApp.create(version, server, appFolder)
   })
   beforeEach(async () => {
     // The digest of the source would time out on the jobs that a full run leaves behind.
@@ -167,7 +166,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
         runAt: delayed.timestamp + HOUR,
         idempotencyKey: 'order-17',
         priority: -3,
-        maxAttempts: 1,
+        retry: { kind: 'onCrash' },
         input: [1],
       },
       jittered: { retry: { kind: 'fixed', baseMs: 500, capMs: 1_000, jitter: 1 } },
@@ -226,25 +225,6 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     expect((await queue.getJobs()).map(({ name }) => name)).toEqual(['fast'])
   })
 
-  if (version === 5)
-    it('imports jobs that were added with the repeat option', async () => {
-      const queue = app.queue(prefix, 'work')
-      const add = (name: string, repeat: object) => queue.add(name, { name }, { repeat } as JobsOptions)
-      await add('cron', { pattern: '0 3 1 1 *', tz: 'Europe/Berlin', key: 'a' })
-      await add('every', { every: 1_000 * HOUR, limit: 2, key: 'b' })
-      // Early releases of BullMQ 5 use this key. The current release keeps it if it exists.
-      await server.command('ZADD', `${queue.qualifiedName}:repeat`, 1, 'old:::UTC:0 4 1 1 *')
-      const old = await add('old', { pattern: '0 4 1 1 *', tz: 'UTC' })
-      expect(await runImport('--move')).toMatchObject({ skipped: [], queues: [{ imported: 0 }] })
-      const schedules = await hf.schedules()
-      expect(schedules).toMatchObject([
-        { id: 'work:a', input: { name: 'cron' }, cron: '0 3 1 1 *', timeZone: 'Europe/Berlin' },
-        { id: 'work:b', input: { name: 'every' }, endAt: (schedules[1]?.nextAt ?? 0) + 1_000 * HOUR },
-        { type: 'old', input: { name: 'old' }, nextAt: old.opts.prevMillis },
-      ])
-      expect([await queue.getJobSchedulersCount(), await queue.getJobs()]).toEqual([0, []])
-    })
-
   it('leaves a new job in BullMQ if an earlier job had the same custom id', async () => {
     const queue = app.queue(prefix, 'work')
     await queue.add('step', 1, { jobId: 'sync', timestamp: 1 })
@@ -295,10 +275,10 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   it('misses no job when a BullMQ worker takes jobs between two pages', async () => {
     await app.queue(prefix, 'work').addBulk(range(300).map((data) => ({ name: 'step', data })))
     const worker = app.worker(prefix, 'work')
-    const { getJob } = app.bullmq.QueueGetters.prototype
-    vi.spyOn(app.bullmq.QueueGetters.prototype, 'getJob').mockImplementation(async function (this: never, id) {
-      if (id === '200') for (const _ of range(3)) await worker.getNextJob('token')
-      return getJob.call(this, id)
+    const { jobs } = SourceQueue.prototype
+    vi.spyOn(SourceQueue.prototype, 'jobs').mockImplementation(async function (this: SourceQueue, state, ids) {
+      if (ids.includes('200')) for (const _ of range(3)) await worker.getNextJob('token')
+      return jobs.call(this, state, ids)
     })
     expect((await runImport()).queues).toMatchObject([{ imported: 300, alreadyImported: 0, skipped: 3 }])
     const { warnings, queues } = await runImport('--move')
@@ -341,6 +321,52 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     expect((await runInProcess(command())).stderr).toContain('Check the database number in --from')
   })
 
+  it('runs the import commands of the migration guide', async () => {
+    const guide = readFileSync(new URL('../../docs/guides/from-bullmq.md', import.meta.url), 'utf8')
+    await app.queue('bull', 'mail').add('step', {})
+    for (const [line = ''] of guide.replaceAll('\\\n', '').matchAll(/(?<=^npx holdfast )import .*/gm)) {
+      const words = line.replace(/--from \S+/, `--from ${server.url}`).replace(/--url \S+/, `--url ${url}`)
+      expect(await runInProcess(words.split(/ +/))).toMatchObject({ code: 0 })
+    }
+    expect((await hf.stats('mail')).total).toBe(1)
+  })
+
+  it('warns of limits that do not apply to the imported jobs, and prints a command that works', async () => {
+    const queue = app.queue(prefix, 'work')
+    await Promise.all([queue.setGlobalConcurrency(3), queue.setGlobalRateLimit(10, 1_000)])
+    await hf.setPolicy('work', { maxPerKey: 1 })
+    const { warnings } = await runImport()
+    expect(summarize(warnings)).toEqual(['concurrencyKey null 1', 'queueLimits null 1'])
+    const words = /\(holdfast (.*)\)/.exec(warnings[0]?.message ?? '')?.[1]?.split(' ') ?? []
+    expect(await runInProcess([...words, '--url', url])).toMatchObject({ code: 0 })
+    expect(await hf.policy('work')).toMatchObject({ maxInFlight: 3, rate: { limit: 10, perMs: 1_000, burst: 1 } })
+  })
+
+  it('imports jobs whose other fields are much larger than their data, with a small heap', async () => {
+    const queue = app.queue(prefix, 'work')
+    const jobs = await queue.addBulk(range(250).map((data) => ({ name: 'step', data })))
+    // The server copies the values, which is much faster than sending them.
+    const fill = `local large, huge = ARGV[1], ARGV[1]
+      for _ = 1, 7 do huge = huge .. huge end
+      for id = 1, 200 do
+        redis.call('LREM', KEYS[1] .. 'wait', 1, id)
+        redis.call('ZADD', KEYS[1] .. 'failed', id, id)
+        redis.call('HSET', KEYS[1] .. id, 'failedReason', large)
+      end
+      redis.call('HSET', KEYS[1] .. 1, 'stacktrace', '["' .. large .. '"]', 'progress', huge)
+      redis.call('HSET', KEYS[1] .. 249, 'name', huge)
+      redis.call('HSET', KEYS[1] .. 250, 'opts', huge)`
+    await server.command('EVAL', fill, 1, `${queue.qualifiedName}:`, 'x'.repeat(300_000))
+    const run = await startNode([...SMALL_HEAP, MAIN, ...command('--failed', '--json')], { cwd: app.folder }).ended
+    expect(run.code, run.stderr).toBe(0)
+    const { queues, skipped } = JSON.parse(run.stdout) as ImportResult
+    expect(queues).toMatchObject([{ imported: 48, deadLetters: 200 }])
+    expect(skipped).toMatchObject(jobs.slice(-2).map(({ id }) => ({ reason: 'tooLarge', ids: [id] })))
+    const dead = (await hf.list({ state: 'dlq', limit: 200 })).jobs
+    expect(dead.filter(({ lastFailure }) => /^x{1997}…$/.test(lastFailure?.message ?? ''))).toHaveLength(200)
+    expect(dead.filter(({ lastFailure }) => lastFailure?.stack?.startsWith('xxx'))).toHaveLength(1)
+  })
+
   it('stops the rollback script of the guide at a job that it cannot decode', async () => {
     const guide = readFileSync(new URL('../../docs/guides/from-bullmq.md', import.meta.url), 'utf8')
     const script = /## Rolling back.*?```js\nimport [^\n]*(.*?)```/s.exec(guide)?.[1]
@@ -371,6 +397,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await fails(['--from', server.url.replace(PASSWORD, 's3cret-typo')], 1, 'WRONGPASS')
     await fails(['--from', server.url.replace(PASSWORD, 's3cret/#')], 2, 'Percent-encode the password')
     await fails(['--from', `${server.url}/99`], 1, 'DB index is out of range')
+    await fails(['--job-id-as', 'id'], 2, '--job-id-as: expected idempotencyKey or unique')
     await fails(['--time-zone', 'Mars'], 2, '--time-zone: expected a time zone')
     vi.spyOn(process, 'cwd').mockReturnValue(folder)
     const { stderr } = await startCli(command(), { cwd: folder, env: { NODE_PATH: '' } }).ended

@@ -16,6 +16,10 @@ export const importCommand: Command = {
     prefix: { type: 'string', meaning: "prefix of BullMQ's keys; default `bull`" },
     failed: { type: 'boolean', meaning: 'also import failed jobs, as dead letters' },
     'time-zone': { type: 'string', meaning: 'time zone of cron patterns that have none; default: the local zone' },
+    'job-id-as': {
+      type: 'string',
+      meaning: 'what a custom jobId becomes: `idempotencyKey` or `unique`; default: `unique` with removeOnComplete',
+    },
     'ignore-pause': { type: 'boolean', meaning: 'do not pause a queue that is paused in BullMQ' },
     'dry-run': { type: 'boolean', meaning: 'report what would be imported, and write nothing' },
     move: { type: 'boolean', meaning: 'remove each job from BullMQ after it is stored' },
@@ -27,6 +31,9 @@ export const importCommand: Command = {
       throw new UsageError(`the only supported source is bullmq; usage: holdfast ${importCommand.usage}`)
     const from = textFlag(flags, 'from') ?? env.HOLDFAST_IMPORT_FROM
     if (!from) throw new UsageError('no source specified: pass --from redis://HOST:PORT or set HOLDFAST_IMPORT_FROM')
+    const jobIdAs = nameFlag(flags, 'job-id-as') ?? null
+    if (jobIdAs !== null && jobIdAs !== 'idempotencyKey' && jobIdAs !== 'unique')
+      throw new UsageError(`--job-id-as: expected idempotencyKey or unique; got ${JSON.stringify(jobIdAs)}`)
     const isDryRun = flags['dry-run'] === true
     const { importBullmq } = await import('../../importer/import-bullmq.ts')
     const result = await importBullmq({
@@ -35,6 +42,7 @@ export const importCommand: Command = {
       prefix: nameFlag(flags, 'prefix') ?? 'bull',
       queues: listFlag(flags, 'queue'),
       timeZone: nameFlag(flags, 'time-zone') ?? Intl.DateTimeFormat().resolvedOptions().timeZone,
+      jobIdAs,
       includesFailed: flags.failed === true,
       ignoresPause: flags['ignore-pause'] === true,
       isMove: flags.move === true,
