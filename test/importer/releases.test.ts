@@ -83,10 +83,11 @@ describe.each(['5.7', '5.34', 5, 6] as const)('importing from BullMQ %s', (versi
     await queue.add('sync', {}, { jobId: 'kept' })
     await queue.add('sync', {}, { jobId: 'freed', removeOnComplete: true })
     await runImport()
+    for (const options of [{ idempotencyKey: 'kept' }, { unique: 'freed' }])
+      expect([options, (await hf.enqueue(sync, {}, options)).deduplicated]).toEqual([options, true])
     await queue.add('sync', {}, { jobId: 'chosen' })
     expect((await runImport('--job-id-as', 'unique')).queues).toMatchObject([{ imported: 1, alreadyImported: 2 }])
-    for (const options of [{ idempotencyKey: 'kept' }, { unique: 'freed' }, { unique: 'chosen' }])
-      expect([options, (await hf.enqueue(sync, {}, options)).deduplicated]).toEqual([options, true])
+    expect((await hf.enqueue(sync, {}, { unique: 'chosen' })).deduplicated).toBe(true)
 
     await hf.runUntilEmpty({ handlers: [handle(sync, () => null)] })
     expect((await hf.enqueue(sync, {}, { unique: 'freed' })).deduplicated).toBe(false)
