@@ -9,7 +9,8 @@
 --
 -- Cost, with n jobs claimed, R running and K keys with parked jobs: O(R) to count if keys are limited, min(K,
 -- DIGESTS_MAX) lookups, O(n) to lease, and at most SCAN_MAX jobs parked (a job is parked once each time its key fills
--- up).
+-- up). A claim that cannot read all runnable parked jobs also does one lookup for each job that it takes from the ready
+-- window, so that no job overtakes a parked job with the same key.
 --
 -- A queue that is fair, or has key pauses, overrides or rate limits, uses keyed_claim.lua instead.
 --
@@ -113,6 +114,15 @@ local function limited_claims(limits_text)
     return digests, digests[#digests]
   end
 
+  -- The last member of `parked` that this claim has read for each digest.
+  local last_read = {}
+
+  -- Returns whether a job from the ready window would overtake a parked job with its key that this claim has not read.
+  local function would_overtake(job, digest)
+    local start = last_read[digest] and '(' .. last_read[digest] or '[' .. digest
+    return redis.call('ZRANGEBYLEX', parked, start, '(' .. digest .. job.order, 'LIMIT', 0, 1)[1] ~= nil
+  end
+
   -- Returns the parked jobs that could run, in claim order: as many per key as the key has free slots, plus those of
   -- the claim's types. Also returns the next cursor, and whether more could run than were read.
   local function runnable_parked_jobs(limits, running_by_key, max_jobs)
@@ -138,6 +148,7 @@ local function limited_claims(limits_text)
         local requested_count = math.min(types and free_slots + LOOKAHEAD or free_slots, per_group_max)
         local members =
           redis.call('ZRANGEBYLEX', parked, '[' .. digest, '(' .. digest .. ':', 'LIMIT', 0, requested_count)
+        last_read[digest] = members[#members]
         for _, member in ipairs(members) do
           candidates[#candidates + 1] =
             { order = string.sub(member, 41), member = member, group = parked_under(member) }
@@ -174,8 +185,8 @@ local function limited_claims(limits_text)
   end
 
   -- Returns where a job must be parked: under its type if the claim does not cover that type, or under its key if the
-  -- key is at its limit. Returns nil if the job may run.
-  local function group_to_park_under(job, running_by_key, per_key)
+  -- key is at its limit or has an earlier job. Returns nil if the job may run.
+  local function group_to_park_under(job, running_by_key, per_key, has_unread_jobs)
     local def, key = job.definition, job.group
     if def and types then
       local job_type = parse_job_type(def)
@@ -188,6 +199,8 @@ local function limited_claims(limits_text)
     local digest = per_key and key and redis.sha1hex(key)
     if not digest then return nil end
     if (running_by_key[digest] or 0) >= per_key then return key end
+    job.is_overtaking = has_unread_jobs and not job.member and would_overtake(job, digest)
+    if job.is_overtaking then return key end
     running_by_key[digest] = (running_by_key[digest] or 0) + 1
   end
 
@@ -216,7 +229,7 @@ local function limited_claims(limits_text)
     local unparked, cursor, is_truncated = runnable_parked_jobs(limits, running_by_key, max_jobs)
     local window = ready_window(max_jobs, placeholder_count)
     local picks, parks, window_index, parked_index = {}, {}, 1, 1
-    local read_ahead = max_jobs
+    local read_ahead, has_unread_jobs = max_jobs, is_truncated or cursor ~= ''
     while #picks < max_jobs do
       local window_job, parked_job = window[window_index], unparked[parked_index]
       local is_parked = parked_job and (not window_job or parked_job.order < window_job.order)
@@ -241,13 +254,13 @@ local function limited_claims(limits_text)
         window_index = window_index + 1
       end
       job.scanned = window_index - 1
-      job.next_group = group_to_park_under(job, running_by_key, limits.per_key)
+      job.next_group = group_to_park_under(job, running_by_key, limits.per_key, has_unread_jobs)
       if not job.next_group then
         picks[#picks + 1] = job
       elseif not is_parked or job.next_group ~= job.group then
         parks[#parks + 1] = job
         -- More jobs with the same key may be parked behind this one.
-        is_truncated = is_truncated or is_parked
+        is_truncated = is_truncated or is_parked or job.is_overtaking
       end
     end
     return {

@@ -47,6 +47,32 @@ export function keyLimitsSuite(context: SuiteContext): void {
       listTests(context, open)
     })
   }
+  it.each([
+    ['more keys are blocked than one claim checks', 270, 2, 1],
+    ['a key has more free slots than one claim reads', 90, 60, 100],
+  ])('keeps the order within each key when %s', async (_when, keyCount, backlog, maxPerKey) => {
+    const raw = await context.harness().raw()
+    const keys = Array.from({ length: keyCount }, (_, index) => `t${index}`)
+    const each = (count: number) => Object.fromEntries(keys.map((key) => [key, count]))
+    await setPolicy(raw, { maxPerKey: 1 })
+    const enqueued = [...(await fill(raw, { ...each(2), t0: backlog }))]
+    const started = [...(await claimUpTo(raw, 500)).jobs]
+    await completeAll(raw, started)
+    await setPolicy(raw, { maxPerKey })
+    enqueued.push(...(await fill(raw, each(1))))
+    for (let round = 0; round < 20 && started.length < enqueued.length; round += 1) {
+      const { jobs } = await claimUpTo(raw, 500)
+      started.push(...jobs)
+      await completeAll(raw, jobs)
+    }
+    expect(started).toHaveLength(enqueued.length)
+    const positionsOf = (key: string) =>
+      started.filter((job) => keyOf(job) === key).map(({ id }) => enqueued.indexOf(id))
+    const isInOrder = (positions: readonly number[]) =>
+      positions.every((at, index) => at > (positions[index - 1] ?? -1))
+    expect(keys.filter((key) => !isInOrder(positionsOf(key)))).toEqual([])
+  })
+
   it('reports a queue as limited until the jobs that a removed key limit parked have started', async () => {
     const raw = await context.harness().raw()
     await setPolicy(raw, { maxPerKey: 1 })

@@ -8,14 +8,15 @@
  *
  * Cost, for n claimed jobs, R running jobs and K keys with parked jobs: O(R) to count, min(K, KEYS_MAX) lookups by key,
  * O(n) to lease, and at most SCANNED_MAX jobs parked. A job is parked at most once each time its key fills up, so a
- * flood of jobs with one key is skipped only once.
+ * flood of jobs with one key is skipped only once. A claim that cannot read all runnable parked jobs also does one
+ * lookup for each key among the ready jobs, so that no job overtakes a parked job with the same key.
  *
  * Queues with per-key flow control use `keys/key-claim.ts` instead.
  */
 import type { ByteLimit } from '../../shared/claim-bytes.ts'
 import { allowanceOf, limitsClaims, mayClaimMore, nextTokenInMs, takeTokens, throttleOf } from '../../shared/limits.ts'
 import { AFTER_LABELS, isLabel, typeLabel } from '../jobs/deferred-types.ts'
-import { change, type Plan, read } from '../plan.ts'
+import { change, groupBy, type Plan, read } from '../plan.ts'
 import { claimByKey } from './keys/key-claim.ts'
 import { dropUnusedRows, isAnyParked, runningCounts } from './policy.ts'
 import { type QueueRow, storedBucket, storedLimits } from './policy-row.ts'
@@ -88,6 +89,11 @@ class JobPicker {
   /** True if jobs were parked under a concurrency key when the claim began. */
   hadKeys = false
   private parked: Candidate[] = []
+  /** True if some key may have a free slot and parked jobs that this claim has not read. */
+  private hasUnreadJobs = false
+  /** The parked jobs that this claim has read, by the key or label that they are parked under. */
+  private readByKey: ReadonlyMap<string | undefined, readonly Candidate[]> = new Map()
+  private readonly firstUnreadByKey = new Map<string | null, Candidate>()
   private readyPicked = 0
   private readonly toPark: { readonly seq: number; readonly label: string | null }[] = []
 
@@ -105,12 +111,14 @@ class JobPicker {
   *pick(allowed: number, after: string): Plan<string> {
     const keys = yield* this.parkedKeys(after)
     const isTruncated = keys.length >= KEYS_MAX
+    this.hasUnreadJobs = isTruncated
     this.hadKeys = keys.some((key) => !isLabel(key))
     yield* this.readParked(this.eligibleKeys(keys, isTruncated), allowed)
     for (let scanned = 0; this.hasRoom(allowed) && scanned < SCANNED_MAX; ) {
       const limit = Math.min(allowed - this.picked.length + EXTRA_READY_JOBS, SCANNED_MAX)
       const ready = yield* read<Candidate>('ready_keys', [{ queue: this.queue, limit, offset: this.readyPicked }])
       scanned += ready.length
+      if (this.hasUnreadJobs && Number.isFinite(this.maxPerKey)) yield* this.findUnread(ready)
       this.merge(ready, allowed)
       if (ready.length < limit) this.takeParked(allowed, null)
       yield* change('job_park', this.toPark.splice(0))
@@ -151,12 +159,23 @@ class JobPicker {
     const maxJobsPerKey = Math.max(1, Math.floor(PARKED_READ_MAX / Math.max(1, keys.length)))
     const rows = keys.flatMap((key) => {
       const freeSlots = isLabel(key) ? allowed : Math.min(allowed, this.maxPerKey - this.running(key))
-      this.isTruncated ||= freeSlots > maxJobsPerKey && !isLabel(key)
+      if (freeSlots > maxJobsPerKey && !isLabel(key)) this.isTruncated = this.hasUnreadJobs = true
       return freeSlots > 0 ? [{ queue: this.queue, key, limit: Math.min(freeSlots, maxJobsPerKey) }] : []
     })
     this.parked = (yield* read<Candidate>('parked_first', rows)).toSorted(byReadiness)
+    if (this.hasUnreadJobs) this.readByKey = groupBy(this.parked, (job) => job.parked_under)
     // A type may have more jobs than were read. Those remaining jobs must not be reported as throttled by a limit.
     this.isTruncated ||= this.parked.filter(isParkedByType).length >= Math.min(allowed, maxJobsPerKey)
+  }
+
+  /** For each key of `ready` that has a free slot, looks up the first parked job that this claim has not read. */
+  private *findUnread(ready: readonly Candidate[]): Plan<void> {
+    const keys = new Set(ready.flatMap(({ key }) => (key !== null && this.running(key) < this.maxPerKey ? [key] : [])))
+    const rows = [...keys].map((key) => ({ queue: this.queue, key, limit: (this.readByKey.get(key)?.length ?? 0) + 1 }))
+    for (const job of (yield* read<Candidate>('parked_first', rows)).toSorted(byReadiness)) {
+      const wasRead = this.readByKey.get(job.parked_under)?.some(({ seq }) => seq === job.seq) === true
+      if (!wasRead && !this.firstUnreadByKey.has(job.key)) this.firstUnreadByKey.set(job.key, job)
+    }
   }
 
   /** Merges ready and parked jobs in run order, until the claim is full or `ready` is exhausted. */
@@ -190,11 +209,13 @@ class JobPicker {
   private take(candidate: Candidate): void {
     const { seq, type, key, parked_under: parkedUnder } = candidate
     const isUnhandled = this.types !== null && !this.types.has(type)
-    if (isUnhandled || (key !== null && this.running(key) >= this.maxPerKey)) {
+    const unread = parkedUnder === undefined ? this.firstUnreadByKey.get(key) : undefined
+    const wouldOvertake = unread !== undefined && byReadiness(unread, candidate) < 0
+    if (isUnhandled || wouldOvertake || (key !== null && this.running(key) >= this.maxPerKey)) {
       const label = isUnhandled ? typeLabel(type) : null
       if (parkedUnder === (label ?? key)) return
       // The job moves to another key or label. Its old one may have more jobs that were not read.
-      this.isTruncated ||= parkedUnder !== undefined
+      this.isTruncated ||= parkedUnder !== undefined || wouldOvertake
       this.isForOthers ||= isUnhandled
       this.toPark.push({ seq, label })
       return
