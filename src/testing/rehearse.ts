@@ -10,6 +10,7 @@ import type { InlineHandler } from '../definitions/handler.ts'
 import { parseOpenTransaction } from '../transactions/caller-transaction.ts'
 import { mismatchError, Pass } from './pass.ts'
 import type { Invocation, Rehearsal, RehearseOptions, SubJobStub } from './rehearsal.ts'
+import { warnOfTimedNames } from './timed-names.ts'
 
 export type { Invocation, Rehearsal, RehearseOptions, SubJobStub }
 
@@ -67,6 +68,7 @@ export async function rehearse<Context = AppContext>(
   const { crash: _crash, ...withoutCrash } = options
   const createPass = (withCrashes: boolean) =>
     new Pass(handler as InlineHandler<unknown>, withCrashes ? options : withoutCrash, baselinePass)
+  warnOfTimedNames(input, baseline.steps)
   const changed = await findLostState([...crashPass.changedResults.keys()], createPass, input)
   if (changed === undefined) return { ...crashResult, invocations: baseline.invocations, emitted: baseline.emitted }
   const actual = inspect(crashPass.changedResults.get(changed))

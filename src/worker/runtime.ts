@@ -27,6 +27,7 @@ import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import { Scheduler } from '../actors/schedules/scheduler.ts'
 import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
+import { warnOfBlockedPartitions } from '../actors/topics/blocked-partitions.ts'
 import { PartitionAssignment } from '../actors/topics/partition-assignment.ts'
 import { decodeValue } from '../backends/codec.ts'
 import type { Ack, AckResult } from '../backends/protocol/index.ts'
@@ -263,6 +264,7 @@ export class Runtime {
       return true
     }
     await untilEmpty({ dispatcher: this.dispatcher, makeJobsReady, isOver })
+    if (!isOver()) await warnOfBlockedPartitions(Object.keys(this.partitionAssignment.next()?.all ?? {}), this.engine)
     return !isOver()
   }
 

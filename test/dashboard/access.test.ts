@@ -8,6 +8,7 @@ import {
   handle,
   PermanentError,
 } from 'holdfast'
+import { pino } from 'pino'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { silent } from '../support/silent.ts'
 
@@ -61,6 +62,21 @@ describe('without authorize', () => {
     vi.stubEnv('NODE_ENV', 'production')
     expect(await statusOf({})).toBe(403)
     expect(await statusOf({}, { path: '/health', host: 'example.com' })).toBe(200)
+  })
+
+  test('warns once when it grants access in production', async () => {
+    const codes: string[] = []
+    const logger = pino({ level: 'warn' }, { write: (line: string) => codes.push(JSON.parse(line).code) })
+    const own = await connect('memory:', { logger })
+    const visit = (options: DashboardOptions) =>
+      own.dashboard(options)(new Request('http://localhost/api/session'), { address: '127.0.0.1' })
+    await visit({})
+    vi.stubEnv('NODE_ENV', 'production')
+    await visit({ authorize: () => 'act' })
+    expect(codes).toEqual([])
+    expect([(await visit({})).status, (await visit({})).status]).toEqual([200, 200])
+    expect(codes).toEqual(['DASHBOARD_WITHOUT_AUTHORIZE'])
+    await own.close()
   })
 })
 

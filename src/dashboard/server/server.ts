@@ -46,6 +46,7 @@ export class DashboardServer {
   readonly #source: DataSource
   readonly #logger: Logger
   readonly #router: Router
+  #hasWarnedOfOpenAccess = false
   #lastHealthCheck: { readonly at: number; readonly health: ReturnType<DataSource['health']> }
 
   constructor(source: DataSource, logger: Logger) {
@@ -78,6 +79,7 @@ export class DashboardServer {
     if (access === undefined) return errorResponseFor(request, AUTHORIZE_FAILED)
     if (access === null && settings.authorize === null) return errorResponseFor(request, NOT_LOCAL)
     if (access === null) return errorResponseFor(request, section === 'api' ? API_DENIED : DENIED)
+    if (settings.authorize === null) this.#warnOfOpenAccess()
     if (section === 'api') return this.#handleApiRequest(request, { settings, access, parts: subpath })
     if (!isRead) return errorResponse(invalidArgument('method', `expected GET; got ${request.method}`), 405)
     if (section === 'assets') {
@@ -88,6 +90,16 @@ export class DashboardServer {
     const session = buildSession({ source: this.#source, access, traceUrl: settings.traceUrl })
     const publicPath = settings.publicPath ?? resolvePublicPath(request, settings.basePath)
     return renderPage(publicPath, session, preloadPath(parts, withCurrentParams(new URL(request.url).searchParams)))
+  }
+
+  /** A proxy on the same host that adds no headers makes every visitor look local. */
+  #warnOfOpenAccess(): void {
+    if (this.#hasWarnedOfOpenAccess || process.env.NODE_ENV !== 'production') return
+    this.#hasWarnedOfOpenAccess = true
+    this.#logger.warn(
+      { code: 'DASHBOARD_WITHOUT_AUTHORIZE' },
+      'the dashboard gave full access to a request that looks local, as requests through a proxy can. Set its authorize option',
+    )
   }
 
   /** This endpoint needs no authorization, so the result is cached to protect the store. */
