@@ -53,6 +53,7 @@ import type { JobHandle, ResultOptions } from './jobs/job-handle.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
 import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
+import { warnOfUnsafeResend } from './jobs/resend-warning.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
 import { type LiveOutputClient, liveOutputCalls } from './live-output/live-output-client.ts'
 import { OutputReader } from './live-output/output-reader.ts'
@@ -279,6 +280,7 @@ function createServices(platform: Platform) {
     callDeadlineMs: options.callDeadlineMs,
     meter,
     onFinishedParents: (parents) => dependencyResolver.notify(parents),
+    onEnqueueResent: (resent) => warnOfUnsafeResend(resent, retention, warn),
   })
   const warn = platform.warn ?? toWarn(options.logger, clock)
   const results = new ResultWaiters({ namespace, backend, clock, timers })
@@ -315,7 +317,7 @@ function createServices(platform: Platform) {
   })
   const jobs = new JobOperations({
     ...{ namespace, backend, clock, results, feeds, outputs, retention, definition, cancelRunning, checkTopics },
-    ...{ dependencyResolver, spans },
+    ...{ dependencyResolver, spans, warn },
   })
   const schedulers: Engine['schedulers'] = new Set()
   const schedules = new ScheduleOperations({

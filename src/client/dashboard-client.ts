@@ -13,7 +13,7 @@ import { replayOnce } from './jobs/replay-once.ts'
 /** No job emits this many values, so a query from here returns no chunks. */
 const BEYOND_LAST_VALUE = 2 ** 31 - 1
 
-type Context = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax'>
+type Context = Pick<Engine, 'backend' | 'clock' | 'logger' | 'payloadBytesMax' | 'warn'>
 
 /** Adds `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
 export const finalizeClient = <Calls extends ClientMethods>(engine: Context, calls: Calls): Calls & DashboardClient =>
@@ -21,10 +21,10 @@ export const finalizeClient = <Calls extends ClientMethods>(engine: Context, cal
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, payloadBytesMax }: Omit<Context, 'logger'>,
+  { backend, clock, payloadBytesMax, warn }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
-  replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax }),
+  replayOnce: (ids, options) => replayOnce(ids, options, { backend, clock, payloadBytesMax, warn }),
   stepHeads: async (job) => (calls.capabilities.steps ? toRecords((await readHeads(job, backend)).steps) : []),
   linkedJobs: (ids) => readLinkedJobs(ids, backend),
   states: (ids) => readStates(ids, backend),
@@ -45,6 +45,7 @@ export const dataSourceOf = (
     if (!backend.backend.capabilities.rateLimits) return null
     return (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null
   },
+  pausedKeys: (query) => backend.ask('key.list', { ...query, keys: null, onlyPaused: true }),
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []
     const reads = positions.map((position) => ({ ...position, limit: 1 }))

@@ -67,6 +67,7 @@ export interface Finding {
   readonly level: 'bad' | 'warn'
   readonly kind:
     | 'paused'
+    | 'key_paused'
     | 'no_worker'
     | 'no_handler'
     | 'crowded_out'
@@ -98,7 +99,7 @@ export interface Chart {
   readonly lines: readonly { readonly name: string; readonly values: readonly (number | null)[] }[]
 }
 
-/** `GET overview?hours=1|6|24|168` */
+/** `GET overview?hours=auto|1|6|24|168` */
 export interface Overview extends ApiResponse {
   /** When the store was last queried. If this is more than a few seconds old, the store is not responding. */
   readonly lookedAt: number
@@ -196,6 +197,8 @@ export interface KeyRow extends KeyInfo {
 export interface QueueKeys extends ApiResponse {
   /** The keys with the most waiting and running jobs, followed by other paused keys. */
   readonly keys: readonly KeyRow[]
+  /** The ready jobs whose key is paused or at a limit, among all keys that were read. */
+  readonly blocked: Count
   /** The number of keys that were read from the store. */
   readonly read: number
   /** True if the queue has more keys than were read, or the store examined only the front of the backlog. */

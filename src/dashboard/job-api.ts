@@ -90,6 +90,8 @@ export interface Job extends ApiResponse {
   readonly hasLiveOutput: boolean
   /** True if the job's graph contains other jobs. */
   readonly hasRelatives: boolean
+  /** True if the job has triggered a failure hook, which may undo its steps, even if the hook job is hidden. */
+  readonly hasTriggeredHook: boolean
   /** The step names of the `ctx.invoke` and `ctx.invokeMany` calls that have not ended. */
   readonly openCalls: readonly string[]
 }

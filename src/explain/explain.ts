@@ -197,7 +197,7 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     durations: { totalMs, processingMs, waitingMs: Math.max(0, totalMs - processingMs) },
     nextAction: nextActionOf(job, context),
     blockers,
-    suggestedAction: replayedAs === undefined ? stepAdvice(job, steps, advice) : replayedText(replayedAs),
+    suggestedAction: replayedAs === undefined ? stepAdvice(job, context, advice) : replayedText(replayedAs),
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),

@@ -3,6 +3,7 @@ import type { JobRecord } from '../core/job.ts'
 import { nearest } from '../core/options/nearest.ts'
 import { shellWord } from '../core/options/shell-word.ts'
 import { stepFailedPrefix } from '../steps/checkpoint.ts'
+import type { HookStatus } from './hook-status.ts'
 import { awaitedSignals, type StepStanding } from './step-status.ts'
 import { formatDuration, listNames, pluralize } from './wording.ts'
 
@@ -48,10 +49,15 @@ export function stepsText(steps: StepStanding | undefined, nowMs: number): strin
 /** `defaultAdvice` is the advice that the job would get if it had no steps. */
 export function stepAdvice(
   { id, state }: JobRecord,
-  steps: StepStanding | undefined,
+  { steps, hookJob }: { readonly steps?: StepStanding; readonly hookJob?: HookStatus },
   defaultAdvice: string | null,
 ): string | null {
   if (steps === undefined) return defaultAdvice
+  if (state === 'dlq' && hookJob !== undefined && (steps.done > 0 || steps.failedSubJob !== undefined)) {
+    const subJob = steps.failedSubJob?.id
+    const check = subJob === undefined ? '' : `Check why the sub-job ${subJob} failed (holdfast explain ${subJob}). `
+    return `${check}Fix the cause, then replay all steps (holdfast replay ${id}). Skip the completed steps only if the ${hookJob.hook} hook does not undo them.`
+  }
   if (steps.fatal !== null)
     return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
   if (steps.failedSubJob !== undefined)

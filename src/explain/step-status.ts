@@ -22,7 +22,7 @@ export interface OpenWait {
 }
 
 export interface StepStanding {
-  /** The number of steps and transactions whose result is stored. */
+  /** The number of steps, transactions and sub-job calls whose result is stored. */
   readonly done: number
   /** The number of the last checkpoint, or 0 if there is none. */
   readonly lastNumber: number
@@ -87,7 +87,8 @@ export function stepStatus(job: Job, heads: StepHeads, { running, attempts }: Ru
     .flatMap(({ head }) => (head.failedSubJob === undefined ? [] : [{ step: head.name, id: head.failedSubJob.id }]))
     .find(({ id }) => deadLetterMessage.includes(id))
   return {
-    done: records.filter(({ head }) => head.outcome === 'done' && !isWait(head.kind)).length,
+    done: records.filter(({ head }) => head.outcome === 'done' && (head.kind === 'invoke' || !isWait(head.kind)))
+      .length,
     lastNumber: steps.at(-1)?.number ?? 0,
     waits: waits.sort((a, b) => a.until - b.until),
     ...(invoking.length > 0 && { invoking }),

@@ -25,6 +25,7 @@ export const SCRIPT_NAMES = [
   'key_change',
   'key_list',
   'key_maintain',
+  'key_paused',
   'key_refund',
   'keyspace_step',
   'queue_expire_deadlines',

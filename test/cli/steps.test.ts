@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, expect, it } from 'vitest'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
+import { runFailedTrip } from '../support/saga.ts'
 import { silent } from '../support/silent.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 
@@ -67,6 +68,28 @@ it('names the step that dead-lettered a job, and replays from a step', async () 
   expect((await holdfast('steps', resumed.id)).stdout.match(/from original job/g)).toHaveLength(3)
   expect((await holdfast('replay', id, '--from-step', 'chrage')).stderr).toMatch(/it has look up, reserve:0/)
   expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
+})
+
+it('warns when a replay skips steps after a failure hook, and advises against it', async () => {
+  const id = await runFailedTrip(hf)
+  const warnsOfHook = async (...args: string[]) => {
+    const { code, stderr } = await holdfast('replay', ...args)
+    expect(code).toBe(0)
+    return stderr.includes("triggered its onDead hook 'undo-trip', but the replay skips its completed steps")
+  }
+  const advice = (await json('explain', id)).suggestedAction
+  expect([await warnsOfHook(id, '--resume'), await warnsOfHook(id, '--from-step', 'hotel')]).toEqual([true, true])
+  expect([await warnsOfHook(id), await warnsOfHook(id, '--from-step', 'flight')]).toEqual([false, false])
+  expect((await holdfast('replay', await stepped(hf, 'declined'), '--resume')).stderr).toBe('')
+  expect(advice).toContain(`replay all steps (holdfast replay ${id})`)
+})
+
+it('a bulk replay runs all steps again, and cannot resume', async () => {
+  const id = await runFailedTrip(hf)
+  expect(await holdfast('dlq', '--replay', '--resume')).toMatchObject({ code: 2 })
+  await holdfast('dlq', '--queue', 'trips', '--replay')
+  expect(await hf.steps((await hf.explain(id))?.replayedAs?.id ?? '')).toEqual([])
+  expect((await hf.explain(id))?.replayedAs).toMatchObject({ state: 'queued' })
 })
 
 it('job shows the most recent steps, and steps shows all of them', async () => {

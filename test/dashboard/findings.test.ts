@@ -66,6 +66,7 @@ function findingsFor(given: Given): readonly Finding[] {
     workers,
     minutes,
     leasedBy: ({ running }) => given.held ?? running,
+    pausedKeys: [],
     topics: given.topics ?? [],
     schedules: given.schedules ?? [],
   })
@@ -244,7 +245,7 @@ test.each([
   const known = { nowMs: NOW, workers: [], minutes: [{ at: NOW - 2 * MINUTE, points }] }
   const stats = points.map(({ queue }) => ({ queue, paused: false, counts: NONE, oldestReadyMs: null }))
   const queues = queueRows({ ...known, queues: stats, policies: [], growth: () => null })
-  const findings = deriveFindings({ ...known, queues, leasedBy: () => 0, topics: [], schedules: [] })
+  const findings = deriveFindings({ ...known, queues, pausedKeys: [], leasedBy: () => 0, topics: [], schedules: [] })
   expect(findings.map(({ subject, text }) => `${subject} ${text.split(' in the last')[0]}`)).toEqual(expected)
 })
 

@@ -2,7 +2,7 @@
 import { connect, type DashboardOptions, defineJob, type Holdfast, handle } from 'holdfast'
 import type { Locator } from 'playwright-core'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
-import type { QueueDetail, QueueKeys } from '#dist/src/dashboard/api.js'
+import type { Overview, QueueDetail, QueueKeys } from '#dist/src/dashboard/api.js'
 import type { Job, Jobs } from '#dist/src/dashboard/job-api.js'
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
@@ -113,6 +113,16 @@ test('redacts a concurrency key that is redacted for one job type of the queue',
   expect((await get<QueueKeys>('queues/api/keys')).keys).toMatchObject([
     { key: '***', isRedacted: true, running: 1, pause: { reason: '*** has no token' } },
   ])
+})
+
+test('the overview redacts a paused key, and hides it from users of other queues', async () => {
+  await enqueueFor(['secret'])
+  await hf.pause('api', { key: 'secret', reason: 'secret has no token' })
+  const findingsFor = async (options: DashboardOptions) => (await apiClient(options).get<Overview>('overview')).verdicts
+  expect(await findingsFor({ redact: (value, { type }) => (type === 'sync' ? '***' : value) })).toMatchObject([
+    { text: expect.stringMatching(/^key \*\*\* has been paused .*“\*\*\* has no token”/) },
+  ])
+  expect(await findingsFor({ authorize: () => ({ queues: ['search'] }) })).toEqual([])
 })
 
 test('finds jobs by their debounce key, and redacts that key', async () => {

@@ -48,7 +48,7 @@ describe('the page', () => {
     expect(page).toContain('<base href="/admin/jobs/">')
     const timeless = (text: string): string => text.replace(/\d{13}/, '')
     const overview = await (await handler(at('/admin/jobs'))).text()
-    expect(timeless(overview)).toBe(timeless(page).replace('"api/queues/mail"', '"api/overview?hours=1"'))
+    expect(timeless(overview)).toBe(timeless(page).replace('"api/queues/mail"', '"api/overview?hours=auto"'))
     const names = [...page.matchAll(/(?:href|src)="(assets\/[^"]+)"/g)].map(([, name]) => name)
     expect(names.length).toBeGreaterThan(1)
     for (const name of names) {

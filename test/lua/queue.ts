@@ -331,6 +331,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_probe: [],
     queue_purge: ['a', 0, 100, 0, 0, 'qsw'],
     queue_register: [QUEUE],
+    key_paused: [10, ''],
     queue_restrictions: ['a', 'none'],
     queue_stats: [],
     queue_trim: [0, '', 0, 100],

@@ -32,7 +32,12 @@ export interface Fixture {
 /** Creates a fixture on a memory store. Fixtures with the same `name` share their store. */
 export function fixtureOn(backend: Backend): Fixture {
   const client = connectWith({ ...PLATFORM, backend, options: { logger: silent } })
-  const engine = { clock: systemClock, payloadBytesMax: 2 ** 20, backend: new BackendActor({ ...PLATFORM, backend }) }
+  const engine = {
+    clock: systemClock,
+    payloadBytesMax: 2 ** 20,
+    warn: () => {},
+    backend: new BackendActor({ ...PLATFORM, backend }),
+  }
   return { client, source: dataSourceOf(client, engine), store: backend }
 }
 

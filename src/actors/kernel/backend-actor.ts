@@ -63,6 +63,8 @@ export interface BackendActorOptions extends Omit<StoreCallOptions, 'callDeadlin
   /** The time limit for a call, including its retries. */
   readonly callDeadlineMs?: number
   readonly meter?: MeterSwitch
+  /** Called before an enqueue is sent again, if an earlier try may have stored the jobs. */
+  readonly onEnqueueResent?: (jobs: readonly JobDefinition[]) => void
 }
 
 type Enqueue = Request<'job.enqueue'>
@@ -95,6 +97,7 @@ export class BackendActor {
   private readonly clock: Clock
   private readonly timers: Timers
   private readonly meter: MeterSwitch
+  private readonly onEnqueueResent: BackendActorOptions['onEnqueueResent']
   private readonly withdrawnClaims = new WeakSet<Claim>()
   private isClosed = false
 
@@ -103,6 +106,7 @@ export class BackendActor {
     this.clock = options.clock
     this.timers = options.timers
     this.meter = options.meter ?? { on: null }
+    this.onEnqueueResent = options.onEnqueueResent
     this.deadlineMs = options.callDeadlineMs ?? DEFAULTS.callDeadlineMs
     this.caller = new StoreCaller({ ...options, callDeadlineMs: this.deadlineMs })
     this.deadlines = new Deadlines(options.clock, options.timers)
@@ -120,6 +124,10 @@ export class BackendActor {
   /** `flags` are added to every request. */
   private enqueueMerger(inFlightMax = ENQUEUES_IN_FLIGHT, flags?: Omit<Enqueue, 'jobs'>): Merger<Enqueue, Enqueued> {
     const { limits } = this.backend
+    const revise = (request: Enqueue, mayBeDone: boolean): Enqueue => {
+      if (mayBeDone) this.onEnqueueResent?.(request.jobs)
+      return markResend(request, mayBeDone)
+    }
     return new Merger({
       inFlightMax,
       sizeMax: limits.enqueueJobs,
@@ -132,7 +140,7 @@ export class BackendActor {
           'job.enqueue',
           flags ? { ...request, ...flags } : request,
           this.remainingMs(deadlineAt),
-          markResend,
+          revise,
         ),
       defer: (run) => this.timers.defer(run),
       timeout: this.timeoutFor('job.enqueue'),

@@ -62,6 +62,11 @@ export interface KeyQuery {
   readonly queue: string
   /** Returns exactly these keys, in this order, even if they are idle. Null lists the keys page by page. */
   readonly keys: readonly string[] | null
+  /**
+   * Lists only paused keys, so the store examines no jobs if there are none. `limit` then bounds the keys with an
+   * override or a pause that the store checks, and a page can be empty even though it has a cursor.
+   */
+  readonly onlyPaused?: true
   readonly limit: number
   /** The opaque cursor from the previous reply. Null starts at the first key. */
   readonly cursor: string | null

@@ -154,7 +154,8 @@ export interface QueueUsage {
   readonly fullKeys: readonly string[]
   /**
    * The number of queued jobs that Holdfast has set aside so that other jobs can run. A job is set aside when its
-   * concurrency key is paused or at a limit, or when a worker has no handler for it.
+   * concurrency key is paused or at a limit, or when a worker has no handler for it. For a fair queue, use `keys()`
+   * instead, because this count omits its blocked jobs.
    */
   readonly parked: number
   /**

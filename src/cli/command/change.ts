@@ -5,6 +5,7 @@ import { defined, durationFlag, instantFlag, nameFlag, statesFlag, textFlag, Usa
 import { findQueue, warnOfCaseTypo } from '../input/find-queue.ts'
 import { readJson, replacementInput } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
+import { lineLogger } from '../output/line-logger.ts'
 import { showNumber } from '../output/text.ts'
 
 const CANCEL_LINES = {
@@ -60,7 +61,8 @@ export const replayCommand: Command = {
     if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
     const input = inputJson === undefined ? undefined : { value: await readJson(context, inputJson, '--input') }
     const options = defined({ queue: nameFlag(flags, 'queue'), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
-    const result = await withJob(context, async (store, replayOf) => {
+    // The library warns about resuming after a hook. That warning must be shown whatever HOLDFAST_LOG is.
+    const result = await withJob({ ...context, logger: lineLogger(context.warn) }, async (store, replayOf) => {
       const inputOverride = input && { input: await replacementInput(store, replayOf, input.value) }
       await warnOfCaseTypo(context, store, options.queue)
       const { state, replayedAs } = (await store.explain(replayOf)) ?? {}

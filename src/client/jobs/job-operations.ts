@@ -9,6 +9,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
 import { parseFlag, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
+import type { Warn } from '../../core/telemetry.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest, JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
@@ -20,6 +21,7 @@ import { relativesOf } from '../dependencies/relatives.ts'
 import { replayWithChildren } from '../dependencies/replay-children.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
 import { placeReplays } from '../dependencies/replay-positions.ts'
+import { warnOfResumeAfterHook } from '../hooks/resume-warning.ts'
 import type { OutputReader } from '../live-output/output-reader.ts'
 import type { ProgressFeeds } from '../results/progress-feed.ts'
 import { notFound } from '../results/result-outcome.ts'
@@ -41,6 +43,7 @@ export interface JobOperationsContext extends EnqueueManyContext {
   readonly feeds: ProgressFeeds
   readonly outputs: OutputReader
   readonly clock: Clock
+  readonly warn: Warn
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
@@ -213,6 +216,7 @@ export class JobOperations {
     const steps = await inheritedSteps(id, options, { backend, payloadBytesMax: definition.payloadBytesMax })
     const replay = await buildReplay(source, options, this.#context)
     const rootReplay = { ...replay, ...steps, ...(isOnce && { id: sharedReplayId(source) }) }
+    warnOfResumeAfterHook(source, rootReplay, this.#context.warn)
     if (withChildren) return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, allowMissing))
     return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)
   }

@@ -12,12 +12,13 @@ import type { ReplayedOnce, ReplayOnceOptions } from '../../dashboard/server/dat
 import type { Engine } from '../../worker/engine.ts'
 import { readJobs } from '../dependencies/relatives.ts'
 import { retainParents } from '../dependencies/replay-parents.ts'
+import { warnOfResumeAfterHook } from '../hooks/resume-warning.ts'
 import { inheritedSteps } from '../steps/replay-steps.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { buildReplay } from './replay.ts'
 
-type Context = Pick<Engine, 'backend' | 'clock' | 'payloadBytesMax'>
+type Context = Pick<Engine, 'backend' | 'clock' | 'payloadBytesMax' | 'warn'>
 
 /** The batch is small because job records include their inputs and outputs. */
 const BATCH_SIZE = 50
@@ -67,7 +68,7 @@ async function skipEarlierReplays(
 async function planReplay(
   source: StoredJob | undefined,
   { mark, askedAt, runAt, index, ...options }: ReplayOnceOptions & { readonly index: number },
-  { backend, clock, payloadBytesMax }: Context,
+  { backend, clock, payloadBytesMax, warn }: Context,
 ): Promise<PlannedReplay> {
   if (source === undefined) return 'gone'
   if (!isTerminal(source.state)) return 'open'
@@ -76,7 +77,9 @@ async function planReplay(
   const definition = { payloadBytesMax, ulid: () => replayUlid(source, usesSharedMark ? SHARED_SALT : mark) }
   const replayOptions = { ...options, ...(startAt !== null && { runAt: startAt }) }
   const job = await buildReplay(source, replayOptions, { backend, clock, definition })
-  return { ...job, ...(await inheritedSteps(source.id, options, { backend, payloadBytesMax })) }
+  const inherited = await inheritedSteps(source.id, options, { backend, payloadBytesMax })
+  warnOfResumeAfterHook(source, inherited, warn)
+  return { ...job, ...inherited }
 }
 
 /** Returns the ids of the replays that were dropped because another job holds their key. */

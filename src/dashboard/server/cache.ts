@@ -9,6 +9,7 @@ import type { DataSource } from './data-source.ts'
 import { OPERATIONS_QUEUE } from './jobs/job-access.ts'
 import { COUNT_MAX, ReadyHistory } from './overview/ready-history.ts'
 import type { buildCharts } from './overview/series-sum.ts'
+import { type PausedKeys, readPausedKeys } from './queues/paused-keys.ts'
 import type { CountedQueue } from './queues/queue-rows.ts'
 import { SharedQuery } from './shared-query.ts'
 
@@ -17,6 +18,7 @@ const REFRESH_MS = {
   workers: 5_000,
   running: 5_000,
   policies: 10_000,
+  pausedKeys: 10_000,
   series: 10_000,
   fullCount: 20_000,
 } as const
@@ -49,6 +51,7 @@ export class DashboardCache {
   readonly #source: DataSource
   readonly queues: SharedQuery<readonly CountedQueue[]>
   readonly policies: SharedQuery<readonly QueuePolicy[]>
+  readonly pausedKeys: SharedQuery<readonly PausedKeys[]>
   readonly workers: SharedQuery<readonly WorkerInfo[]>
   /** The newest running jobs, up to `RUNNING_MAX`. */
   readonly running: SharedQuery<readonly JobRecord[]>
@@ -78,6 +81,7 @@ export class DashboardCache {
     )
     this.#fullCount = query(() => this.#loadUncappedCounts(), REFRESH_MS.fullCount)
     this.policies = query(() => source.policies(), REFRESH_MS.policies)
+    this.pausedKeys = query(() => this.#loadPausedKeys(), REFRESH_MS.pausedKeys)
     this.workers = query(() => this.#loadWorkers(), REFRESH_MS.workers)
     this.running = query(
       async () => (await source.list({ state: 'running', limit: RUNNING_MAX })).jobs,
@@ -178,6 +182,13 @@ export class DashboardCache {
       .filter(({ queue }) => queue !== OPERATIONS_QUEUE)
       .map(({ queue, counts: { queued } }) => [queue, isCapped(queued) ? Number.POSITIVE_INFINITY : queued] as const)
     this.ready.add(this.now(), new Map(depths))
+  }
+
+  async #loadPausedKeys(): Promise<readonly PausedKeys[]> {
+    if (!this.#source.capabilities.rateLimits) return []
+    const [queues, topics] = await Promise.all([this.queues.latest(), this.topics.latest()])
+    const ordinaryQueues = queues.value.filter(({ queue }) => !topics.value.some(({ topic }) => topic === queue))
+    return readPausedKeys(this.#source, ordinaryQueues)
   }
 
   async #loadWorkers(): Promise<readonly WorkerInfo[]> {

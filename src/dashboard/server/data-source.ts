@@ -3,7 +3,15 @@
  * the client, so that the dashboard does not import the client.
  */
 import type { Capabilities } from '../../backends/capabilities.ts'
-import type { QueuePolicy, QueueStats, QueueUsage, SeriesBucket, SeriesEveryMs } from '../../backends/protocol/index.ts'
+import type {
+  KeyQuery,
+  QueuePolicy,
+  QueueStats,
+  QueueUsage,
+  Reply,
+  SeriesBucket,
+  SeriesEveryMs,
+} from '../../backends/protocol/index.ts'
 import type { AttemptRecord, JobDetail, JobId, JobRecord, JobState } from '../../core/job.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { JobPage, ListOptions, LogLine, ReplayOptions } from '../../definitions/job-requests.ts'
@@ -117,6 +125,8 @@ export interface DataSource extends ClientMethods {
   stats(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
   /** Returns null if the store does not support limits. */
   usage(queue: string): Promise<QueueUsage | null>
+  /** Returns the paused keys among the next `limit` keys that have an override or a pause. */
+  pausedKeys(query: Pick<KeyQuery, 'queue' | 'limit' | 'cursor'>): Promise<Reply<'key.list'>>
   /** Returns the publish time of the first event after each position, or null if there is no such event. */
   publishedAfter(
     positions: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],

@@ -18,6 +18,7 @@ const GROWTH_MIN = 0.05
 
 const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextStep: string]>> = {
   paused: ['paused', 'No jobs start while the queue is paused.'],
+  key_paused: ['key paused', 'Jobs with a paused key start after the key is resumed.'],
   no_worker: ['no live worker', 'Start a worker for this queue.'],
   no_handler: ['missing handler', 'Deploy a worker that has the handler.'],
   crowded_out: ['no free slots', 'Raise the concurrency of the workers, or give this queue its own workers.'],

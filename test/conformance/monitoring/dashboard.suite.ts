@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { Overview, QueueKeys, Queues } from '#dist/src/dashboard/api.js'
 import type { JobGraph } from '#dist/src/dashboard/graph-api.js'
 import { eventually } from '../../support/event.ts'
+import { changeKeys, fill, QUEUE, setPolicy, startAll } from '../../support/keys.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const send = defineJob<{ isBad: boolean }>('send', { queue: 'mail' })
@@ -32,6 +33,25 @@ export function dashboardSuite({ harness, capabilities }: SuiteContext): void {
         { key: 'b', waiting: 2, blockedBy: null },
         { key: 'a', waiting: 1, blockedBy: 'paused' },
       ])
+    })
+
+    it.each([true, false])('reports paused keys with a backlog, and counts blocked jobs (fair: %s)', async (fair) => {
+      const hf = await harness().connect()
+      const raw = await harness().raw()
+      const get = async <T>(path: string) =>
+        (await (await hf.dashboard()(new Request(`http://localhost/api/${path}`))).json()) as T
+      await setPolicy(raw, { fair, maxPerKey: 1 })
+      // The keys with overrides fill more than one page.
+      await changeKeys(raw, ...Array.from({ length: 510 }, (_, index) => ({ key: `plan ${index}`, weight: 2 })))
+      await changeKeys(raw, ...['acme', 'umbrella', 'idle'].map((key) => ({ key, paused: true })))
+      await fill(raw, { acme: 2, umbrella: 3, busy: 5 })
+      await startAll(raw)
+      const { verdicts } = await get<Overview>('overview')
+      expect(verdicts.filter(({ kind }) => kind === 'key_paused')).toMatchObject([
+        { subject: QUEUE, text: expect.stringMatching(/^keys umbrella, acme are paused; 5 jobs ready/) },
+      ])
+      await changeKeys(raw, ...Array.from({ length: 510 }, (_, index) => ({ key: `plan ${index}`, weight: null })))
+      expect((await get<QueueKeys>(`queues/${QUEUE}/keys`)).blocked).toEqual({ count: 9, isMore: false })
     })
 
     it('counts the children of a job that also has a hook, and finds no live output', async () => {

@@ -54,6 +54,22 @@ export function subJobExplainSuite({ harness }: SuiteContext): void {
       )
     })
 
+    it('counts finished calls as steps', async () => {
+      const hf = await harness().connect()
+      const { id } = await hf.enqueue(caller, null)
+      const options = calling(async (ctx) => {
+        await ctx.step('plan', () => 1)
+        await ctx.invoke('one', double, 1)
+        await ctx.invokeMany('many', double, [1, 2])
+        await ctx.invoke('open', double, 1, UNSERVED)
+      })
+      await hf.runUntilEmpty(options)
+      expect(await hf.explain(id)).toMatchObject({
+        steps: { done: 3 },
+        summary: expect.stringContaining('3 steps done'),
+      })
+    })
+
     it('names the sub-job that dead-lettered its caller, and a replay that works', async () => {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(caller, null)

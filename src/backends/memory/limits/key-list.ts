@@ -12,11 +12,13 @@ const CURSOR_PREFIX = 'k.'
 /** The number of jobs outside the key index that one call examines. */
 const SCAN_MAX = KEY_WAITING_MAX
 
-export function listKeys(
-  queue: Queue | undefined,
-  query: KeyQuery,
-  { running, now }: { readonly running: readonly JobRow[]; readonly now: number },
-): Reply<'key.list'> {
+interface StoreState {
+  readonly running: readonly JobRow[]
+  readonly now: number
+}
+
+export function listKeys(queue: Queue | undefined, query: KeyQuery, { running, now }: StoreState): Reply<'key.list'> {
+  if (query.onlyPaused === true) return listPausedKeys(queue, query, { running, now })
   const { index, keys: limits } = queue?.limiter ?? new Limiter(NO_LIMITS)
   const runningByKey = countRunning(running.filter(({ definition }) => definition.queue === query.queue)).keys
   const scanned = queue?.unindexedRows(SCAN_MAX + 1) ?? []
@@ -42,10 +44,23 @@ export function listKeys(
   const after = parseCursor(query.cursor)
   const indexed = [...index.keys()].filter((key) => key > after && index.firstOf(key, null) !== undefined)
   const allKeys = new Set([...indexed, ...unindexed.keys(), ...runningByKey.keys(), ...limits.configuredKeys(now)])
-  const remaining = [...allKeys].filter((key) => key > after).sort()
-  const page = remaining.slice(0, query.limit)
-  const cursor = remaining.length > page.length ? `${CURSOR_PREFIX}${page.at(-1)}` : null
+  const { page, cursor } = pageOf(allKeys, query)
   return { keys: page.map(usageOf), cursor, isPartial }
+}
+
+function listPausedKeys(queue: Queue | undefined, query: KeyQuery, state: StoreState): Reply<'key.list'> {
+  const { keys: limits } = queue?.limiter ?? new Limiter(NO_LIMITS)
+  const { page, cursor } = pageOf(limits.configuredKeys(state.now), query)
+  const keys = page.filter((key) => limits.settingsOf(key, state.now).pause !== null)
+  if (keys.length === 0) return { keys: [], cursor, isPartial: false }
+  return { ...listKeys(queue, { queue: query.queue, keys, limit: keys.length, cursor: null }, state), cursor }
+}
+
+function pageOf(keys: Iterable<string>, { cursor, limit }: KeyQuery) {
+  const after = parseCursor(cursor)
+  const remaining = [...keys].filter((key) => key > after).sort()
+  const page = remaining.slice(0, limit)
+  return { page, cursor: remaining.length > page.length ? `${CURSOR_PREFIX}${page.at(-1)}` : null }
 }
 
 function parseCursor(cursor: string | null): string {

@@ -35,6 +35,11 @@ const changeArguments = (change: KeyChange): readonly string[] => [
 export async function listKeys(session: RedisSession, request: Request<'key.list'>): Promise<Reply<'key.list'>> {
   const { queue, keys: requestedKeys, limit } = request
   await session.detectTopic(queue)
+  if (request.onlyPaused === true) {
+    const [next, paused] = listOf(await session.run('key_paused', queue, [limit, checkedCursor(request.cursor)]))
+    const usage = await listKeys(session, { queue, keys: listOf(paused).map(textOf), limit, cursor: null })
+    return { ...usage, cursor: textOf(next) || null }
+  }
   const keys: KeyUsage[] = []
   let isPartial = false
   const readPage = async (count: number, after: string, names: readonly string[]): Promise<string> => {

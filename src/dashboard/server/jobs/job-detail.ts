@@ -49,6 +49,7 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     hasOutput,
     hasLiveOutput,
     hasRelatives: [calls[0], job.invokedBy, job.hookOf, explanation.hookJob, parents[0], children].some(Boolean),
+    hasTriggeredHook: explanation.hookJob !== undefined,
     openCalls: calls.filter(({ outcome }) => outcome === 'open').map(({ name }) => name),
   }
   return hideRelatives(reply, ctx.access)

@@ -3,7 +3,7 @@
  * schedules.
  */
 
-import type { SeriesBucket } from '../../../backends/protocol/index.ts'
+import type { Pause, SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn } from '../../../core/series.ts'
 import { formatDuration } from '../../../explain/wording.ts'
 import type { WorkerInfo } from '../../../worker/worker-list.ts'
@@ -12,6 +12,7 @@ import { formatNumber } from '../../format-number.ts'
 import { isOverdue, partitionHealth } from '../../health.ts'
 import type { Count } from '../../job-api.ts'
 import type { Schedules, Topics } from '../cache.ts'
+import { countWaiting, type PausedKeys } from '../queues/paused-keys.ts'
 import { isAcceptingJobs } from '../queues/queue-rows.ts'
 import { byQueue, failedCount, finishedCount, sumBuckets, sumByType } from './series-sum.ts'
 
@@ -23,6 +24,7 @@ export interface FindingInputs {
   readonly leasedBy: (worker: WorkerInfo) => number
   /** One bucket per minute for the last hour. */
   readonly minutes: readonly SeriesBucket[]
+  readonly pausedKeys: readonly PausedKeys[]
   readonly topics: Topics
   readonly schedules: Schedules
 }
@@ -34,7 +36,7 @@ const GROWING = { jobs: 100, perSecond: 0.2, oldestMs: 60_000 } as const
 const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
 const SKIPPED_RECENTLY_MS = 3_600_000
 
-const TYPES_SHOWN = 3
+const NAMES_SHOWN = 3
 
 /** Among findings of the same level, a higher `weight` (usually the number of affected jobs) is listed first. */
 type WeightedFinding = Finding & { readonly weight: number }
@@ -49,6 +51,7 @@ export function deriveFindings(inputs: FindingInputs): readonly Finding[] {
     ...(acrossQueues.length > 0
       ? acrossQueues
       : inputs.queues.flatMap((row) => deadLetterFindings(row, series.get(row.queue) ?? [], inputs.nowMs))),
+    ...inputs.pausedKeys.flatMap((paused) => pausedKeyFindings(paused, inputs.nowMs)),
     ...inputs.workers.flatMap((worker) => workerFindings(worker, inputs)),
     ...inputs.topics.flatMap(topicFindings),
     ...inputs.schedules.flatMap((schedule) => overdueSchedule(schedule, inputs)),
@@ -62,7 +65,9 @@ export function deriveFindings(inputs: FindingInputs): readonly Finding[] {
 
 const jobCount = ({ count, isMore }: Count): string =>
   `${formatNumber(count)}${isMore ? '+' : ''} ${count === 1 ? 'job' : 'jobs'}`
-const backlogText = ({ ready, oldestReadyMs }: QueueRow): string =>
+const nameList = (names: readonly string[]): string =>
+  names.slice(0, NAMES_SHOWN).join(', ') + (names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '')
+const backlogText = ({ ready, oldestReadyMs }: Pick<QueueRow, 'ready' | 'oldestReadyMs'>): string =>
   `${jobCount(ready)} ready, oldest ${formatDuration(oldestReadyMs ?? 0)}`
 const linkAction = (label: string, to: string) => ({ kind: 'open', label, to }) as const
 const viewQueue = (queue: string) => linkAction('View queue', `/queues/${encodeURIComponent(queue)}`)
@@ -95,16 +100,35 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
   ]
 }
 
+function pauseText(pause: Pause | null | undefined, nowMs: number): string {
+  if (pause == null) return 'paused'
+  const by = pause.by ? ` by ${pause.by}` : ''
+  const reason = pause.reason ? `: “${pause.reason}”` : ''
+  const end = pause.until === undefined ? '' : `; resumes in ${formatDuration(Math.max(0, pause.until - nowMs))}`
+  return `paused for ${formatDuration(nowMs - pause.since)}${by}${reason}${end}`
+}
+
+const pauseLevel = (oldestReadyMs: number | null): Finding['level'] =>
+  (oldestReadyMs ?? 0) >= PAUSED_LONG_MS ? 'bad' : 'warn'
+
+function pausedKeyFindings({ queue, keys, isPartial }: PausedKeys, nowMs: number): readonly WeightedFinding[] {
+  const [first] = keys
+  if (first === undefined) return []
+  const ready = countWaiting(keys, isPartial)
+  const oldestReadyMs = Math.max(...keys.map((usage) => usage.oldestReadyMs ?? 0))
+  const status =
+    keys.length === 1
+      ? `key ${first.key} has been ${pauseText(first.pause, nowMs)}`
+      : `keys ${nameList(keys.map(({ key }) => key))} are paused`
+  const text = `${status}; ${backlogText({ ready, oldestReadyMs })}`
+  const level = pauseLevel(oldestReadyMs)
+  return [{ level, kind: 'key_paused', subject: queue, weight: ready.count, text, acts: [viewQueue(queue)] }]
+}
+
 function pausedFinding(row: QueueRow, nowMs: number): WeightedFinding {
   const { queue, policy, ready, oldestReadyMs } = row
-  const { pause } = policy
-  const oldestMs = oldestReadyMs ?? 0
-  const since = pause === undefined ? '' : ` for ${formatDuration(nowMs - pause.since)}`
-  const by = pause?.by ? ` by ${pause.by}` : ''
-  const reason = pause?.reason ? `: “${pause.reason}”` : ''
-  const end = pause?.until === undefined ? '' : `; resumes in ${formatDuration(Math.max(0, pause.until - nowMs))}`
-  const level = oldestMs >= PAUSED_LONG_MS ? 'bad' : 'warn'
-  const text = `paused${since}${by}${reason}${end}; ${backlogText(row)}`
+  const level = pauseLevel(oldestReadyMs)
+  const text = `${pauseText(policy.pause, nowMs)}; ${backlogText(row)}`
   const acts: Finding['acts'] = [{ kind: 'resume', queue }, viewQueue(queue)]
   return { level, kind: 'paused', subject: queue, weight: ready.count, text, acts }
 }
@@ -155,9 +179,7 @@ function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInput
     .filter((each) => !active.some(({ types }) => types.includes(each.type)))
     .map(({ type }) => type)
   if (unhandled.length === 0) return []
-  const more = unhandled.length > TYPES_SHOWN ? ` and ${unhandled.length - TYPES_SHOWN} more` : ''
-  const typeList = `${unhandled.slice(0, TYPES_SHOWN).join(', ')}${more}`
-  const text = `no live worker has a handler for ${typeList}, which ran in the last hour; ${jobCount(ready)} ready`
+  const text = `no live worker has a handler for ${nameList(unhandled)}, which ran in the last hour; ${jobCount(ready)} ready`
   return [{ level: 'bad', kind: 'no_handler', subject: queue, weight: ready.count, text, acts: workerActions(queue) }]
 }
 

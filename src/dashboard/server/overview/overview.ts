@@ -8,18 +8,46 @@ import { showCauses } from '../dead-letters/cause-scan.ts'
 import { redactRecord, toJobRow } from '../jobs/job-view.ts'
 import { resumeOperations } from '../operations/operations.ts'
 import { CHART_HOURS } from '../preload.ts'
-import { HOUR_MS, isShownTo, loadSnapshot } from '../queues/queue-routes.ts'
+import { HOUR_MS, isShownTo, loadPausedKeys, loadSnapshot } from '../queues/queue-routes.ts'
 import { isAcceptingJobs, queueRows, sumCounts, THROUGHPUT_WINDOW_MS } from '../queues/queue-rows.ts'
 import { deriveFindings } from './findings.ts'
-import { buildCharts, failedCount, intervalsTo, rounded, sumBuckets, sumByType } from './series-sum.ts'
+import { buildCharts, failedCount, fromFirstData, intervalsTo, rounded, sumBuckets, sumByType } from './series-sum.ts'
 
 const FINDINGS_MAX = 50
 const TOP_LIST_SIZE = 5
 
-function parseHours(query: URLSearchParams): number {
+function parseHours(query: URLSearchParams): number | 'auto' {
+  if (query.get('hours') === 'auto') return 'auto'
   const hours = Number(query.get('hours') || 1)
   if (CHART_HOURS.includes(hours)) return hours
-  throw invalidArgument('hours', `expected one of ${CHART_HOURS.join(', ')}`)
+  throw invalidArgument('hours', `expected one of auto, ${CHART_HOURS.join(', ')}`)
+}
+
+const chartIntervals = (nowMs: number, spanMs: number) =>
+  intervalsTo(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
+
+/** Returns the shortest range in which an attempt has finished, or an hour if there is no such range. */
+async function shortestSpanWithData(cache: DashboardCache): Promise<number> {
+  for (const spanMs of CHART_HOURS.map((hours) => hours * HOUR_MS)) {
+    const newest = (await cache.series(spanMs)).at(-1)
+    if (newest !== undefined && newest.at >= chartIntervals(cache.now(), spanMs).from) return spanMs
+  }
+  return HOUR_MS
+}
+
+async function loadCharts(cache: DashboardCache, { query, access }: RouteContext): Promise<Overview['charts']> {
+  const hours = parseHours(query)
+  const spanMs = hours === 'auto' ? await shortestSpanWithData(cache) : hours * HOUR_MS
+  // Counting the queues adds a sample to the ready chart.
+  const [buckets] = await Promise.all([cache.series(spanMs), cache.queues.latest()])
+  const nowMs = cache.now()
+  const steps = chartIntervals(nowMs, spanMs)
+  const isShown = (queue: string): boolean => isShownTo(access, queue)
+  const attempts = cache.memoizedCharts(buckets, JSON.stringify([steps.from, access.queues]), () =>
+    buildCharts({ buckets, steps, knownFrom: buckets[0]?.at ?? null, matches: ({ queue }) => isShown(queue) }, nowMs),
+  )
+  const charts = { ...attempts, ready: cache.ready.chart(steps, isShown) }
+  return hours === 'auto' ? fromFirstData(charts) : charts
 }
 
 /** Returns the top errors, new ones first. If the scan fails, the overview is returned without them. */
@@ -32,11 +60,10 @@ async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
 }
 
 async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<Overview> {
-  const { access, query, redact } = ctx
-  const spanMs = parseHours(query) * HOUR_MS
-  const [snapshot, buckets, topics, schedules] = await Promise.all([
+  const { access, redact } = ctx
+  const [snapshot, charts, topics, schedules] = await Promise.all([
     loadSnapshot(cache, access),
-    cache.series(spanMs),
+    loadCharts(cache, ctx),
     cache.topics.latest(),
     cache.schedules.latest(),
   ])
@@ -53,17 +80,13 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
     minutes,
     leasedBy: (worker) =>
       hasAllRunning ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running,
+    pausedKeys: await loadPausedKeys(cache, ctx, snapshot),
     topics: topics.value.filter(({ topic }) => isShown({ queue: topic })),
     schedules: schedules.value.filter(isShown),
   })
   const recentTotals = sumBuckets(minutes.filter(({ at }) => at >= nowMs - THROUGHPUT_WINDOW_MS))
   const perSecond = (count: number): number => rounded((count * 1_000) / THROUGHPUT_WINDOW_MS)
   const activeWorkers = workers.filter(isAcceptingJobs)
-  const steps = intervalsTo(nowMs, spanMs > HOUR_MS ? 600_000 : 60_000, spanMs)
-  const chartCacheKey = JSON.stringify([steps.from, access.queues])
-  const charts = cache.memoizedCharts(buckets, chartCacheKey, () =>
-    buildCharts({ buckets, steps, knownFrom: buckets[0]?.at ?? null, matches: isShown }, nowMs),
-  )
   return {
     nowMs,
     lookedAt,
@@ -79,10 +102,7 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
       failed: perSecond(failedCount(recentTotals)),
     },
     waitP95Ms: quantileIn(recentTotals, 'wait', 0.95),
-    charts: {
-      ...charts,
-      ready: cache.ready.chart(steps, (queue) => isShown({ queue })),
-    },
+    charts,
     // The size covers all queues. The page does not wait for it, because a table lock can delay the query.
     storeBytes: access.queues === null ? (cache.storeBytes.peek()?.value ?? null) : null,
     releases: cache.releases,

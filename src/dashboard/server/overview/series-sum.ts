@@ -115,3 +115,24 @@ export function sumByType(buckets: readonly SeriesBucket[]): readonly SeriesPoin
 }
 
 export const rounded = (value: number): number => Number(value.toPrecision(4))
+
+/** A line needs two points. */
+const POINTS_MIN = 2
+
+/** Drops the leading intervals in which no chart has data. The charts must have the same intervals. */
+export function fromFirstData<Name extends string>(charts: Readonly<Record<Name, Chart>>): Record<Name, Chart> {
+  const starts = Object.values<Chart>(charts)
+    .flatMap(({ lines }) => lines)
+    .flatMap(({ values }) => {
+      const first = values.findIndex((value) => value !== null)
+      return first === -1 ? [] : [Math.min(first, values.length - POINTS_MIN)]
+    })
+  const start = starts.length === 0 ? 0 : Math.min(...starts)
+  const trim = ({ from, everyMs, lines }: Chart): Chart => ({
+    from: from + start * everyMs,
+    everyMs,
+    lines: lines.map(({ name, values }) => ({ name, values: values.slice(start) })),
+  })
+  const entries = Object.entries<Chart>(charts).map(([name, chart]) => [name, trim(chart)])
+  return Object.fromEntries(entries) as Record<Name, Chart>
+}

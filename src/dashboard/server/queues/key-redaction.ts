@@ -2,7 +2,9 @@
  * Redacts concurrency keys that are shown without a job. `redact` may depend on the job type, but a key belongs to a
  * queue. A key is therefore redacted if `redact` changes it for any job type that is known in the queue.
  */
+import type { KeyUsage } from '../../../backends/protocol/index.ts'
 import type { RouteContext } from '../context.ts'
+import type { DataSource } from '../data-source.ts'
 import { HIDDEN, redactKey } from '../jobs/job-view.ts'
 import { byQueue, sumByType } from '../overview/series-sum.ts'
 import { sharedPage } from '../shared-pages.ts'
@@ -10,15 +12,25 @@ import type { Snapshot } from './queue-rows.ts'
 
 const NEWEST_JOBS = 100
 
-export async function keyRedactor(
-  { source, redact }: RouteContext,
-  queue: string,
-  { workers, minutes }: Snapshot,
-): Promise<(key: string) => string> {
-  const storedTypes = await sharedPage(source, `types ${queue}`, async () => {
+export const readStoredTypes = (source: DataSource, queue: string): Promise<readonly string[]> =>
+  sharedPage(source, `types ${queue}`, async () => {
     const { jobs } = await source.list({ queue, limit: NEWEST_JOBS })
     return jobs.map(({ type }) => type)
   })
+
+export async function keyRedactor(
+  { source, redact }: RouteContext,
+  queue: string,
+  snapshot: Snapshot,
+): Promise<(key: string) => string> {
+  return redactorFor({ queue, storedTypes: await readStoredTypes(source, queue) }, redact, snapshot)
+}
+
+export function redactorFor(
+  { queue, storedTypes }: { readonly queue: string; readonly storedTypes: readonly string[] },
+  redact: RouteContext['redact'],
+  { workers, minutes }: Snapshot,
+): (key: string) => string {
   const types = new Set([
     ...storedTypes,
     ...workers.filter(({ queues }) => queues.includes(queue)).flatMap((worker) => worker.types),
@@ -32,4 +44,11 @@ export async function keyRedactor(
     // If the types mask a key differently, one mask could reveal the part that another hides.
     return maskedKeys.size > 1 ? HIDDEN : ([...maskedKeys][0] ?? key)
   }
+}
+
+/** The reason for a pause often names the key. */
+export function redactKeyUsage<Usage extends KeyUsage>(usage: Usage, redactedKey: string): Usage {
+  const { key, pause } = usage
+  const reason = pause?.reason?.replaceAll(key, () => redactedKey) ?? null
+  return { ...usage, key: redactedKey, pause: pause && { ...pause, reason } }
 }

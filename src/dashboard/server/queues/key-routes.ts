@@ -10,7 +10,8 @@ import type { DataSource } from '../data-source.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { requireAbility } from '../jobs/job-access.ts'
 import { SharedQuery } from '../shared-query.ts'
-import { keyRedactor } from './key-redaction.ts'
+import { keyRedactor, redactKeyUsage } from './key-redaction.ts'
+import { countWaiting } from './paused-keys.ts'
 import { loadSnapshot, requireVisibleQueue } from './queue-routes.ts'
 
 const KEYS_READ_MAX = 500
@@ -22,10 +23,8 @@ const EVERY_MS = 4_000
 const CACHED_QUEUES_MAX = 100
 const BODY_FIELDS = new Set(['requestId', 'key', 'paused', 'reason', 'forMs'])
 
-interface BusiestKeys {
+interface BusiestKeys extends Pick<QueueKeys, 'blocked' | 'read' | 'isPartial'> {
   readonly keys: readonly KeyInfo[]
-  readonly read: number
-  readonly isPartial: boolean
 }
 
 export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator): Routes {
@@ -40,10 +39,10 @@ export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator):
   return {
     'GET queues/:queue/keys': async (ctx): Promise<QueueKeys> => {
       const queue = requireVisibleQueue(ctx)
-      const { keys, read, isPartial } = (await queryForQueue(ctx.source, queue).latest()).value
-      if (keys.length === 0) return { nowMs: cache.now(), keys: [], read, isPartial }
+      const { keys, ...totals } = (await queryForQueue(ctx.source, queue).latest()).value
+      if (keys.length === 0) return { nowMs: cache.now(), keys: [], ...totals }
       const redact = await keyRedactor(ctx, queue, await loadSnapshot(cache, ctx.access))
-      return { nowMs: cache.now(), keys: keys.map((info) => toKeyRow(info, redact(info.key))), read, isPartial }
+      return { nowMs: cache.now(), keys: keys.map((info) => toKeyRow(info, redact(info.key))), ...totals }
     },
     'POST queues/:queue/keys': async (ctx) => {
       const queue = requireVisibleQueue(ctx)
@@ -52,6 +51,7 @@ export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator):
       const key = parseKey(ctx.body?.key)
       await requests.once(ctx, ['key', queue, key], () => updateKey(ctx, queue, key))
       queries.get(queue)?.invalidate()
+      cache.pausedKeys.invalidate()
       return { nowMs: cache.now(), outcome: 'done' }
     },
   }
@@ -68,25 +68,28 @@ async function readBusiest(source: DataSource, queue: string): Promise<BusiestKe
     cursor = page.cursor
     if (cursor === null) break
   }
+  isPartial ||= cursor !== null
   const sorted = [...keysByName.values()].sort(busiestFirst)
   // A paused key is listed even if it is not busy, so that users can resume it.
   const paused = sorted.slice(ROWS_MAX).filter(({ pause }) => pause !== null)
   return {
     keys: [...sorted.slice(0, ROWS_MAX), ...paused.slice(0, ROWS_MAX)],
+    blocked: countWaiting(
+      sorted.filter(({ blockedBy }) => blockedBy !== null),
+      isPartial,
+    ),
     read: keysByName.size,
-    isPartial: isPartial || cursor !== null,
+    isPartial,
   }
 }
 
 const busiestFirst = (a: KeyInfo, b: KeyInfo): number =>
   b.waiting + b.running - (a.waiting + a.running) || (a.key < b.key ? -1 : 1)
 
-function toKeyRow(info: KeyInfo, redactedKey: string): KeyRow {
-  const { key, pause } = info
-  if (redactedKey === key) return { ...info, isRedacted: false }
-  const reason = pause?.reason?.replaceAll(key, () => redactedKey) ?? null
-  return { ...info, key: redactedKey, isRedacted: true, pause: pause && { ...pause, reason } }
-}
+const toKeyRow = (info: KeyInfo, redactedKey: string): KeyRow => ({
+  ...redactKeyUsage(info, redactedKey),
+  isRedacted: redactedKey !== info.key,
+})
 
 async function updateKey({ source, access, audit, body }: RouteContext, queue: string, key: string): Promise<void> {
   const { paused, reason, forMs } = body ?? {}

@@ -15,11 +15,13 @@ import {
   byQueue,
   failedCount,
   finishedCount,
+  fromFirstData,
   intervalsTo,
   rounded,
   sumByType,
 } from '../overview/series-sum.ts'
 import { keyRedactor } from './key-redaction.ts'
+import { type PausedKeys, visiblePausedKeys } from './paused-keys.ts'
 import { queueRows, type Snapshot } from './queue-rows.ts'
 
 export const HOUR_MS = 3_600_000
@@ -49,6 +51,17 @@ export async function loadSnapshot(
   }
 }
 
+/** A failure must not fail the whole response: the database user may lack permission to read keys. */
+export const loadPausedKeys = (
+  cache: DashboardCache,
+  { redact }: RouteContext,
+  snapshot: Snapshot,
+): Promise<readonly PausedKeys[]> =>
+  cache.pausedKeys.latest().then(
+    ({ value }) => visiblePausedKeys(value, redact, snapshot),
+    () => [],
+  )
+
 /** Returns the workers that serve a visible queue, with hidden and internal queues removed from their lists. */
 const visibleWorkers = (workers: Snapshot['workers'], access: Access): Snapshot['workers'] =>
   workers
@@ -60,10 +73,10 @@ export const isShownTo = (access: Access, queue: string): boolean => !isInternal
 const BODY_FIELDS = new Set(['requestId', 'paused', 'reason', 'limits'])
 
 export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator): Routes => ({
-  'GET queues': async ({ access }): Promise<Queues> => {
-    const snapshot = await loadSnapshot(cache, access)
+  'GET queues': async (ctx): Promise<Queues> => {
+    const snapshot = await loadSnapshot(cache, ctx.access)
     const queues = queueRows(snapshot)
-    return { nowMs: snapshot.nowMs, queues, verdicts: await findingsAbout(queues, snapshot, cache) }
+    return { nowMs: snapshot.nowMs, queues, verdicts: await findingsAbout(queues, snapshot, cache, ctx) }
   },
   'GET queues/:queue': (ctx): Promise<QueueDetail> => showQueue(cache, ctx),
   'POST queues/:queue': async (ctx) => {
@@ -88,9 +101,15 @@ export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator
 })
 
 /** Applies the overview's rules to `queues`, so that the queue screens cannot contradict it. */
-async function findingsAbout(queues: readonly QueueRow[], snapshot: Snapshot, cache: DashboardCache) {
+async function findingsAbout(
+  queues: readonly QueueRow[],
+  snapshot: Snapshot,
+  cache: DashboardCache,
+  ctx: RouteContext,
+) {
   const topics = (await cache.topics.latest()).value.filter(({ topic }) => queues.some(({ queue }) => queue === topic))
-  return deriveFindings({ ...snapshot, queues, topics, schedules: [], leasedBy: () => 0 })
+  const pausedKeys = await loadPausedKeys(cache, ctx, snapshot)
+  return deriveFindings({ ...snapshot, queues, topics, pausedKeys, schedules: [], leasedBy: () => 0 })
 }
 
 export function requireVisibleQueue({ params: { queue = '' }, access }: RouteContext): string {
@@ -103,11 +122,12 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
   const [snapshot, usage] = await Promise.all([loadSnapshot(cache, ctx.access), ctx.source.usage(queue)])
   const { nowMs, minutes, workers } = snapshot
   const rows = queueRows(snapshot)
-  const findings = await findingsAbout(rows, snapshot, cache)
+  const findings = await findingsAbout(rows, snapshot, cache, ctx)
   const queueBuckets = byQueue(minutes).get(queue) ?? []
   const steps = intervalsTo(nowMs, 60_000, HOUR_MS)
   const isTopic = (await cache.topics.latest()).value.some(({ topic }) => topic === queue)
   const fullKeys = usage?.fullKeys.length ? usage.fullKeys.map(await keyRedactor(ctx, queue, snapshot)) : []
+  const { ended } = buildCharts({ buckets: queueBuckets, steps, knownFrom: minutes[0]?.at ?? null }, nowMs)
   return {
     nowMs,
     usage: usage && { ...usage, fullKeys },
@@ -123,7 +143,7 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
         failed: failedCount(numbers),
       }))
       .sort((a, b) => b.perSecond - a.perSecond),
-    chart: buildCharts({ buckets: queueBuckets, steps, knownFrom: minutes[0]?.at ?? null }, nowMs).ended,
+    chart: fromFirstData({ ended }).ended,
   }
 }
 

@@ -16,7 +16,7 @@ const STALE_AFTER_MS = 10_000
 
 /** The overview data that the banner and the navigation badges use. It shares its request with the overview screen. */
 export const useSummary = () =>
-  useResource<Overview>('overview?hours=1', { everyMs: SUMMARY_EVERY_MS, isDeferred: isBeforeFirstPaint.value }).data
+  useResource<Overview>('overview?hours=auto', { everyMs: SUMMARY_EVERY_MS, isDeferred: isBeforeFirstPaint.value }).data
 
 export function Freshness() {
   const summary = useSummary()

@@ -33,12 +33,10 @@ interface JobCardProps {
   readonly node: JobNode
   readonly caption: string | null
   readonly isCurrent: boolean
-  readonly isCaller: boolean
 }
 
-export function JobCard({ node, caption, isCurrent, isCaller }: JobCardProps) {
+export function JobCard({ node, caption, isCurrent }: JobCardProps) {
   const { id, type, status, startedAt, finishedAt, failure, hasMore } = node
-  const isSuspended = isCaller && status === 'scheduled'
   const content = (
     <>
       <Caption caption={caption} />
@@ -51,9 +49,9 @@ export function JobCard({ node, caption, isCurrent, isCaller }: JobCardProps) {
       </span>{' '}
       <span class="card-line">
         <StatusIcon status={status} />
-        <span class="label card-status">{isSuspended ? 'suspended' : statusLabel(status)}</span>{' '}
+        <span class="label card-status">{statusLabel(status)}</span>{' '}
         {startedAt !== null && finishedAt !== null && formatDuration(Math.max(0, finishedAt - startedAt))}
-        {startedAt !== null && (status === 'running' || isSuspended) && <Since at={startedAt} />}
+        {startedAt !== null && status === 'running' && <Since at={startedAt} />}
       </span>{' '}
       {failure !== null && (
         <span class="label card-failure" title={failure}>

@@ -112,10 +112,7 @@ function Graph({ graph }: { graph: JobGraph }) {
     openKey.value = null
   }
   const card = ({ node, caption, depth }: OutlineRow) => {
-    if (node.kind === 'job') {
-      const isCaller = edges.some(({ from, kind }) => from === node.key && kind === 'invoke')
-      return <JobCard node={node} caption={caption} isCurrent={depth === 0} isCaller={isCaller} />
-    }
+    if (node.kind === 'job') return <JobCard node={node} caption={caption} isCurrent={depth === 0} />
     const isOpen = node === openGroup
     return (
       <GroupCard

@@ -11,6 +11,7 @@ import { type Shortcuts, useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'
 import { TextField } from '../parts/form.tsx'
+import { Icon } from '../parts/icon.tsx'
 import { type Choice, Menu } from '../parts/menu.tsx'
 import { Text } from '../parts/text.tsx'
 import { showError, showToast } from '../parts/toast.tsx'
@@ -122,19 +123,42 @@ function parseJson(text: string): unknown {
   }
 }
 
-export const confirmReplayFrom = (id: JobId, fromStep: string): void =>
+const HookWarning = () => (
+  <p class="bar is-bad" role="alert">
+    <Icon name="warn" />
+    <span>
+      This job triggered a failure hook. If the hook undoes completed steps, such as a booking or a payment, the new job
+      will not repeat them. In that case, replay all steps instead.
+    </span>
+  </p>
+)
+
+const confirmResume = (id: JobId): void =>
+  openDialog({
+    title: 'Skip the completed steps?',
+    body: <HookWarning />,
+    label: 'Skip completed steps',
+    isDestructive: true,
+    run: () => replay(id, { resume: true }),
+  })
+
+export const confirmReplayFrom = ({ job: { id }, hasTriggeredHook }: Job, fromStep: string): void =>
   openDialog({
     title: 'Replay from this step?',
     body: (
-      <p>
-        This creates a new job that reuses the results of the steps before{' '}
-        <b>
-          <Text>{fromStep}</Text>
-        </b>
-        . That step and all later steps run again, including their side effects. The original job is unchanged.
-      </p>
+      <>
+        <p>
+          This creates a new job that reuses the results of the steps before{' '}
+          <b>
+            <Text>{fromStep}</Text>
+          </b>
+          . That step and all later steps run again, including their side effects. The original job is unchanged.
+        </p>
+        {hasTriggeredHook && <HookWarning />}
+      </>
     ),
     label: 'Replay from step',
+    isDestructive: hasTriggeredHook,
     run: () => replay(id, { fromStep }),
   })
 
@@ -179,18 +203,25 @@ const confirmWake = (id: JobId, wait: OpenWait): void =>
     run: () => retryNow(id),
   })
 
+/** A failed call has no result, but a resumed job reuses the results of its completed sub-jobs. */
+const hasReusableResults = ({ steps }: Job['explanation']): boolean =>
+  steps !== undefined && (steps.done > 0 || steps.failedSubJob !== undefined)
+
 /** The actions that apply only to jobs with steps. */
-function StepActions({ job: { job, explanation, openCalls } }: { job: Job }) {
+function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }: { job: Job }) {
   const { id, state } = job
-  const done = explanation.steps?.done ?? 0
   // Neither a signal nor waking the job ends a wait for sub-jobs.
   const waits = explanation.steps?.waits.filter(({ name }) => !openCalls.includes(name)) ?? []
   const [firstWait] = waits
   const awaitedSignal = waits.find((wait) => wait.signal !== null)?.signal ?? ''
-  const isResumable = (state === 'dlq' || state === 'cancelled') && done > 0
+  const isResumable =
+    (state === 'dlq' || state === 'cancelled') && hasReusableResults(explanation) && isAllowed('replay')
   return (
     <>
-      {isResumable && isAllowed('replay') && (
+      {isResumable && hasTriggeredHook && (
+        <ActionButton label="Replay remaining steps…" run={() => confirmResume(id)} />
+      )}
+      {isResumable && !hasTriggeredHook && (
         <ActionButton label="Replay remaining steps" kind="main" run={() => replay(id, { resume: true })} />
       )}
       {!isTerminal(state) && isAllowed('signal') && (
@@ -208,15 +239,17 @@ function StepActions({ job: { job, explanation, openCalls } }: { job: Job }) {
 }
 
 export function JobActions({ job: detail }: { job: Job }) {
-  const { job, explanation } = detail
+  const { job, explanation, hasTriggeredHook } = detail
   const { id, state } = job
-  const { waits = [], done = 0 } = explanation.steps ?? {}
+  const { waits = [], invoking = [] } = explanation.steps ?? {}
+  const isSuspended = waits.length + invoking.length > 0
+  const hasResults = hasReusableResults(explanation)
   const text = useSignal('')
   const isFinished = isTerminal(state)
   const can = {
     replay: isFinished && isAllowed('replay'),
     edit: isFinished && isAllowed('replay') && session.value?.inputs === true,
-    retry: (state === 'retry_wait' || (state === 'scheduled' && waits.length === 0)) && isAllowed('retry'),
+    retry: (state === 'retry_wait' || (state === 'scheduled' && !isSuspended)) && isAllowed('retry'),
     cancel: !isFinished && isAllowed('cancel'),
     remove: isFinished && isAllowed('remove'),
   }
@@ -235,8 +268,8 @@ export function JobActions({ job: detail }: { job: Job }) {
       {explanation.steps !== undefined && <StepActions job={detail} />}
       {can.replay && (
         <ActionButton
-          label={done > 0 ? 'Replay all steps' : 'Replay'}
-          kind={needsReplay && done === 0 ? 'main' : 'plain'}
+          label={hasResults ? 'Replay all steps' : 'Replay'}
+          kind={needsReplay && (!hasResults || hasTriggeredHook) ? 'main' : 'plain'}
           run={() => replay(id)}
         />
       )}

@@ -66,7 +66,8 @@ export function Step({ job, bar, onOpen }: { job: Job; bar: StepBar<StepRow>; on
   )
 }
 
-function StepDetails({ job: { job, explanation }, step }: { job: Job; step: StepRow }) {
+function StepDetails({ job: detail, step }: { job: Job; step: StepRow }) {
+  const { job, explanation } = detail
   const { name, kind, outcome, at, failure } = step
   const value = useSignal<StepValue | null>(null)
   const stepPath = `${jobApiPath(job.id)}/steps/${step.number}`
@@ -96,7 +97,7 @@ function StepDetails({ job: { job, explanation }, step }: { job: Job; step: Step
       <div class="step-acts">
         {canShowResult && value.value === null && <ActionButton label="Show result" run={loadResult} />}
         {isTerminal(job.state) && isAllowed('replay') && (
-          <ActionButton label="Replay from here…" run={() => confirmReplayFrom(job.id, name)} />
+          <ActionButton label="Replay from here…" run={() => confirmReplayFrom(detail, name)} />
         )}
         {signal !== null && isAllowed('signal') && (
           <ActionButton label="Send signal…" about={signal} run={() => promptSignal(job.id, signal)} />

@@ -28,6 +28,7 @@ const HEIGHT = 148
 const LABEL_GAP_PX = 15
 const LABEL_HALF_HEIGHT_PX = 9
 const MIN_DRAG_PX = 8
+const MIN_TICK_GAP_PX = 50
 const DAY_S = 86_400
 /** Fixed colours for well-known series. Other series take colours from `PALETTE`. */
 const SERIES_COLOURS = {
@@ -116,6 +117,8 @@ function plotOptions(names: readonly string[], format: ChartProps['format'], hoo
         ...axis,
         grid: { show: false },
         size: 24,
+        // The labels have no seconds, so ticks less than a minute apart would repeat a label.
+        space: (_plot, _axis, min, max, width) => Math.max(MIN_TICK_GAP_PX, (width * 59) / (max - min)),
         values: (_plot, splits, _axis, _space, step) => splits.map((at) => axisTime(at, step)),
       },
       { ...axis, grid, size: 48, space: 36, values: (_plot, splits) => splits.map(format) },

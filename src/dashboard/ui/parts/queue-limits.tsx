@@ -73,7 +73,7 @@ export function QueueLimits({ detail: { queue, usage, supportsKeys } }: { detail
       </dl>
       {usage.fullKeys.length > 0 && (
         <p>
-          {plural(usage.fullKeys.length, 'key')} at the limit, and {plural(usage.parked, 'job')} blocked:{' '}
+          {plural(usage.fullKeys.length, 'key')} at the concurrency limit:{' '}
           {usage.fullKeys.slice(0, FULL_KEYS_SHOWN).map((key, index) => (
             <code key={index} class="chip">
               <Text>{key}</Text>

@@ -14,6 +14,7 @@ import { buildPath, href, type ScreenProps } from '../routes.ts'
 
 const EVERY_MS = 2_000
 const RANGES = [
+  { hours: 'auto', name: 'Auto' },
   { hours: 1, name: '1 h' },
   { hours: 6, name: '6 h' },
   { hours: 24, name: '24 h' },
@@ -21,7 +22,7 @@ const RANGES = [
 ] as const
 
 export function OverviewScreen({ query }: ScreenProps) {
-  const hours = RANGES.find((each) => String(each.hours) === query.hours)?.hours ?? 1
+  const hours = RANGES.find((each) => String(each.hours) === query.hours)?.hours ?? 'auto'
   const resource = useResource<Overview>(`overview?hours=${hours}`, { everyMs: EVERY_MS, keepPrevious: true })
   return (
     <Loaded resource={resource} lines={12}>
@@ -66,6 +67,7 @@ function Tiles({ overview }: { overview: Overview }) {
   // `ready` includes delayed jobs and retries that are due, so they are not counted as delayed too.
   const dueCount = ready - counts.queued.count
   const delayedCount = Math.max(0, counts.scheduled.count + counts.retry_wait.count - dueCount) + counts.waiting.count
+  const isDelayedCapped = [counts.scheduled, counts.retry_wait, counts.waiting].some(({ isMore }) => isMore)
   return (
     <dl class="tiles">
       <div>
@@ -85,9 +87,10 @@ function Tiles({ overview }: { overview: Overview }) {
         <dd class="figure">
           <a class="quiet-link" href={href('/jobs?state=queued')}>
             {compactNumber(ready)}
+            {counts.queued.isMore && '+'}
           </a>
         </dd>
-        <dd>{number(delayedCount)} delayed or waiting</dd>
+        <dd>{count({ count: delayedCount, isMore: isDelayedCapped })} delayed or waiting</dd>
       </div>
       <div>
         <dt>Slots in use</dt>
@@ -102,7 +105,7 @@ function Tiles({ overview }: { overview: Overview }) {
   )
 }
 
-function Charts({ overview, hours }: { overview: Overview; hours: number }) {
+function Charts({ overview, hours }: { overview: Overview; hours: number | 'auto' }) {
   const { charts, releases } = overview
   return (
     <section class="charts" aria-label="Charts">

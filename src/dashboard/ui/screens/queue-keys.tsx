@@ -29,7 +29,7 @@ export function Keys({ queue }: { queue: string }) {
     <section class="queue-keys">
       <h2>Busiest concurrency keys</h2>
       <Loaded resource={resource}>
-        {({ keys, read, isPartial }) => (
+        {({ keys, blocked, read, isPartial }) => (
           <>
             <Table
               name="Concurrency keys"
@@ -37,6 +37,11 @@ export function Keys({ queue }: { queue: string }) {
               keyOf={(row) => (row.isRedacted ? `redacted ${keys.indexOf(row)}` : `key ${row.key}`)}
               columns={keyColumns(queue)}
             />
+            {blocked.count > 0 && (
+              <p class="blocked-jobs">
+                {count(blocked)} {blocked.count === 1 ? 'job is' : 'jobs are'} blocked by the limit or pause of a key.
+              </p>
+            )}
             {(isPartial || read > keys.length) && (
               <p class="muted">
                 Showing {number(keys.length)} of {plural(read, 'key')}.

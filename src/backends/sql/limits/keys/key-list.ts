@@ -25,10 +25,10 @@ import { KeyTable } from './key-table.ts'
 const UNINDEXED_JOBS_MAX = 2_000
 const CURSOR_PREFIX = 'k.'
 
-export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
-  const row = (yield* read<QueueRow>('queue_list', [{}])).find(({ lane }) => lane === queue)
-  const { now } = row ?? (yield* readKeyStatus(queue))
-  const table = new KeyTable(queue, storedLimits(row, undefined), now)
+export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>> {
+  if (request.onlyPaused === true) return yield* listPausedKeys(request)
+  const { queue, keys, limit, cursor } = request
+  const { table, now } = yield* openKeyTable(queue)
   const { keys: running } = yield* runningCounts(queue)
   const types = yield* listDeferredTypes(queue)
   const { unindexedJobs, isPartial } = yield* readUnindexedJobs(queue, types)
@@ -62,6 +62,29 @@ export function* listKeys({ queue, keys, limit, cursor }: Request<'key.list'>): 
     cursor: listedKeys.length > limit ? CURSOR_PREFIX + page.at(-1) : null,
     isPartial,
   }
+}
+
+function* listPausedKeys({ queue, limit, cursor }: Request<'key.list'>): Plan<Reply<'key.list'>> {
+  const query = { queue, after: parseCursor(cursor), limit: limit + 1, with_settings: 1 }
+  const configured = pluckKeys(yield* read('key_page', [query]))
+  const page = configured.slice(0, limit)
+  const emptyPage = {
+    keys: [],
+    cursor: configured.length > limit ? CURSOR_PREFIX + page.at(-1) : null,
+    isPartial: false,
+  }
+  if (page.length === 0) return emptyPage
+  const { table } = yield* openKeyTable(queue)
+  yield* table.load(page)
+  const keys = page.filter((key) => table.get(key).pause !== null)
+  if (keys.length === 0) return emptyPage
+  return { ...(yield* listKeys({ queue, keys, limit, cursor: null })), cursor: emptyPage.cursor }
+}
+
+function* openKeyTable(queue: string): Plan<{ readonly table: KeyTable; readonly now: number }> {
+  const row = (yield* read<QueueRow>('queue_list', [{}])).find(({ lane }) => lane === queue)
+  const { now } = row ?? (yield* readKeyStatus(queue))
+  return { table: new KeyTable(queue, storedLimits(row, undefined), now), now }
 }
 
 function parseCursor(cursor: string | null): string {
