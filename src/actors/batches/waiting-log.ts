@@ -7,23 +7,16 @@
  * Invariant: a handler is never called while the waiting line is, or may become, the last line of the job's lease. If
  * such a lease expires, the reaper releases the job without using an attempt.
  */
-import { isBatchClaim } from '../../backends/prefetch-rules.ts'
-import type { JobUpdate, LeaseRef, StoredLogLine } from '../../backends/protocol/index.ts'
+import type { JobUpdate, LeaseRef } from '../../backends/protocol/index.ts'
 import { toFailure } from '../../core/failure.ts'
-import type { JobId } from '../../core/job.ts'
-import { leaseEpochOf } from '../attempt/attempt-owner.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { serializeLogLine } from '../attempt/log-line.ts'
 import { UPDATES_MAX } from '../attempt/update-writer.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import { WAITING } from '../maintenance/waiting-leases.ts'
 import type { BufferAccess } from './batch-buffer.ts'
 import type { OpenBatch } from './open-batch.ts'
 
-/** Reapers of later releases look for this line in the store, so it must never change. */
-const WAITING = { fields: { code: 'BATCH_WAITING' }, message: 'the last attempt is waiting for its batch' }
 const STARTING = { fields: { code: 'BATCH_STARTING' }, message: 'the batch is starting' }
-/** The reaper reads this many lines of a lease. A lease with more lines counts as started. */
-const LINES_MAX = 50
 
 export class WaitingLog {
   private isWriting = false
@@ -91,24 +84,4 @@ function updateOf({ job, env, updates }: JobActor, line: typeof WAITING): LeaseR
     // The line is needed even if the application has turned stored logs off.
     maxLogLines: Math.max(1, env.updates.maxLogLines),
   }
-}
-
-/** Returns the ids of the expired leases whose jobs were still waiting for their batch. */
-export async function findWaiting(backend: BackendActor, expired: readonly LeaseRef[]): Promise<ReadonlySet<JobId>> {
-  const leases = expired.filter(({ token }) => isBatchClaim(token))
-  if (leases.length === 0) return new Set()
-  const { logs } = await backend.ask('job.logs', {
-    queries: leases.map((lease) => ({
-      id: lease.id,
-      after: { leaseEpoch: leaseEpochOf(lease), number: 0 },
-      limit: LINES_MAX + 1,
-    })),
-  })
-  return new Set(leases.filter((_, index) => endsWithWaiting(logs[index] ?? [])).map(({ id }) => id))
-}
-
-function endsWithWaiting(lines: readonly StoredLogLine[]): boolean {
-  const last = lines.length > LINES_MAX ? undefined : lines.at(-1)
-  // The whole ending is compared, so that a handler's own line is not mistaken for this one.
-  return last?.text.endsWith(JSON.stringify({ msg: WAITING.message, fields: WAITING.fields }).slice(1)) === true
 }

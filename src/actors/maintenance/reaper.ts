@@ -16,12 +16,12 @@ import type { JobId } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { Random } from '../../core/random.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
-import { findWaiting } from '../batches/waiting-log.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { loadCrashDetector } from './crash-detector.ts'
 import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
 import { classifyTypes } from './unknown-types.ts'
+import { findWaiting } from './waiting-leases.ts'
 
 export interface Reaped {
   readonly lease: ExpiredLease
